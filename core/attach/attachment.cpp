@@ -114,6 +114,12 @@ void Attachment::tell_events() {
   next_event_ = end;
 }
 
+void Attachment::tell_news() {
+  tell_events();
+  if (mailbox_.wants_snapshot()) publish();
+  mailbox_.ring();
+}
+
 void Attachment::update_addresses() {
   std::vector<remote::Address> all = options_.watch.bootstrap;
   // Scenario files and the copyable lines of a simulation name Kafka's default address.
@@ -224,9 +230,7 @@ void Attachment::answer(api::CommandId id, std::string text, const scenario::Ans
 awaitable<void> Attachment::take(api::CommandId id, ConsoleLine line) {
   const scenario::Answer given = co_await answer_to(line);
   answer(id, line.text, without_secrets(given, line.commands));
-  tell_events();
-  if (mailbox_.wants_snapshot()) publish();
-  mailbox_.ring();
+  tell_news();
 }
 
 /// A line may be several commands, all of one kind.
@@ -416,65 +420,39 @@ awaitable<Result<std::string>> Attachment::transactions() {
   co_return transactions_text(std::move(all));
 }
 
-// --- from any thread -------------------------------------------------------------------------------------------------------
+// --- through post() --------------------------------------------------------------------------------------------------------
 
 void Attachment::execute(api::CommandId id, ConsoleLine line) {
-  post([this, id, line = std::move(line)]() mutable {
-    if (line.commands.empty()) answer(id, std::move(line.text), {});
-    else spawn(take(id, std::move(line)));
-  });
+  if (line.commands.empty()) answer(id, std::move(line.text), {});
+  else spawn(take(id, std::move(line)));
 }
 
-void Attachment::save(api::CommandId id, std::string path) {
-  post([this, id, path = std::move(path)] {
-    const Status written = os::replace_file(path, scenario_of(shown_ ? course_.at(*shown_) : course_.seen()));
-    scenario::Answer out;
-    if (!written) out = {false, "", written.error()};
-    answer(id, "save " + path, out);
-  });
+void Attachment::save(api::CommandId id, const std::string& path) {
+  const Status written = os::replace_file(path, scenario_of(shown_ ? course_.at(*shown_) : course_.seen()));
+  scenario::Answer out;
+  if (!written) out = {false, "", written.error()};
+  answer(id, "save " + path, out);
 }
 
-void Attachment::hold() {
-  post([this] {
-    if (!shown_) shown_ = watcher_->now();
-  });
+void Attachment::show(Time when) { shown_ = std::clamp(when, course_.begin(), std::max(course_.begin(), watcher_->now())); }
+
+void Attachment::step() {
+  if (!shown_) return;
+  const auto& events = course_.events();
+  const auto next = std::find_if(events.begin(), events.end(), [&](const auto& e) { return e->time > *shown_; });
+  if (next == events.end()) shown_.reset();
+  else shown_ = (*next)->time;
 }
 
-void Attachment::show_now() {
-  post([this] { shown_.reset(); });
-}
-
-void Attachment::show(Time when) {
-  post([this, when] { shown_ = std::clamp(when, course_.begin(), std::max(course_.begin(), watcher_->now())); });
-}
-
-void Attachment::step(bool back) {
-  post([this, back] {
-    const auto& events = course_.events();
-    if (back) {
-      const Time from = shown_.value_or(watcher_->now());
-      const auto before = std::find_if(events.rbegin(), events.rend(), [&](const auto& e) { return e->time < from; });
-      shown_ = before == events.rend() ? course_.begin() : (*before)->time;
-    } else if (shown_) {
-      const auto next = std::find_if(events.begin(), events.end(), [&](const auto& e) { return e->time > *shown_; });
-      if (next == events.end()) shown_.reset();
-      else shown_ = (*next)->time;
-    }
-  });
-}
-
-void Attachment::look_at(std::vector<TopicPartition> partitions) {
-  post([this, partitions = std::move(partitions)] { watcher_->look_at(partitions); });
-}
-
-void Attachment::cancel_search() {
-  post([this] { search_.cancelled = search_.progress.has_value(); });
+void Attachment::step_back() {
+  const auto& events = course_.events();
+  const Time from = shown_.value_or(watcher_->now());
+  const auto before = std::find_if(events.rbegin(), events.rend(), [&](const auto& e) { return e->time < from; });
+  shown_ = before == events.rend() ? course_.begin() : (*before)->time;
 }
 
 void Attachment::look_at_records(const api::RecordsWanted& wanted) {
-  post([this, wanted] {
-    if (records_.want(wanted)) spawn(records_.follow(*watcher_, course_));
-  });
+  if (records_.want(wanted)) spawn(records_.follow(*watcher_, course_));
 }
 
 }  // namespace hw::attach

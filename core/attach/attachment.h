@@ -32,28 +32,39 @@ class Attachment {
   Attachment(const Attachment&) = delete;
   Attachment& operator=(const Attachment&) = delete;
 
-  // From any thread; all return at once.
+  /// Any thread. Fails if `line` names a broker address that is not one of this cluster's. execute() makes the same check.
+  Status check_addresses(const ConsoleLine& line) const;
+  /// Any thread. Calls one of the functions below on the attachment's thread, and returns at once.
+  template <class Function, class... Arguments>
+  void post(Function function, Arguments... arguments) {
+    boost::asio::post(loop_, [this, function, ... arguments = std::move(arguments)]() mutable {
+      (this->*function)(std::move(arguments)...);
+      tell_news();
+    });
+  }
+
+  // Only through post().
   /// A line may be several commands, all of one kind; none: an answer alone.
   void execute(api::CommandId id, ConsoleLine line);
-  /// Fails if `line` names a broker address that is not one of this cluster's. execute() makes the same check.
-  Status check_addresses(const ConsoleLine& line) const;
   /// The state shown, as a scenario.
-  void save(api::CommandId id, std::string path);
+  void save(api::CommandId id, const std::string& path);
   /// The picture stays as it is now.
-  void hold();
-  void show_now();
+  void hold() { shown_ = shown_.value_or(watcher_->now()); }
+  void show_now() { shown_.reset(); }
   void show(Time when);
   /// The next event, or the one before the moment shown.
-  void step(bool back);
-  void look_at(std::vector<TopicPartition> partitions);
+  void step();
+  void step_back();
+  void look_at(const std::vector<TopicPartition>& partitions) { watcher_->look_at(partitions); }
   void look_at_records(const api::RecordsWanted& wanted);
-  void cancel_search();
+  void cancel_search() { search_.cancelled = search_.progress.has_value(); }
 
  private:
   void run();
   void begin();
   void frame();
   void tell_events();
+  void tell_news();
   void update_addresses();
   bool is_painted() const { return painted_ && painted_at_ == shown_ && (shown_ || painted_version_ == watcher_->version()); }
   void publish();
@@ -62,15 +73,6 @@ class Attachment {
   void fill_time(api::Snapshot& out) const;
   void fill_story(api::Snapshot& out);
 
-  template <class F>
-  void post(F f) {
-    boost::asio::post(loop_, [this, f = std::move(f)]() mutable {
-      f();
-      tell_events();
-      if (mailbox_.wants_snapshot()) publish();
-      mailbox_.ring();
-    });
-  }
   void spawn(boost::asio::awaitable<void> what);
   void answer(api::CommandId id, std::string text, const scenario::Answer& given);
   scenario::Answer unlock_by(const std::string& name);

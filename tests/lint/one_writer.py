@@ -30,8 +30,6 @@ EXCEPTIONS = {
     "core/lab/cluster.cpp": r"fs::copy",
     # It opens logs for reading only.
     "core/replay/input_stream.cpp": r"fopen",
-    # This is Attachment::save().
-    "core/attach/host.cpp": r"->save\(",
 }
 
 
