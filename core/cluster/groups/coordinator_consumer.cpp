@@ -1,4 +1,5 @@
-// The life of a consumer group: heartbeats, joining, leaving, silence (GroupMetadataManager.consumerGroupHeartbeat).
+// The life of a consumer group, and what share and streams groups have in common with it:
+// heartbeats, joining, leaving, silence (GroupMetadataManager.consumerGroupHeartbeat).
 #include "core/cluster/groups/coordinator_streams.h"
 
 #include <algorithm>
@@ -12,6 +13,7 @@ namespace hw::coordinator {
 namespace {
 
 using Kind = GroupRecord::Kind;
+using wire::groups::refuse_beat;
 using wire::groups::say_beat;
 
 bool is_subset(const std::optional<std::vector<TopicPartition>>& owned, const std::vector<TopicPartition>& assigned) {
@@ -22,24 +24,6 @@ bool is_subset(const std::optional<std::vector<TopicPartition>>& owned, const st
 Refusal check_epoch(const Member& m, const ConsumerBeat& beat) {
   if (beat.epoch == m.consumer.epoch || (beat.epoch == m.consumer.previous_epoch && beat.epoch < m.consumer.epoch && is_subset(beat.owned, m.assignment))) return {};
   return fenced_epoch("consumer", beat.epoch, m.consumer.epoch);
-}
-
-// Who sends this, if it may.
-Refusal check_beat(Group& group, const ConsumerBeat& beat, Member** member) {
-  if (!beat.instance) {
-    *member = find_member(group, beat.member);
-    if (*member != nullptr) return check_epoch(**member, beat);
-    return beat.epoch == kJoinEpoch ? Refusal{} : unknown_member(beat.group, beat.member);
-  }
-  *member = find_static(group, *beat.instance);
-  if (beat.epoch != kJoinEpoch) {
-    const Refusal bad = check_instance(*member, *beat.instance, beat.member);
-    return bad.error != ErrorCode::NONE ? bad : check_epoch(**member, beat);
-  }
-  // Who changes its protocol takes the place of its former self, which cannot say that it left for a while.
-  const bool classic = *member != nullptr && (group.type == GroupType::classic || (*member)->consumer.classic);
-  if (*member == nullptr || classic || (*member)->consumer.epoch == kLeaveStaticEpoch) return {};
-  return unreleased_instance(**member, *beat.instance, beat.member);
 }
 
 bool changes_protocol(const Member& m, const ConsumerBeat& beat) {
@@ -83,61 +67,10 @@ void replace_member(Draft& draft, Member& m, const std::string& id) {
   for (Kind kind : {Kind::consumer_member, Kind::target, Kind::current}) draft.records.push_back(member_record(draft.group, m, kind));
 }
 
-Member& join_member(World& world, const Broker& broker, Draft& draft, Member* known, const ConsumerBeat& beat, EventSeq& seq) {
-  if (known != nullptr) {
-    if (known->id != beat.member) replace_member(draft, *known, beat.member);
-    return *known;
-  }
-  Member m;
-  m.id = beat.member;
-  m.client = beat.client;
-  m.instance = beat.instance;
-  m.session_timeout = session_of(world, broker, draft.group.id);
-  draft.group.members.push_back(std::move(m));
-  seq = report_member(world, broker, draft.group, draft.group.members.back(), "group.member.joined"_msg);
-  return draft.group.members.back();
-}
-
-void start_timers(World& world, Broker& broker, Group& group, Member& m, MemberStep before) {
-  keep_alive(world, broker, group, m, session_of(world, broker, group.id));
-  if (m.consumer.step != MemberStep::unrevoked)
-    m.consumer.rebalance_timer = 0;
-  else if (before != MemberStep::unrevoked || m.consumer.rebalance_timer == 0)
-    m.consumer.rebalance_timer =
-        start_timer(world, broker, {PendingTimer::Kind::revoke, group.partition, group.id, m.id}, m.rebalance_timeout);
-}
-
-void leave_by_heartbeat(World& world, Broker& broker, Group& group, const ConsumerBeat& beat, const Asker& asker) {
-  ConsumerBeatResult out;
-  out.member = beat.member;
-  out.epoch = beat.epoch;
-  Member* member = beat.instance ? find_static(group, *beat.instance) : find_member(group, beat.member);
-  const Refusal bad = beat.instance ? check_instance(member, *beat.instance, beat.member) : member == nullptr ? unknown_member(beat.group, beat.member) : Refusal{};
-  if (bad.error != ErrorCode::NONE) {
-    out = {bad.error, bad.text, "", 0, std::nullopt};
-    return say_beat(world, broker, asker, out);
-  }
-  const std::string client = member->client;
-  if (beat.epoch == kLeaveStaticEpoch && beat.instance) {
-    // It will be back: its partitions wait for it as long as its session lasts.
-    report_member(world, broker, group, *member, "group.member.left_temporarily"_msg);
-    Draft draft{group, {}};
-    Member& m = *find_member(draft.group, beat.member);
-    m.consumer.epoch = kLeaveStaticEpoch;
-    for (const TopicPartition tp : std::exchange(m.consumer.revoking, {})) m.consumer.held_since.erase(tp);
-    m.consumer.rebalance_timer = 0;
-    draft.records.push_back(member_record(draft.group, m, Kind::current));
-    keep(world, broker, group.id, std::move(draft), answer_with(asker, std::move(out)));
-    return;
-  }
-  const EventSeq seq = report_member(world, broker, group, *member, "group.member.left"_msg);
-  fence(world, broker, group, {member->id}, client + " left", seq, answer_with(asker, std::move(out)));
-}
-
 // An empty classic group becomes a consumer group; its offsets stay.
 Draft draft_of(const World& world, const Group& group) {
   Draft draft{group, {}};
-  if (group.type == GroupType::consumer) return draft;
+  if (group.type != GroupType::classic) return draft;
   if (!group.protocol_type.empty()) draft.records.push_back(group_tombstone(group));
   Group& g = draft.group;
   g.type = GroupType::consumer;
@@ -157,13 +90,10 @@ Refusal find_or_make(World& world, Broker& broker, const ConsumerBeat& beat, Gro
   if (*group == nullptr) return {ErrorCode::GROUP_ID_NOT_FOUND, fmt::format("Consumer group {} not found.", beat.group)};
   const GroupType type = (*group)->type;
   if (type == GroupType::share || type == GroupType::streams || (type == GroupType::classic && beat.epoch != kJoinEpoch))
-    return {ErrorCode::GROUP_ID_NOT_FOUND, fmt::format("Group {} is not a consumer group.", beat.group)};
+    return no_such_group(beat.group, *group, GroupType::consumer);
   if (type == GroupType::classic && !is_empty(**group))
     if (const Refusal bad = upgrade_fault(broker, **group); bad.error != ErrorCode::NONE) return bad;
-  if (is_full(broker, **group, beat.member))
-    return {ErrorCode::GROUP_MAX_SIZE_REACHED,
-            fmt::format("The consumer group has reached its maximum capacity of {} members.", broker.config.consumer_max_size)};
-  return {};
+  return is_full(broker, **group, beat.member) ? group_full(GroupType::consumer, broker.config.consumer_max_size) : Refusal{};
 }
 
 ConsumerBeatResult result_of(const World& world, const Broker& broker, const Member& m, const ConsumerBeat& beat, bool changed) {
@@ -181,38 +111,18 @@ bool is_settled(const Group& group, const Member& m) {
       m.consumer.epoch == group.assignment_epoch;
 }
 
-void beat_in_draft(World& world, Broker& broker, Group& group, Member* known, const ConsumerBeat& beat, const Asker& asker) {
-  const std::string old_id = known == nullptr ? "" : known->id;
-  const bool upgrades = group.type == GroupType::classic && !is_empty(group);
-  Draft draft = upgrades ? upgrade(world, broker, group) : draft_of(world, group);
-  const Member* before = find_member(draft.group, old_id);
-  const std::vector<TopicPartition> had = before == nullptr ? std::vector<TopicPartition>{} : before->assignment;
-  const MemberStep step = before == nullptr ? MemberStep::stable : before->consumer.step;
-  Text because;
-  EventSeq seq{0};
-  Member& m = admit(world, broker, draft, old_id, beat, because, seq);
-  share_out(world, broker, draft, m, beat, std::move(because), seq);
-  const ConsumerBeatResult result = result_of(world, broker, m, beat, m.assignment != had);
-  const std::string id = m.id;
-  const bool writes = !draft.records.empty();
-  if (keep(world, broker, group.id, std::move(draft), answer_with(asker, result)) != ErrorCode::NONE)
-    return;
-  Group* now = find_group(broker, beat.group);
-  if (now == nullptr) return;
-  if (Member* member = find_member(*now, id)) start_timers(world, broker, *now, *member, step);
-  for (Member& other : now->members)
-    if (upgrades && other.consumer.classic) keep_alive(world, broker, *now, other);
-  if (!writes) say_beat(world, broker, asker, result);
+/// The reasons for the eviction and for the rebalance when a member's session expires.
+std::pair<TextId, TextId> session_reasons(const Group& group, const Member& member) {
+  if (group.type == GroupType::share) return {"share.member.evicted.session_timeout"_msg, "share.rebalance.session_timeout"_msg};
+  if (group.type == GroupType::streams) return {"streams.member.evicted.session_timeout"_msg, "streams.rebalance.session_timeout"_msg};
+  if (member.consumer.classic) return {"group.member.evicted.classic_session_timeout"_msg, "group.rebalance.classic_session_timeout"_msg};
+  return {"group.member.evicted.consumer_session_timeout"_msg, "group.rebalance.consumer_session_timeout"_msg};
 }
 
 }  // namespace
 
-PendingWrite answer_with(const Asker& asker, ConsumerBeatResult told) {
-  PendingWrite write;
-  write.kind = PendingWrite::Kind::answer;
-  write.asker = asker;
-  write.reply = std::move(told);
-  return write;
+PendingWrite answer_with(const Asker& asker, WriteReply told) {
+  return {.kind = PendingWrite::Kind::answer, .asker = asker, .reply = std::move(told)};
 }
 
 Refusal unknown_member(const std::string& group, const std::string& member) {
@@ -225,15 +135,56 @@ Refusal fenced_epoch(std::string_view kind, std::int32_t told, std::int32_t know
                                                       kind, told > known ? "greater" : "smaller", told, known, more)};
 }
 
-Refusal check_instance(const Member* known, const std::string& instance, const std::string& member) {
-  if (known == nullptr) return {ErrorCode::UNKNOWN_MEMBER_ID, fmt::format("Instance id {} is unknown.", instance)};
-  if (known->id == member) return {};
-  return {ErrorCode::FENCED_INSTANCE_ID, fmt::format("Static member {} with instance id {} was fenced by member {}.", member, instance, known->id)};
+Refusal no_such_group(const std::string& id, const Group* found, GroupType type) {
+  if (found == nullptr) return {ErrorCode::GROUP_ID_NOT_FOUND, fmt::format("Group {} not found.", id)};
+  return {ErrorCode::GROUP_ID_NOT_FOUND, fmt::format("Group {} is not a {} group.", id, type_name(type))};
 }
 
-Refusal unreleased_instance(const Member& owner, const std::string& instance, const std::string& member) {
+Refusal group_full(GroupType type, std::int32_t most) {
+  return {ErrorCode::GROUP_MAX_SIZE_REACHED, fmt::format("The {} group has reached its maximum capacity of {} members.", type_name(type), most)};
+}
+
+Refusal find_sender(Group& group, const Beat& beat, Member** member) {
+  const Member* known = *member = beat.instance ? find_static(group, *beat.instance) : find_member(group, beat.member);
+  const bool joins = beat.epoch == kJoinEpoch;
+  if (!beat.instance) return known != nullptr || joins ? Refusal{} : unknown_member(beat.group, beat.member);
+  if (known == nullptr) return joins ? Refusal{} : Refusal{ErrorCode::UNKNOWN_MEMBER_ID, fmt::format("Instance id {} is unknown.", *beat.instance)};
+  if (!joins) {
+    if (known->id == beat.member) return {};
+    return {ErrorCode::FENCED_INSTANCE_ID, fmt::format("Static member {} with instance id {} was fenced by member {}.", beat.member, *beat.instance, known->id)};
+  }
+  // Who changes its protocol takes the place of its former self, which cannot say that it left for a while.
+  if (group.type == GroupType::classic || known->consumer.classic || known->consumer.epoch == kLeaveStaticEpoch) return {};
   return {ErrorCode::UNRELEASED_INSTANCE_ID,
-          fmt::format("Static member {} with instance id {} cannot join the group because the instance id is owned by {} member.", member, instance, owner.id)};
+          fmt::format("Static member {} with instance id {} cannot join the group because the instance id is owned by {} member.", beat.member, *beat.instance, known->id)};
+}
+
+Member& join_member(World& world, const Broker& broker, Draft& draft, Member* known, const Beat& beat, EventSeq& seq) {
+  if (known != nullptr) {
+    if (known->id != beat.member) replace_member(draft, *known, beat.member);
+    return *known;
+  }
+  Member m;
+  m.id = beat.member;
+  m.client = beat.client;
+  m.instance = beat.instance;
+  m.session_timeout = session_of(world, broker, draft.group.id);
+  draft.group.members.push_back(std::move(m));
+  seq = report_member(world, broker, draft.group, draft.group.members.back(), "group.member.joined"_msg);
+  return draft.group.members.back();
+}
+
+void start_timers(World& world, Broker& broker, const std::string& group_id, const std::string& member_id, MemberStep before) {
+  Group* group = find_group(broker, group_id);
+  Member* m = group == nullptr ? nullptr : find_member(*group, member_id);
+  if (m == nullptr) return;
+  const Duration session = session_of(world, broker, group_id);
+  if (group->type == GroupType::streams) m->session_timeout = session;
+  keep_alive(world, broker, *group, *m, session);
+  if (m->consumer.step != MemberStep::unrevoked)
+    m->consumer.rebalance_timer = 0;
+  else if (before != MemberStep::unrevoked || m->consumer.rebalance_timer == 0)
+    m->consumer.rebalance_timer = start_timer(world, broker, {PendingTimer::Kind::revoke, group->partition, group_id, member_id}, m->rebalance_timeout);
 }
 
 void raise_epoch(Draft& draft, Text because, EventSeq cause) {
@@ -275,20 +226,25 @@ Member& admit(World& world, const Broker& broker, Draft& draft, const std::strin
 void share_out(World& world, const Broker& broker, Draft& draft, Member& m, const ConsumerBeat& beat, Text because, EventSeq cause) {
   const bool other_counts = count_topics(world, broker, draft.group);
   if (because.empty() && other_counts) because = Text::of("group.rebalance.metadata_changed"_msg, beat.client);
+  if (because.empty() && draft.group.type == GroupType::share && has_unassigned(world, draft.group))
+    because = "share.rebalance.partitions_initialized"_msg;
   if (!because.empty()) raise_epoch(draft, std::move(because), cause);
   renew_target(world, broker, draft);
   if (reconcile(world, draft.group, m, beat.owned)) draft.records.push_back(member_record(draft.group, m, Kind::current));
 }
 
-ErrorCode keep(World& world, Broker& broker, const std::string& id, Draft draft, PendingWrite write) {
-  Group& group = broker.groups.groups.at(id);
-  Group before = std::move(group);
-  group = std::move(draft.group);
+ErrorCode keep(World& world, Broker& broker, Draft draft, PendingWrite write) {
+  const std::string id = draft.group.id;
+  const bool fresh = find_group(broker, id) == nullptr;
+  if (draft.group.type == GroupType::streams) show_partitions(world, broker, draft.group);
+  Group& group = make_group(world, broker, id);
+  Group before = std::exchange(group, std::move(draft.group));
   if (draft.records.empty()) return ErrorCode::NONE;
   write.group = id;
   const ErrorCode error = write_records(world, broker, group.partition, std::move(draft.records), std::move(write));
-  if (error != ErrorCode::NONE)
-    if (Group* still = find_group(broker, id)) *still = std::move(before);
+  if (error == ErrorCode::NONE) return error;
+  if (fresh) broker.groups.groups.erase(id);
+  else if (Group* still = find_group(broker, id)) *still = std::move(before);
   return error;
 }
 
@@ -303,40 +259,96 @@ void fence(World& world, Broker& broker, Group& group, const std::vector<std::st
   }
   if (back) {
     downgrade(world, draft);
-    if (keep(world, broker, id, std::move(draft), std::move(write)) != ErrorCode::NONE) return;
+    if (keep(world, broker, std::move(draft), std::move(write)) != ErrorCode::NONE) return;
     Group* now = find_group(broker, id);
     if (now == nullptr) return;
     for (Member& m : now->members) keep_alive(world, broker, *now, m);
     return prepare_rebalance(world, broker, *now, std::move(because), cause);
   }
-  count_topics(world, broker, draft.group);
+  const bool streams = group.type == GroupType::streams;
+  if (!streams) count_topics(world, broker, draft.group);
   raise_epoch(draft, std::move(because), cause);
   if (draft.group.members.empty()) report_generation(world, broker, draft.group);
-  if (draft.group.members.empty() && world.preset.has(Rule::empty_groups_are_assigned)) {
+  if (draft.group.members.empty() && streams) edit(draft.group.streams).shutdown_by.clear();
+  if (draft.group.members.empty() && (streams || world.preset.has(Rule::empty_groups_are_assigned))) {
     draft.group.assignment_epoch = draft.group.generation;
     draft.group.assigned_ms = 0;
     draft.records.push_back(target_epoch_record(draft.group));
   }
-  keep(world, broker, id, std::move(draft), std::move(write));
+  keep(world, broker, std::move(draft), std::move(write));
+}
+
+void evict(World& world, Broker& broker, Group& group, const Member& member, TextId eviction, Duration deadline, Text because) {
+  const EventSeq seq = report_silent(world, broker, group, member, eviction, shown(deadline));
+  fence(world, broker, group, {member.id}, std::move(because), seq);
+}
+
+bool apply_beat(World& world, Broker& broker, Group& group, Member* known, const ConsumerBeat& beat, const Asker& asker) {
+  const std::string old_id = known == nullptr ? "" : known->id;
+  const bool upgrades = group.type == GroupType::classic && !is_empty(group);
+  Draft draft = upgrades ? upgrade(world, broker, group) : draft_of(world, group);
+  const Member* before = find_member(draft.group, old_id);
+  const std::vector<TopicPartition> had = before == nullptr ? std::vector<TopicPartition>{} : before->assignment;
+  const MemberStep step = before == nullptr ? MemberStep::stable : before->consumer.step;
+  Text because;
+  EventSeq seq{0};
+  Member& m = admit(world, broker, draft, old_id, beat, because, seq);
+  share_out(world, broker, draft, m, beat, std::move(because), seq);
+  const ConsumerBeatResult result = result_of(world, broker, m, beat, m.assignment != had);
+  const bool writes = !draft.records.empty();
+  if (keep(world, broker, std::move(draft), answer_with(asker, result)) != ErrorCode::NONE) return false;
+  start_timers(world, broker, beat.group, result.member, step);
+  if (Group* now = upgrades ? find_group(broker, beat.group) : nullptr)
+    for (Member& other : now->members)
+      if (other.consumer.classic) keep_alive(world, broker, *now, other);
+  if (!writes) say_beat(world, broker, asker, result);
+  return true;
+}
+
+void leave_by_heartbeat(World& world, Broker& broker, GroupType type, const Beat& beat, const Asker& asker, WriteReply told) {
+  Group* group = find_group(broker, beat.group);
+  if (group == nullptr || group->type != type) return refuse_beat(world, broker, asker, no_such_group(beat.group, group, type));
+  Member* member = nullptr;
+  if (const Refusal bad = find_sender(*group, beat, &member); bad.error != ErrorCode::NONE) return refuse_beat(world, broker, asker, bad);
+  if (beat.epoch != kLeaveStaticEpoch || !beat.instance) {
+    const EventSeq seq = report_member(world, broker, *group, *member, "group.member.left"_msg);
+    Text because = type == GroupType::consumer ? Text(member->client + " left") : Text::of("group.rebalance.member_left"_msg, member->client);
+    return fence(world, broker, *group, {member->id}, std::move(because), seq, answer_with(asker, std::move(told)));
+  }
+  // It will be back: its partitions or tasks wait for it as long as its session lasts.
+  report_member(world, broker, *group, *member, "group.member.left_temporarily"_msg);
+  Draft draft{*group, {}};
+  Member& m = *find_member(draft.group, beat.member);
+  m.consumer.epoch = kLeaveStaticEpoch;
+  for (const TopicPartition tp : std::exchange(m.consumer.revoking, {})) m.consumer.held_since.erase(tp);
+  m.consumer.rebalance_timer = 0;
+  if (type == GroupType::streams) {
+    StreamsMember& s = edit(m.streams);
+    s.revoking = {};
+    for (auto& [task, epoch] : s.assigned.active) epoch = 0;
+  }
+  draft.records.push_back(member_record(draft.group, m, Kind::current));
+  keep(world, broker, std::move(draft), answer_with(asker, std::move(told)));
 }
 
 void consumer_heartbeat(World& world, Broker& broker, const ConsumerBeat& beat, const Asker& asker) {
-  const auto refuse = [&](const Refusal& bad) { say_beat(world, broker, asker, {bad.error, bad.text, "", 0, std::nullopt}); };
-  if (const ErrorCode error = check_owner(world, broker, beat.group); error != ErrorCode::NONE)
-    return refuse({error, std::string(error_text(error))});
-  if (beat.epoch == kLeaveEpoch || beat.epoch == kLeaveStaticEpoch) {
-    Group* group = find_group(broker, beat.group);
-    if (group != nullptr && group->type == GroupType::consumer) return leave_by_heartbeat(world, broker, *group, beat, asker);
-    return refuse({ErrorCode::GROUP_ID_NOT_FOUND, fmt::format("Group {} {}", beat.group, group == nullptr ? "not found." : "is not a consumer group.")});
-  }
+  const auto refuse = [&](const Refusal& bad) { refuse_beat(world, broker, asker, bad); };
+  if (const ErrorCode error = check_owner(world, broker, beat.group); error != ErrorCode::NONE) return refuse(refusal_of(error));
+  if (beat.epoch == kLeaveEpoch || beat.epoch == kLeaveStaticEpoch)
+    return leave_by_heartbeat(world, broker, GroupType::consumer, beat, asker, ConsumerBeatResult{.member = beat.member, .epoch = beat.epoch});
   Group* group = nullptr;
   if (const Refusal bad = find_or_make(world, broker, beat, &group); bad.error != ErrorCode::NONE) return refuse(bad);
   Member* member = nullptr;
-  if (const Refusal bad = check_beat(*group, beat, &member); bad.error != ErrorCode::NONE) return refuse(bad);
+  if (const Refusal bad = find_sender(*group, beat, &member); bad.error != ErrorCode::NONE) return refuse(bad);
+  if (member != nullptr && !(beat.instance && beat.epoch == kJoinEpoch))
+    if (const Refusal bad = check_epoch(*member, beat); bad.error != ErrorCode::NONE) return refuse(bad);
   // Most heartbeats change nothing and are answered without a copy of the group.
   const bool quiet = member != nullptr && beat.epoch != kJoinEpoch && !wants_change(*member, beat) && is_settled(*group, *member) &&
       group->counted_at == broker.applied;
-  if (!quiet) return beat_in_draft(world, broker, *group, member, beat, asker);
+  if (!quiet) {
+    apply_beat(world, broker, *group, member, beat, asker);
+    return;
+  }
   keep_alive(world, broker, *group, *member, session_of(world, broker, beat.group));
   say_beat(world, broker, asker, result_of(world, broker, *member, beat, false));
 }
@@ -362,40 +374,24 @@ ErrorCode leave_consumer_group(World& world, Broker& broker, Group& group, std::
   return ErrorCode::NONE;
 }
 
-void on_consumer_session_timer(World& world, Broker& broker, Group& group, Member& member) {
-  if (member.session_ends > world.now()) {
-    member.session_timer = start_timer(world, broker, {PendingTimer::Kind::session, group.partition, group.id, member.id},
-                                       member.session_ends - world.now());
-    return;
-  }
-  const bool classic = member.consumer.classic;
-  const std::string span = shown(classic ? member.session_timeout : session_of(world, broker, group.id)), id = member.id;
-  if (group.type == GroupType::share) {
-    Text silent = Text::of("share.rebalance.session_timeout"_msg, member.client, span);
-    const EventSeq seq = report_silent(world, broker, group, member, "share.member.evicted.session_timeout"_msg, span);
-    return fence(world, broker, group, {id}, std::move(silent), seq);
-  }
-  Text because = classic ? Text::of("group.rebalance.classic_session_timeout"_msg, member.client, span)
-                                : Text::of("group.rebalance.consumer_session_timeout"_msg, member.client, span);
-  const EventSeq seq = report_silent(world, broker, group, member,
-                                     classic ? "group.member.evicted.classic_session_timeout"_msg : "group.member.evicted.consumer_session_timeout"_msg, span);
-  fence(world, broker, group, {id}, std::move(because), seq);
+void on_session_expired(World& world, Broker& broker, Group& group, Member& member) {
+  const bool has_own = member.consumer.classic || group.type == GroupType::streams;
+  const Duration session = has_own ? member.session_timeout : session_of(world, broker, group.id);
+  const auto [eviction, rebalance] = session_reasons(group, member);
+  evict(world, broker, group, member, eviction, session, Text::of(rebalance, member.client, shown(session)));
 }
 
 void on_revoke_timer(World& world, Broker& broker, Group& group, Member& member) {
   member.consumer.rebalance_timer = 0;
   if (member.consumer.step != MemberStep::unrevoked) return;
-  const std::string id = member.id;
-  Text because = Text::of("group.rebalance.revocation_timeout"_msg, member.client);
-  const EventSeq seq = report_silent(world, broker, group, member, "group.member.evicted.revocation_timeout"_msg,
-                                     shown(member.rebalance_timeout));
-  fence(world, broker, group, {id}, std::move(because), seq);
+  const TextId rebalance = group.type == GroupType::streams ? "streams.rebalance.revocation_timeout"_msg : "group.rebalance.revocation_timeout"_msg;
+  evict(world, broker, group, member, "group.member.evicted.revocation_timeout"_msg, member.rebalance_timeout, Text::of(rebalance, member.client));
 }
 
 void become_classic(World& world, Broker& broker, Group& group) {
   PendingWrite write;
   write.group = group.id;
-  std::vector<GroupRecord> records = group.type == GroupType::streams ? streams_tombstones(group) : consumer_tombstones(group);
+  std::vector<GroupRecord> records = tombstones_of(group);
   Group fresh;
   fresh.id = group.id;
   fresh.partition = group.partition;

@@ -1,4 +1,4 @@
-// Records of consumer groups: made, and read back.
+// Records of consumer, share and streams groups. Streams groups read theirs back in coordinator_streams_store.cpp.
 #include <algorithm>
 
 #include "core/cluster/groups/coordinator_consumer.h"
@@ -11,13 +11,27 @@ namespace {
 
 using Kind = GroupRecord::Kind;
 
+/// A streams group has kinds of its own for the records that it has in common with a consumer group.
+Kind kind_in(const Group& group, Kind kind) {
+  if (group.type != GroupType::streams) return kind;
+  switch (kind) {
+    case Kind::consumer_epoch: return Kind::streams_epoch;
+    case Kind::consumer_member: return Kind::streams_member;
+    case Kind::target_epoch: return Kind::streams_target_epoch;
+    case Kind::target: return Kind::streams_target;
+    case Kind::current: return Kind::streams_current;
+    default: return kind;
+  }
+}
+
 GroupRecord number_record(const Group& group, Kind kind, std::int32_t number) {
   GroupRecord r;
-  r.kind = kind;
+  r.kind = kind_in(group, kind);
   r.of_share = group.type == GroupType::share;
   r.group = group.id;
   r.generation = number;
   r.assigned_ms = group.assigned_ms;
+  r.streams_group = group.streams;
   return r;
 }
 
@@ -67,6 +81,8 @@ void apply_current(Member& m, const ConsumerMemberRecord& in) {
 GroupRecord epoch_record(const Group& group) { return number_record(group, Kind::consumer_epoch, group.generation); }
 GroupRecord target_epoch_record(const Group& group) { return number_record(group, Kind::target_epoch, group.assignment_epoch); }
 
+GroupRecord topology_record(const Group& group) { return number_record(group, Kind::streams_topology, 0); }
+
 GroupRecord member_record(const Group& group, const Member& m, Kind kind) {
   auto out = std::make_shared<ConsumerMemberRecord>();
   out->id = m.id;
@@ -96,6 +112,7 @@ GroupRecord member_record(const Group& group, const Member& m, Kind kind) {
   }
   GroupRecord r = number_record(group, kind, 0);
   r.consumer = std::move(out);
+  r.streams_member = m.streams;
   return r;
 }
 
@@ -103,12 +120,14 @@ void add_tombstones(const Group& group, const std::string& member, std::vector<G
   for (Kind kind : {Kind::current, Kind::target, Kind::consumer_member}) records.push_back(tombstone(group, kind, member));
 }
 
-std::vector<GroupRecord> consumer_tombstones(const Group& group) {
+std::vector<GroupRecord> tombstones_of(const Group& group) {
+  if (group.type == GroupType::classic) return {group_tombstone(group)};
   std::vector<GroupRecord> out;
   for (const Member& m : group.members) add_tombstones(group, m.id, out);
   if (group.type == GroupType::share) out.push_back(tombstone(group, Kind::share_partitions, ""));
   out.push_back(tombstone(group, Kind::target_epoch, ""));
   out.push_back(tombstone(group, Kind::consumer_epoch, ""));
+  if (group.type == GroupType::streams) out.push_back(tombstone(group, Kind::streams_topology, ""));
   return out;
 }
 
@@ -142,19 +161,20 @@ void apply_consumer_record(Group& group, const GroupRecord& r) {
 
 namespace {
 
-bool is_share(const Broker& broker, const std::string& group) {
+bool has_type(const Broker& broker, const std::string& group, GroupType type) {
   const Group* known = find_group(broker, group);
-  return known != nullptr && known->type == GroupType::share;
+  return known != nullptr && known->type == type;
 }
 
 }  // namespace
 
 Duration session_of(const World& world, const Broker& broker, const std::string& group) {
-  if (is_share(broker, group)) return millis(group_number(world, group, "share.session.timeout.ms", broker.config.share_session.ms()));
+  if (has_type(broker, group, GroupType::share)) return millis(group_number(world, group, "share.session.timeout.ms", broker.config.share_session.ms()));
+  if (has_type(broker, group, GroupType::streams)) return millis(group_number(world, group, "streams.session.timeout.ms", broker.config.streams_session.ms()));
   return millis(group_number(world, group, "consumer.session.timeout.ms", broker.config.consumer_session.ms()));
 }
 Duration heartbeat_of(const World& world, const Broker& broker, const std::string& group) {
-  if (is_share(broker, group)) return millis(group_number(world, group, "share.heartbeat.interval.ms", broker.config.share_heartbeat.ms()));
+  if (has_type(broker, group, GroupType::share)) return millis(group_number(world, group, "share.heartbeat.interval.ms", broker.config.share_heartbeat.ms()));
   return millis(group_number(world, group, "consumer.heartbeat.interval.ms", broker.config.consumer_heartbeat.ms()));
 }
 
@@ -164,6 +184,11 @@ void restore_consumer_group(World& world, Broker& broker, Group& group) {
   std::size_t covered = 0;
   for (const Member& m : group.members) covered += m.consumer.target.size();
   if (group.generation == group.assignment_epoch && covered != all_partitions(world, group).size()) group.counted.clear();
+  if (group.counted.empty()) group.counted_at = MetadataOffset{-1};
+  restore_timers(world, broker, group);
+}
+
+void restore_timers(World& world, Broker& broker, Group& group) {
   for (Member& m : group.members) {
     if (!m.consumer.classic) m.session_timeout = session_of(world, broker, group.id);
     keep_alive(world, broker, group, m, m.session_timeout);
@@ -171,7 +196,6 @@ void restore_consumer_group(World& world, Broker& broker, Group& group) {
       m.consumer.rebalance_timer =
           start_timer(world, broker, {PendingTimer::Kind::revoke, group.partition, group.id, m.id}, m.rebalance_timeout);
   }
-  if (group.counted.empty()) group.counted_at = MetadataOffset{-1};
 }
 
 }  // namespace hw::coordinator

@@ -210,15 +210,17 @@ void on_sync_timer(World& world, Broker& broker, Group& group) {
   if (!silent.empty()) prepare_rebalance(world, broker, group, std::move(because), cause);
 }
 
-void on_session_timer(World& world, Broker& broker, Group& group, const std::string& id) {
-  Member& member = *find_member(group, id);
+void on_session_timer(World& world, Broker& broker, Group& group, Member& member) {
+  const std::string id = member.id;
+  const bool classic = group.type == GroupType::classic;
   // Who waits for an answer of ours cannot send heartbeats; a new member is given up all the same.
-  if (!member.is_new && (member.joining || member.syncing)) return keep_alive(world, broker, group, member);
+  if (classic && !member.is_new && (member.joining || member.syncing)) return keep_alive(world, broker, group, member);
   if (member.session_ends > world.now()) {
     member.session_timer =
         start_timer(world, broker, {PendingTimer::Kind::session, group.partition, group.id, id}, member.session_ends - world.now());
     return;
   }
+  if (!classic) return on_session_expired(world, broker, group, member);
   const bool is_new = member.is_new;
   const std::string span = shown(member.session_timeout);
   const EventSeq seq = report_silent(

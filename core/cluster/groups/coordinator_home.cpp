@@ -59,14 +59,9 @@ void on_group_timer(World& world, Broker& broker, Group& group, const PendingTim
   if (member == nullptr) return;
   if (timer.kind == Due::session && member->session_timer == tag) {
     member->session_timer = 0;
-    if (group.type == GroupType::streams) return on_streams_session_timer(world, broker, group, *member);
-    if (group.type != GroupType::classic) return on_consumer_session_timer(world, broker, group, *member);
-    return on_session_timer(world, broker, group, timer.member);
+    return on_session_timer(world, broker, group, *member);
   }
-  if (timer.kind == Due::revoke && member->consumer.rebalance_timer == tag) {
-    if (group.type == GroupType::streams) return on_streams_revoke_timer(world, broker, group, *member);
-    return on_revoke_timer(world, broker, group, *member);
-  }
+  if (timer.kind == Due::revoke && member->consumer.rebalance_timer == tag) return on_revoke_timer(world, broker, group, *member);
   if ((timer.kind == Due::classic_join && member->consumer.join_timer == tag) ||
       (timer.kind == Due::classic_sync && member->consumer.sync_timer == tag))
     on_classic_timer(world, broker, group, *member, timer.kind);

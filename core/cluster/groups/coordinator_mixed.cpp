@@ -152,7 +152,7 @@ bool may_downgrade(const Broker& broker, const Group& group, const std::vector<s
 
 void downgrade(const World& world, Draft& draft) {
   Group& g = draft.group;
-  for (GroupRecord& r : consumer_tombstones(g)) draft.records.push_back(std::move(r));
+  for (GroupRecord& r : tombstones_of(g)) draft.records.push_back(std::move(r));
   g.assigned_ms = 0;
   g.type = GroupType::classic;
   g.protocol_type = kConsumerProtocol;
@@ -209,7 +209,7 @@ void join_mixed(World& world, Broker& broker, Group& group, const JoinRequest& r
   if (back) downgrade(world, draft);
   const std::string name = group.id;
   const bool writes = !draft.records.empty();
-  if (keep(world, broker, name, std::move(draft), write) != ErrorCode::NONE) return;
+  if (keep(world, broker, std::move(draft), write) != ErrorCode::NONE) return;
   Group* now = find_group(broker, name);
   if (!writes) return on_joined_stored(world, broker, now, write, ErrorCode::NONE);
   if (!back || now == nullptr) return;
@@ -273,12 +273,8 @@ ErrorCode heartbeat_mixed(World& world, Broker& broker, Group& group, Member& m,
 
 void on_classic_timer(World& world, Broker& broker, Group& group, Member& m, PendingTimer::Kind kind) {
   const bool joins = kind == PendingTimer::Kind::classic_join;
-  const std::string id = m.id;
-  Text because = joins ? Text::of("group.rebalance.rejoin_timeout"_msg, m.client) : Text::of("group.rebalance.sync_timeout"_msg, m.client);
-  const EventSeq seq = report_silent(world, broker, group, m,
-                                     joins ? "group.member.evicted.rejoin_timeout"_msg : "group.member.evicted.sync_timeout"_msg,
-                                     shown(m.rebalance_timeout));
-  fence(world, broker, group, {id}, std::move(because), seq);
+  evict(world, broker, group, m, joins ? "group.member.evicted.rejoin_timeout"_msg : "group.member.evicted.sync_timeout"_msg, m.rebalance_timeout,
+        Text::of(joins ? "group.rebalance.rejoin_timeout"_msg : "group.rebalance.sync_timeout"_msg, m.client));
 }
 
 }  // namespace hw::coordinator

@@ -64,11 +64,6 @@ ErrorCode check_commit(World& world, Broker& broker, const CommitRequest& r, Gro
   return (*group)->type == GroupType::classic ? check_classic(**group, r, transactional) : check_by_epoch(world, **group, r, transactional);
 }
 
-void refuse(World& world, Broker& broker, const Asker& asker, const WriteReply& told, ErrorCode error) {
-  if (asker.request) return wire::groups::say_written(world, broker, asker, told, error);
-  answer(world, node(broker.id), asker.from, asker.corr, msg::OffsetCommitAnswer{error});
-}
-
 bool expired(const World& world, const Broker& broker, const Group& group, const CommittedOffset& offset) {
   const std::int64_t now = wall_ms(world);
   if (offset.expires_ms >= 0) return now >= offset.expires_ms;
@@ -95,12 +90,7 @@ bool has_undecided(const State& s, const Group& group) {
 std::vector<GroupRecord> last_records(const World& world, const Group& group) {
   std::vector<GroupRecord> out;
   for (const auto& [tp, offset] : group.offsets) out.push_back(offset_record(world, group, tp, nullptr));
-  if (group.type == GroupType::streams)
-    for (GroupRecord& r : streams_tombstones(group)) out.push_back(std::move(r));
-  else if (group.type != GroupType::classic)
-    for (GroupRecord& r : consumer_tombstones(group)) out.push_back(std::move(r));
-  else
-    out.push_back(group_tombstone(group));
+  for (GroupRecord& r : tombstones_of(group)) out.push_back(std::move(r));
   return out;
 }
 
@@ -122,11 +112,11 @@ void report_expired(World& world, const Broker& broker, const std::string& group
 void commit(World& world, Broker& broker, const CommitRequest& request, const Asker& asker, WriteReply told) {
   Group* group = nullptr;
   if (const ErrorCode error = check_commit(world, broker, request, &group); error != ErrorCode::NONE)
-    return refuse(world, broker, asker, told, error);
+    return wire::groups::say_written(world, broker, asker, told, error);
   if (request.producer_id < 0 && (group->state == GroupState::stable || group->state == GroupState::preparing_rebalance))
     if (Member* member = find_member(*group, request.member); member != nullptr && group->type == GroupType::classic)
       keep_alive(world, broker, *group, *member);
-  if (request.offsets.empty()) return refuse(world, broker, asker, told, ErrorCode::NONE);
+  if (request.offsets.empty()) return wire::groups::say_written(world, broker, asker, told, ErrorCode::NONE);
   PendingWrite write;
   write.kind = PendingWrite::Kind::offsets;
   write.group = group->id;
@@ -190,7 +180,7 @@ void delete_offsets(World& world, Broker& broker, Group& group, const std::vecto
   for (TopicPartition tp : which)
     if (group.offsets.contains(tp) || is_undecided(broker, group, tp)) records.push_back(offset_record(world, group, tp, nullptr));
   if (records.empty()) {
-    if (asker) refuse(world, broker, *asker, told, ErrorCode::NONE);
+    if (asker) wire::groups::say_written(world, broker, *asker, told, ErrorCode::NONE);
     return;
   }
   PendingWrite write;

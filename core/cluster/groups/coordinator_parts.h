@@ -107,7 +107,8 @@ void answer_syncing(World& world, const Broker& broker, const Group& group, Memb
 void drop_member(World& world, const Broker& broker, Group& group, const std::string& id);
 void on_join_timer(World& world, Broker& broker, Group& group);
 void on_sync_timer(World& world, Broker& broker, Group& group);
-void on_session_timer(World& world, Broker& broker, Group& group, const std::string& member);
+/// For a member of any type of group.
+void on_session_timer(World& world, Broker& broker, Group& group, Member& member);
 void on_pending_timer(World& world, Broker& broker, Group& group, const std::string& member);
 /// The assignment of a generation is written, or could not be.
 void on_assignment_stored(World& world, Broker& broker, Group& group, const PendingWrite& write, ErrorCode error);
@@ -162,7 +163,7 @@ namespace hw::wire::groups {
 /// Answers of real clients, in the version of their requests (core/cluster/apis/groups).
 void say_join(World& world, const Broker& broker, const coordinator::Asker& asker, const coordinator::JoinResult& result);
 void say_sync(World& world, const Broker& broker, const coordinator::Asker& asker, const coordinator::SyncResult& result);
-/// `told` where nothing failed, else that answer with the error in the places that had none.
+/// `told` where nothing failed, else that answer with the error in the places that had none. Also answers simulated consumers.
 void say_written(World& world, const Broker& broker, const coordinator::Asker& asker, const coordinator::WriteReply& told, ErrorCode error);
 void say_beat(World& world, const Broker& broker, const coordinator::Asker& asker, const coordinator::ConsumerBeatResult& result);
 void say_deleted(World& world, const Broker& broker, const coordinator::Gather& gather);

@@ -3,7 +3,6 @@
 #pragma once
 
 #include <cstdint>
-#include <optional>
 #include <string>
 #include <vector>
 
@@ -14,16 +13,10 @@ namespace hw::coordinator {
 
 inline constexpr const char *kShareProtocol = "share", *kShareAssignor = "simple";
 
-struct ShareBeat {
-  std::string group, member, client, host;
-  std::int32_t connection = 0, epoch = 0;
-  std::optional<std::string> rack;                  // absent: as before
-  std::optional<std::vector<std::string>> topics;   // the same; sorted
-};
 /// One that nobody knows yet.
 Group& make_share_group(World& world, Broker& broker, const std::string& id);
 /// Answered at once or, where something is to be written, when it is.
-void share_heartbeat(World& world, Broker& broker, const ShareBeat& beat, const Asker& asker);
+void share_heartbeat(World& world, Broker& broker, const ConsumerBeat& beat, const Asker& asker);
 /// Share coordinators were told of partitions that members are to be given.
 void on_share_initialized(World& world, Broker& broker, const share::Gather& gather);
 /// What was begun by the coordinator before this one.

@@ -134,7 +134,7 @@ void on_message(World& world, Broker& broker, const msg::Message& m) {
     return answer(world, m, msg::LeaveAnswer{error != ErrorCode::NONE ? error : leavers.front().error});
   }
   if (const auto* q = get_if<msg::ShareHeartbeat>(&m.body))
-    return share_heartbeat(world, broker, {q->group, q->member, q->client, "/127.0.0.1", 0, q->epoch, std::nullopt, q->topics}, asker);
+    return share_heartbeat(world, broker, {{q->group, q->member, q->client, kHost, 0, q->epoch}, {}, {}, q->topics}, asker);
   if (const auto* q = get_if<msg::ConsumerHeartbeat>(&m.body)) return on_consumer_beat(world, broker, asker, *q);
   if (const auto* q = get_if<msg::OffsetCommit>(&m.body)) return on_commit(world, broker, asker, *q);
   if (const auto* q = get_if<msg::OffsetFetch>(&m.body)) return on_fetch(world, broker, m, *q);

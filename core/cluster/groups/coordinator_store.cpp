@@ -16,7 +16,10 @@ namespace {
 void restore_group(World& world, Broker& broker, Group& group) {
   if (group.type == GroupType::share) return restore_share_group(world, broker, group);
   if (group.type == GroupType::consumer) return restore_consumer_group(world, broker, group);
-  if (group.type == GroupType::streams) return restore_streams_group(world, broker, group);
+  if (group.type == GroupType::streams) {
+    show_partitions(world, broker, group);
+    return restore_timers(world, broker, group);
+  }
   group.state = group.members.empty() ? GroupState::empty : GroupState::stable;
   for (Member& m : group.members) keep_alive(world, broker, group, m);
 }
@@ -107,16 +110,6 @@ void decide(State& s, std::int32_t partition, std::int64_t producer_id, bool com
       if (auto group = s.groups.find(id); group != s.groups.end())
         for (auto& [tp, offset] : offsets) group->second.offsets[tp] = std::move(offset);
   s.undecided.erase(it);
-}
-
-void answer_write(World& world, Broker& broker, const PendingWrite& write, ErrorCode told) {
-  if (!write.asker) return;
-  if (write.asker->request) return wire::groups::say_written(world, broker, *write.asker, write.reply, told);
-  if (const auto* beat = get_if<ConsumerBeatResult>(&write.reply)) {
-    ConsumerBeatResult out = told == ErrorCode::NONE ? *beat : ConsumerBeatResult{told, std::string(error_text(told)), "", 0, std::nullopt};
-    return wire::groups::say_beat(world, broker, *write.asker, out);
-  }
-  answer(world, node(broker.id), write.asker->from, write.asker->corr, msg::OffsetCommitAnswer{told});
 }
 
 }  // namespace
@@ -234,8 +227,8 @@ void on_committed(World& world, Broker& broker, std::int64_t tag, ErrorCode erro
   Group* group = find_group(broker, write.group);
   if (group != nullptr && error == ErrorCode::NONE && write.producer_id < 0)
     for (const auto& [tp, offset] : write.offsets) group->offsets[tp] = offset;
-  if (write.kind == PendingWrite::Kind::offsets || write.kind == PendingWrite::Kind::answer)
-    answer_write(world, broker, write, told);
+  if (write.asker && (write.kind == PendingWrite::Kind::offsets || write.kind == PendingWrite::Kind::answer))
+    wire::groups::say_written(world, broker, *write.asker, write.reply, told);
   if (write.kind == PendingWrite::Kind::joined) on_joined_stored(world, broker, group, write, told);
   if (write.gather != 0) gather_done(world, broker, write.gather, write.group, told);
   if (write.kind == PendingWrite::Kind::assignment && group != nullptr) on_assignment_stored(world, broker, *group, write, told);

@@ -19,10 +19,6 @@ using wire::groups::say_streams_beat;
 // Groups of Kafka 4.4 begin with this epoch.
 constexpr std::int32_t kFirstEpoch = 1;
 
-Duration session_of_streams(const World& world, const Broker& broker, const std::string& group) {
-  return millis(group_number(world, group, "streams.session.timeout.ms", broker.config.streams_session.ms()));
-}
-
 template <class T>
 bool differs(const std::optional<T>& told, const T& known) {
   return told && *told != known;
@@ -39,7 +35,7 @@ Refusal find_draft(const World& world, const Broker& broker, const StreamsBeat& 
     return {};
   }
   if (group != nullptr && !(joins && group->type == GroupType::classic && is_empty(*group)))
-    return {ErrorCode::GROUP_ID_NOT_FOUND, fmt::format("Group {} is not a streams group.", beat.group)};
+    return no_such_group(beat.group, group, GroupType::streams);
   // An empty classic group becomes a streams group; its offsets stay.
   if (group != nullptr && !group->protocol_type.empty()) draft.records.push_back(group_tombstone(*group));
   Group& g = draft.group;
@@ -67,28 +63,12 @@ Refusal check_epoch(const Member& m, const StreamsBeat& beat) {
   return fenced_epoch("streams", beat.epoch, known);
 }
 
-// Who sends this, if it may; null: a new member.
-Refusal check_beat(Group& group, const StreamsBeat& beat, Member** member) {
-  if (!beat.instance) {
-    *member = find_member(group, beat.member);
-    if (*member != nullptr) return check_epoch(**member, beat);
-    return beat.epoch == kJoinEpoch ? Refusal{} : unknown_member(beat.group, beat.member);
-  }
-  *member = find_static(group, *beat.instance);
-  if (beat.epoch != kJoinEpoch) {
-    const Refusal bad = check_instance(*member, *beat.instance, beat.member);
-    return bad.error != ErrorCode::NONE ? bad : check_epoch(**member, beat);
-  }
-  if (*member == nullptr || (*member)->consumer.epoch == kLeaveStaticEpoch) return {};
-  return unreleased_instance(**member, *beat.instance, beat.member);
-}
-
 Refusal check_room(const Broker& broker, Group& group, const StreamsBeat& beat) {
   const std::int32_t most = broker.config.streams_max_size;
   if (beat.epoch != kJoinEpoch || static_cast<std::int32_t>(group.members.size()) < most || find_member(group, beat.member) != nullptr ||
       (beat.instance && find_static(group, *beat.instance) != nullptr))
     return {};
-  return {ErrorCode::GROUP_MAX_SIZE_REACHED, fmt::format("The streams group has reached its maximum capacity of {} members.", most)};
+  return group_full(GroupType::streams, most);
 }
 
 // Tasks that there are not.
@@ -126,29 +106,6 @@ struct Turn {
   }
 };
 
-Member& join_member(Turn& t, Member* known) {
-  Group& g = t.draft.group;
-  if (known == nullptr) {
-    Member& m = g.members.emplace_back();
-    m.id = t.beat.member;
-    m.client = t.beat.client;
-    m.instance = t.beat.instance;
-    m.consumer.previous_epoch = 0;
-    m.streams = std::make_shared<StreamsMember>();
-    t.cause = report_member(t.world, t.broker, g, m, "group.member.joined"_msg);
-    return m;
-  }
-  if (known->id == t.beat.member) return *known;
-  // A static member that comes back under another id: it gets what it had.
-  add_streams_tombstones(g, known->id, t.draft.records);
-  known->id = t.beat.member;
-  known->consumer.epoch = known->consumer.previous_epoch = 0;
-  known->consumer.rebalance_timer = known->session_timer = 0;
-  known->session_ends = kNever;
-  for (Kind kind : {Kind::streams_member, Kind::streams_target, Kind::streams_current}) t.draft.records.push_back(streams_member_record(g, *known, kind));
-  return *known;
-}
-
 /// Takes over what the heartbeat says of the member.
 void take_over(Turn& t, Member& m, bool fresh) {
   const StreamsBeat& beat = t.beat;
@@ -169,7 +126,7 @@ void take_over(Turn& t, Member& m, bool fresh) {
   if (beat.tags) to.tags = *beat.tags;
   if (other_endpoint) to.endpoint = beat.endpoint;
   to.topology_epoch = topology;
-  t.draft.records.push_back(streams_member_record(t.draft.group, m, Kind::streams_member));
+  t.draft.records.push_back(member_record(t.draft.group, m, Kind::consumer_member));
   t.other_endpoint = other_endpoint;
   if (fresh)
     t.want(Text::of("group.rebalance.member_joined"_msg, beat.client));
@@ -181,9 +138,9 @@ Refusal take_topology(Turn& t) {
   Group& g = t.draft.group;
   const std::optional<Topology>& told = t.beat.topology;
   if (!g.streams->topology) {
-    if (!told) return {ErrorCode::UNKNOWN_SERVER_ERROR, std::string(error_text(ErrorCode::UNKNOWN_SERVER_ERROR))};
+    if (!told) return refusal_of(ErrorCode::UNKNOWN_SERVER_ERROR);
     edit(g.streams).topology = told;
-    t.draft.records.push_back(streams_topology_record(g));
+    t.draft.records.push_back(topology_record(g));
     return {};
   }
   if (!told || told->epoch < g.streams->topology->epoch || *told == *g.streams->topology) return {};
@@ -225,10 +182,7 @@ void bump(Turn& t) {
   StreamsGroup& s = edit(g.streams);
   s.validated_epoch = valid;
   s.configs = std::move(configs);
-  ++g.generation;
-  g.because = t.because;
-  if (t.cause.v != 0) g.cause = t.cause;  // else what made the group share out before
-  t.draft.records.push_back(streams_epoch_record(g));
+  raise_epoch(t.draft, t.because, t.cause.v != 0 ? t.cause : g.cause);  // without a cause of its own, that of the rebalance before
 }
 
 void make_target(World& world, Broker& broker, Draft& draft) {
@@ -239,8 +193,8 @@ void make_target(World& world, Broker& broker, Draft& draft) {
   make_streams_target(g);
   for (std::size_t i = 0; i < before.size(); ++i)
     if (g.members[i].streams->target != before[i]->target)
-      draft.records.push_back(streams_member_record(g, g.members[i], Kind::streams_target));
-  draft.records.push_back(streams_target_epoch_record(g));
+      draft.records.push_back(member_record(g, g.members[i], Kind::target));
+  draft.records.push_back(target_epoch_record(g));
   report_generation(world, broker, g);
 }
 
@@ -308,98 +262,27 @@ StreamsBeatResult result_of(Turn& t, const Member& m, bool changed) {
   return out;
 }
 
-PendingWrite answer_with(const Asker& asker, StreamsBeatResult told) {
-  PendingWrite write;
-  write.kind = PendingWrite::Kind::answer;
-  write.asker = asker;
-  write.reply = std::make_shared<const StreamsBeatResult>(std::move(told));
-  return write;
-}
-
-void start_streams_timers(World& world, Broker& broker, Group& group, Member& m, MemberStep before) {
-  m.session_timeout = session_of_streams(world, broker, group.id);
-  keep_alive(world, broker, group, m);
-  if (m.consumer.step != MemberStep::unrevoked)
-    m.consumer.rebalance_timer = 0;
-  else if (before != MemberStep::unrevoked || m.consumer.rebalance_timer == 0)
-    m.consumer.rebalance_timer = start_timer(world, broker, {PendingTimer::Kind::revoke, group.partition, group.id, m.id}, m.rebalance_timeout);
-}
-
-/// `keep` for a group that may not be there yet; one that could not be written is not there afterwards.
-ErrorCode keep_streams(World& world, Broker& broker, Draft draft, PendingWrite write) {
-  const std::string id = draft.group.id;
-  const bool fresh = find_group(broker, id) == nullptr;
-  show_partitions(world, broker, draft.group);
-  make_group(world, broker, id);
-  const ErrorCode error = keep(world, broker, id, std::move(draft), std::move(write));
-  if (fresh && error != ErrorCode::NONE) broker.groups.groups.erase(id);
-  return error;
-}
-
-/// Takes a member out for good: the others get its tasks at their next heartbeats.
-void fence_streams(World& world, Broker& broker, const Group& group, const std::string& member, Text because, EventSeq cause,
-                   PendingWrite write = {}) {
-  Draft draft{group, {}};
-  Group& g = draft.group;
-  add_streams_tombstones(g, member, draft.records);
-  std::erase_if(g.members, [&](const Member& m) { return m.id == member; });
-  ++g.generation;
-  g.because = std::move(because);
-  g.cause = cause;
-  draft.records.push_back(streams_epoch_record(g));
-  if (g.members.empty()) {
-    edit(g.streams).shutdown_by.clear();
-    g.assigned_ms = 0;
-    g.assignment_epoch = g.generation;
-    draft.records.push_back(streams_target_epoch_record(g));
-    report_generation(world, broker, g);
-  }
-  keep_streams(world, broker, std::move(draft), std::move(write));
-}
-
 void leave(World& world, Broker& broker, const StreamsBeat& beat, const Asker& asker) {
-  const auto refuse = [&](const Refusal& bad) {
-    StreamsBeatResult out;
-    out.error = bad.error;
-    out.text = bad.text;
-    say_streams_beat(world, broker, asker, out);
-  };
   Group* group = find_group(broker, beat.group);
-  if (group == nullptr || group->type != GroupType::streams)
-    return refuse({ErrorCode::GROUP_ID_NOT_FOUND, fmt::format("Group {} {}", beat.group, group == nullptr ? "not found." : "is not a streams group.")});
-  if (beat.shutdown && group->streams->shutdown_by.empty()) edit(group->streams).shutdown_by = beat.member;
-  Member* member = beat.instance ? find_static(*group, *beat.instance) : find_member(*group, beat.member);
-  const Refusal bad = beat.instance ? check_instance(member, *beat.instance, beat.member) : member == nullptr ? unknown_member(beat.group, beat.member) : Refusal{};
-  if (bad.error != ErrorCode::NONE) return refuse(bad);
-  StreamsBeatResult out;
-  out.member = beat.member;
-  out.epoch = beat.epoch;
-  if (beat.epoch == kLeaveStaticEpoch && beat.instance) {
-    // It will be back: its tasks wait for it as long as its session lasts.
-    report_member(world, broker, *group, *member, "group.member.left_temporarily"_msg);
-    Draft draft{*group, {}};
-    Member& m = *find_member(draft.group, beat.member);
-    m.consumer.epoch = kLeaveStaticEpoch;
-    m.consumer.rebalance_timer = 0;
-    StreamsMember& s = edit(m.streams);
-    s.revoking = {};
-    for (auto& [task, epoch] : s.assigned.active) epoch = 0;
-    draft.records.push_back(streams_member_record(draft.group, m, Kind::streams_current));
-    keep_streams(world, broker, std::move(draft), answer_with(asker, std::move(out)));
-    return;
-  }
-  const std::string id = member->id, client = member->client;
-  const EventSeq seq = report_member(world, broker, *group, *member, "group.member.left"_msg);
-  fence_streams(world, broker, *group, id, Text::of("group.rebalance.member_left"_msg, client), seq, answer_with(asker, std::move(out)));
+  if (beat.shutdown && group != nullptr && group->type == GroupType::streams && group->streams->shutdown_by.empty())
+    edit(group->streams).shutdown_by = beat.member;
+  leave_by_heartbeat(world, broker, GroupType::streams, beat, asker,
+                     std::make_shared<const StreamsBeatResult>(StreamsBeatResult{.member = beat.member, .epoch = beat.epoch}));
 }
 
 Refusal work(Turn& t, Member** member) {
   Group& g = t.draft.group;
   if (const Refusal full = check_room(t.broker, g, t.beat); full.error != ErrorCode::NONE) return full;
-  if (const Refusal bad = check_beat(g, t.beat, member); bad.error != ErrorCode::NONE) return bad;
+  if (const Refusal bad = find_sender(g, t.beat, member); bad.error != ErrorCode::NONE) return bad;
   const bool fresh = *member == nullptr, was_empty = g.members.empty();
-  if (t.beat.epoch == kJoinEpoch) *member = &join_member(t, *member);
+  if (!fresh)
+    if (const Refusal bad = check_epoch(**member, t.beat); bad.error != ErrorCode::NONE) return bad;
+  if (t.beat.epoch == kJoinEpoch) *member = &join_member(t.world, t.broker, t.draft, *member, t.beat, t.cause);
   Member& m = **member;
+  if (fresh) {
+    m.consumer.previous_epoch = 0;
+    m.streams = std::make_shared<StreamsMember>();
+  }
   take_over(t, m, fresh);
   if (const Refusal bad = take_topology(t); bad.error != ErrorCode::NONE) return bad;
   if (const Refusal bad = look_at_topics(t); bad.error != ErrorCode::NONE) return bad;
@@ -409,7 +292,7 @@ Refusal work(Turn& t, Member** member) {
   bump(t);
   share_out(t, was_empty);
   // While the first assignment waits, it has nothing, and is at the epoch before that.
-  if (reconcile_tasks(g, m, t.beat.owned)) t.draft.records.push_back(streams_member_record(g, m, Kind::streams_current));
+  if (reconcile_tasks(g, m, t.beat.owned)) t.draft.records.push_back(member_record(g, m, Kind::current));
   if (t.beat.shutdown && g.streams->shutdown_by.empty()) edit(g.streams).shutdown_by = m.id;
   return {};
 }
@@ -417,14 +300,8 @@ Refusal work(Turn& t, Member** member) {
 }  // namespace
 
 void streams_heartbeat(World& world, Broker& broker, const StreamsBeat& beat, const Asker& asker) {
-  const auto refuse = [&](const Refusal& bad) {
-    StreamsBeatResult out;
-    out.error = bad.error;
-    out.text = bad.text;
-    say_streams_beat(world, broker, asker, out);
-  };
-  if (const ErrorCode error = check_owner(world, broker, beat.group); error != ErrorCode::NONE)
-    return refuse({error, std::string(error_text(error))});
+  const auto refuse = [&](const Refusal& bad) { wire::groups::refuse_beat(world, broker, asker, bad); };
+  if (const ErrorCode error = check_owner(world, broker, beat.group); error != ErrorCode::NONE) return refuse(refusal_of(error));
   if (beat.epoch == kLeaveEpoch || beat.epoch == kLeaveStaticEpoch) return leave(world, broker, beat, asker);
   Turn t{world, broker, beat};
   if (const Refusal bad = find_draft(world, broker, beat, t.draft); bad.error != ErrorCode::NONE) return refuse(bad);
@@ -437,9 +314,8 @@ void streams_heartbeat(World& world, Broker& broker, const StreamsBeat& beat, co
   const StreamsBeatResult result = result_of(t, *m, changed);
   const ConfiguredTopology configured = *t.draft.group.streams->configured;
   const bool writes = !t.draft.records.empty();
-  if (keep_streams(world, broker, std::move(t.draft), answer_with(asker, result)) != ErrorCode::NONE) return;
-  if (Group* now = find_group(broker, beat.group))
-    if (Member* member = find_member(*now, result.member)) start_streams_timers(world, broker, *now, *member, step);
+  if (keep(world, broker, std::move(t.draft), answer_with(asker, std::make_shared<const StreamsBeatResult>(result))) != ErrorCode::NONE) return;
+  start_timers(world, broker, beat.group, result.member, step);
   if (!writes) say_streams_beat(world, broker, asker, result);
   create_missing(world, broker, configured, world.cause);
 }
@@ -449,29 +325,7 @@ void on_streams_delay_timer(World& world, Broker& broker, Group& group) {
   if (group.members.empty() || group.generation <= group.assignment_epoch || !group.streams->configured) return;
   Draft draft{group, {}};
   make_target(world, broker, draft);
-  keep_streams(world, broker, std::move(draft), {});
-}
-
-void on_streams_session_timer(World& world, Broker& broker, Group& group, Member& member) {
-  if (member.session_ends > world.now()) {
-    member.session_timer = start_timer(world, broker, {PendingTimer::Kind::session, group.partition, group.id, member.id},
-                                       member.session_ends - world.now());
-    return;
-  }
-  const std::string span = shown(member.session_timeout), id = member.id;
-  Text because = Text::of("streams.rebalance.session_timeout"_msg, member.client, span);
-  const EventSeq seq = report_silent(world, broker, group, member, "streams.member.evicted.session_timeout"_msg, span);
-  fence_streams(world, broker, group, id, std::move(because), seq);
-}
-
-void on_streams_revoke_timer(World& world, Broker& broker, Group& group, Member& member) {
-  member.consumer.rebalance_timer = 0;
-  if (member.consumer.step != MemberStep::unrevoked) return;
-  const std::string id = member.id;
-  Text because = Text::of("streams.rebalance.revocation_timeout"_msg, member.client);
-  const EventSeq seq = report_silent(world, broker, group, member, "group.member.evicted.revocation_timeout"_msg,
-                                     shown(member.rebalance_timeout));
-  fence_streams(world, broker, group, id, std::move(because), seq);
+  keep(world, broker, std::move(draft), {});
 }
 
 }  // namespace hw::coordinator

@@ -16,15 +16,11 @@ namespace hw::coordinator {
 /// The one that Kafka has for streams groups.
 inline constexpr const char* kStreamsAssignor = "sticky";
 
-struct StreamsBeat {
-  std::string group, member, client, host;
-  std::int32_t connection = 0;
-  std::int32_t epoch = 0, endpoint_epoch = 0;
-  std::optional<std::string> instance;
+struct StreamsBeat : Beat {
+  std::int32_t endpoint_epoch = 0;
   bool shutdown = false;  // the whole application is to end
   // absent: as before
-  std::optional<std::string> rack, process;
-  std::optional<Duration> rebalance_timeout;
+  std::optional<std::string> process;
   std::optional<Topology> topology;
   std::optional<Tasks> owned;
   std::optional<Endpoint> endpoint;
@@ -35,8 +31,6 @@ struct StreamsBeat {
 // --- coordinator_streams.cpp ----------------------------------------------------------------------------------------------
 /// Answered at once or, where something is to be written, when it is.
 void streams_heartbeat(World& world, Broker& broker, const StreamsBeat& beat, const Asker& asker);
-void on_streams_session_timer(World& world, Broker& broker, Group& group, Member& member);
-void on_streams_revoke_timer(World& world, Broker& broker, Group& group, Member& member);
 /// The group has waited long enough for more members (group.streams.initial.rebalance.delay.ms).
 void on_streams_delay_timer(World& world, Broker& broker, Group& group);
 
@@ -63,16 +57,7 @@ void make_streams_target(Group& group);
 bool reconcile_tasks(const Group& group, Member& member, const std::optional<Tasks>& owned);
 
 // --- coordinator_streams_store.cpp ---------------------------------------------------------------------------------------------
-GroupRecord streams_epoch_record(const Group& group);
-GroupRecord streams_target_epoch_record(const Group& group);
-GroupRecord streams_topology_record(const Group& group);
-GroupRecord streams_member_record(const Group& group, const Member& member, GroupRecord::Kind kind);
-void add_streams_tombstones(const Group& group, const std::string& member, std::vector<GroupRecord>& records);
-/// The records that end the group, without its offsets.
-std::vector<GroupRecord> streams_tombstones(const Group& group);
 void apply_streams_record(Group& group, const GroupRecord& record);
-/// Its timers, after its log was read.
-void restore_streams_group(World& world, Broker& broker, Group& group);
 /// The value as Kafka would write it (StreamsCoordinatorRecordHelpers).
 std::string streams_value(const GroupRecord& record);
 

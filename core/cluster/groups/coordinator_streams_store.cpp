@@ -1,8 +1,7 @@
-// Records of streams groups: made, written as Kafka writes them (StreamsCoordinatorRecordHelpers), and read back.
+// Records of streams groups: written as Kafka writes them (StreamsCoordinatorRecordHelpers), and read back.
 #include <algorithm>
 
 #include "core/cluster/groups/coordinator_streams.h"
-#include "core/cluster/world/group_settings.h"
 #include "core/cluster/world/world.h"
 #include "core/protocol/generated/streams_log.h"
 #include "core/protocol/message.h"
@@ -12,30 +11,6 @@ namespace hw::coordinator {
 namespace {
 
 using Kind = GroupRecord::Kind;
-
-GroupRecord group_part(const Group& group, Kind kind, std::int32_t number) {
-  GroupRecord r;
-  r.kind = kind;
-  r.group = group.id;
-  r.generation = number;
-  r.assigned_ms = group.assigned_ms;
-  r.streams_group = group.streams;
-  return r;
-}
-
-GroupRecord streams_tombstone(const Group& group, Kind kind, const std::string& member) {
-  GroupRecord r;
-  r.kind = kind;
-  r.group = group.id;
-  r.tombstone = true;
-  if (member.empty()) return r;
-  auto who = std::make_shared<ConsumerMemberRecord>();
-  who->id = member;
-  r.consumer = std::move(who);
-  return r;
-}
-
-// --- bytes ------------------------------------------------------------------------------------------------------------------
 
 template <class M>
 std::string versioned(const M& message) {
@@ -172,40 +147,6 @@ std::string streams_value(const GroupRecord& r) {
   return versioned(out);
 }
 
-GroupRecord streams_epoch_record(const Group& group) { return group_part(group, Kind::streams_epoch, group.generation); }
-GroupRecord streams_target_epoch_record(const Group& group) { return group_part(group, Kind::streams_target_epoch, group.assignment_epoch); }
-GroupRecord streams_topology_record(const Group& group) { return group_part(group, Kind::streams_topology, 0); }
-
-GroupRecord streams_member_record(const Group& group, const Member& m, Kind kind) {
-  auto who = std::make_shared<ConsumerMemberRecord>();
-  who->id = m.id;
-  who->client = m.client;
-  who->host = m.host;
-  who->instance = m.instance;
-  who->rack = m.consumer.rack;
-  who->rebalance_timeout = m.rebalance_timeout;
-  who->epoch = m.consumer.epoch;
-  who->previous_epoch = m.consumer.previous_epoch;
-  who->step = static_cast<std::int8_t>(m.consumer.step);
-  GroupRecord r;
-  r.kind = kind;
-  r.group = group.id;
-  r.consumer = std::move(who);
-  r.streams_member = m.streams;
-  return r;
-}
-
-void add_streams_tombstones(const Group& group, const std::string& member, std::vector<GroupRecord>& records) {
-  for (Kind kind : {Kind::streams_current, Kind::streams_target, Kind::streams_member}) records.push_back(streams_tombstone(group, kind, member));
-}
-
-std::vector<GroupRecord> streams_tombstones(const Group& group) {
-  std::vector<GroupRecord> out;
-  for (const Member& m : group.members) add_streams_tombstones(group, m.id, out);
-  for (Kind kind : {Kind::streams_target_epoch, Kind::streams_epoch, Kind::streams_topology}) out.push_back(streams_tombstone(group, kind, ""));
-  return out;
-}
-
 namespace {
 
 void apply_member(Group& group, const GroupRecord& r) {
@@ -263,17 +204,6 @@ void apply_streams_record(Group& group, const GroupRecord& r) {
     s.validated_epoch = in.validated_epoch;
     s.configs = in.configs;
     s.seen = in.seen;
-  }
-}
-
-void restore_streams_group(World& world, Broker& broker, Group& group) {
-  show_partitions(world, broker, group);
-  for (Member& m : group.members) {
-    m.session_timeout = millis(group_number(world, group.id, "streams.session.timeout.ms", broker.config.streams_session.ms()));
-    keep_alive(world, broker, group, m);
-    if (m.consumer.step == MemberStep::unrevoked)
-      m.consumer.rebalance_timer =
-          start_timer(world, broker, {PendingTimer::Kind::revoke, group.partition, group.id, m.id}, m.rebalance_timeout);
   }
 }
 

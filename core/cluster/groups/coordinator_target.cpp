@@ -156,6 +156,16 @@ std::vector<TopicPartition> all_partitions(const World& world, const Group& grou
 
 namespace {
 
+/// A member of a share group has its target at once.
+bool reach_target(const World& world, const Group& group, Member& m) {
+  const std::set<TopicPartition> target = target_wanted(world, m);
+  if (m.consumer.epoch == group.assignment_epoch) return std::erase_if(m.assignment, [&](TopicPartition tp) { return !target.contains(tp); }) > 0;
+  m.consumer.previous_epoch = m.consumer.epoch;
+  m.consumer.epoch = group.assignment_epoch;
+  m.assignment.assign(target.begin(), target.end());
+  return true;
+}
+
 // Only what share coordinators know can be read.
 void make_share_target(const World& world, Group& group) {
   group.assignor = kShareAssignor;
@@ -213,7 +223,17 @@ bool waits_for_others(const Group& group, const Member& m) {
   });
 }
 
+bool has_unassigned(const World& world, const Group& group) {
+  if (group.generation != group.assignment_epoch) return false;  // the assignment that is due will cover them
+  for (const TopicPartition tp : all_partitions(world, group))
+    if (group.initialized.contains(tp) &&
+        std::none_of(group.members.begin(), group.members.end(), [&](const Member& m) { return m.consumer.target.contains(tp); }))
+      return true;
+  return false;
+}
+
 bool reconcile(const World& world, const Group& group, Member& m, const std::optional<std::vector<TopicPartition>>& owned) {
+  if (group.type == GroupType::share) return reach_target(world, group, m);
   ConsumerMember& c = m.consumer;
   const std::set<TopicPartition> target = target_wanted(world, m);
   if (c.step == MemberStep::stable && c.epoch == group.assignment_epoch && std::ranges::includes(target, m.assignment)) return false;

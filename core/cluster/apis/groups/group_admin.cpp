@@ -110,7 +110,7 @@ protocol::DescribeGroupsResponse::Group describe_group(const World& world, const
     }
     // KIP-1043: a group that is not there is an error of its own.
     out.error_code = code(ErrorCode::GROUP_ID_NOT_FOUND);
-    out.error_message = fmt::format("Group {} {}", id, group == nullptr ? "not found." : "is not a classic group.");
+    out.error_message = coordinator::no_such_group(id, group, GroupType::classic).text;
     return out;
   }
   out.group_state = coordinator::state_name(group->state);

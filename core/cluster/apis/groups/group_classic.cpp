@@ -32,7 +32,7 @@ ErrorCode find_typed_group(const World& world, const Broker& broker, const std::
     *group = found;
     return ErrorCode::NONE;
   }
-  *text = fmt::format("Group {} {}", id, found == nullptr ? "not found." : fmt::format("is not a {} group.", coordinator::type_name(type)));
+  *text = coordinator::no_such_group(id, found, type).text;
   return ErrorCode::GROUP_ID_NOT_FOUND;
 }
 

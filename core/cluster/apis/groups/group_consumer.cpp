@@ -8,7 +8,7 @@
 #include "core/cluster/apis/shared/answer_room.h"
 #include "core/cluster/apis/shared/clients.h"
 #include "core/cluster/broker/broker.h"
-#include "core/cluster/groups/coordinator_consumer.h"
+#include "core/cluster/groups/coordinator_streams.h"
 #include "core/cluster/world/views.h"
 #include "core/protocol/generated/consumer_groups.h"
 #include "core/protocol/generated/share_groups.h"
@@ -45,22 +45,16 @@ const char* request_fault(const Request& in, std::int16_t version) {
   return in.member_epoch == coordinator::kJoinEpoch ? join_fault(in) : nullptr;
 }
 
-coordinator::ConsumerBeatResult check(const Request& in, std::int16_t version) {
-  coordinator::ConsumerBeatResult out;
-  if (const char* fault = request_fault(in, version)) {
-    out.error = ErrorCode::INVALID_REQUEST;
-    out.text = fault;
-  } else if (in.server_assignor && !coordinator::is_known_assignor(*in.server_assignor)) {
-    out.error = ErrorCode::UNSUPPORTED_ASSIGNOR;
-    out.text = fmt::format("ServerAssignor {} is not supported. Supported assignors: {}.", *in.server_assignor,
-                           fmt::join(coordinator::kAssignors, ", "));
-  } else if (in.subscribed_topic_regex && !in.subscribed_topic_regex->empty()) {
-    if (const auto fault_found = coordinator::regex_fault(*in.subscribed_topic_regex)) {
-      out.error = ErrorCode::INVALID_REGULAR_EXPRESSION;
-      out.text = fmt::format("SubscribedTopicRegex `{}` is not a valid regular expression: {}.", *in.subscribed_topic_regex, *fault_found);
-    }
-  }
-  return out;
+coordinator::Refusal check(const Request& in, std::int16_t version) {
+  if (const char* fault = request_fault(in, version)) return {ErrorCode::INVALID_REQUEST, fault};
+  if (in.server_assignor && !coordinator::is_known_assignor(*in.server_assignor))
+    return {ErrorCode::UNSUPPORTED_ASSIGNOR,
+            fmt::format("ServerAssignor {} is not supported. Supported assignors: {}.", *in.server_assignor, fmt::join(coordinator::kAssignors, ", "))};
+  if (in.subscribed_topic_regex && !in.subscribed_topic_regex->empty())
+    if (const auto fault = coordinator::regex_fault(*in.subscribed_topic_regex))
+      return {ErrorCode::INVALID_REGULAR_EXPRESSION,
+              fmt::format("SubscribedTopicRegex `{}` is not a valid regular expression: {}.", *in.subscribed_topic_regex, *fault)};
+  return {};
 }
 
 // Partitions of topics that are gone are nobody's any more.
@@ -152,10 +146,16 @@ void say_beat(World& world, const Broker& broker, const coordinator::Asker& aske
   say<Response>(world, caller_of(broker, asker), result);
 }
 
+void refuse_beat(World& world, const Broker& broker, const coordinator::Asker& asker, const coordinator::Refusal& refusal) {
+  if (asker.request && asker.request->api == protocol::ApiKey::streams_group_heartbeat)
+    return say_streams_beat(world, broker, asker, {refusal.error, refusal.text});
+  say_beat(world, broker, asker, {refusal.error, refusal.text});
+}
+
 static void consumer_heartbeat(World& world, Broker& broker, const Caller& caller) {
   const auto& in = caller.body<Request>();
   if (const auto bad = check(in, caller.version()); bad.error != ErrorCode::NONE)
-    return say_beat(world, broker, asker_of(caller), bad);
+    return refuse_beat(world, broker, asker_of(caller), bad);
   auto out = beat_of<coordinator::ConsumerBeat>(world, caller, in);
   if (out.member.empty()) out.member = coordinator::random_uuid(world);
   out.instance = in.instance_id;

@@ -316,17 +316,10 @@ void tell(World& world, Broker& broker, const txn::CommitOffsets& asked, const t
 }
 
 void say_written(World& world, const Broker& broker, const coordinator::Asker& asker, const coordinator::WriteReply& told, ErrorCode error) {
-  if (const auto* beat = get_if<coordinator::ConsumerBeatResult>(&told)) {
-    if (error == ErrorCode::NONE) return say_beat(world, broker, asker, *beat);
-    return say_beat(world, broker, asker, {error, std::string(error_text(error)), "", 0, std::nullopt});
-  }
-  if (const auto* beat = get_if<std::shared_ptr<const coordinator::StreamsBeatResult>>(&told)) {
-    if (error == ErrorCode::NONE) return say_streams_beat(world, broker, asker, **beat);
-    coordinator::StreamsBeatResult failed;
-    failed.error = error;
-    failed.text = std::string(error_text(error));
-    return say_streams_beat(world, broker, asker, failed);
-  }
+  if (error != ErrorCode::NONE && !holds_alternative<coordinator::OffsetsReply>(told)) return refuse_beat(world, broker, asker, coordinator::refusal_of(error));
+  if (const auto* beat = get_if<coordinator::ConsumerBeatResult>(&told)) return say_beat(world, broker, asker, *beat);
+  if (const auto* beat = get_if<std::shared_ptr<const coordinator::StreamsBeatResult>>(&told)) return say_streams_beat(world, broker, asker, **beat);
+  if (!asker.request) return answer(world, node(broker.id), asker.from, asker.corr, msg::OffsetCommitAnswer{error});
   const auto& offsets = get<coordinator::OffsetsReply>(told);
   const Caller caller = caller_of(broker, asker);
   switch (caller.request->api) {

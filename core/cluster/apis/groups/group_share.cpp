@@ -74,13 +74,11 @@ std::int64_t lag_of(const World& world, TopicPartition tp, const share::Kept& ke
 
 static void share_heartbeat(World& world, Broker& broker, const Caller& caller) {
   const auto& in = caller.body<protocol::ShareGroupHeartbeatRequest>();
-  const auto refuse = [&](ErrorCode error, const char* text) {
-    say_beat(world, broker, asker_of(caller), {error, text == nullptr ? std::string(error_text(error)) : text, "", 0, std::nullopt});
-  };
-  if (!world.preset.has(Rule::share_groups)) return refuse(ErrorCode::UNSUPPORTED_VERSION, nullptr);
-  if (in.member_id.empty()) return refuse(ErrorCode::INVALID_REQUEST, nullptr);
-  if (const char* fault = share_fault(in)) return refuse(ErrorCode::INVALID_REQUEST, fault);
-  auto out = beat_of<coordinator::ShareBeat>(world, caller, in);
+  const auto refuse = [&](const coordinator::Refusal& bad) { refuse_beat(world, broker, asker_of(caller), bad); };
+  if (!world.preset.has(Rule::share_groups)) return refuse(coordinator::refusal_of(ErrorCode::UNSUPPORTED_VERSION));
+  if (in.member_id.empty()) return refuse(coordinator::refusal_of(ErrorCode::INVALID_REQUEST));
+  if (const char* fault = share_fault(in)) return refuse({ErrorCode::INVALID_REQUEST, fault});
+  auto out = beat_of<coordinator::ConsumerBeat>(world, caller, in);
   out.topics = in.subscribed_topic_names;
   if (out.topics) std::sort(out.topics->begin(), out.topics->end());
   coordinator::share_heartbeat(world, broker, out, asker_of(caller));

@@ -20,22 +20,16 @@ namespace {
 using StreamsRequest = protocol::StreamsGroupHeartbeatRequest;
 using StreamsResponse = protocol::StreamsGroupHeartbeatResponse;
 using StreamsDescribed = protocol::StreamsGroupDescribeResponse;
+using coordinator::Refusal;
 using coordinator::StreamsBeatResult;
 using coordinator::TaskId;
 
 constexpr std::int8_t kNoDescriptionStored = 1;  // TopologyDescriptionStatus
 
-StreamsBeatResult refusal(ErrorCode error, std::string text) {
-  StreamsBeatResult out;
-  out.error = error;
-  out.text = std::move(text);
-  return out;
-}
-
 // --- is the request as it must be? ------------------------------------------------------------------------------------------
 
 // What no topology may name, whatever topics there are.
-StreamsBeatResult check_topics(const StreamsRequest::Topology& topology) {
+Refusal check_topics(const StreamsRequest::Topology& topology) {
   std::vector<std::string> names;
   const auto add = [&](const std::string& name) {
     if (std::find(names.begin(), names.end(), name) == names.end()) names.push_back(name);
@@ -52,20 +46,20 @@ StreamsBeatResult check_topics(const StreamsRequest::Topology& topology) {
     return out;
   };
   if (const auto own = listed(is_internal_topic); !own.empty())
-    return refusal(ErrorCode::STREAMS_INVALID_TOPOLOGY,
-                   fmt::format("Use of Kafka internal topics {} in a Kafka Streams topology is prohibited.", fmt::join(own, ",")));
+    return Refusal{ErrorCode::STREAMS_INVALID_TOPOLOGY,
+                   fmt::format("Use of Kafka internal topics {} in a Kafka Streams topology is prohibited.", fmt::join(own, ","))};
   if (const auto odd = listed([](const std::string& name) { return !check_topic_name(name).ok(); }); !odd.empty())
-    return refusal(ErrorCode::STREAMS_INVALID_TOPOLOGY, fmt::format("Topic names {} are not valid topic names.", fmt::join(odd, ",")));
+    return Refusal{ErrorCode::STREAMS_INVALID_TOPOLOGY, fmt::format("Topic names {} are not valid topic names.", fmt::join(odd, ","))};
   return {};
 }
 
 // throwIfInvalidTopology
-StreamsBeatResult check_changelogs(const StreamsRequest::Topology& topology) {
+Refusal check_changelogs(const StreamsRequest::Topology& topology) {
   for (const auto& part : topology.subtopologies)
     for (const auto& topic : part.state_changelog_topics)
       if (topic.partitions != 0)
-        return refusal(ErrorCode::STREAMS_INVALID_TOPOLOGY, fmt::format("Changelog topic {} must have an undefined partition count, but it is set to {}.",
-                                                                        topic.name, topic.partitions));
+        return Refusal{ErrorCode::STREAMS_INVALID_TOPOLOGY, fmt::format("Changelog topic {} must have an undefined partition count, but it is set to {}.",
+                                                                        topic.name, topic.partitions)};
   return {};
 }
 
@@ -85,8 +79,8 @@ const char* join_fault(const StreamsRequest& in) {
 }
 
 // throwIfStreamsGroupHeartbeatRequestIsInvalid and what stands before it.
-StreamsBeatResult check(const StreamsRequest& in) {
-  const auto wrong = [](std::string text) { return refusal(ErrorCode::INVALID_REQUEST, std::move(text)); };
+Refusal check(const StreamsRequest& in) {
+  const auto wrong = [](std::string text) { return Refusal{ErrorCode::INVALID_REQUEST, std::move(text)}; };
   if (in.topology) {
     if (auto bad = check_topics(*in.topology); bad.error != ErrorCode::NONE) return bad;
     for (const auto& part : in.topology->subtopologies)
@@ -278,7 +272,7 @@ void say_streams_beat(World& world, const Broker& broker, const coordinator::Ask
 
 static void streams_heartbeat(World& world, Broker& broker, const Caller& caller) {
   const auto& in = caller.body<StreamsRequest>();
-  if (const auto bad = check(in); bad.error != ErrorCode::NONE) return say_streams_beat(world, broker, asker_of(caller), bad);
+  if (const auto bad = check(in); bad.error != ErrorCode::NONE) return refuse_beat(world, broker, asker_of(caller), bad);
   auto out = beat_of<coordinator::StreamsBeat>(world, caller, in);
   out.endpoint_epoch = in.endpoint_information_epoch;
   out.instance = in.instance_id;

@@ -7,7 +7,7 @@
 
 #include "core/cluster/apis/shared/answer_room.h"
 #include "core/cluster/apis/shared/wire.h"
-#include "core/cluster/groups/coordinator_parts.h"
+#include "core/cluster/groups/coordinator_consumer.h"
 
 namespace hw::wire::groups {
 
