@@ -235,18 +235,12 @@ std::vector<std::pair<QString, cmd::Why>> Report::questions(const api::Snapshot&
     for (const auto& l : p.lost) {
       const auto topic = findTopic(s, l.partition.topic);
       if (!topic || out.size() >= kDetailsMax) continue;
-      cmd::Why why;
-      why.about = cmd::Why::About::lost;
-      why.partition = {topic->name, l.partition.partition.v};
-      why.offset = l.first;
+      const cmd::Why why{.about = cmd::Why::About::lost, .partition = {topic->name, l.partition.partition.v}, .offset = l.first};
       out.emplace_back(tr("%1: %n record(s) in %2, starting at offset %3", nullptr, text::plural(l.count)).arg(qs(p.name), qs(l.partition_name), text::number(l.first.v)), why);
     }
   const auto error = [&out](const std::string& client, const std::string& name) {
     if (name.empty() || out.size() >= 2 * kDetailsMax) return;
-    cmd::Why why;
-    why.about = cmd::Why::About::error;
-    why.client = client;
-    out.emplace_back(qs(client) + QStringLiteral(": ") + qs(name), why);
+    out.emplace_back(qs(client) + QStringLiteral(": ") + qs(name), cmd::Why{.about = cmd::Why::About::error, .client = client});
   };
   for (const auto& p : s.producers) error(p.name, p.last_error);
   for (const auto& c : s.consumers) error(c.name, c.last_error);

@@ -69,9 +69,7 @@ void Focus::pickEvent(EventSeq seq) {
   const Event event = *found;
   panels_.events().reveal(seq);
   panels_.why().showChain(model.chain(seq));
-  cmd::Why question;
-  question.event = seq;
-  askWhy(question);
+  askWhy({.event = seq});
   const auto& s = *bridge_.current();
   if (event.partition.topic.v >= 0 && findPartition(s, event.partition)) {
     const bool replica = event.broker != kNoBroker && (event.kind == EventKind::truncated || event.kind == EventKind::replica_fault);
@@ -102,12 +100,8 @@ void Focus::replayWithout(EventSeq action) {
 }
 
 void Focus::askWhyLost(TopicPartition partition, Offset first) {
-  cmd::Why question;
-  question.about = cmd::Why::About::lost;
   const auto topic = findTopic(*bridge_.current(), partition.topic);
-  question.partition = {topic ? topic->name : std::string(), partition.partition.v};
-  question.offset = first;
-  askWhy(question);
+  askWhy({.about = cmd::Why::About::lost, .partition = {topic ? topic->name : std::string(), partition.partition.v}, .offset = first});
 }
 
 void Focus::showMoment(Time at, EventSeq event) {

@@ -22,18 +22,15 @@ class ClusterPage : public InspectorPage {
  public:
   ClusterPage(HostBridge& b, QWidget* parent) : InspectorPage(b, parent) {
     setTitle(tr("Cluster"));
-    form_ = new KeyValueForm(this);
-    box()->addWidget(form_);
+    form_ = form();
     bring_ = action(tr("&Bring all back"), [] { return Command{cmd::BringBack{}}; });
-    remedies_ = new RemedyList(this);
-    box()->addWidget(remedies_);
+    remedies_ = add(new RemedyList(this));
     QObject::connect(remedies_, &RemedyList::lineRequested, this, &ClusterPage::consoleRequested);
-    auto* hint = wrappingLabel(tr("Click a broker, replica, record, client, link or packet to inspect it."), "small", this);
-    box()->addWidget(hint);
+    add(wrappingLabel(tr("Click a broker, replica, record, client, link or packet to inspect it."), "small", this));
   }
   void refresh(const api::Snapshot& s) override {
     int up = 0, partitions = 0, under = 0, below = 0, offline = 0, no_answer = 0, unclean = 0;
-    for (const auto& b : s.brokers) up += b->state == api::BrokerState::running && b->registration == api::Registration::unfenced;
+    for (const auto& b : s.brokers) up += api::is_up(*b);
     for (const auto& t : s.topics) {
       if (t->internal) continue;
       unclean += t->unclean_enabled;
@@ -94,8 +91,7 @@ class BrokerPage : public InspectorPage {
  public:
   BrokerPage(BrokerId id, HostBridge& b, QWidget* parent) : InspectorPage(b, parent), id_(id) {
     setTitle(tr("Broker %1").arg(id.v));
-    form_ = new KeyValueForm(this);
-    box()->addWidget(form_);
+    form_ = form();
     buildAlarm();
     const auto verb = [this](cmd::BrokerVerb v) { return [this, v] { return Command{cmd::BrokerAction{v, id_, 0}}; }; };
     stop_ = action(tr("&Stop (controlled shutdown)"), verb(cmd::BrokerVerb::stop));
@@ -107,20 +103,12 @@ class BrokerPage : public InspectorPage {
     resume_ = action(tr("&Resume"), verb(cmd::BrokerVerb::resume));
     start_ = action(tr("S&tart"), verb(cmd::BrokerVerb::start));
     section(tr("Faults"));
-    lag_ = new SpanSlider(tr("fetch delay"), secs(60), this);
-    disk_ = new SpanSlider(tr("disk delay"), secs(10), this);
-    box()->addWidget(lag_);
-    box()->addWidget(disk_);
-    QObject::connect(lag_, &SpanSlider::chosen, this, [this](Duration d) { emit commandRequested(cmd::LagBroker{id_, d}); });
-    QObject::connect(disk_, &SpanSlider::chosen, this, [this](Duration d) { emit commandRequested(cmd::SlowDisk{id_, d}); });
-    storage_ = new StorageSection(id, [this](const Command& command) { emit commandRequested(command); }, this);
-    box()->addWidget(storage_);
+    lag_ = slider(tr("fetch delay"), secs(60), [this](Duration d) { return cmd::LagBroker{id_, d}; });
+    disk_ = slider(tr("disk delay"), secs(10), [this](Duration d) { return cmd::SlowDisk{id_, d}; });
+    storage_ = add(new StorageSection(id, [this](const Command& command) { emit commandRequested(command); }, this));
     section(tr("Session"));
-    session_ = new KeyValueForm(this);
-    box()->addWidget(session_);
-    auto* configs = button(tr("Show all settings"));
-    QObject::connect(configs, &ReasonButton::clicked, this,
-                     [this] { emit consoleRequested(QStringLiteral("configs broker %1").arg(id_.v)); });
+    session_ = form();
+    button(tr("Show all settings"), [this] { emit consoleRequested(QStringLiteral("configs broker %1").arg(id_.v)); });
   }
 
   void refresh(const api::Snapshot& s) override {
@@ -166,7 +154,7 @@ class BrokerPage : public InspectorPage {
 
  private:
   void buildAlarm() {
-    alarm_ = new QFrame(this);
+    alarm_ = add(new QFrame(this));
     alarm_->setProperty("role", "alarm");
     auto* inner = new QVBoxLayout(alarm_);
     inner->setContentsMargins(scaled(10), scaled(8), scaled(10), scaled(8));
@@ -176,8 +164,6 @@ class BrokerPage : public InspectorPage {
     inner->addWidget(head);
     died_ = new KeyValueForm(alarm_);
     inner->addWidget(died_);
-    box()->addWidget(alarm_);
-    QObject::connect(&Theme::instance(), &Theme::changed, head, [head] { setTone(head, Tone::loss); });
   }
 
   BrokerId id_;

@@ -18,51 +18,42 @@ namespace hw::ui {
 
 namespace {
 
-cmd::Why whyError(const std::string& client) {
-  cmd::Why question;
-  question.about = cmd::Why::About::error;
-  question.client = client;
-  return question;
-}
+/// What the pages of a producer and a consumer share.
+class ClientPage : public InspectorPage {
+ protected:
+  using InspectorPage::InspectorPage;
 
-QString transcriptWords() { return QCoreApplication::translate("ClientPages", "Request &transcript"); }
+  ReasonButton* whyErrorButton(const QString& text) {
+    return why(text, [this] { return cmd::Why{.about = cmd::Why::About::error, .client = name_}; });
+  }
 
-/// Makes the button show the transcript of whom `name` names then.
-ReasonButton* transcriptButton(QWidget& page, ReasonButton* made, HostBridge& bridge, const std::string& name) {
-  QObject::connect(made, &ReasonButton::clicked, &page, [&page, &bridge, &name] { (new TranscriptDialog(name, bridge, page.window()))->open(); });
-  return made;
-}
+  ReasonButton* transcriptButton() {
+    return button(QCoreApplication::translate("ClientPages", "Request &transcript"), [this] { (new TranscriptDialog(name_, bridge(), window()))->open(); });
+  }
 
-class ProducerPage : public InspectorPage {
+  std::string name_;
+};
+
+class ProducerPage : public ClientPage {
   Q_DECLARE_TR_FUNCTIONS(ProducerPage)
  public:
-  ProducerPage(ProducerIndex index, HostBridge& b, QWidget* parent) : InspectorPage(b, parent), index_(index) {
-    form_ = new KeyValueForm(this);
-    box()->addWidget(form_);
-    why_error_ = why(tr("&Explain last error"), [this] { return whyError(name_); });
-    why_lost_ = why(tr("Explain &lost records"), [this] {
-      cmd::Why question;
-      question.about = cmd::Why::About::lost;
-      question.partition = lost_in_;
-      question.offset = lost_first_;
-      return question;
-    });
-    again_ = button(tr("Replay with acks=&all"));
-    QObject::connect(again_, &ReasonButton::clicked, this, [this] {
+  ProducerPage(ProducerIndex index, HostBridge& b, QWidget* parent) : ClientPage(b, parent), index_(index) {
+    form_ = form();
+    why_error_ = whyErrorButton(tr("&Explain last error"));
+    why_lost_ = why(tr("Explain &lost records"), [this] { return lost_; });
+    again_ = button(tr("Replay with acks=&all"), [this] {
       bridge().replayWith(QStringLiteral("acks"), QStringLiteral("all"), this, [this](const api::CommandResult& r) { refused_ = r.ok ? QString() : coreSaid(r.error); });
     });
     own_ = section(tr("Settings (from the next batch)"));
-    settings_ = new ProducerForm(this);
-    box()->addWidget(settings_);
-    apply_ = button(tr("&Apply"));
-    QObject::connect(apply_, &ReasonButton::clicked, this, [this] {
+    settings_ = add(new ProducerForm(this));
+    apply_ = button(tr("&Apply"), [this] {
       emit commandRequested(cmd::ProducerSet{name_, settings_->changes()});
       settings_->accept();
       fitApply();
     });
     QObject::connect(settings_, &ProducerForm::changed, this, [this] { fitApply(); });
     stop_ = action(tr("&Stop"), [this] { return Command{cmd::ProducerStop{name_}}; }, true);
-    transcript_ = transcriptButton(*this, button(transcriptWords()), b, name_);
+    transcript_ = transcriptButton();
   }
   void refresh(const api::Snapshot& s) override {
     const auto* p = findProducer(s, index_);
@@ -99,8 +90,8 @@ class ProducerPage : public InspectorPage {
     again_->setReason(refused_);
     if (!p->lost.empty()) {
       const auto topic = findTopic(s, p->lost.back().partition.topic);
-      lost_in_ = {topic ? topic->name : std::string(), p->lost.back().partition.partition.v};
-      lost_first_ = p->lost.back().first;
+      lost_.partition = {topic ? topic->name : std::string(), p->lost.back().partition.partition.v};
+      lost_.offset = p->lost.back().first;
     }
     showSettings(*p);
     stop_->setReason(p->running ? QString() : tr("The producer is stopped. Its delivery report is kept."));
@@ -133,7 +124,6 @@ class ProducerPage : public InspectorPage {
                                                       : QString());
   }
   ProducerIndex index_;
-  std::string name_;
   bool running_ = true;
   KeyValueForm* form_;
   ProducerForm* settings_;
@@ -141,31 +131,24 @@ class ProducerPage : public InspectorPage {
   ReasonButton *apply_, *stop_, *why_error_, *why_lost_, *transcript_;
   ReasonButton* again_;
   QString refused_;  // why the same could not be run with another setting
-  cmd::PartitionName lost_in_;
-  Offset lost_first_;
+  cmd::Why lost_{.about = cmd::Why::About::lost};  // about the newest lost records
 };
 
-class ConsumerPage : public InspectorPage {
+class ConsumerPage : public ClientPage {
   Q_DECLARE_TR_FUNCTIONS(ConsumerPage)
  public:
-  ConsumerPage(ConsumerIndex index, HostBridge& b, QWidget* parent) : InspectorPage(b, parent), index_(index) {
-    form_ = new KeyValueForm(this);
-    box()->addWidget(form_);
-    work_ = new SpanSlider(tr("processing time per record"), secs(10), this);
-    box()->addWidget(work_);
-    QObject::connect(work_, &SpanSlider::chosen, this,
-                     [this](Duration work) { emit commandRequested(cmd::ConsumerSet{name_, {{"work.ms", std::to_string(work.ms())}}}); });
+  ConsumerPage(ConsumerIndex index, HostBridge& b, QWidget* parent) : ClientPage(b, parent), index_(index) {
+    form_ = form();
+    work_ = slider(tr("processing time per record"), secs(10),
+                   [this](Duration work) { return cmd::ConsumerSet{name_, {{"work.ms", std::to_string(work.ms())}}}; });
     about_assigned_ = section({});
-    assigned_ = new KeyValueForm(this);
-    box()->addWidget(assigned_);
-    none_ = wrappingLabel({}, "small", this);
-    box()->addWidget(none_);
-    why_error_ = why(tr("&Explain last error"), [this] { return whyError(name_); });
+    assigned_ = form();
+    none_ = add(wrappingLabel({}, "small", this));
+    why_error_ = whyErrorButton(tr("&Explain last error"));
     stop_ = action(tr("&Stop (leaves group)"), [this] { return Command{cmd::ConsumerStop{name_, false}}; });
     kill_ = action(tr("&Kill (crash)"), [this] { return Command{cmd::ConsumerStop{name_, true}}; }, true);
-    transcript_ = transcriptButton(*this, button(transcriptWords()), b, name_);
-    auto* group = button(tr("Go to the &group"));
-    QObject::connect(group, &ReasonButton::clicked, this, [this] { emit selectRequested(Selection::ofGroup(text::qs(group_))); });
+    transcript_ = transcriptButton();
+    button(tr("Go to the &group"), [this] { emit selectRequested(Selection::ofGroup(text::qs(group_))); });
   }
   void refresh(const api::Snapshot& s) override {
     const auto* c = findConsumer(s, index_);
@@ -240,7 +223,7 @@ class ConsumerPage : public InspectorPage {
     form_->setOrHide(tr("rejected"), counted ? text::number(c.rejected) : QString(), Tone::text);
   }
   ConsumerIndex index_;
-  std::string name_, group_;
+  std::string group_;
   QStringList shown_;
   KeyValueForm *form_, *assigned_;
   QLabel *none_, *about_assigned_;
@@ -253,16 +236,11 @@ class GroupPage : public InspectorPage {
  public:
   GroupPage(const QString& id, HostBridge& b, QWidget* parent) : InspectorPage(b, parent), id_(id) {
     setTitle(tr("Group %1").arg(id));
-    form_ = new KeyValueForm(this);
-    box()->addWidget(form_);
+    form_ = form();
     section(tr("Members and assignments"));
-    members_ = new KeyValueForm(this);
-    box()->addWidget(members_);
-    auto* show = button(tr("Describe &offsets"));
-    QObject::connect(show, &ReasonButton::clicked, this, [this] { emit consoleRequested(QStringLiteral("groups ") + id_); });
-    auto* go = button(tr("Go to the &coordinator"));
-    go_ = go;
-    QObject::connect(go, &ReasonButton::clicked, this, [this] { emit selectRequested(Selection::ofBroker(coordinator_)); });
+    members_ = form();
+    button(tr("Describe &offsets"), [this] { emit consoleRequested(QStringLiteral("groups ") + id_); });
+    go_ = button(tr("Go to the &coordinator"), [this] { emit selectRequested(Selection::ofBroker(coordinator_)); });
   }
   void refresh(const api::Snapshot& s) override {
     const api::GroupView* g = nullptr;

@@ -13,8 +13,7 @@ class ControllerPage : public InspectorPage {
  public:
   ControllerPage(std::int32_t id, HostBridge& b, QWidget* parent) : InspectorPage(b, parent), id_(id) {
     setTitle(tr("Controller %1").arg(id));
-    form_ = new KeyValueForm(this);
-    box()->addWidget(form_);
+    form_ = form();
     const auto verb = [this](cmd::BrokerVerb v) { return [this, v] { return Command{cmd::ControllerAction{v, id_}}; }; };
     stop_ = action(tr("&Stop (hands over leadership)"), verb(cmd::BrokerVerb::stop));
     kill_ = action(tr("&Kill (kill -9)"), verb(cmd::BrokerVerb::kill), true);
@@ -25,9 +24,7 @@ class ControllerPage : public InspectorPage {
     join_ = action(tr("Add as &voter"), [this] { return Command{cmd::ControllerAdd{id_, "voter"}}; });
     remove_ = action(tr("Rem&ove"), [this] { return Command{cmd::ControllerRemove{id_}}; }, true);
     section(tr("Faults"));
-    disk_ = new SpanSlider(tr("disk delay"), secs(10), this);
-    box()->addWidget(disk_);
-    QObject::connect(disk_, &SpanSlider::chosen, this, [this](Duration d) { emit commandRequested(cmd::SlowController{id_, d}); });
+    disk_ = slider(tr("disk delay"), secs(10), [this](Duration d) { return cmd::SlowController{id_, d}; });
   }
 
   void refresh(const api::Snapshot& s) override {

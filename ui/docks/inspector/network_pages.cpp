@@ -98,14 +98,11 @@ class LinkPage : public InspectorPage {
  public:
   LinkPage(NodeId from, NodeId to, HostBridge& b, QWidget* parent) : InspectorPage(b, parent), from_(from), to_(to) {
     setTitle(tr("Link"));
-    there_ = new Direction(from, to, this);
-    back_ = new Direction(to, from, this);
-    box()->addWidget(there_);
-    box()->addWidget(lineOf(this));
-    box()->addWidget(back_);
+    there_ = add(new Direction(from, to, this));
+    add(lineOf(this));
+    back_ = add(new Direction(to, from, this));
     section(tr("Both directions"));
-    auto* both = button(tr("&Cut both"), true);
-    QObject::connect(both, &ReasonButton::clicked, this, [this] { emit commandsRequested({cmd::LinkCut{from_, to_}, cmd::LinkCut{to_, from_}}); });
+    button(tr("&Cut both"), [this] { emit commandsRequested({cmd::LinkCut{from_, to_}, cmd::LinkCut{to_, from_}}); }, true);
     action(tr("&Heal all links"), [] { return Command{cmd::Heal{}}; });
   }
   void refresh(const api::Snapshot& s) override {
@@ -125,20 +122,17 @@ class PacketPage : public InspectorPage {
  public:
   PacketPage(MessageId id, HostBridge& b, QWidget* parent) : InspectorPage(b, parent), id_(id) {
     setTitle(tr("Packet %1").arg(id.v));
-    form_ = new KeyValueForm(this);
-    box()->addWidget(form_);
+    form_ = form();
     hold_ = action(tr("&Hold for 1 s"), [this] { return Command{cmd::HoldPacket{id_, secs(1)}}; });
     drop_ = action(tr("&Drop"), [this] { return Command{cmd::DropPacket{id_}}; }, true);
-    then_ = wrappingLabel({}, "dim", this);
-    box()->addWidget(then_);
+    then_ = add(wrappingLabel({}, "dim", this));
     section(tr("Fields"));
-    fields_ = makeOutputView(QPlainTextEdit::WidgetWidth, this);
+    fields_ = add(makeOutputView(QPlainTextEdit::WidgetWidth, this));
     fields_->setProperty("role", "code");
     fields_->setAccessibleName(tr("Packet fields"));
     fields_->setTabChangesFocus(true);
     fields_->setMinimumHeight(scaled(160));
     fields_->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
-    box()->addWidget(fields_);
     bridge().ask(cmd::Packet{id_}, this, [this](const api::CommandResult& r) {
       fields_->setPlainText(r.ok ? text::qs(r.output) : coreSaid(r.error));
     });

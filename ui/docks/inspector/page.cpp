@@ -31,28 +31,29 @@ bool InspectorPage::present(bool there, const QString& goneText) {
   return there;
 }
 
-QLabel* InspectorPage::section(const QString& text) {
-  auto* label = wrappingLabel(text, "section", this);
-  box_->addWidget(label);
-  return label;
+QLabel* InspectorPage::section(const QString& text) { return add(wrappingLabel(text, "section", this)); }
+
+KeyValueForm* InspectorPage::form() { return add(new KeyValueForm(this)); }
+
+SpanSlider* InspectorPage::slider(const QString& label, Duration max, std::function<Command(Duration)> make) {
+  auto* made = add(new SpanSlider(label, max, this));
+  connect(made, &SpanSlider::chosen, this, [this, make = std::move(make)](Duration span) { emit commandRequested(make(span)); });
+  return made;
 }
 
-ReasonButton* InspectorPage::button(const QString& text, bool danger) {
-  auto* made = new ReasonButton(text, this);
+ReasonButton* InspectorPage::button(const QString& text, std::function<void()> clicked, bool danger) {
+  auto* made = add(new ReasonButton(text, this));
   if (danger) made->button()->setProperty("role", "danger");
-  box_->addWidget(made);
+  connect(made, &ReasonButton::clicked, this, std::move(clicked));
   return made;
 }
 
 ReasonButton* InspectorPage::why(const QString& text, std::function<cmd::Why()> make) {
-  auto* made = button(text);
-  connect(made, &ReasonButton::clicked, this, [this, make = std::move(make)] { emit whyRequested(make()); });
-  return made;
+  return button(text, [this, make = std::move(make)] { emit whyRequested(make()); });
 }
 
 ReasonButton* InspectorPage::action(const QString& text, std::function<Command()> make, bool danger) {
-  auto* made = button(text, danger);
-  connect(made, &ReasonButton::clicked, this, [this, make] { emit commandRequested(make()); });
+  auto* made = button(text, [this, make] { emit commandRequested(make()); }, danger);
   made->setCopy([this, make] { return bridge_.toolLine(make()); });
   return made;
 }

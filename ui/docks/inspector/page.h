@@ -40,12 +40,20 @@ class InspectorPage : public QWidget {
   /// Shows or hides the sentence "... is gone"; true while the thing is there.
   bool present(bool there, const QString& goneText);
   QLabel* section(const QString& text);
-  ReasonButton* button(const QString& text, bool danger = false);
+  KeyValueForm* form();
+  /// A slider that sends the command `make` gives for the chosen span.
+  SpanSlider* slider(const QString& label, Duration max, std::function<Command(Duration)> make);
+  ReasonButton* button(const QString& text, std::function<void()> clicked, bool danger = false);
   /// A button that asks why.
   ReasonButton* why(const QString& text, std::function<cmd::Why()> make);
   /// A button that sends the command `make` gives; beside it one that copies what does the same on a real cluster.
   ReasonButton* action(const QString& text, std::function<Command()> make, bool danger = false);
-  QVBoxLayout* box() { return box_; }
+  /// Appends the widget to the page.
+  template <class Widget>
+  Widget* add(Widget* widget) {
+    box_->addWidget(widget);
+    return widget;
+  }
   HostBridge& bridge() { return bridge_; }
   /// May be null.
   const EventModel* events() const { return events_; }

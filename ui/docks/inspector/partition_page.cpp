@@ -21,6 +21,10 @@ namespace hw::ui {
 
 namespace {
 
+Command produceTen(const std::string& topic, std::optional<std::int32_t> partition) {
+  return cmd::Produce{.topic = topic, .partition = partition, .count = 10, .settings = {{"acks", "all"}}};
+}
+
 /// A labelled number with a button that applies it; shows the cluster's value until a person changes it.
 class NumberSetting : public QWidget {
  public:
@@ -101,23 +105,13 @@ class TopicPage : public InspectorPage {
   Q_DECLARE_TR_FUNCTIONS(TopicPage)
  public:
   TopicPage(TopicIndex topic, HostBridge& b, QWidget* parent) : InspectorPage(b, parent), topic_(topic) {
-    form_ = new KeyValueForm(this);
-    box()->addWidget(form_);
+    form_ = form();
     section(tr("Settings"));
-    settings_ = new TopicSettings(topic, this);
-    box()->addWidget(settings_);
+    settings_ = add(new TopicSettings(topic, this));
     section(tr("Actions"));
     action(tr("&Elect preferred leaders"), [this] { return Command{cmd::Elect{cmd::ElectionKind::preferred, name_, {}}}; });
-    produce_ = action(tr("&Produce 10 (acks=all)"), [this] {
-      cmd::Produce p;
-      p.topic = name_;
-      p.count = 10;
-      p.settings = {{"acks", "all"}};
-      return Command{p};
-    });
-    auto* configs = button(tr("Show all settings"));
-    QObject::connect(configs, &ReasonButton::clicked, this,
-                     [this] { emit consoleRequested(QStringLiteral("configs topic ") + text::qs(name_)); });
+    action(tr("&Produce 10 (acks=all)"), [this] { return produceTen(name_, std::nullopt); });
+    button(tr("Show all settings"), [this] { emit consoleRequested(QStringLiteral("configs topic ") + text::qs(name_)); });
     action(tr("&Delete topic"), [this] { return Command{cmd::TopicDelete{name_}}; }, true);
   }
   void refresh(const api::Snapshot& s) override {
@@ -137,47 +131,30 @@ class TopicPage : public InspectorPage {
   std::string name_;
   KeyValueForm* form_;
   TopicSettings* settings_;
-  ReasonButton* produce_;
 };
 
 class PartitionPage : public InspectorPage {
   Q_DECLARE_TR_FUNCTIONS(PartitionPage)
  public:
   PartitionPage(TopicPartition id, HostBridge& b, QWidget* parent) : InspectorPage(b, parent), id_(id) {
-    form_ = new KeyValueForm(this);
-    box()->addWidget(form_);
+    form_ = form();
     const auto elect = [this](cmd::ElectionKind kind) {
       return [this, kind] { return Command{cmd::Elect{kind, name().topic, name().partition}}; };
     };
     preferred_ = action(tr("&Elect preferred leader"), elect(cmd::ElectionKind::preferred));
     unclean_ = action(tr("&Unclean election"), elect(cmd::ElectionKind::unclean), true);
-    auto* reassign = button(tr("&Reassign…"));
-    QObject::connect(reassign, &ReasonButton::clicked, this, [this] { emit reassignRequested(id_); });
+    button(tr("&Reassign…"), [this] { emit reassignRequested(id_); });
     kill_ = action(tr("&Kill the leader now"), [this] { return Command{cmd::KillLeader{name()}}; }, true);
     drop_ = action(tr("&Drop below min ISR"), [this] { return Command{cmd::DropBelowMinIsr{name()}}; }, true);
-    action(tr("&Produce 10 (acks=all)"), [this] {
-      cmd::Produce p;
-      p.topic = name().topic;
-      p.partition = name().partition;
-      p.count = 10;
-      p.settings = {{"acks", "all"}};
-      return Command{p};
-    });
-    auto* log = button(tr("Open &log"));
-    QObject::connect(log, &ReasonButton::clicked, this, [this] { emit consoleRequested(QStringLiteral("log ") + text::qs(full_)); });
+    action(tr("&Produce 10 (acks=all)"), [this] { return produceTen(topic_, id_.partition.v); });
+    button(tr("Open &log"), [this] { emit consoleRequested(QStringLiteral("log ") + text::qs(full_)); });
     history_section_ = section(tr("History"));
-    history_ = wrappingLabel({}, this);
+    history_ = add(wrappingLabel({}, this));
     history_->setTextFormat(Qt::PlainText);
     letCopy(history_);
-    box()->addWidget(history_);
-    why_ = why(tr("E&xplain this state"), [this] {
-      cmd::Why question;
-      question.event = newest_;
-      return question;
-    });
+    why_ = why(tr("E&xplain this state"), [this] { return cmd::Why{.event = newest_}; });
     topic_section_ = section({});
-    settings_ = new TopicSettings(id.topic, this);
-    box()->addWidget(settings_);
+    settings_ = add(new TopicSettings(id.topic, this));
   }
 
   void refresh(const api::Snapshot& s) override {

@@ -13,25 +13,17 @@ class ReplicaPage : public InspectorPage {
  public:
   ReplicaPage(TopicPartition partition, BrokerId broker, HostBridge& b, QWidget* parent)
       : InspectorPage(b, parent), partition_(partition), broker_(broker) {
-    form_ = new KeyValueForm(this);
-    box()->addWidget(form_);
+    form_ = form();
     why_ = why(tr("&Why can it not lead?"), [this] { return cmd::Why{.about = cmd::Why::About::leader, .partition = name(), .broker = broker_}; });
     section(tr("Fetcher faults"));
     freeze_ = action(tr("&Freeze"), [this] { return Command{cmd::ReplicaFreeze{name(), broker_, true}}; });
     thaw_ = action(tr("&Thaw"), [this] { return Command{cmd::ReplicaFreeze{name(), broker_, false}}; });
-    slow_ = new SpanSlider(tr("delay before each fetch"), secs(60), this);
-    box()->addWidget(slow_);
-    QObject::connect(slow_, &SpanSlider::chosen, this,
-                     [this](Duration d) { emit commandRequested(cmd::ReplicaSlow{name(), broker_, d}); });
+    slow_ = slider(tr("delay before each fetch"), secs(60), [this](Duration d) { return cmd::ReplicaSlow{name(), broker_, d}; });
     section(tr("Leader epochs"));
-    epochs_ = new KeyValueForm(this);
-    box()->addWidget(epochs_);
-    auto* log = button(tr("Open &log"));
-    QObject::connect(log, &ReasonButton::clicked, this, [this] { emit consoleRequested(QStringLiteral("log ") + text::qs(full_)); });
-    auto* up = button(tr("Go to the &partition"));
-    QObject::connect(up, &ReasonButton::clicked, this, [this] { emit selectRequested(Selection::ofPartition(partition_)); });
-    auto* host = button(tr("Go to the &broker"));
-    QObject::connect(host, &ReasonButton::clicked, this, [this] { emit selectRequested(Selection::ofBroker(broker_)); });
+    epochs_ = form();
+    button(tr("Open &log"), [this] { emit consoleRequested(QStringLiteral("log ") + text::qs(full_)); });
+    button(tr("Go to the &partition"), [this] { emit selectRequested(Selection::ofPartition(partition_)); });
+    button(tr("Go to the &broker"), [this] { emit selectRequested(Selection::ofBroker(broker_)); });
   }
 
   void refresh(const api::Snapshot& s) override {
@@ -89,22 +81,13 @@ class RecordPage : public InspectorPage {
  public:
   RecordPage(TopicPartition partition, BrokerId broker, Offset offset, HostBridge& b, QWidget* parent)
       : InspectorPage(b, parent), partition_(partition), broker_(broker), offset_(offset) {
-    form_ = new KeyValueForm(this);
-    box()->addWidget(form_);
+    form_ = form();
     section(tr("On each replica"));
-    where_ = new KeyValueForm(this);
-    box()->addWidget(where_);
-    why_ = why(tr("&Why was it lost?"), [this] {
-      cmd::Why question;
-      question.about = cmd::Why::About::lost;
-      question.partition = {topic_, partition_.partition.v};
-      question.offset = offset_;
-      return question;
-    });
-    auto* whole = button(tr("As text, JSON and &bytes"));
-    QObject::connect(whole, &ReasonButton::clicked, this, [this] { emit consoleRequested(text::qs(bridge().host().text_of(cmd::Record{{topic_, partition_.partition.v}, offset_.v}))); });
-    auto* up = button(tr("Go to the &replica"));
-    QObject::connect(up, &ReasonButton::clicked, this, [this] { emit selectRequested(Selection::ofReplica(partition_, broker_)); });
+    where_ = form();
+    why_ = why(tr("&Why was it lost?"),
+               [this] { return cmd::Why{.about = cmd::Why::About::lost, .partition = {topic_, partition_.partition.v}, .offset = offset_}; });
+    button(tr("As text, JSON and &bytes"), [this] { emit consoleRequested(text::qs(bridge().host().text_of(cmd::Record{{topic_, partition_.partition.v}, offset_.v}))); });
+    button(tr("Go to the &replica"), [this] { emit selectRequested(Selection::ofReplica(partition_, broker_)); });
   }
 
   void refresh(const api::Snapshot& s) override {
