@@ -22,6 +22,14 @@ using canvas::CanvasText;
 using canvas::ControlKind;
 using canvas::FontRole;
 
+namespace {
+
+void paintFocusFrame(QPainter& painter, const QWidget& widget) {
+  canvas::paintBox(painter, canvas::shrunk(widget.rect(), 1), 6, QPen(canvas::toneColor(Tone::focus), 2));
+}
+
+}  // namespace
+
 class BrokerBar::Button : public QAbstractButton {
  public:
   explicit Button(BrokerBar* bar) : QAbstractButton(bar), bar_(*bar) {
@@ -51,13 +59,6 @@ class BrokerBar::Button : public QAbstractButton {
     QAbstractButton::keyPressEvent(event);
   }
 
- public:
-  static void paintFocusFrame(QPainter& painter, const QWidget& widget) {
-    painter.setPen(QPen(canvas::toneColor(Tone::focus), 2));
-    painter.setBrush(Qt::NoBrush);
-    painter.drawRoundedRect(QRectF(widget.rect()).adjusted(1, 1, -1, -1), 6, 6);
-  }
-
  private:
   const BrokerBar& bar_;
 };
@@ -74,7 +75,7 @@ class BrokerBar::Slider : public QSlider {
   void paintEvent(QPaintEvent* /*event*/) override {
     QPainter painter(this);
     canvas::paintLagSlider(painter, rect(), millis(value()), bar_.snapshot_->lag_time_max, underMouse() || isSliderDown());
-    if (hasFocus()) Button::paintFocusFrame(painter, *this);
+    if (hasFocus()) paintFocusFrame(painter, *this);
   }
 
   void mousePressEvent(QMouseEvent* event) override {
@@ -225,10 +226,7 @@ void BrokerBar::place(const api::BrokerView& broker, const QRectF& tile) {
 
 void BrokerBar::paintEvent(QPaintEvent* /*event*/) {
   QPainter painter(this);
-  painter.setRenderHint(QPainter::Antialiasing);
-  painter.setPen(QPen(canvas::toneColor(Tone::selection), 1));
-  painter.setBrush(canvas::toneColor(Tone::panel));
-  painter.drawRoundedRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5), 6, 6);
+  canvas::paintBox(painter, canvas::shrunk(rect(), 0.5), 6, canvas::toneColor(Tone::selection), canvas::toneColor(Tone::panel));
   canvas::paintText(painter, fonts_, caption_);
   const QString refusal =
       !api::has(*snapshot_, api::Capability::live) ? tr("Not available in a replay") : tr("Only in a simulation");

@@ -21,6 +21,7 @@ using namespace map;
 using canvas::CanvasText;
 using canvas::FontRole;
 using canvas::Icon;
+using canvas::paintBox;
 using canvas::toneColor;
 using canvas::withAlpha;
 
@@ -125,9 +126,8 @@ void MapPicture::paintChip(QPainter& p, const QRectF& rect, const Mark& m, Broke
   if (!r) return;
   const bool down = !r->online;
   const QColor tone = down ? toneColor(Tone::offline) : colourOf(m, false);
-  p.setPen(QPen(tone, m.leads ? 1.6 : 1));
-  p.setBrush(withAlpha(tone, m.trouble > explain::PartitionStatus::at_min_isr ? 46 : m.leads ? 34 : 14));
-  p.drawRoundedRect(rect.adjusted(0.5, 0.5, -0.5, -0.5), 3, 3);
+  const QColor fill = withAlpha(tone, m.trouble > explain::PartitionStatus::at_min_isr ? 46 : m.leads ? 34 : 14);
+  paintBox(p, canvas::shrunk(rect, 0.5), 3, QPen(tone, m.leads ? 1.6 : 1), fill);
   const double line = fonts_.height(FontRole::small), side = line - 4, y = rect.center().y() - line / 2;
   const canvas::ReplicaState state = canvas::replicaState(*r);
   const Icon sign = state == canvas::ReplicaState::leader ? Icon::crown : r->status() == api::ReplicaStatus::in_sync ? Icon::tick
@@ -265,17 +265,8 @@ void MapPicture::paintStill(QPainter& p) {
 void MapPicture::paintSelection(QPainter& p) {
   using K = Selection::Kind;
   p.setRenderHint(QPainter::Antialiasing);
-  if (outlined_ != kNoBroker) {
-    p.setPen(QPen(toneColor(Tone::selection), 1.2));
-    p.setBrush(Qt::NoBrush);
-    p.drawRoundedRect(tileOf(outlined_), 3, 3);
-  }
-  if (selection_.kind == K::broker) {
-    p.setPen(QPen(toneColor(Tone::selection), 2.4));
-    p.setBrush(Qt::NoBrush);
-    p.drawRoundedRect(tileOf(selection_.broker).adjusted(-1, -1, 1, 1), 4, 4);
-    return;
-  }
+  if (outlined_ != kNoBroker) paintBox(p, tileOf(outlined_), 3, QPen(toneColor(Tone::selection), 1.2));
+  if (selection_.kind == K::broker) return paintBox(p, canvas::grown(tileOf(selection_.broker), 1), 4, QPen(toneColor(Tone::selection), 2.4));
   if (selection_.kind != K::partition && selection_.kind != K::replica && selection_.kind != K::record) return;
   const api::PartitionView* part = canvas::findPartition(*snapshot_, selection_.partition);
   if (!part) return;
@@ -297,9 +288,7 @@ void MapPicture::paintSelection(QPainter& p) {
       p.setPen(QPen(toneColor(Tone::selection), 1.8, r.in_isr ? Qt::SolidLine : Qt::DashLine));
       p.drawPath(way);
     }
-    p.setPen(QPen(toneColor(Tone::selection), 2.2));
-    const double grow = std::max(1.5, (9 - place.width()) / 2);
-    p.drawRoundedRect(place.adjusted(-grow, -grow, grow, grow), 2, 2);
+    paintBox(p, canvas::grown(place, std::max(1.5, (9 - place.width()) / 2)), 2, QPen(toneColor(Tone::selection), 2.2));
   }
   // On no name.
   for (const TileBox& t : places().tiles) {
@@ -344,19 +333,12 @@ void MapPicture::paintHeld(QPainter& p) {
   const api::PartitionView* part = canvas::findPartition(*snapshot_, held_.partition);
   if (!part) return;
   const BrokerId to = dropBroker();
-  p.setRenderHint(QPainter::Antialiasing);
-  if (to.v >= 0) {
-    p.setPen(QPen(toneColor(Tone::accent), 2.4, Qt::DashLine));
-    p.setBrush(Qt::NoBrush);
-    p.drawRoundedRect(tileOf(to).adjusted(-1, -1, 1, 1), 4, 4);
-  }
+  if (to.v >= 0) paintBox(p, canvas::grown(tileOf(to), 1), 4, QPen(toneColor(Tone::accent), 2.4, Qt::DashLine));
   const QString name = QString::fromStdString(part->name);
   const QString words = to.v >= 0 ? CanvasText::tr("%1: from broker %2 to broker %3").arg(name).arg(held_.broker.v).arg(to.v) : name;
   const double w = fonts_.width(FontRole::small_bold, words) + 14, h = fonts_.height(FontRole::small_bold) + 6;
   const QRectF box(std::clamp(held_at_.x() + 12, 0.0, std::max(0.0, width() - w)), std::clamp(held_at_.y() + 12, 0.0, std::max(0.0, height() - h)), w, h);
-  p.setPen(QPen(toneColor(Tone::accent), 1));
-  p.setBrush(toneColor(Tone::panel));
-  p.drawRoundedRect(box, 4, 4);
+  paintBox(p, box, 4, toneColor(Tone::accent), toneColor(Tone::panel));
   p.setPen(toneColor(Tone::text));
   fonts_.draw(p, FontRole::small_bold, box.topLeft() + QPointF(7, 3), words);
 }

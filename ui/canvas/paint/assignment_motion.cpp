@@ -96,10 +96,8 @@ void AssignmentMotion::paint(QPainter& painter, const Scene& scene, const Fonts&
     const QRectF chip = chipRect(scene, key.first, key.second, fonts);
     const QRectF& visible = scene.sides.right_clip;
     if (chip.isEmpty() || chip.center().y() < visible.top() || chip.center().y() > visible.bottom()) continue;
-    painter.setRenderHint(QPainter::Antialiasing);
-    painter.setPen(QPen(toneColor(Tone::panel), 1.5));
-    painter.setBrush(toneColor(travel.to.v < 0 ? Tone::offline : Tone::packet_consume));
-    painter.drawRoundedRect(chip, 6, 6);
+    paintBox(painter, chip, 6, QPen(toneColor(Tone::panel), 1.5),
+             toneColor(travel.to.v < 0 ? Tone::offline : Tone::packet_consume));
     paintText(painter, fonts, {chip, QString::number(key.second.partition.v), FontRole::small_bold, Tone::panel, Qt::AlignCenter});
   }
 }

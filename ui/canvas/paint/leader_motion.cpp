@@ -25,11 +25,7 @@ LeaderMotion::Locate cellCorners(const Layout& layout, double line) {
 
 void paintNewLeaderRing(QPainter& painter, const QRectF& cell) {
   const bool small = cell.height() < 14;
-  const double outset = small ? 1 : 2.5;
-  painter.setRenderHint(QPainter::Antialiasing);
-  painter.setPen(QPen(toneColor(Tone::new_leader), small ? 1.5 : 3));
-  painter.setBrush(Qt::NoBrush);
-  painter.drawRoundedRect(cell.adjusted(-outset, -outset, outset, outset), small ? 2 : 9, small ? 2 : 9);
+  paintBox(painter, grown(cell, small ? 1 : 2.5), small ? 2 : 9, QPen(toneColor(Tone::new_leader), small ? 1.5 : 3));
 }
 
 void paintNewLeaderRings(QPainter& painter, const Scene& scene) {

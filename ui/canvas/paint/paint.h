@@ -14,16 +14,23 @@ namespace hw::ui::canvas {
 QColor toneColor(Tone tone);
 QColor withAlpha(QColor color, int alpha);
 QColor mix(const QColor& a, const QColor& b, double part_of_b);
+QPen dashedPen(const QColor& color, double width, const QList<qreal>& pattern);
+inline QRectF shrunk(const QRectF& rect, double by) { return rect.adjusted(by, by, -by, -by); }
+inline QRectF grown(const QRectF& rect, double by) { return shrunk(rect, -by); }
 
+/// An antialiased rounded rectangle: a card, a button, a chip or a ring. The painter keeps the pen, the brush and the antialiasing.
+void paintBox(QPainter& p, const QRectF& rect, double radius, const QPen& pen, const QBrush& fill = Qt::NoBrush);
+/// The same with ends that are half circles.
+void paintPill(QPainter& p, const QRectF& rect, const QPen& pen, const QBrush& fill);
+/// An outline of one pixel inside `rect`, made of four filled rectangles.
+void fillOutline(QPainter& p, const QRectF& rect, const QColor& color);
 void paintText(QPainter& p, const Fonts& f, const TextBox& box);
 void paintTexts(QPainter& p, const Fonts& f, const std::vector<TextBox>& boxes);
 
 void paintIndicators(QPainter& painter, const Indicators& indicators);
 
-/// How a control looks under the hand.
-struct Touch {
-  bool hovered = false, pressed = false;
-};
+/// One of the values of a setting. `tone` fills the one that is `on`.
+void paintSegment(QPainter& p, const Fonts& f, const QRectF& rect, const QString& word, Tone tone, bool on, bool hovered);
 
 void paintColumnPanel(QPainter& p, const api::BrokerView& b, const QRectF& rect, HeaderMode mode, bool selected);
 void paintHeader(QPainter& p, const Fonts& f, const api::BrokerView& b, const HeaderLayout& h, HeaderMode mode, Duration lag,
@@ -79,8 +86,8 @@ void paintDifferenceSign(QPainter& p, const QRectF& box, Level level);
 void paintRecords(QPainter& p, const Fonts& f, const Scene& s, const Control* hovered, const Control* pressed,
                   const std::function<bool(const Selection&)>& chosen);
 void paintFocus(QPainter& p, const QRectF& rect, bool round);
-/// caption_layout.h
-struct CaptionBox;
+struct CaptionBox;  // caption_layout.h
+/// The frame around the place that the caption is about.
 void paintCaption(QPainter& p, const CaptionBox& box);
 constexpr double kHintMargin = 11;
 /// With a cross: a click closes it.

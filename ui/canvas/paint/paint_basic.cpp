@@ -1,3 +1,4 @@
+#include "ui/canvas/layout/caption_layout.h"
 #include "ui/canvas/paint/icons.h"
 #include "ui/canvas/paint/paint.h"
 
@@ -17,6 +18,26 @@ QColor mix(const QColor& a, const QColor& b, double t) {
   return QColor(part(a.red(), b.red()), part(a.green(), b.green()), part(a.blue(), b.blue()));
 }
 
+QPen dashedPen(const QColor& color, double width, const QList<qreal>& pattern) {
+  QPen pen(color, width);
+  pen.setDashPattern(pattern);
+  return pen;
+}
+
+void paintBox(QPainter& p, const QRectF& rect, double radius, const QPen& pen, const QBrush& fill) {
+  p.setRenderHint(QPainter::Antialiasing);
+  p.setPen(pen);
+  p.setBrush(fill);
+  p.drawRoundedRect(rect, radius, radius);
+}
+
+void paintPill(QPainter& p, const QRectF& rect, const QPen& pen, const QBrush& fill) { paintBox(p, rect, rect.height() / 2, pen, fill); }
+
+void fillOutline(QPainter& p, const QRectF& r, const QColor& color) {
+  for (const double y : {r.top(), r.bottom() - 1}) p.fillRect(QRectF(r.left(), y, r.width(), 1), color);
+  for (const double x : {r.left(), r.right() - 1}) p.fillRect(QRectF(x, r.top(), 1, r.height()), color);
+}
+
 void paintText(QPainter& p, const Fonts& f, const TextBox& box) {
   p.setPen(toneColor(box.tone));
   double x = box.rect.left();
@@ -31,37 +52,34 @@ void paintTexts(QPainter& p, const Fonts& f, const std::vector<TextBox>& boxes) 
     if (clip.isNull() || clip.intersects(b.rect)) paintText(p, f, b);
 }
 
+void paintSegment(QPainter& p, const Fonts& f, const QRectF& rect, const QString& word, Tone tone, bool on, bool hovered) {
+  if (on || hovered) paintPill(p, shrunk(rect, 1), Qt::NoPen, toneColor(on ? tone : Tone::accent_soft));
+  paintText(p, f, {rect, word, on ? FontRole::control_bold : FontRole::control, on ? Tone::panel : Tone::text_dim, Qt::AlignCenter});
+}
+
 void paintIconButton(QPainter& p, const QRectF& r, Icon icon, bool hovered) {
   if (r.isEmpty()) return;
-  p.setRenderHint(QPainter::Antialiasing);
-  p.setPen(QPen(toneColor(Tone::panel_border), 1));
-  p.setBrush(toneColor(hovered ? Tone::accent_soft : Tone::panel));
-  p.drawRoundedRect(r.adjusted(0.5, 0.5, -0.5, -0.5), 6, 6);
+  paintBox(p, shrunk(r, 0.5), 6, toneColor(Tone::panel_border), toneColor(hovered ? Tone::accent_soft : Tone::panel));
   const double inset = std::round(r.height() * 0.22);
   drawIcon(p, icon, QRectF(r.topLeft(), QSizeF(r.height(), r.height())).adjusted(inset, inset, -inset, -inset), toneColor(hovered ? Tone::accent : Tone::text_dim));
 }
 
 void paintFocus(QPainter& p, const QRectF& r, bool round) {
-  p.setRenderHint(QPainter::Antialiasing);
-  p.setBrush(Qt::NoBrush);
-  const QRectF o = r.adjusted(-3, -3, 3, 3);
+  const QRectF o = grown(r, 3);
   const double radius = round ? o.height() / 2 : 8;
-  p.setPen(QPen(toneColor(Tone::window), 4));
-  p.drawRoundedRect(o, radius, radius);
-  p.setPen(QPen(toneColor(Tone::focus), 2));
-  p.drawRoundedRect(o, radius, radius);
+  paintBox(p, o, radius, QPen(toneColor(Tone::window), 4));
+  paintBox(p, o, radius, QPen(toneColor(Tone::focus), 2));
+}
+
+void paintCaption(QPainter& p, const CaptionBox& box) {
+  if (box.place.isEmpty()) return;
+  paintBox(p, box.place, 9, QPen(withAlpha(toneColor(box.tone), 70), 9));
+  paintBox(p, box.place, 9, QPen(toneColor(box.tone), 3));
 }
 
 void paintHint(QPainter& p, const Fonts& f, const QString& text, const QRectF& bubble) {
-  p.setRenderHint(QPainter::Antialiasing);
-  p.setBrush(Qt::NoBrush);
-  for (int i = 3; i >= 1; --i) {
-    p.setPen(QPen(withAlpha(toneColor(Tone::panel_border), 70), 2 * i));
-    p.drawRoundedRect(bubble.translated(0, 1.5), 9, 9);
-  }
-  p.setPen(Qt::NoPen);
-  p.setBrush(toneColor(Tone::accent));
-  p.drawRoundedRect(bubble, 9, 9);
+  for (int i = 3; i >= 1; --i) paintBox(p, bubble.translated(0, 1.5), 9, QPen(withAlpha(toneColor(Tone::panel_border), 70), 2 * i));
+  paintBox(p, bubble, 9, Qt::NoPen, toneColor(Tone::accent));
   drawIcon(p, Icon::cross, QRectF(bubble.right() - 17, bubble.top() + 7, 10, 10), toneColor(Tone::text_on_accent));
   p.setPen(toneColor(Tone::text_on_accent));
   p.setFont(f.font(FontRole::body));

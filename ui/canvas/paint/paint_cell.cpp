@@ -41,14 +41,11 @@ void paintFrame(QPainter& p, const CellLayout& c, const api::ReplicaView& r, Lev
   const QRectF band = c.band.translated(-c.rect.topLeft());
   const PieceLook look(c.state, r.adding || r.removing, level, pen.color().rgba(), fill.rgba(), bandColor(c.band_tone).rgba(), qRound(band.width()), qRound(band.height()));
   drawSprite(p, c.rect, look, [&](QPainter& painter, const QRectF& rect) {
-    painter.setPen(pen);
-    painter.setBrush(fill);
-    painter.drawRoundedRect(rect.adjusted(in, in, -in, -in), radius, radius);
+    paintBox(painter, shrunk(rect, in), radius, pen, fill);
     if (band.isEmpty()) return;
     painter.save();
     painter.setClipRect(band.translated(rect.topLeft()), Qt::IntersectClip);
-    painter.setBrush(bandColor(c.band_tone));
-    painter.drawRoundedRect(rect.adjusted(in, in, -in, -in), radius, radius);
+    paintBox(painter, shrunk(rect, in), radius, pen, bandColor(c.band_tone));
     painter.restore();
   });
 }

@@ -106,11 +106,7 @@ void paintDifferenceSign(QPainter& p, const QRectF& box, Level level) {
     const QRectF mark(std::round(box.left()) + 2, std::round(box.center().y()) - 4, 14, 8);
     p.setRenderHint(QPainter::Antialiasing, false);
     paintMark(p, mark, ReplicaState::in_sync, false);
-    const QRectF frame = mark.adjusted(-2, -2, 2, 2);
-    for (const QRectF& side : {QRectF(frame.left(), frame.top(), frame.width(), 1), QRectF(frame.left(), frame.bottom() - 1, frame.width(), 1),
-                               QRectF(frame.left(), frame.top(), 1, frame.height()), QRectF(frame.right() - 1, frame.top(), 1, frame.height())})
-      p.fillRect(side, toneColor(Tone::differs));
-    return;
+    return fillOutline(p, grown(mark, 2), toneColor(Tone::differs));
   }
   paintBrackets(p, box.adjusted(0, -1, 0, 1), 5, 2, true);
   drawIcon(p, Icon::differs, box.adjusted(3, 1, -3, -1), toneColor(Tone::differs));

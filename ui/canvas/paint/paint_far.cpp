@@ -27,10 +27,7 @@ void paintMark(QPainter& p, const QRectF& m, ReplicaState state, bool divergent)
     case ReplicaState::offline: {
       const QColor c = toneColor(Tone::quiet);
       if (h >= 4 && m.width() >= 4) {
-        p.fillRect(QRectF(m.left(), m.top(), m.width(), 1), c);
-        p.fillRect(QRectF(m.left(), m.bottom() - 1, m.width(), 1), c);
-        p.fillRect(QRectF(m.left(), m.top(), 1, h), c);
-        p.fillRect(QRectF(m.right() - 1, m.top(), 1, h), c);
+        fillOutline(p, m, c);
       } else {
         for (double x = m.left(); x < m.right(); x += 2) p.fillRect(QRectF(x, m.bottom() - 1, 1, 1), c);
       }

@@ -70,27 +70,20 @@ void paintLagSlider(QPainter& p, const QRectF& s, Duration lag, Duration lag_tim
 }
 
 void paintColumnPanel(QPainter& p, const api::BrokerView& b, const QRectF& rect, HeaderMode mode, bool selected) {
-  p.setRenderHint(QPainter::Antialiasing, mode != HeaderMode::tiny);
   if (mode == HeaderMode::tiny) {
+    p.setRenderHint(QPainter::Antialiasing, false);
     p.fillRect(rect, selected ? toneColor(Tone::accent_soft) : toneColor(brokerIsUp(b) ? Tone::panel : Tone::offline_fill));
     return;
   }
   QPen pen(toneColor(Tone::panel_border), 1.2);
   QColor fill = mix(toneColor(Tone::window), toneColor(Tone::panel), 0.6);
   if (b.state == api::BrokerState::unknown) {
-    pen.setDashPattern({1, 3});
-    pen.setColor(toneColor(Tone::quiet));
+    pen = dashedPen(toneColor(Tone::quiet), 1.2, {1, 3});
   } else if (!brokerIsUp(b)) {
-    pen.setDashPattern({5, 4});
-    pen.setColor(toneColor(brokerIsDown(b) ? Tone::quiet : Tone::trouble));
+    pen = dashedPen(toneColor(brokerIsDown(b) ? Tone::quiet : Tone::trouble), 1.2, {5, 4});
     fill = mix(toneColor(Tone::window), toneColor(Tone::offline_fill), 0.8);
   }
-  if (selected) {
-    pen = QPen(toneColor(Tone::selection), 2);
-  }
-  p.setPen(pen);
-  p.setBrush(fill);
-  p.drawRoundedRect(rect.adjusted(0.6, 0.6, -0.6, -0.6), 12, 12);
+  paintBox(p, shrunk(rect, 0.6), 12, selected ? QPen(toneColor(Tone::selection), 2) : pen, fill);
 }
 
 void paintBrokerButton(QPainter& p, const Fonts& f, const Control& c, const Control* hovered, const Control* pressed) {

@@ -9,7 +9,6 @@ void paintIndicators(QPainter& painter, const Indicators& indicators) {
   painter.setRenderHint(QPainter::Antialiasing);
   for (const Gauge& gauge : indicators.gauges) {
     const QRectF& track = gauge.rect;
-    const double radius = track.height() / 2;
     if (gauge.broken) {
       QPen pen(toneColor(gauge.tone), track.height(), Qt::CustomDashLine, Qt::FlatCap);
       pen.setDashPattern({1.5, 1});
@@ -17,18 +16,13 @@ void paintIndicators(QPainter& painter, const Indicators& indicators) {
       painter.drawLine(QLineF(track.left(), track.center().y(), track.right(), track.center().y()));
       continue;
     }
-    painter.setPen(Qt::NoPen);
-    painter.setBrush(toneColor(Tone::panel_border));
-    painter.drawRoundedRect(track, radius, radius);
-    if (gauge.fraction <= 0) continue;
-    painter.setBrush(toneColor(gauge.tone));
+    paintPill(painter, track, Qt::NoPen, toneColor(Tone::panel_border));
     const QSizeF filled(std::max(track.height(), track.width() * gauge.fraction), track.height());
-    painter.drawRoundedRect(QRectF(track.topLeft(), filled), radius, radius);
+    if (gauge.fraction > 0) paintPill(painter, QRectF(track.topLeft(), filled), Qt::NoPen, toneColor(gauge.tone));
   }
   for (const Chip& chip : indicators.chips) {
-    painter.setPen(QPen(toneColor(chip.tone), 1, chip.dashed ? Qt::DashLine : Qt::SolidLine));
-    painter.setBrush(chip.dashed ? toneColor(Tone::offline_fill) : mix(toneColor(Tone::panel), toneColor(chip.tone), 0.1));
-    painter.drawRoundedRect(chip.rect.adjusted(0.5, 0.5, -0.5, -0.5), 5, 5);
+    const QColor fill = chip.dashed ? toneColor(Tone::offline_fill) : mix(toneColor(Tone::panel), toneColor(chip.tone), 0.1);
+    paintBox(painter, shrunk(chip.rect, 0.5), 5, QPen(toneColor(chip.tone), 1, chip.dashed ? Qt::DashLine : Qt::SolidLine), fill);
   }
 }
 

@@ -8,43 +8,8 @@ namespace hw::ui::canvas {
 
 namespace {
 
-void paintState(QPainter& p, const QRectF& box, Term term) {
-  const QRectF r = box.adjusted(1, 0, -1, 0), inner = box.adjusted(4, 2, -4, -2);
-  p.setRenderHint(QPainter::Antialiasing);
-  p.setBrush(toneColor(Tone::panel));
-  switch (term) {
-    case Term::leader:
-      p.setPen(QPen(toneColor(Tone::leader), 1.6));
-      p.setBrush(bandColor(Tone::leader));
-      p.drawRoundedRect(r, 3, 3);
-      drawIcon(p, Icon::crown, inner, toneColor(Tone::leader));
-      break;
-    case Term::new_leader:
-      p.setPen(QPen(toneColor(Tone::new_leader), 2.6));
-      p.drawRoundedRect(r, 3, 3);
-      break;
-    case Term::lagging: drawIcon(p, Icon::hourglass, box.adjusted(3, 0, -3, 0), toneColor(Tone::trouble)); break;
-    case Term::in_sync:
-      p.setPen(QPen(toneColor(Tone::in_sync), 1.2));
-      p.drawRoundedRect(r, 3, 3);
-      drawIcon(p, Icon::tick, inner, toneColor(Tone::in_sync));
-      break;
-    case Term::out_of_sync:
-      drawHatch(p, r, withAlpha(toneColor(Tone::out_of_sync), 140), 5);
-      p.setPen(QPen(toneColor(Tone::out_of_sync), 1.2, Qt::DashLine));
-      p.setBrush(Qt::NoBrush);
-      p.drawRoundedRect(r, 3, 3);
-      break;
-    default:
-      p.setPen(QPen(toneColor(Tone::quiet), 1.2, Qt::DashLine));
-      p.setBrush(toneColor(Tone::offline_fill));
-      p.drawRoundedRect(r, 3, 3);
-      drawIcon(p, Icon::broken, inner, toneColor(Tone::offline));
-  }
-}
-
 void paintSign(QPainter& p, const QRectF& box, Term term) {
-  const QRectF mid = box.adjusted(3, 0, -3, 0);
+  const QRectF mid = box.adjusted(3, 0, -3, 0), cell = box.adjusted(1, 0, -1, 0), inner = box.adjusted(4, 2, -4, -2);
   const double x = box.center().x();
   p.setRenderHint(QPainter::Antialiasing);
   switch (term) {
@@ -58,7 +23,23 @@ void paintSign(QPainter& p, const QRectF& box, Term term) {
     case Term::answer: drawIcon(p, Icon::ring, mid, toneColor(Tone::packet_fetch)); break;
     case Term::ack: drawIcon(p, Icon::tick, mid, toneColor(Tone::good)); break;
     case Term::error: drawIcon(p, Icon::cross, mid, toneColor(Tone::packet_error)); break;
-    default: paintState(p, box, term);
+    case Term::lagging: drawIcon(p, Icon::hourglass, mid, toneColor(Tone::trouble)); break;
+    case Term::new_leader: paintBox(p, cell, 3, QPen(toneColor(Tone::new_leader), 2.6), toneColor(Tone::panel)); break;
+    case Term::leader:
+      paintBox(p, cell, 3, QPen(toneColor(Tone::leader), 1.6), bandColor(Tone::leader));
+      drawIcon(p, Icon::crown, inner, toneColor(Tone::leader));
+      break;
+    case Term::in_sync:
+      paintBox(p, cell, 3, QPen(toneColor(Tone::in_sync), 1.2), toneColor(Tone::panel));
+      drawIcon(p, Icon::tick, inner, toneColor(Tone::in_sync));
+      break;
+    case Term::out_of_sync:
+      drawHatch(p, cell, withAlpha(toneColor(Tone::out_of_sync), 140), 5);
+      paintBox(p, cell, 3, QPen(toneColor(Tone::out_of_sync), 1.2, Qt::DashLine));
+      break;
+    default:
+      paintBox(p, cell, 3, QPen(toneColor(Tone::quiet), 1.2, Qt::DashLine), toneColor(Tone::offline_fill));
+      drawIcon(p, Icon::broken, inner, toneColor(Tone::offline));
   }
 }
 

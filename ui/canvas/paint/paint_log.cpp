@@ -75,9 +75,8 @@ void paintLogShape(QPainter& painter, const QRectF& rect, const LogInk& ink) {
     const double inset = ink.edge.isValid() ? 0.75 : 0;
     const PieceLook look(ink.fill.rgba(), ink.edge.rgba(), inset, ink.line);
     return drawSprite(painter, rect, look, [&](QPainter& target, const QRectF& box) {
-      target.setPen(ink.edge.isValid() ? QPen(ink.edge, 1.5, ink.line, Qt::FlatCap) : QPen(Qt::NoPen));
-      target.setBrush(ink.fill);
-      target.drawRoundedRect(box.adjusted(inset, inset, -inset, -inset), 4, 4);
+      paintBox(target, shrunk(box, inset), 4, ink.edge.isValid() ? QPen(ink.edge, 1.5, ink.line, Qt::FlatCap) : QPen(Qt::NoPen),
+               ink.fill);
     });
   }
   painter.fillRect(rect, ink.fill);
@@ -188,13 +187,9 @@ void paintReplicaChip(QPainter& painter, const ReplicaChip& chip) {
     pen = QPen(toneColor(chip.role == Role::in_isr ? Tone::in_sync : Tone::trouble), 1.2);
     fill = mix(fill, pen.color(), chip.role == Role::in_isr ? 0.18 : 0.3);
   } else if (chip.role == Role::out_of_isr) {
-    pen = QPen(toneColor(Tone::out_of_sync), 1.2);
-    pen.setDashPattern({2, 2.2});
+    pen = dashedPen(toneColor(Tone::out_of_sync), 1.2, {2, 2.2});
   }
-  painter.setRenderHint(QPainter::Antialiasing);
-  painter.setPen(pen);
-  painter.setBrush(fill);
-  painter.drawRoundedRect(chip.rect.adjusted(0.6, 0.6, -0.6, -0.6), chip.rect.height() / 2, chip.rect.height() / 2);
+  paintBox(painter, shrunk(chip.rect, 0.6), chip.rect.height() / 2, pen, fill);
 }
 
 }  // namespace hw::ui::canvas

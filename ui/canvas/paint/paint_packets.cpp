@@ -75,9 +75,8 @@ void paintTrafficDot(QPainter& painter, const TrafficMark& mark, const QRectF& b
 }
 
 void paintTrafficLabel(QPainter& painter, const Fonts& fonts, const TrafficMark& mark, const QRectF& box, const QColor& color) {
-  painter.setPen(QPen(color, mark.kind == MarkKind::token ? 1.5 : 1));
-  painter.setBrush(mix(toneColor(Tone::panel), color, 0.14));
-  painter.drawRoundedRect(box.adjusted(0.5, 0.5, -0.5, -0.5), 4, 4);
+  paintBox(painter, shrunk(box, 0.5), 4, QPen(color, mark.kind == MarkKind::token ? 1.5 : 1),
+           mix(toneColor(Tone::panel), color, 0.14));
   if (mark.track != nullptr) {
     const QRectF icon(box.left() + 4, box.top() + 3, box.height() - 6, box.height() - 6);
     if (mark.failed)
@@ -122,9 +121,7 @@ void paintTrafficShape(QPainter& painter, const Fonts& fonts, const TrafficMark&
   const auto paint = [&](QPainter& target, const QRectF& box) {
     if (mark.kind == MarkKind::dot) return paintTrafficDot(target, mark, box, color);
     if (mark.kind != MarkKind::slot) return paintTrafficLabel(target, fonts, mark, box, color);
-    target.setPen(QPen(color, 2));
-    target.setBrush(Qt::NoBrush);
-    target.drawRoundedRect(box, 3, 3);
+    paintBox(target, box, 3, QPen(color, 2));
   };
   PieceLook key(mark.kind, mark.text, mark.failed, color.rgba(), toneColor(Tone::panel).rgba());
   if (mark.track != nullptr) key.add(PieceLook(mark.track->packet.kind, mark.track->retry, isIdlePacket(mark.track->packet)).sum());
@@ -153,12 +150,8 @@ void paintPackets(QPainter& painter, const Fonts& fonts, const std::vector<Traff
       painter.setPen(QPen(withAlpha(color, 190), 2));
       painter.drawPolyline(mark.route->points.data(), static_cast<int>(mark.route->points.size()));
     }
-    if (isSelected(mark, look)) {
-      const double corner = mark.rect.height() / 2 + 5;
-      painter.setPen(QPen(toneColor(Tone::selection), 2));
-      painter.setBrush(toneColor(Tone::accent_soft));
-      painter.drawRoundedRect(mark.rect.adjusted(-5, -5, 5, 5), corner, corner);
-    }
+    if (isSelected(mark, look))
+      paintPill(painter, grown(mark.rect, 5), QPen(toneColor(Tone::selection), 2), toneColor(Tone::accent_soft));
     paintTrafficShape(painter, fonts, mark, color);
     if (mark.track != nullptr) paintDirection(painter, mark, look, color);
   }

@@ -6,10 +6,10 @@ namespace hw::ui::canvas {
 namespace {
 
 void paintRackBox(QPainter& painter, const RackBox& box) {
-  painter.setPen(
-      QPen(toneColor(box.isolated ? Tone::loss : Tone::quiet), box.isolated ? 1.8 : 1.2, box.down ? Qt::DashLine : Qt::SolidLine));
-  painter.setBrush(toneColor(box.down ? Tone::offline_fill : box.isolated ? Tone::loss_fill : Tone::panel));
-  painter.drawRoundedRect(box.rect.adjusted(0.6, 0.6, -0.6, -0.6), 10, 10);
+  const QPen pen(toneColor(box.isolated ? Tone::loss : Tone::quiet), box.isolated ? 1.8 : 1.2,
+                 box.down ? Qt::DashLine : Qt::SolidLine);
+  const Tone fill = box.down ? Tone::offline_fill : box.isolated ? Tone::loss_fill : Tone::panel;
+  paintBox(painter, shrunk(box.rect, 0.6), 10, pen, toneColor(fill));
 }
 
 }  // namespace
@@ -30,9 +30,8 @@ void paintRackBand(QPainter& painter, const Fonts& fonts, const RackBand& band, 
   }
   for (const RackLine& line : band.lines) {
     const bool is_hovered = hovered != nullptr && hovered->rect == line.chip;
-    painter.setPen(QPen(toneColor(is_hovered ? Tone::accent : line.tone), is_hovered ? 1.6 : 1));
-    painter.setBrush(toneColor(line.cut ? Tone::loss_fill : Tone::panel));
-    painter.drawRoundedRect(line.chip, line.chip.height() / 2, line.chip.height() / 2);
+    const QPen pen(toneColor(is_hovered ? Tone::accent : line.tone), is_hovered ? 1.6 : 1);
+    paintPill(painter, line.chip, pen, toneColor(line.cut ? Tone::loss_fill : Tone::panel));
   }
   for (const RackBox& box : band.boxes)
     if (!box.rect.isEmpty()) paintRackBox(painter, box);

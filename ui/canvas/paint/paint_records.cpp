@@ -13,28 +13,26 @@ namespace {
 
 using Look = RecordBox::Look;
 
+void paintRowFrame(QPainter& p, const QRectF& rect, const QPen& pen, bool offline, bool chosen) {
+  paintBox(p, shrunk(rect, 1), 9, chosen ? QPen(toneColor(Tone::selection), 2.2) : pen, toneColor(offline ? Tone::offline_fill : Tone::panel));
+}
+
 void paintRecordsFrame(QPainter& p, const RecordsRow& r, bool chosen) {
   QPen pen(toneColor(r.leader && !r.offline ? Tone::leader : Tone::panel_border), r.leader && !r.offline ? 2.2 : 1.2);
   if (r.offline && r.leader) {
     pen = QPen(toneColor(Tone::loss), 2.6);
   } else if (r.offline) {
-    pen = QPen(toneColor(Tone::quiet), 1.4);
-    pen.setDashPattern({4, 3});
+    pen = dashedPen(toneColor(Tone::quiet), 1.4, {4, 3});
   } else if (r.icon == Icon::crown && !r.leader) {
     pen = QPen(toneColor(r.tone), 2.4, Qt::DashLine);
   } else if (r.tone == Tone::out_of_sync) {
-    pen = QPen(toneColor(Tone::out_of_sync), 1.4);
-    pen.setDashPattern({6, 2.5});
+    pen = dashedPen(toneColor(Tone::out_of_sync), 1.4, {6, 2.5});
   } else if (r.tone == Tone::trouble) {
     pen = QPen(toneColor(Tone::trouble), 2.6);
   } else if (r.new_leader) {
     pen = QPen(toneColor(Tone::new_leader), 2.6);
   }
-  if (chosen) pen = QPen(toneColor(Tone::selection), 2.2);
-  p.setRenderHint(QPainter::Antialiasing);
-  p.setPen(pen);
-  p.setBrush(toneColor(r.offline ? Tone::offline_fill : Tone::panel));
-  p.drawRoundedRect(r.rect.adjusted(1, 1, -1, -1), 9, 9);
+  paintRowFrame(p, r.rect, pen, r.offline, chosen);
 }
 
 void paintRecordsLog(QPainter& p, const Fonts& f, const RecordsRow& r) {
@@ -59,13 +57,6 @@ void paintRecordsBroker(QPainter& p, const Fonts& f, const Scene& s, const Recor
   for (const Control& button : brokerButtonControls(*b, r.buttons)) paintBrokerButton(p, f, button, hovered, pressed);
   const auto is_slider = [&](const Control* c) { return c && c->kind == ControlKind::lag && c->target.broker == r.broker; };
   if (!r.lag_slider.isEmpty()) paintLagSlider(p, r.lag_slider, r.lag, s.snapshot->lag_time_max, is_slider(hovered) || is_slider(pressed));
-}
-
-void paintGroupFrame(QPainter& p, const RecordsGroupRow& r, bool chosen) {
-  p.setRenderHint(QPainter::Antialiasing);
-  p.setPen(chosen ? QPen(toneColor(Tone::selection), 2.2) : QPen(toneColor(Tone::panel_border), 1.2));
-  p.setBrush(toneColor(Tone::panel));
-  p.drawRoundedRect(r.rect.adjusted(1, 1, -1, -1), 9, 9);
 }
 
 /// The track is pale up to the group offset, full up to the position, and dashed over the unread records.
@@ -104,10 +95,7 @@ void paintSharedBox(QPainter& p, const Fonts& f, const SharedBox& b) {
 
 /// Its start offset is a line: what is left of it is done.
 void paintShares(QPainter& p, const Fonts& f, const SharesRow& r, bool hot, bool chosen) {
-  p.setRenderHint(QPainter::Antialiasing);
-  p.setPen(chosen ? QPen(toneColor(Tone::selection), 2.2) : QPen(toneColor(hot ? Tone::accent : Tone::panel_border), 1));
-  p.setBrush(Qt::NoBrush);
-  p.drawRoundedRect(r.rect.adjusted(0.5, 0.5, -0.5, -0.5), 6, 6);
+  paintBox(p, shrunk(r.rect, 0.5), 6, chosen ? QPen(toneColor(Tone::selection), 2.2) : QPen(toneColor(hot ? Tone::accent : Tone::panel_border), 1));
   paintTexts(p, f, r.texts);
   for (const SharedBox& b : r.boxes) paintSharedBox(p, f, b);
   if (r.start_x >= 0) p.fillRect(QRectF(r.start_x - 1.2, r.lane.top() - 2, 2.4, r.lane.height() + 4), toneColor(Tone::packet_consume));
@@ -116,12 +104,8 @@ void paintShares(QPainter& p, const Fonts& f, const SharesRow& r, bool hot, bool
 void paintGone(QPainter& p, const Fonts& f, const RecordsLayout& l, bool hot) {
   if (l.gone.isEmpty()) return;
   const Tone tone = l.loses ? Tone::loss : Tone::good;
-  QPen pen(toneColor(tone), hot ? 2 : 1.3);
-  pen.setDashPattern({2, 2.5});
-  p.setRenderHint(QPainter::Antialiasing);
-  p.setPen(pen);
-  p.setBrush(l.loses ? mix(toneColor(Tone::panel), toneColor(Tone::loss_fill), 0.6) : mix(toneColor(Tone::panel), toneColor(Tone::good), 0.07));
-  p.drawRoundedRect(l.gone.adjusted(1, 1, -1, -1), 9, 9);
+  const QColor fill = l.loses ? mix(toneColor(Tone::panel), toneColor(Tone::loss_fill), 0.6) : mix(toneColor(Tone::panel), toneColor(Tone::good), 0.07);
+  paintBox(p, shrunk(l.gone, 1), 9, dashedPen(toneColor(tone), hot ? 2 : 1.3, {2, 2.5}), fill);
   drawIcon(p, l.loses ? Icon::cross : Icon::tick, l.gone_glyph, toneColor(tone));
   for (const RecordBox& b : l.gone_boxes) paintRecordBox(p, f, b, LogColors::by_acks, false);
   paintTexts(p, f, l.gone_texts);
@@ -132,10 +116,7 @@ void paintRecordsHead(QPainter& p, const Fonts& f, const RecordsLayout& l, const
   for (const ReplicaChip& chip : l.replicas) paintReplicaChip(p, chip);
   paintTopicControls(p, f, l.settings, hovered ? hovered->id : QString());
   const auto band = [&](const QRectF& rect, Tone tone, double part) {
-    p.setRenderHint(QPainter::Antialiasing);
-    p.setPen(Qt::NoPen);
-    p.setBrush(mix(toneColor(Tone::panel), toneColor(tone), part));
-    if (!rect.isEmpty()) p.drawRoundedRect(rect, 4, 4);
+    if (!rect.isEmpty()) paintBox(p, rect, 4, Qt::NoPen, mix(toneColor(Tone::panel), toneColor(tone), part));
   };
   band(l.committed, Tone::high_watermark, 0.12);
   band(l.uncommitted, l.uncommitted_tone, 0.12);
@@ -162,7 +143,8 @@ void paintRecords(QPainter& p, const Fonts& f, const Scene& s, const Control* ho
   }
   for (const RecordsGroupRow& r : l.groups) {
     const GroupTrack& first = r.tracks.front();
-    paintGroupFrame(p, r, chosen(Selection::ofGroup(first.group)) || (first.consumer.v >= 0 && chosen(Selection::ofConsumer(first.consumer))));
+    const bool selected = chosen(Selection::ofGroup(first.group)) || (first.consumer.v >= 0 && chosen(Selection::ofConsumer(first.consumer)));
+    paintRowFrame(p, r.rect, QPen(toneColor(Tone::panel_border), 1.2), false, selected);
   }
   if (!l.hw_line.isNull()) p.fillRect(QRectF(l.hw_line.p1() - QPointF(1.5, 0), l.hw_line.p2() + QPointF(1, 0)), toneColor(Tone::high_watermark));
   for (const RecordsGroupRow& r : l.groups) paintGroupTracks(p, f, r, l.scale);
@@ -170,10 +152,7 @@ void paintRecords(QPainter& p, const Fonts& f, const Scene& s, const Control* ho
     paintRecordsBroker(p, f, s, r, hovered, pressed);
     for (const RecordBox& b : r.log.boxes) {
       if (b.count > 1 || !chosen(Selection::ofRecord(id, r.broker, Offset{b.offset}))) continue;
-      p.setRenderHint(QPainter::Antialiasing);
-      p.setPen(QPen(toneColor(Tone::selection), 2.4));
-      p.setBrush(Qt::NoBrush);
-      p.drawRoundedRect(b.rect.adjusted(-2, -2, 2, 2), 5, 5);
+      paintBox(p, grown(b.rect, 2), 5, QPen(toneColor(Tone::selection), 2.4));
     }
   }
   paintGone(p, f, l, hovered && hovered->kind == ControlKind::records_gone);

@@ -10,22 +10,13 @@ namespace hw::ui::canvas {
 void paintTopicHeading(QPainter& p, const Fonts& f, const TopicHeading& h, bool selected) {
   // Among the rows, a heading interrupts the brokers' columns, so that it does not seem to belong to them.
   if (!h.above_brokers) p.fillRect(h.rect, toneColor(Tone::window));
-  if (selected) {
-    p.setRenderHint(QPainter::Antialiasing);
-    p.setPen(QPen(toneColor(Tone::selection), 2));
-    p.setBrush(Qt::NoBrush);
-    p.drawRoundedRect(h.rect.adjusted(1, 1, -1, -1), 6, 6);
-  }
+  if (selected) paintBox(p, shrunk(h.rect, 1), 6, QPen(toneColor(Tone::selection), 2));
   paintTexts(p, f, h.texts);
 }
 
 void paintRowLabel(QPainter& p, const Fonts& f, const RowLabel& l, bool selected, bool button_hovered) {
-  if (selected || l.trouble >= explain::PartitionStatus::under_min_isr) {
-    p.setRenderHint(QPainter::Antialiasing);
-    p.setPen(Qt::NoPen);
-    p.setBrush(toneColor(selected ? Tone::accent_soft : Tone::loss_fill));
-    p.drawRoundedRect(l.rect, 6, 6);
-  }
+  if (selected || l.trouble >= explain::PartitionStatus::under_min_isr)
+    paintBox(p, l.rect, 6, Qt::NoPen, toneColor(selected ? Tone::accent_soft : Tone::loss_fill));
   paintIconButton(p, l.open_records, Icon::magnifier, button_hovered);
   if (!l.glyph.isEmpty()) {
     const Icon icon = l.trouble >= explain::PartitionStatus::unreachable_leader       ? Icon::broken
@@ -45,10 +36,7 @@ void paintCountdowns(QPainter& p, const Fonts& f, const std::vector<Countdown>& 
     for (const QRectF& covered : {c.rect.adjusted(0, 1, 0, 0.5), c.crown}) p.fillRect(covered, c.band ? bandColor(*c.band) : toneColor(Tone::panel));
     paintText(p, f, c.text);
     if (c.cell.isEmpty()) continue;
-    p.setRenderHint(QPainter::Antialiasing);
-    p.setPen(QPen(toneColor(c.text.tone), 2.4, Qt::DashLine, Qt::FlatCap));
-    p.setBrush(Qt::NoBrush);
-    p.drawRoundedRect(c.cell, 7, 7);
+    paintBox(p, c.cell, 7, QPen(toneColor(c.text.tone), 2.4, Qt::DashLine, Qt::FlatCap));
     drawIcon(p, Icon::crown, c.crown, withAlpha(toneColor(c.text.tone), 130));
   }
 }

@@ -7,35 +7,18 @@ namespace hw::ui::canvas {
 namespace {
 
 void paintCard(QPainter& p, const QRectF& r, bool selected, bool dashed = false) {
-  p.setRenderHint(QPainter::Antialiasing);
   QPen pen(toneColor(selected ? Tone::selection : Tone::panel_border), selected ? 2 : 1);
   if (dashed && !selected) pen.setDashPattern({4, 3});
-  p.setPen(pen);
-  p.setBrush(toneColor(Tone::panel));
-  p.drawRoundedRect(r.adjusted(0.5, 0.5, -0.5, -0.5), 9, 9);
+  paintBox(p, shrunk(r, 0.5), 9, pen, toneColor(Tone::panel));
 }
 
 void paintSegments(QPainter& p, const Fonts& f, const ProducerCard& c, api::Acks now, const QString& base, const Control* hovered) {
   static const QString words[] = {QStringLiteral("0"), QStringLiteral("1"), QStringLiteral("all")};
   static constexpr api::Acks values[] = {api::Acks::none, api::Acks::leader, api::Acks::all};
   QRectF whole = c.acks[0].united(c.acks[2]);
-  p.setRenderHint(QPainter::Antialiasing);
-  p.setPen(QPen(toneColor(Tone::panel_border), 1));
-  p.setBrush(toneColor(Tone::raised));
-  p.drawRoundedRect(whole.adjusted(0.5, 0.5, -0.5, -0.5), whole.height() / 2, whole.height() / 2);
-  for (std::size_t i = 0; i < 3; ++i) {
-    const QRectF r = c.acks[i];
-    const bool on = now == values[i];
-    const bool hot = hovered && hovered->id == base + QStringLiteral("/acks/") + words[i];
-    if (on || hot) {
-      p.setPen(Qt::NoPen);
-      p.setBrush(toneColor(on ? acksTone(now) : Tone::accent_soft));
-      p.drawRoundedRect(r.adjusted(1, 1, -1, -1), r.height() / 2 - 1, r.height() / 2 - 1);
-    }
-    p.setPen(toneColor(on ? Tone::panel : Tone::text_dim));
-    const FontRole role = on ? FontRole::control_bold : FontRole::control;
-    f.draw(p, role, r.center() - QPointF(f.width(role, words[i]) / 2, f.height(role) / 2), words[i]);
-  }
+  paintBox(p, shrunk(whole, 0.5), whole.height() / 2, toneColor(Tone::panel_border), toneColor(Tone::raised));
+  for (std::size_t i = 0; i < 3; ++i)
+    paintSegment(p, f, c.acks[i], words[i], acksTone(now), now == values[i], hovered && hovered->id == base + QStringLiteral("/acks/") + words[i]);
 }
 
 }  // namespace
@@ -46,18 +29,12 @@ void paintProducer(QPainter& p, const Fonts& f, const api::ProducerView& v, cons
   paintProducerSign(p, v.index, c.dot, toneColor(v.running ? acksTone(v.acks) : Tone::quiet));
   paintSegments(p, f, c, v.acks, QStringLiteral("producer/") + QString::fromStdString(v.name), hovered);
   if (!c.verdict.isEmpty()) {
-    if (c.verdict_tone != Tone::text_dim) {
-      p.setPen(Qt::NoPen);
-      p.setBrush(mix(toneColor(Tone::panel), toneColor(c.verdict_tone), 0.12));
-      p.drawRoundedRect(c.verdict, 4, 4);
-    }
+    if (c.verdict_tone != Tone::text_dim) paintBox(p, c.verdict, 4, Qt::NoPen, mix(toneColor(Tone::panel), toneColor(c.verdict_tone), 0.12));
     drawIcon(p, c.verdict_icon, c.verdict_glyph, toneColor(c.verdict_tone));
   }
   if (!c.send.isEmpty()) {
     const bool hot = hovered && hovered->kind == ControlKind::send_record && hovered->target.client.producer == v.index;
-    p.setPen(QPen(toneColor(hot ? Tone::accent : Tone::panel_border), 1));
-    p.setBrush(toneColor(hot ? Tone::accent_soft : Tone::raised));
-    p.drawRoundedRect(c.send.adjusted(0.5, 0.5, -0.5, -0.5), 6, 6);
+    paintBox(p, shrunk(c.send, 0.5), 6, toneColor(hot ? Tone::accent : Tone::panel_border), toneColor(hot ? Tone::accent_soft : Tone::raised));
   }
   paintIndicators(p, c.indicators);
   paintTexts(p, f, c.texts);

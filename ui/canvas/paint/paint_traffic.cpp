@@ -125,9 +125,7 @@ void paintFaults(QPainter& p, const Fonts& f, const Scene& s, Router& router) {
       if (const Route* r = router.route(k.from, k.to, {})) paint(k, *r, toneColor(k.cut ? Tone::loss : Tone::trouble));
   };
   eachFault([&](const api::LinkView& k, const Route& r, const QColor& color) {
-    QPen pen(color, 1.6);
-    if (k.cut) pen.setDashPattern({4, 3});
-    p.setPen(pen);
+    p.setPen(k.cut ? dashedPen(color, 1.6, {4, 3}) : QPen(color, 1.6));
     p.setBrush(Qt::NoBrush);
     p.drawPolyline(r.points.data(), static_cast<int>(r.points.size()));
   });
@@ -141,9 +139,7 @@ void paintFaults(QPainter& p, const Fonts& f, const Scene& s, Router& router) {
     const std::optional<QRectF> chip = roomForChip(s.layout.bus, r.at(0.5).x(), QSizeF(w, h), taken);
     if (!chip) return;
     taken.push_back(*chip);
-    p.setPen(QPen(color, 1));
-    p.setBrush(toneColor(k.cut ? Tone::loss_fill : Tone::panel));
-    p.drawRoundedRect(*chip, h / 2, h / 2);
+    paintPill(p, *chip, color, toneColor(k.cut ? Tone::loss_fill : Tone::panel));
     double x = chip->left() + 7;
     if (k.cut) {
       drawIcon(p, Icon::scissors, QRectF(x, chip->top() + 2, line - 2, line - 2), color);
@@ -183,18 +179,13 @@ PieceLook lookOfControllers(const ControllersLayout& lane) {
 }
 
 void paintControllers(QPainter& p, const Fonts& f, const ControllersLayout& lane, const QRectF& strip, const Control* hovered, const Control* pressed) {
-  p.setRenderHint(QPainter::Antialiasing);
-  p.setPen(QPen(toneColor(Tone::panel_border), 1.2));
-  p.setBrush(toneColor(Tone::panel));
-  if (lane.racks.boxes.empty()) p.drawRoundedRect(strip.adjusted(0.6, 0.6, -0.6, -0.6), 10, 10);
+  if (lane.racks.boxes.empty()) paintBox(p, shrunk(strip, 0.6), 10, QPen(toneColor(Tone::panel_border), 1.2), toneColor(Tone::panel));
   paintRackBand(p, f, lane.racks, hovered, pressed);
   for (const ControllerBox& box : lane.boxes) {
     const bool leads = !box.crown.isEmpty();
     QPen pen(toneColor(leads ? Tone::leader : Tone::panel_border), leads ? 2 : 1.2);
     if (!box.alive) pen.setDashPattern({3, 3});
-    p.setPen(pen);
-    p.setBrush(toneColor(!box.alive ? Tone::offline_fill : box.voter ? Tone::window : Tone::panel));
-    p.drawRoundedRect(box.rect, 8, 8);
+    paintBox(p, box.rect, 8, pen, toneColor(!box.alive ? Tone::offline_fill : box.voter ? Tone::window : Tone::panel));
     if (leads) drawIcon(p, Icon::crown, box.crown, toneColor(Tone::leader));
     paintTexts(p, f, {box.text, box.log});
   }

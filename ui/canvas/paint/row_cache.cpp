@@ -94,13 +94,9 @@ void paintCells(QPainter& p, const Fonts& f, const Scene& s, int first_row, int 
       if (c < ca || c >= cb) continue;
       const ReplicaDifference* other = difference ? difference->replica(r.broker) : nullptr;
       const CellLayout cell = layoutCell(*part, r, l.cellRect(row, c), l.level, scale, f, other ? other->what : 0, cellNoteOf(*s.snapshot, l.view, *part, r));
-      if (l.rows[static_cast<std::size_t>(row)].count > 1) {
-        // A second sheet behind it: several partitions in one row.
-        p.setRenderHint(QPainter::Antialiasing);
-        p.setPen(QPen(toneColor(Tone::panel_border), 1));
-        p.setBrush(toneColor(Tone::raised));
-        p.drawRoundedRect(cell.rect.translated(3, 3), 7, 7);
-      }
+      // A second sheet behind it: several partitions in one row.
+      if (l.rows[static_cast<std::size_t>(row)].count > 1)
+        paintBox(p, cell.rect.translated(3, 3), 7, toneColor(Tone::panel_border), toneColor(Tone::raised));
       paintCell(p, f, r, cell, l.level);
       if (other) paintDifference(p, cell.rect, other->what, l.level);
     }

@@ -16,12 +16,7 @@ using namespace canvas;
 
 namespace {
 
-void paintOutline(QPainter& p, const QRectF& r, Tone tone, double w) {
-  p.setRenderHint(QPainter::Antialiasing);
-  p.setPen(QPen(toneColor(tone), w));
-  p.setBrush(Qt::NoBrush);
-  p.drawRoundedRect(r.adjusted(-2.5, -2.5, 2.5, 2.5), 9, 9);
-}
+void paintOutline(QPainter& p, const QRectF& r, Tone tone, double w) { paintBox(p, grown(r, 2.5), 9, QPen(toneColor(tone), w)); }
 
 bool isInClip(const QPainter& p, const QRectF& rect) { return !p.hasClipping() || p.clipBoundingRect().intersects(rect); }
 
@@ -272,12 +267,8 @@ void CanvasImpl::paintOverlays(QPainter& p) {
 void CanvasImpl::paintFirstHint(QPainter& p, bool live) {
   if (const QRectF bubble = hintRect(); !bubble.isEmpty())
     piece(p, live, Piece::hint, 0, bubble.adjusted(-5, -5, 5, 7), PieceLook(bubble, hint), [&](QPainter& painter) { paintHint(painter, fonts, hint, bubble); });
-  if (const QRectF target = hintTarget(); !target.isEmpty() && isInClip(p, target.adjusted(-4, -4, 4, 4))) {
-    p.setRenderHint(QPainter::Antialiasing);
-    p.setBrush(Qt::NoBrush);
-    p.setPen(QPen(toneColor(Tone::accent), 3));
-    p.drawRoundedRect(target.adjusted(-1.5, -1.5, 1.5, 1.5), 8, 8);
-  }
+  if (const QRectF target = hintTarget(); !target.isEmpty() && isInClip(p, target.adjusted(-4, -4, 4, 4)))
+    paintBox(p, grown(target, 1.5), 8, QPen(toneColor(Tone::accent), 3));
 }
 
 QRectF CanvasImpl::hintTarget() const {
@@ -320,12 +311,8 @@ void CanvasImpl::paintDrag(QPainter& p) {
   const QRectF cell = l.cellRect(row, from);
   const BrokerId to = dropTarget();
   const bool taken = to.v >= 0 && findReplica(*part, to);
-  if (to.v >= 0 && !taken) {
-    p.setRenderHint(QPainter::Antialiasing);
-    p.setPen(QPen(toneColor(Tone::adding), 2, Qt::DashLine));
-    p.setBrush(withAlpha(toneColor(Tone::adding), 28));
-    p.drawRoundedRect(l.cellRect(row, l.columnOf(to)), 7, 7);
-  }
+  if (to.v >= 0 && !taken)
+    paintBox(p, l.cellRect(row, l.columnOf(to)), 7, QPen(toneColor(Tone::adding), 2, Qt::DashLine), withAlpha(toneColor(Tone::adding), 28));
   const QRectF ghost = cell.translated(drag.at - drag.start);
   p.setOpacity(0.75);
   for (const api::ReplicaView& r : part->replicas) {
@@ -342,10 +329,7 @@ void CanvasImpl::paintDrag(QPainter& p) {
   const double w = fonts.width(FontRole::body_bold, text) + 24, h = fonts.height(FontRole::body_bold) + 10;
   QRectF chip(drag.at.x() - w / 2, ghost.top() - h - 6, w, h);
   chip.moveLeft(std::clamp(chip.left(), 4.0, q->width() - w - 4));
-  p.setRenderHint(QPainter::Antialiasing);
-  p.setPen(Qt::NoPen);
-  p.setBrush(toneColor(Tone::adding));
-  p.drawRoundedRect(chip, h / 2, h / 2);
+  paintPill(p, chip, Qt::NoPen, toneColor(Tone::adding));
   paintText(p, fonts, {chip, text, FontRole::body_bold, Tone::text_on_accent, Qt::AlignCenter});
 }
 
