@@ -4,7 +4,7 @@
 namespace hw::ui::canvas {
 
 enum class Icon {
-  crown, power, kill, pause, play, snowflake, hourglass, scissors, tick, cross, warning, bang, circle, ring, diamond, plus, menu,
+  crown, power, kill, pause, play, snowflake, hourglass, scissors, tick, cross, warning, bang, circle, ring, diamond, plus,
   arrow_left, broken, swap, differs, question, magnifier
 };
 

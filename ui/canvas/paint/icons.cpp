@@ -11,75 +11,40 @@ namespace hw::ui::canvas {
 namespace {
 
 // Signs are given on a square from (0,0) to (16,16).
+QPainterPath closedPath(const QPolygonF& corners) {
+  QPainterPath path;
+  path.addPolygon(corners);
+  path.closeSubpath();
+  return path;
+}
+
 QPainterPath crownPath() {
-  QPainterPath p;
-  p.moveTo(2, 12.2);
-  p.lineTo(1.2, 4.6);
-  p.lineTo(5, 8);
-  p.lineTo(8, 2.6);
-  p.lineTo(11, 8);
-  p.lineTo(14.8, 4.6);
-  p.lineTo(14, 12.2);
-  p.closeSubpath();
+  QPainterPath p = closedPath({{2, 12.2}, {1.2, 4.6}, {5, 8}, {8, 2.6}, {11, 8}, {14.8, 4.6}, {14, 12.2}});
   p.addRect(2, 13, 12, 1.6);
   return p;
 }
 
-QPainterPath playPath() {
-  QPainterPath p;
-  p.moveTo(4.5, 2.5);
-  p.lineTo(13.5, 8);
-  p.lineTo(4.5, 13.5);
-  p.closeSubpath();
-  return p;
-}
+QPainterPath trianglePath() { return closedPath({{8, 1.8}, {15, 14.2}, {1, 14.2}}); }
 
-QPainterPath trianglePath() {
-  QPainterPath p;
-  p.moveTo(8, 1.8);
-  p.lineTo(15, 14.2);
-  p.lineTo(1, 14.2);
-  p.closeSubpath();
-  return p;
+/// What follows is drawn as a line with round ends, and is not filled.
+void useLine(QPainter& p, const QColor& c, double w, Qt::PenJoinStyle join = Qt::BevelJoin) {
+  p.setPen(QPen(c, w, Qt::SolidLine, Qt::RoundCap, join));
+  p.setBrush(Qt::NoBrush);
 }
 
 void strokes(QPainter& p, const QColor& c, double w, std::initializer_list<QLineF> lines) {
-  p.setPen(QPen(c, w, Qt::SolidLine, Qt::RoundCap));
+  useLine(p, c, w);
   for (const QLineF& l : lines) p.drawLine(l);
 }
 
 void drawSnowflake(QPainter& p, const QColor& c) {
-  p.setPen(QPen(c, 1.4, Qt::SolidLine, Qt::RoundCap));
   for (int i = 0; i < 6; ++i) {
     p.save();
     p.translate(8, 8);
     p.rotate(60 * i);
-    p.drawLine(QLineF(0, 0, 0, -6.6));
-    p.drawLine(QLineF(0, -4, 2, -5.8));
-    p.drawLine(QLineF(0, -4, -2, -5.8));
+    strokes(p, c, 1.4, {QLineF(0, 0, 0, -6.6), QLineF(0, -4, 2, -5.8), QLineF(0, -4, -2, -5.8)});
     p.restore();
   }
-}
-
-void drawScissors(QPainter& p, const QColor& c) {
-  p.setPen(QPen(c, 1.6, Qt::SolidLine, Qt::RoundCap));
-  p.setBrush(Qt::NoBrush);
-  p.drawEllipse(QPointF(3.6, 12.2), 2.3, 2.3);
-  p.drawEllipse(QPointF(12.4, 12.2), 2.3, 2.3);
-  p.drawLine(QLineF(4.9, 10.3, 11.2, 1.6));
-  p.drawLine(QLineF(11.1, 10.3, 4.8, 1.6));
-}
-
-void drawHourglass(QPainter& p, const QColor& c) {
-  p.setPen(QPen(c, 1.4, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
-  p.setBrush(Qt::NoBrush);
-  QPainterPath path;
-  path.moveTo(3.5, 2);
-  path.lineTo(12.5, 2);
-  path.lineTo(3.5, 14);
-  path.lineTo(12.5, 14);
-  path.closeSubpath();
-  p.drawPath(path);
 }
 
 void drawSign(QPainter& p, Icon icon, const QColor& c) {
@@ -88,8 +53,7 @@ void drawSign(QPainter& p, Icon icon, const QColor& c) {
   switch (icon) {
     case Icon::crown: p.drawPath(crownPath()); break;
     case Icon::power:
-      p.setPen(QPen(c, 1.9, Qt::SolidLine, Qt::RoundCap));
-      p.setBrush(Qt::NoBrush);
+      useLine(p, c, 1.9);
       p.drawArc(QRectF(2.6, 3.2, 10.8, 10.8), 128 * 16, 284 * 16);
       p.drawLine(QLineF(8, 1.6, 8, 7.2));
       break;
@@ -98,19 +62,24 @@ void drawSign(QPainter& p, Icon icon, const QColor& c) {
       p.drawRoundedRect(QRectF(3.6, 2.6, 3, 10.8), 1, 1);
       p.drawRoundedRect(QRectF(9.4, 2.6, 3, 10.8), 1, 1);
       break;
-    case Icon::play: p.drawPath(playPath()); break;
+    case Icon::play: p.drawPath(closedPath({{4.5, 2.5}, {13.5, 8}, {4.5, 13.5}})); break;
     case Icon::snowflake: drawSnowflake(p, c); break;
-    case Icon::hourglass: drawHourglass(p, c); break;
-    case Icon::scissors: drawScissors(p, c); break;
+    case Icon::hourglass:
+      useLine(p, c, 1.4, Qt::RoundJoin);
+      p.drawPath(closedPath({{3.5, 2}, {12.5, 2}, {3.5, 14}, {12.5, 14}}));
+      break;
+    case Icon::scissors:
+      useLine(p, c, 1.6);
+      for (const double x : {3.6, 12.4}) p.drawEllipse(QPointF(x, 12.2), 2.3, 2.3);
+      strokes(p, c, 1.6, {QLineF(4.9, 10.3, 11.2, 1.6), QLineF(11.1, 10.3, 4.8, 1.6)});
+      break;
     case Icon::tick:
-      p.setPen(QPen(c, 2.4, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
-      p.setBrush(Qt::NoBrush);
+      useLine(p, c, 2.4, Qt::RoundJoin);
       p.drawPolyline(QPolygonF({{2.6, 8.6}, {6.4, 12.4}, {13.4, 3.8}}));
       break;
     case Icon::cross: strokes(p, c, 2.6, {QLineF(3, 3, 13, 13), QLineF(13, 3, 3, 13)}); break;
     case Icon::warning:
-      p.setPen(QPen(c, 1.6, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
-      p.setBrush(Qt::NoBrush);
+      useLine(p, c, 1.6, Qt::RoundJoin);
       p.drawPath(trianglePath());
       strokes(p, c, 1.7, {QLineF(8, 6.6, 8, 9.8), QLineF(8, 12, 8, 12.1)});
       break;
@@ -126,11 +95,9 @@ void drawSign(QPainter& p, Icon icon, const QColor& c) {
       break;
     case Icon::diamond: p.drawPolygon(QPolygonF({{8, 1.2}, {14.8, 8}, {8, 14.8}, {1.2, 8}})); break;
     case Icon::plus: strokes(p, c, 1.9, {QLineF(8, 3, 8, 13), QLineF(3, 8, 13, 8)}); break;
-    case Icon::menu: p.drawPolygon(QPolygonF({{3.4, 5.6}, {12.6, 5.6}, {8, 11}})); break;
     case Icon::arrow_left: p.drawPolygon(QPolygonF({{11, 2.6}, {4, 8}, {11, 13.4}})); break;
     case Icon::broken:
-      p.setPen(QPen(c, 2, Qt::SolidLine, Qt::RoundCap));
-      p.setBrush(Qt::NoBrush);
+      useLine(p, c, 2);
       p.drawEllipse(QPointF(8, 8), 5.8, 5.8);
       p.drawLine(QLineF(4, 12, 12, 4));
       break;
@@ -141,7 +108,6 @@ void drawSign(QPainter& p, Icon icon, const QColor& c) {
       break;
     case Icon::magnifier:
       strokes(p, c, 2, {QLineF(10.2, 10.2, 14.4, 14.4)});
-      p.setBrush(Qt::NoBrush);
       p.drawEllipse(QPointF(6.6, 6.6), 4.8, 4.8);
       break;
     case Icon::swap:
