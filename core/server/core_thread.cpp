@@ -189,23 +189,23 @@ struct CoreThread::Impl {
 
   static Error refusal() { return Error{ErrorCode::UNKNOWN_SERVER_ERROR, "server.error.internal"_msg}; }
 
-  /// Any thread: does something on the core thread, and then what follows from it.
-  template <class F>
-  void post(F f) {
-    in_order([this, f = std::move(f)]() mutable {
-      if (!failed) f(engine);
+  /// Any thread: calls `f(engine, arguments...)` on the core thread, and then does what follows from it. `f` may be a member of Engine.
+  template <class F, class... Arguments>
+  void post(F f, Arguments... arguments) {
+    in_order([this, f = std::move(f), ... arguments = std::move(arguments)]() mutable {
+      if (!failed) std::invoke(f, engine, std::move(arguments)...);
     });
   }
 
-  /// Any thread: the same for what is answered; gives the number of the answer.
-  template <class F>
-  api::CommandId ask(F f) {
+  /// Any thread: the same for what is answered. The number of the answer is returned, and is passed before the arguments.
+  template <class F, class... Arguments>
+  api::CommandId ask(F f, Arguments... arguments) {
     const api::CommandId id = ++last_id;
-    in_order([this, id, f = std::move(f)]() mutable {
+    in_order([this, id, f = std::move(f), ... arguments = std::move(arguments)]() mutable {
       if (failed)
         refuse(id);
       else
-        f(engine, id);
+        std::invoke(f, engine, id, std::move(arguments)...);
     });
     return id;
   }
@@ -341,25 +341,17 @@ void CoreThread::rest_ports(bool rest) {
   impl_->post([impl = impl_.get(), rest](Engine&) { impl->rest_ports(rest); });
 }
 
-void CoreThread::save_when_left(std::string path) {
-  impl_->post([path = std::move(path)](Engine& engine) { engine.save_when_left(path); });
-}
+void CoreThread::save_when_left(std::string path) { impl_->post(&Engine::save_when_left, std::move(path)); }
 
-api::CommandId CoreThread::submit(Command command) {
-  return impl_->ask([command = std::move(command)](Engine& engine, api::CommandId id) mutable { engine.execute(id, std::move(command)); });
-}
+api::CommandId CoreThread::submit(Command command) { return impl_->ask(&Engine::execute, std::move(command)); }
 
 api::CommandId CoreThread::submit_all(std::vector<Command> commands) {
-  return impl_->ask([commands = std::move(commands)](Engine& engine, api::CommandId id) mutable { engine.execute_all(id, std::move(commands), {}); });
+  return impl_->ask(&Engine::execute_all, std::move(commands), std::string());
 }
 
-api::CommandId CoreThread::submit_line(std::string line) {
-  return impl_->ask([line = std::move(line)](Engine& engine, api::CommandId id) { engine.execute_line(id, line); });
-}
+api::CommandId CoreThread::submit_line(std::string line) { return impl_->ask(&Engine::execute_line, std::move(line)); }
 
-api::CommandId CoreThread::run(std::vector<Command> line, bool watched) {
-  return impl_->ask([line = std::move(line), watched](Engine& engine, api::CommandId id) mutable { engine.run(id, std::move(line), watched); });
-}
+api::CommandId CoreThread::run(std::vector<Command> line, bool watched) { return impl_->ask(&Engine::run, std::move(line), watched); }
 
 std::shared_ptr<const api::Snapshot> CoreThread::latest() {
   bool poke = false;
@@ -380,87 +372,49 @@ void CoreThread::set_wakeup(std::function<void()> wakeup) {
   impl_->post([](Engine&) {});
 }
 
-void CoreThread::pause() {
-  impl_->post([](Engine& engine) { engine.pause(); });
-}
+void CoreThread::pause() { impl_->post(&Engine::pause); }
 
-void CoreThread::resume() {
-  impl_->post([](Engine& engine) { engine.resume(); });
-}
+void CoreThread::resume() { impl_->post(&Engine::resume); }
 
-void CoreThread::step() {
-  impl_->post([](Engine& engine) { engine.step(); });
-}
+void CoreThread::step() { impl_->post(&Engine::step); }
 
-void CoreThread::go_to_before(Time when) {
-  impl_->post([when](Engine& engine) { engine.go_to_before(when); });
-}
+void CoreThread::go_to_before(Time when) { impl_->post(&Engine::go_to_before, when); }
 
-void CoreThread::set_speed(double factor) {
-  impl_->post([factor](Engine& engine) { engine.set_speed(factor); });
-}
+void CoreThread::set_speed(double factor) { impl_->post(&Engine::set_speed, factor); }
 
-void CoreThread::set_pacing(api::Pacing pacing) { impl_->post([pacing](Engine& engine) { engine.set_pacing(pacing); }); }
+void CoreThread::set_pacing(api::Pacing pacing) { impl_->post(&Engine::set_pacing, pacing); }
 
-void CoreThread::set_stops(bool on) { impl_->post([on](Engine& engine) { engine.set_stops(on); }); }
+void CoreThread::set_stops(bool on) { impl_->post(&Engine::set_stops, on); }
 
-void CoreThread::seek(Time when) {
-  impl_->post([when](Engine& engine) { engine.seek(when); });
-}
+void CoreThread::seek(Time when) { impl_->post(&Engine::seek, when); }
 
-void CoreThread::seek_to(api::Moment moment) {
-  impl_->post([moment](Engine& engine) { engine.seek_to(moment); });
-}
+void CoreThread::seek_to(api::Moment moment) { impl_->post(&Engine::seek_to, moment); }
 
-void CoreThread::go_on_here() {
-  impl_->post([](Engine& engine) { engine.go_on_here(); });
-}
+void CoreThread::go_on_here() { impl_->post(&Engine::go_on_here); }
 
-void CoreThread::step_back() {
-  impl_->post([](Engine& engine) { engine.step_back(); });
-}
+void CoreThread::step_back() { impl_->post(&Engine::step_back); }
 
-void CoreThread::go_live() {
-  impl_->post([](Engine& engine) { engine.go_live(); });
-}
+void CoreThread::go_live() { impl_->post(&Engine::go_live); }
 
-void CoreThread::undo() {
-  impl_->post([](Engine& engine) { engine.undo(); });
-}
+void CoreThread::undo() { impl_->post(&Engine::undo); }
 
-void CoreThread::redo() {
-  impl_->post([](Engine& engine) { engine.redo(); });
-}
+void CoreThread::redo() { impl_->post(&Engine::redo); }
 
-void CoreThread::switch_branch(BranchId branch) {
-  impl_->post([branch](Engine& engine) { engine.switch_branch(branch); });
-}
+void CoreThread::switch_branch(BranchId branch) { impl_->post(&Engine::switch_branch, branch); }
 
-void CoreThread::compare_with(BranchId branch) {
-  impl_->post([branch](Engine& engine) { engine.compare_with(branch); });
-}
+void CoreThread::compare_with(BranchId branch) { impl_->post(&Engine::compare_with, branch); }
 
-void CoreThread::rename_branch(BranchId branch, std::string name) {
-  impl_->post([branch, name = std::move(name)](Engine& engine) mutable { engine.rename_branch(branch, std::move(name)); });
-}
+void CoreThread::rename_branch(BranchId branch, std::string name) { impl_->post(&Engine::rename_branch, branch, std::move(name)); }
 
-api::CommandId CoreThread::remove_branch(BranchId branch) {
-  return impl_->ask([branch](Engine& engine, api::CommandId id) { engine.remove_branch(id, branch); });
-}
+api::CommandId CoreThread::remove_branch(BranchId branch) { return impl_->ask(&Engine::remove_branch, branch); }
 
 api::CommandId CoreThread::replay_with(std::vector<std::pair<std::string, std::string>> settings, std::string name) {
-  return impl_->ask([settings = std::move(settings), name = std::move(name)](Engine& engine, api::CommandId id) mutable {
-    engine.replay_with(id, std::move(settings), std::move(name));
-  });
+  return impl_->ask(&Engine::replay_with, std::move(settings), std::move(name));
 }
 
-api::CommandId CoreThread::replay_without(EventSeq action) {
-  return impl_->ask([action](Engine& engine, api::CommandId id) { engine.replay_without(id, action); });
-}
+api::CommandId CoreThread::replay_without(EventSeq action) { return impl_->ask(&Engine::replay_without, action); }
 
-api::CommandId CoreThread::compare(api::CompareWanted wanted) {
-  return impl_->ask([wanted = std::move(wanted)](Engine& engine, api::CommandId id) mutable { engine.compare(id, std::move(wanted)); });
-}
+api::CommandId CoreThread::compare(api::CompareWanted wanted) { return impl_->ask(&Engine::compare, std::move(wanted)); }
 
 api::CommandId CoreThread::import(api::ImportWanted wanted) {
   return impl_->ask([impl = impl_.get(), wanted = std::move(wanted)](Engine&, api::CommandId id) { impl->import(id, wanted); });
@@ -476,20 +430,12 @@ std::optional<double> CoreThread::session_progress(api::CommandId id) { return i
 
 void CoreThread::cancel_session(api::CommandId id) { impl_->session_files.cancel(id); }
 
-api::CommandId CoreThread::save_scenario(std::string path) {
-  return impl_->ask([path = std::move(path)](Engine& engine, api::CommandId id) { engine.save_scenario(id, path); });
-}
+api::CommandId CoreThread::save_scenario(std::string path) { return impl_->ask(&Engine::save_scenario, std::move(path)); }
 
-void CoreThread::set_detail(std::vector<TopicPartition> partitions) {
-  impl_->post([partitions = std::move(partitions)](Engine& engine) mutable { engine.set_detail(std::move(partitions)); });
-}
+void CoreThread::set_detail(std::vector<TopicPartition> partitions) { impl_->post(&Engine::set_detail, std::move(partitions)); }
 
-void CoreThread::look_at_records(const api::RecordsWanted& wanted) {
-  impl_->post([wanted](Engine& engine) { engine.look_at_records(wanted); });
-}
+void CoreThread::look_at_records(const api::RecordsWanted& wanted) { impl_->post(&Engine::look_at_records, wanted); }
 
-void CoreThread::look_first(BrokerId broker, std::string rack) {
-  impl_->post([broker, rack = std::move(rack)](Engine& engine) mutable { engine.look_first(broker, std::move(rack)); });
-}
+void CoreThread::look_first(BrokerId broker, std::string rack) { impl_->post(&Engine::look_first, broker, std::move(rack)); }
 
 }  // namespace hw::server
