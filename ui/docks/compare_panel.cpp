@@ -42,8 +42,7 @@ ComparePanel::ComparePanel(HostBridge& bridge, QWidget* parent) : LivePanel(150,
   for (auto* button : {run_, save_}) head->addWidget(button);
 
   model_ = new CompareModel(this);
-  auto* proxy = new TableProxy(this);
-  table_ = makeTable(model_, proxy, [] { return tr("Results for each combination"); }, this);
+  table_ = makeTable(model_, [] { return tr("Results for each combination"); }, this);
   table_->findChild<TableColumns*>()->keepAll();
   chart_ = new CompareChart(this);
   split_ = new QSplitter(Qt::Horizontal, this);
@@ -53,9 +52,7 @@ ComparePanel::ComparePanel(HostBridge& bridge, QWidget* parent) : LivePanel(150,
   split_->setSizes({300, 170});  // in proportion
   said_ = wrappingLabel({}, "small", this);
   said_->hide();
-  auto* box = new QVBoxLayout(this);
-  box->setContentsMargins(scaled(8), scaled(6), scaled(4), 0);
-  box->setSpacing(scaled(4));
+  auto* box = panelLayout(this);
   box->addLayout(head);
   box->addWidget(said_);
   box->addWidget(split_, 1);
@@ -130,8 +127,7 @@ void ComparePanel::run() {
 void ComparePanel::choose(int place) {
   const int row = model_->find(place);
   if (row < 0) return;
-  const auto* proxy = static_cast<const TableProxy*>(table_->model());
-  table_->setCurrentIndex(proxy->mapFromSource(model_->index(row, 0)));
+  table_->setCurrentIndex(proxyOf(table_)->mapFromSource(model_->index(row, 0)));
 }
 
 void ComparePanel::open(int place) {

@@ -56,15 +56,13 @@ EventsPanel::EventsPanel(EventModel* model, QWidget* parent) : QWidget(parent), 
   setProperty("role", "panel");
   setAttribute(Qt::WA_StyledBackground);
   proxy_ = new EventProxy(this);
-  table_ = makeTable(model_, proxy_, [] { return tr("Events"); }, this);
+  table_ = makeTable(model_, [] { return tr("Events"); }, this, proxy_);
   // The log is in order of time by itself; sorting 20,000 rows again with each batch would only cost.
   table_->setSortingEnabled(false);
   table_->horizontalHeader()->hide();
   table_->setItemDelegateForColumn(EventModel::glyph, new GlyphDelegate(model_, proxy_, table_));
 
-  auto* box = new QVBoxLayout(this);
-  box->setContentsMargins(scaled(8), scaled(6), scaled(4), 0);
-  box->setSpacing(scaled(4));
+  auto* box = panelLayout(this);
   auto* head = new QHBoxLayout;
   auto* filter = makeFilter(proxy_, [] { return tr("Filter events"); }, this);
   auto* kinds = signButton(Sign::filter, this, Tone::text_dim);
@@ -84,8 +82,7 @@ EventsPanel::EventsPanel(EventModel* model, QWidget* parent) : QWidget(parent), 
   box->addLayout(head);
   box->addWidget(table_, 1);
 
-  connect(table_, &QTableView::clicked, this, &EventsPanel::pick);
-  connect(table_, &QTableView::activated, this, &EventsPanel::pick);
+  onRowOpened(table_, [this](const QModelIndex& index) { pick(index); });
   connect(table_, &QTableView::doubleClicked, this, &EventsPanel::pick);
   // Many lines of one cause: by a double click, a click on the triangle, or the menu.
   const auto toggle = [this](const QModelIndex& index) { model_->toggle(EventSeq{index.data(SubjectRole).toLongLong()}); };

@@ -28,7 +28,7 @@ RecordsPanel::RecordsPanel(QWidget* parent)
       range_(roleLabel({}, "dim", this)) {
   auto* proxy = new TableProxy(this);
   table_ = makeTable(
-      model_, proxy, [] { return tr("Records"); }, this);
+      model_, [] { return tr("Records"); }, this, proxy);
   auto* tools = new QHBoxLayout;
   for (QComboBox* box : {topic_, partition_}) box->setSizeAdjustPolicy(QComboBox::AdjustToContents);
   tools->addWidget(topic_);

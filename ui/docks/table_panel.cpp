@@ -5,7 +5,6 @@
 #include <QLabel>
 #include <QPushButton>
 #include <QSplitter>
-#include <QVBoxLayout>
 
 #include "ui/docks/table_columns.h"
 #include "ui/shared/signs.h"
@@ -20,7 +19,8 @@ void restyleTable(QTableView* table) {
   if (auto* columns = table->findChild<TableColumns*>()) columns->restyle();
 }
 
-QTableView* makeTable(TableModel* model, TableProxy* proxy, const Words& name, QWidget* parent) {
+QTableView* makeTable(TableModel* model, const Words& name, QWidget* parent, TableProxy* proxy) {
+  if (proxy == nullptr) proxy = new TableProxy(parent);
   auto* table = new QTableView(parent);
   proxy->setSourceModel(model);
   table->setModel(proxy);
@@ -62,31 +62,6 @@ QLineEdit* makeFilter(TableProxy* proxy, const Words& name, QWidget* parent) {
   return filter;
 }
 
-namespace {
-
-/// A row was chosen, by click, Enter or the arrow keys.
-template <class Fn>
-void onRow(QTableView* table, Fn fn) {
-  const auto go = [fn](const QModelIndex& index) {
-    if (index.isValid()) fn(index.data(SubjectRole));
-  };
-  QObject::connect(table, &QTableView::clicked, table, go);
-  QObject::connect(table, &QTableView::activated, table, go);
-  QObject::connect(table->selectionModel(), &QItemSelectionModel::currentRowChanged, table, [table, go](const QModelIndex& now) {
-    if (table->hasFocus()) go(now);
-  });
-}
-
-/// The row of `key` becomes the current one; none where it is not listed, or where something else is selected.
-template <class Model, class Key>
-void markRow(QTableView* table, const Model& model, bool of_this_kind, const Key& key) {
-  const int row = of_this_kind ? model.find(key) : -1;
-  const QModelIndex index = row < 0 ? QModelIndex() : qobject_cast<TableProxy*>(table->model())->mapFromSource(model.index(row, 0));
-  if (index.isValid() && index.row() == table->currentIndex().row()) return;
-  if (!index.isValid()) table->clearSelection();
-  table->setCurrentIndex(index);
-}
-
 QVBoxLayout* panelLayout(QWidget* panel) {
   auto* box = new QVBoxLayout(panel);
   box->setContentsMargins(scaled(8), scaled(6), scaled(4), 0);
@@ -94,35 +69,75 @@ QVBoxLayout* panelLayout(QWidget* panel) {
   return box;
 }
 
-QPushButton* smallButton(const Words& text, QWidget* parent) {
-  auto* button = makeButton(parent, text);
-  button->setIcon(signIcon(Sign::add));
-  return button;
+void onRowOpened(QTableView* table, const std::function<void(const QModelIndex&)>& opened) {
+  for (const auto signal : {&QTableView::clicked, &QTableView::activated})
+    QObject::connect(table, signal, table, [opened](const QModelIndex& index) {
+      if (index.isValid()) opened(index);
+    });
 }
 
-}  // namespace
-
-BrokersPanel::BrokersPanel(QWidget* parent) : LivePanel(150, parent) {
-  model_ = new BrokerModel(this);
-  auto* proxy = new TableProxy(this);
-  table_ = makeTable(model_, proxy, [] { return tr("Brokers"); }, this);
-  auto* box = panelLayout(this);
-  box->addWidget(makeFilter(proxy, [] { return tr("Filter brokers"); }, this));
-  box->addWidget(table_, 1);
-  onRow(table_, [this](const QVariant& id) { emit selectRequested(Selection::ofBroker(BrokerId{id.toInt()})); });
+void onRowChosen(QTableView* table, const std::function<void(const QVariant&)>& chosen) {
+  onRowOpened(table, [chosen](const QModelIndex& index) { chosen(index.data(SubjectRole)); });
+  QObject::connect(table->selectionModel(), &QItemSelectionModel::currentRowChanged, table, [table, chosen](const QModelIndex& now) {
+    if (table->hasFocus() && now.isValid()) chosen(now.data(SubjectRole));
+  });
 }
 
-void BrokersPanel::markListed(const Selection& thing) { markRow(table_, *model_, thing.broker != kNoBroker, thing.broker.v); }
+template <class Model>
+QTableView* TablePanel::addTable(Model* model, const Words& name, const ThingOf& thing_of, RowOf row_of) {
+  QTableView* view = makeTable(model, name, this);
+  if (thing_of) onRowChosen(view, [this, thing_of](const QVariant& subject) { emit selectRequested(thing_of(subject)); });
+  tables_.push_back({view, [model](const api::Snapshot& snapshot) { model->apply(snapshot); }, std::move(row_of)});
+  return view;
+}
 
-PartitionsPanel::PartitionsPanel(QWidget* parent) : LivePanel(200, parent) {
-  model_ = new PartitionModel(this);
-  auto* proxy = new TableProxy(this);
-  table_ = makeTable(model_, proxy, [] { return tr("Partitions"); }, this);
+void TablePanel::arrange(QWidget* body, const Words& filter_name, const std::optional<Words>& button) {
   auto* box = panelLayout(this);
-  box->addWidget(makeFilter(proxy, [] { return tr("Filter partitions"); }, this));
-  box->addWidget(table_, 1);
-  onRow(table_,
-        [this](const QVariant& key) { emit selectRequested(Selection::ofPartition(partitionOfKey(key.toLongLong()))); });
+  auto* filter = makeFilter(proxyOf(tables_.front().view), filter_name, this);
+  for (std::size_t i = 1; i < tables_.size(); ++i) connect(filter, &QLineEdit::textChanged, proxyOf(tables_[i].view), &TableProxy::setFilterText);
+  if (button) {
+    auto* add = makeButton(this, *button);
+    add->setIcon(signIcon(Sign::add));
+    connect(add, &QPushButton::clicked, this, &TablePanel::addRequested);
+    auto* head = new QHBoxLayout;
+    head->addWidget(filter, 1);
+    head->addStretch(1);
+    head->addWidget(add);
+    box->addLayout(head);
+  } else {
+    box->addWidget(filter);
+  }
+  box->addWidget(body, 1);
+}
+
+void TablePanel::refresh(const api::Snapshot& snapshot) {
+  for (const Table& table : tables_) table.apply(snapshot);
+}
+
+/// The thing's row becomes the current one; none where it is not listed, or where something else is selected.
+void TablePanel::markListed(const Selection& thing) {
+  for (const Table& table : tables_) {
+    if (!table.row_of) continue;
+    const TableProxy* proxy = proxyOf(table.view);
+    const QModelIndex index = proxy->mapFromSource(proxy->sourceModel()->index(table.row_of(thing), 0));
+    if (index.isValid() && index.row() == table.view->currentIndex().row()) continue;
+    if (!index.isValid()) table.view->clearSelection();
+    table.view->setCurrentIndex(index);
+  }
+}
+
+BrokersPanel::BrokersPanel(QWidget* parent) : TablePanel(150, parent), model_(new BrokerModel(this)) {
+  auto* table = addTable(model_, [] { return tr("Brokers"); },
+                         [](const QVariant& id) { return Selection::ofBroker(BrokerId{id.toInt()}); },
+                         [this](const Selection& thing) { return thing.broker != kNoBroker ? model_->find(thing.broker.v) : -1; });
+  arrange(table, [] { return tr("Filter brokers"); });
+}
+
+PartitionsPanel::PartitionsPanel(QWidget* parent) : TablePanel(200, parent), model_(new PartitionModel(this)) {
+  auto* table = addTable(model_, [] { return tr("Partitions"); },
+                         [](const QVariant& key) { return Selection::ofPartition(partitionOfKey(key.toLongLong())); },
+                         [this](const Selection& thing) { return thing.partition.partition.v >= 0 ? model_->find(partitionKey(thing.partition)) : -1; });
+  arrange(table, [] { return tr("Filter partitions"); });
 }
 
 void PartitionsPanel::showThoseOn(BrokerId broker) {
@@ -131,33 +146,16 @@ void PartitionsPanel::showThoseOn(BrokerId broker) {
   refreshNow();
 }
 
-void PartitionsPanel::markListed(const Selection& thing) {
-  markRow(table_, *model_, thing.partition.partition.v >= 0, partitionKey(thing.partition));
-}
-
 void PartitionsPanel::setShowInternal(bool show) {
   model_->setShowInternal(show);
   refreshNow();
 }
 
-TopicsPanel::TopicsPanel(QWidget* parent) : LivePanel(200, parent) {
-  model_ = new TopicModel(this);
-  auto* proxy = new TableProxy(this);
-  table_ = makeTable(model_, proxy, [] { return tr("Topics"); }, this);
-  auto* box = panelLayout(this);
-  auto* head = new QHBoxLayout;
-  auto* create = smallButton([] { return tr("Create topic…"); }, this);
-  head->addWidget(makeFilter(proxy, [] { return tr("Filter topics"); }, this), 1);
-  head->addStretch(1);
-  head->addWidget(create);
-  box->addLayout(head);
-  box->addWidget(table_, 1);
-  connect(create, &QPushButton::clicked, this, &TopicsPanel::createRequested);
-  onRow(table_, [this](const QVariant& index) { emit selectRequested(Selection::ofTopic(TopicIndex{index.toInt()})); });
-}
-
-void TopicsPanel::markListed(const Selection& thing) {
-  markRow(table_, *model_, thing.partition.topic.v >= 0, thing.partition.topic.v);
+TopicsPanel::TopicsPanel(QWidget* parent) : TablePanel(200, parent), model_(new TopicModel(this)) {
+  auto* table = addTable(model_, [] { return tr("Topics"); },
+                         [](const QVariant& index) { return Selection::ofTopic(TopicIndex{index.toInt()}); },
+                         [this](const Selection& thing) { return thing.partition.topic.v >= 0 ? model_->find(thing.partition.topic.v) : -1; });
+  arrange(table, [] { return tr("Filter topics"); }, [] { return tr("Create topic…"); });
 }
 
 void TopicsPanel::setShowInternal(bool show) {
@@ -165,107 +163,63 @@ void TopicsPanel::setShowInternal(bool show) {
   refreshNow();
 }
 
-GroupsPanel::GroupsPanel(QWidget* parent) : LivePanel(200, parent) {
-  groups_ = new GroupModel(this);
-  members_ = new MemberModel(this);
-  auto* groupsProxy = new TableProxy(this);
-  auto* membersProxy = new TableProxy(this);
-  groups_table_ = makeTable(groups_, groupsProxy, [] { return tr("Consumer groups"); }, this);
-  members_table_ = makeTable(members_, membersProxy, [] { return tr("Consumers"); }, this);
+GroupsPanel::GroupsPanel(QWidget* parent) : TablePanel(200, parent) {
+  auto* groups = new GroupModel(this);
+  auto* members = new MemberModel(this);
+  auto* groups_table = addTable(groups, [] { return tr("Consumer groups"); },
+                                [](const QVariant& id) { return Selection::ofGroup(id.toString()); },
+                                [groups](const Selection& thing) { return thing.kind == Selection::Kind::group ? groups->find(thing.group.toStdString()) : -1; });
+  auto* members_table = addTable(members, [] { return tr("Consumers"); },
+                                 [](const QVariant& id) { return Selection::ofConsumer(ConsumerIndex{id.toInt()}); },
+                                 [members](const Selection& thing) { return thing.kind == Selection::Kind::consumer ? members->find(thing.client.consumer.v) : -1; });
   auto* split = new QSplitter(Qt::Vertical, this);
-  split->addWidget(groups_table_);
-  split->addWidget(members_table_);
+  split->addWidget(groups_table);
+  split->addWidget(members_table);
   split->setChildrenCollapsible(false);
   split->setStretchFactor(0, 2);
   split->setStretchFactor(1, 3);
-  auto* box = panelLayout(this);
-  auto* head = new QHBoxLayout;
-  auto* filter = makeFilter(groupsProxy, [] { return tr("Filter groups and consumers"); }, this);
-  connect(filter, &QLineEdit::textChanged, membersProxy, &TableProxy::setFilterText);
-  auto* start = smallButton([] { return tr("Start consumer…"); }, this);
-  head->addWidget(filter, 1);
-  head->addStretch(1);
-  head->addWidget(start);
-  box->addLayout(head);
-  box->addWidget(split, 1);
-  connect(start, &QPushButton::clicked, this, &GroupsPanel::startConsumerRequested);
-  onRow(groups_table_, [this](const QVariant& id) { emit selectRequested(Selection::ofGroup(id.toString())); });
-  onRow(members_table_, [this](const QVariant& id) { emit selectRequested(Selection::ofConsumer(ConsumerIndex{id.toInt()})); });
+  arrange(split, [] { return tr("Filter groups and consumers"); }, [] { return tr("Start consumer…"); });
 }
 
-void GroupsPanel::refresh(const api::Snapshot& snapshot) {
-  groups_->apply(snapshot);
-  members_->apply(snapshot);
-}
-
-void GroupsPanel::markListed(const Selection& thing) {
-  markRow(groups_table_, *groups_, thing.kind == Selection::Kind::group, thing.group.toStdString());
-  markRow(members_table_, *members_, thing.kind == Selection::Kind::consumer, thing.client.consumer.v);
-}
-
-LedgerPanel::LedgerPanel(QWidget* parent) : LivePanel(150, parent) {
-  ledger_ = new LedgerModel(this);
-  lost_ = new LostModel(this);
-  auto* ledgerProxy = new TableProxy(this);
-  auto* lostProxy = lost_proxy_ = new TableProxy(this);
-  ledger_table_ = makeTable(ledger_, ledgerProxy, [] { return tr("Producer delivery report"); }, this);
-  lost_table_ = makeTable(lost_, lostProxy, [] { return tr("Records acked but lost"); }, this);
-  processing_ = new ProcessingModel(this);
-  auto* processing_proxy = new TableProxy(this);
-  processing_table_ = makeTable(processing_, processing_proxy, [] { return tr("Consumer delivery report"); }, this);
+LedgerPanel::LedgerPanel(QWidget* parent) : TablePanel(150, parent), lost_(new LostModel(this)), processing_(new ProcessingModel(this)) {
+  auto* ledger = new LedgerModel(this);
+  auto* ledger_table = addTable(ledger, [] { return tr("Producer delivery report"); },
+                                [](const QVariant& id) { return Selection::ofProducer(ProducerIndex{id.toInt()}); },
+                                [ledger](const Selection& thing) { return thing.kind == Selection::Kind::producer ? ledger->find(thing.client.producer.v) : -1; });
+  auto* lost_table = addTable(lost_, [] { return tr("Records acked but lost"); });
+  processing_table_ = addTable(processing_, [] { return tr("Consumer delivery report"); },
+                               [](const QVariant& id) { return Selection::ofGroup(id.toString()); },
+                               [this](const Selection& thing) { return thing.kind == Selection::Kind::group ? processing_->find(thing.group.toStdString()) : -1; });
   processing_table_->setMinimumHeight(scaled(56));  // The headings and one group.
   lost_box_ = new QWidget(this);
   auto* lostLayout = flushColumn(lost_box_, scaled(2));
   auto* lostHead = roleLabel({}, "section", lost_box_);
   inEveryLanguage(lostHead, [lostHead] { lostHead->setText(tr("Acked but lost: click a row to see the election that caused the loss")); });
   lostLayout->addWidget(lostHead);
-  lostLayout->addWidget(lost_table_, 1);
+  lostLayout->addWidget(lost_table, 1);
   auto* split = new QSplitter(Qt::Vertical, this);
-  split->addWidget(ledger_table_);
+  split->addWidget(ledger_table);
   split->addWidget(lost_box_);
   split->addWidget(processing_table_);
   split->setChildrenCollapsible(false);
   split->setStretchFactor(0, 3);
   split->setStretchFactor(1, 2);
-  auto* box = panelLayout(this);
-  auto* head = new QHBoxLayout;
-  auto* filter = makeFilter(ledgerProxy, [] { return tr("Filter the report"); }, this);
-  connect(filter, &QLineEdit::textChanged, lostProxy, &TableProxy::setFilterText);
-  auto* start = smallButton([] { return tr("Start producer…"); }, this);
-  head->addWidget(filter, 1);
-  head->addStretch(1);
-  head->addWidget(start);
-  box->addLayout(head);
-  box->addWidget(split, 1);
+  arrange(split, [] { return tr("Filter the report"); }, [] { return tr("Start producer…"); });
   lost_box_->hide();
   processing_table_->hide();
-  connect(filter, &QLineEdit::textChanged, processing_proxy, &TableProxy::setFilterText);
-  onRow(processing_table_, [this](const QVariant& id) { emit selectRequested(Selection::ofGroup(id.toString())); });
-  connect(start, &QPushButton::clicked, this, &LedgerPanel::startProducerRequested);
-  onRow(ledger_table_, [this](const QVariant& id) { emit selectRequested(Selection::ofProducer(ProducerIndex{id.toInt()})); });
-  const auto open = [this](const QModelIndex& index) {
-    if (!index.isValid()) return;
+  onRowOpened(lost_table, [this, lost_table](const QModelIndex& index) {
     const qint64 seq = index.data(SubjectRole).toLongLong();
     if (seq > 0) emit eventRequested(EventSeq{seq});
-    const auto& row = lost_->row(lost_proxy_->mapToSource(index).row());
+    const auto& row = lost_->row(proxyOf(lost_table)->mapToSource(index).row());
     emit lostRequested(row.where, Offset{row.first});
-  };
-  connect(lost_table_, &QTableView::clicked, this, open);
-  connect(lost_table_, &QTableView::activated, this, open);
+  });
 }
 
 void LedgerPanel::refresh(const api::Snapshot& snapshot) {
-  ledger_->apply(snapshot);
-  lost_->apply(snapshot);
+  TablePanel::refresh(snapshot);
   lost_box_->setVisible(lost_->rowCount() > 0);
-  processing_->apply(snapshot);
   processing_table_->setMaximumHeight(scaled(34 + 26 * std::max(1, processing_->rowCount())));
   processing_table_->setVisible(processing_->rowCount() > 0);
-}
-
-void LedgerPanel::markListed(const Selection& thing) {
-  markRow(ledger_table_, *ledger_, thing.kind == Selection::Kind::producer, thing.client.producer.v);
-  markRow(processing_table_, *processing_, thing.kind == Selection::Kind::group, thing.group.toStdString());
 }
 
 }  // namespace hw::ui

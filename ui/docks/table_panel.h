@@ -4,6 +4,7 @@
 #include <QHeaderView>
 #include <QLineEdit>
 #include <QTableView>
+#include <QVBoxLayout>
 
 #include "ui/docks/live_panel.h"
 #include "ui/language/language.h"
@@ -13,95 +14,99 @@
 
 namespace hw::ui {
 
-/// A table in the program's look over `proxy`, with column widths from `model`; one row is selected at a time.
-QTableView* makeTable(TableModel* model, TableProxy* proxy, const Words& name, QWidget* parent);
+/// A table in the program's look, with column widths from `model`; one row is selected at a time. Without a proxy it gets a TableProxy.
+QTableView* makeTable(TableModel* model, const Words& name, QWidget* parent, TableProxy* proxy = nullptr);
+inline TableProxy* proxyOf(const QTableView* table) { return static_cast<TableProxy*>(table->model()); }
 /// A line edit that filters `proxy` as one types.
 QLineEdit* makeFilter(TableProxy* proxy, const Words& name, QWidget* parent);
+/// The margins and the spacing of a panel with a table.
+QVBoxLayout* panelLayout(QWidget* panel);
 /// Widths and row heights after the text size changed.
 void restyleTable(QTableView* table);
+/// A row was clicked, or Enter was pressed on it.
+void onRowOpened(QTableView* table, const std::function<void(const QModelIndex&)>& opened);
+/// The same, or the arrow keys came to the row. `chosen` gets its SubjectRole.
+void onRowChosen(QTableView* table, const std::function<void(const QVariant&)>& chosen);
 
-class BrokersPanel : public LivePanel {
+/// Tables of the snapshot under one filter. A row that is chosen is selected everywhere, and the other way round.
+class TablePanel : public LivePanel {
   Q_OBJECT
  public:
-  explicit BrokersPanel(QWidget* parent = nullptr);
-  QWidget* focusTarget() override { return table_; }
-  BrokerModel* model() { return model_; }
+  using LivePanel::LivePanel;
+  QWidget* focusTarget() override { return tables_.front().view; }
+
+ signals:
+  /// The button beside the filter was clicked.
+  void addRequested();
 
  protected:
-  void refresh(const api::Snapshot& snapshot) override { model_->apply(snapshot); }
+  /// The thing that a row's SubjectRole stands for.
+  using ThingOf = std::function<Selection(const QVariant&)>;
+  /// The model's row for a thing, or -1.
+  using RowOf = std::function<int(const Selection&)>;
+  /// Without the two functions, the table takes no part in the selection.
+  template <class Model>
+  QTableView* addTable(Model* model, const Words& name, const ThingOf& thing_of = {}, RowOf row_of = {});
+  /// Puts the filter and the button, if there is one, above `body`. Call it after all tables are added.
+  void arrange(QWidget* body, const Words& filter_name, const std::optional<Words>& button = std::nullopt);
+  void refresh(const api::Snapshot& snapshot) override;
   void markListed(const Selection& thing) override;
 
  private:
-  BrokerModel* model_;
-  QTableView* table_;
+  struct Table {
+    QTableView* view;
+    std::function<void(const api::Snapshot&)> apply;
+    RowOf row_of;
+  };
+  std::vector<Table> tables_;
 };
 
-class PartitionsPanel : public LivePanel {
+class BrokersPanel : public TablePanel {
+  Q_OBJECT
+ public:
+  explicit BrokersPanel(QWidget* parent = nullptr);
+  BrokerModel* model() { return model_; }
+
+ private:
+  BrokerModel* model_;
+};
+
+class PartitionsPanel : public TablePanel {
   Q_OBJECT
  public:
   explicit PartitionsPanel(QWidget* parent = nullptr);
-  QWidget* focusTarget() override { return table_; }
   /// Only partitions with a replica on that broker; {-1}: all.
   void showThoseOn(BrokerId broker);
   void setShowInternal(bool show);
   PartitionModel* model() { return model_; }
 
- protected:
-  void refresh(const api::Snapshot& snapshot) override { model_->apply(snapshot); }
-  void markListed(const Selection& thing) override;
-
  private:
   PartitionModel* model_;
-  QTableView* table_;
 };
 
-class TopicsPanel : public LivePanel {
+class TopicsPanel : public TablePanel {
   Q_OBJECT
  public:
   explicit TopicsPanel(QWidget* parent = nullptr);
-  QWidget* focusTarget() override { return table_; }
   void setShowInternal(bool show);
-
- signals:
-  void createRequested();
-
- protected:
-  void refresh(const api::Snapshot& snapshot) override { model_->apply(snapshot); }
-  void markListed(const Selection& thing) override;
 
  private:
   TopicModel* model_;
-  QTableView* table_;
 };
 
-class GroupsPanel : public LivePanel {
+class GroupsPanel : public TablePanel {
   Q_OBJECT
  public:
   explicit GroupsPanel(QWidget* parent = nullptr);
-  QWidget* focusTarget() override { return groups_table_; }
-
- signals:
-  void startConsumerRequested();
-
- protected:
-  void refresh(const api::Snapshot& snapshot) override;
-  void markListed(const Selection& thing) override;
-
- private:
-  GroupModel* groups_;
-  MemberModel* members_;
-  QTableView *groups_table_, *members_table_;
 };
 
 /// The producers' ledger, what the consumer groups processed, and the runs of records that were acknowledged and lost.
-class LedgerPanel : public LivePanel {
+class LedgerPanel : public TablePanel {
   Q_OBJECT
  public:
   explicit LedgerPanel(QWidget* parent = nullptr);
-  QWidget* focusTarget() override { return ledger_table_; }
 
  signals:
-  void startProducerRequested();
   /// A lost run was clicked: the election that lost it.
   void eventRequested(hw::EventSeq seq);
   /// And which records.
@@ -109,16 +114,11 @@ class LedgerPanel : public LivePanel {
 
  protected:
   void refresh(const api::Snapshot& snapshot) override;
-  void markListed(const Selection& thing) override;
 
  private:
-  LedgerModel* ledger_;
+  LostModel* lost_;
   ProcessingModel* processing_;
   QTableView* processing_table_;
-  LostModel* lost_;
-  TableProxy* lost_proxy_;
-  QTableView* ledger_table_;
-  QTableView* lost_table_;
   QWidget* lost_box_;
 };
 

@@ -15,10 +15,8 @@ namespace hw::ui {
 WhatIfPanel::WhatIfPanel(QWidget* parent) : LivePanel(200, parent) {
   model_ = new WhatIfModel(this);
   partitions_ = new IfDiedPartitionModel(this);
-  auto* proxy = new TableProxy(this);
-  auto* partitionsProxy = new TableProxy(this);
-  table_ = makeTable(model_, proxy, [] { return tr("Failure impact"); }, this);
-  partitions_table_ = makeTable(partitions_, partitionsProxy, [] { return tr("Affected partitions"); }, this);
+  table_ = makeTable(model_, [] { return tr("Failure impact"); }, this);
+  partitions_table_ = makeTable(partitions_, [] { return tr("Affected partitions"); }, this);
   auto* below = new QWidget(this);
   auto* belowLayout = flushColumn(below, scaled(2));
   heading_ = wrappingLabel({}, "section", below);  // it must not hold the table beside it narrow
@@ -31,22 +29,10 @@ WhatIfPanel::WhatIfPanel(QWidget* parent) : LivePanel(200, parent) {
   split->setStretchFactor(0, 1);
   split->setStretchFactor(1, 1);
   split->setSizes({110, 100});  // in proportion
-  auto* box = new QVBoxLayout(this);
-  box->setContentsMargins(scaled(8), scaled(6), scaled(4), 0);
-  box->addWidget(split, 1);
-  const auto pick = [this](const QModelIndex& index) {
-    if (index.isValid()) choose(index.data(SubjectRole).toInt());
-  };
-  connect(table_, &QTableView::clicked, this, pick);
-  connect(table_, &QTableView::activated, this, pick);
-  connect(table_->selectionModel(), &QItemSelectionModel::currentRowChanged, this, [this, pick](const QModelIndex& now) {
-    if (table_->hasFocus()) pick(now);
-  });
-  const auto open = [this](const QModelIndex& index) {
-    if (index.isValid()) emit selectRequested(Selection::ofPartition(partitionOfKey(index.data(SubjectRole).toLongLong())));
-  };
-  connect(partitions_table_, &QTableView::clicked, this, open);
-  connect(partitions_table_, &QTableView::activated, this, open);
+  panelLayout(this)->addWidget(split, 1);
+  onRowChosen(table_, [this](const QVariant& place) { choose(place.toInt()); });
+  onRowOpened(partitions_table_,
+              [this](const QModelIndex& index) { emit selectRequested(Selection::ofPartition(partitionOfKey(index.data(SubjectRole).toLongLong()))); });
   inEveryLanguage(this, [this] {
     if (snapshot()) refresh(*snapshot());
   });

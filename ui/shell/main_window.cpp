@@ -227,9 +227,9 @@ void MainWindow::connectPanels() {
   connect(&panels_->inspector(), &InspectorPanel::reassignRequested, this,
           [this](TopicPartition partition) { (new ReassignDialog(partition, bridge_, this))->open(); });
   connect(&panels_->console(), &ConsolePanel::ranLine, presenter_, &Presenter::dropHint);
-  connect(&panels_->topics(), &TopicsPanel::createRequested, this, [this] { actions_->run("cluster.create_topic"); });
-  connect(&panels_->groups(), &GroupsPanel::startConsumerRequested, this, [this] { actions_->run("cluster.start_consumer"); });
-  connect(&panels_->ledger(), &LedgerPanel::startProducerRequested, this, [this] { actions_->run("cluster.start_producer"); });
+  connect(&panels_->topics(), &TablePanel::addRequested, this, [this] { actions_->run("cluster.create_topic"); });
+  connect(&panels_->groups(), &TablePanel::addRequested, this, [this] { actions_->run("cluster.start_consumer"); });
+  connect(&panels_->ledger(), &TablePanel::addRequested, this, [this] { actions_->run("cluster.start_producer"); });
   connect(&panels_->compare(), &ComparePanel::pageRequested, files_, &Files::saveComparison);
   connect(&panels_->compare(), &ComparePanel::messageRequested, this, &MainWindow::showMessage);
   const auto* lessons = &panels_->lessons();
