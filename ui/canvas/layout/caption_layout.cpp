@@ -19,11 +19,8 @@ Tone toneOf(const api::Caption& c) {
 }
 
 QRectF clientPlace(const Scene& scene, ClientIndex client) {
-  for (const ProducerCard& card : scene.sides.producers)
-    if (scene.snapshot->producers[static_cast<std::size_t>(card.index)].index == client.producer) return card.rect.intersected(scene.sides.left_clip);
-  for (const ConsumerCard& card : scene.sides.consumers)
-    if (scene.snapshot->consumers[static_cast<std::size_t>(card.index)].index == client.consumer) return card.rect.intersected(scene.sides.right_clip);
-  return {};
+  const QRectF producer = scene.cardOf(node(client.producer));
+  return producer.isEmpty() ? scene.cardOf(node(client.consumer)) & scene.sides.right_clip : producer & scene.sides.left_clip;
 }
 
 /// A replica, a broker, a client, a partition's leader: whichever of them it names.

@@ -42,17 +42,13 @@ class Finder {
   }
 
   std::optional<Route> fromProducer(std::int32_t index, const RecordsRow& row, bool named) const {
-    for (const ProducerCard& c : s_.sides.producers) {
-      const api::ProducerView& v = s_.snapshot->producers[static_cast<std::size_t>(c.index)];
-      if (v.index.v != index) continue;
-      const api::TopicView* topic = findTopic(*s_.snapshot, p_.id.topic);
-      if (!named && (!topic || v.topic != topic->name)) return std::nullopt;
-      const QRectF clip = s_.sides.left_clip;
-      const double x = endOf(row.broker), between = row.rect.top() - 3, beside = l_.area.left() - 8;
-      const double y = std::clamp(c.rect.top() + 18, clip.top() + 4, clip.bottom() - 4);
-      return roundedRoute({{c.rect.right(), y}, {beside, y}, {beside, between}, {x, between}, {x, row.log.lane.top()}}, 7);
-    }
-    return std::nullopt;
+    const api::ProducerView* producer = findProducer(*s_.snapshot, ProducerIndex{index});
+    const api::TopicView* topic = findTopic(*s_.snapshot, p_.id.topic);
+    if (!producer || (!named && (!topic || producer->topic != topic->name))) return std::nullopt;
+    const QRectF card = s_.cardOf(node(producer->index)), clip = s_.sides.left_clip;
+    const double x = endOf(row.broker), between = row.rect.top() - 3, beside = l_.area.left() - 8;
+    const double y = std::clamp(card.top() + 18, clip.top() + 4, clip.bottom() - 4);
+    return roundedRoute({{card.right(), y}, {beside, y}, {beside, between}, {x, between}, {x, row.log.lane.top()}}, 7);
   }
 
   /// From where it reads on.

@@ -97,7 +97,7 @@ QPointF Route::directionAt(double t) const {
 
 double Route::distanceTo(QPointF p) const {
   double best = 1e9;
-  for (std::size_t i = 1; i < points.size(); ++i) {
+  for (qsizetype i = 1; i < points.size(); ++i) {
     const QPointF a = points[i - 1], ab = points[i] - a, ap = p - a;
     const double n = QPointF::dotProduct(ab, ab);
     const double t = n > 0 ? std::clamp(QPointF::dotProduct(ap, ab) / n, 0.0, 1.0) : 0;
@@ -105,18 +105,6 @@ double Route::distanceTo(QPointF p) const {
     best = std::min(best, std::hypot(d.x(), d.y()));
   }
   return best;
-}
-
-QRectF Route::bounds() const {
-  if (points.empty()) return {};
-  double x0 = points[0].x(), x1 = x0, y0 = points[0].y(), y1 = y0;
-  for (QPointF p : points) {
-    x0 = std::min(x0, p.x());
-    x1 = std::max(x1, p.x());
-    y0 = std::min(y0, p.y());
-    y1 = std::max(y1, p.y());
-  }
-  return {x0, y0, x1 - x0, y1 - y0};
 }
 
 const Route* Router::route(NodeId from, NodeId to, TopicPartition tp) {
@@ -148,11 +136,7 @@ std::optional<Route> Router::make(NodeId from, NodeId to, int row) const {
   const auto decides = [](NodeId n) { return n.kind == NodeKind::controller || n.kind == NodeKind::zookeeper; };
   if (decides(to) && from_broker) return makeController(BrokerId{from.id}, to);
   if (decides(from) && to_broker) back = makeController(BrokerId{to.id}, from);
-  if (!back) return std::nullopt;
-  const bool seen = back->visible;
-  Route r = reversed(std::move(*back));
-  r.visible = seen;
-  return r;
+  return back ? reversed(std::move(*back)) : back;
 }
 
 std::optional<Route> Router::makeClient(NodeId client, BrokerId broker, int row) const {
@@ -160,14 +144,7 @@ std::optional<Route> Router::makeClient(NodeId client, BrokerId broker, int row)
   const int col = l.columnOf(broker);
   if (col < 0) return std::nullopt;
   const bool producer = client.kind == NodeKind::producer;
-  QRectF card, clip = producer ? s_.sides.left_clip : s_.sides.right_clip;
-  if (producer) {
-    for (const ProducerCard& c : s_.sides.producers)
-      if (s_.snapshot->producers[static_cast<std::size_t>(c.index)].index.v == client.id) card = c.rect;
-  } else {
-    for (const ConsumerCard& c : s_.sides.consumers)
-      if (s_.snapshot->consumers[static_cast<std::size_t>(c.index)].index.v == client.id) card = c.rect;
-  }
+  const QRectF card = s_.cardOf(client), clip = producer ? s_.sides.left_clip : s_.sides.right_clip;
   if (card.isEmpty()) return std::nullopt;
   const QPointF start(producer ? card.right() : card.left(), std::clamp(card.top() + 18, clip.top() + 4, clip.bottom() - 4));
   Builder b(start);
@@ -203,10 +180,7 @@ std::optional<Route> Router::makeReplication(BrokerId from, BrokerId to, int row
   const double y = ca.bottom() + l.row_gap * (std::abs(a - c) == 1 ? 0.26 : 0.46);
   const double side = a < c ? 1 : -1;
   const double xa = ca.center().x() + side * ca.width() * 0.16, xc = cc.center().x() - side * cc.width() * 0.16;
-  Builder b(QPointF(xa, ca.bottom()));
-  b.turn(QPointF(xa, y), QPointF((xa + xc) / 2, y), 6);
-  b.turn(QPointF(xc, y), QPointF(xc, cc.bottom()), 6);
-  Route r = b.take();
+  Route r = roundedRoute({{xa, ca.bottom()}, {xa, y}, {xc, y}, {xc, cc.bottom()}}, 6);
   r.visible = ca.bottom() > l.rows_area.top() && ca.bottom() < l.rows_area.bottom() &&
               (l.rows_area.intersects(ca) || l.rows_area.intersects(cc));
   return r;
@@ -219,10 +193,7 @@ std::optional<Route> Router::makeBus(BrokerId from, BrokerId to) const {
   const double side = a < c ? 1 : -1;
   const double xa = l.columnX(a) + l.column_w * (0.5 + side * 0.16), xc = l.columnX(c) + l.column_w * (0.5 - side * 0.16);
   const double y = l.bus.top() + l.bus.height() * (std::abs(a - c) == 1 ? 0.35 : 0.65), top = l.headers.bottom();
-  Builder b(QPointF(xa, top));
-  b.turn(QPointF(xa, y), QPointF((xa + xc) / 2, y), 6);
-  b.turn(QPointF(xc, y), QPointF(xc, top), 6);
-  return b.take();
+  return roundedRoute({{xa, top}, {xa, y}, {xc, y}, {xc, top}}, 6);
 }
 
 /// Along the upper edge of the lane, so that nothing that is written there is covered.

@@ -1,7 +1,7 @@
 // The ways that messages travel in the picture. Links run in lanes and between rows, never over a text. Pure geometry.
 #pragma once
 
-#include <QPointF>
+#include <QPolygonF>
 #include <QRectF>
 #include <map>
 #include <optional>
@@ -13,13 +13,13 @@ namespace hw::ui::canvas {
 
 /// A line of many short pieces, with its length, so that a place on it is found fast.
 struct Route {
-  std::vector<QPointF> points;
+  QPolygonF points;
   std::vector<double> length;  // from the beginning to each point
   double total() const { return length.empty() ? 0 : length.back(); }
   QPointF at(double t) const;         // t in 0..1
   QPointF directionAt(double t) const;  // unit vector
   double distanceTo(QPointF p) const;
-  QRectF bounds() const;
+  QRectF bounds() const { return points.boundingRect(); }
   bool visible = true;  // false: it leads to a place out of sight
 };
 

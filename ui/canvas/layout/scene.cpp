@@ -37,18 +37,17 @@ void addProducerControls(Scene& s, const ProducerCard& c) {
   if (!c.send.isEmpty()) s.controls.push_back({base + "/send", ControlKind::send_record, c.send, target});
 }
 
-void addRowControls(Scene& s, int row) {
+void addPartitionRow(Scene& s, int row, const Fonts& f) {
   const Layout& l = s.layout;
   const Row& r = l.rows[static_cast<std::size_t>(row)];
   const api::TopicView& topic = *s.snapshot->topics[static_cast<std::size_t>(r.topic)];
   const api::PartitionView* p = partitionOf(*s.snapshot, r);
   if (!p) return;
   const QString name = QString::fromStdString(topic.name) + QLatin1Char('-') + QString::number(p->id.partition.v);
-  const QRectF whole = l.rowRect(row);
-  s.controls.push_back({QStringLiteral("partition/") + name, ControlKind::partition,
-                        QRectF(whole.left(), whole.top() + l.row_gap / 2, l.gutter.width(), whole.height() - l.row_gap),
-                        Selection::ofPartition(p->id)});
-  if (const QRectF button = s.labels.back().open_records; !button.isEmpty())
+  const RowLabel& label = s.labels.emplace_back(layoutRowLabel(*s.snapshot, l, row, f));
+  s.scales.push_back(offsetScale(*p, l.cellRect(row, 0), l.level, f, api::group_offsets_of(*s.snapshot, p->id), l.view.details));
+  s.controls.push_back({QStringLiteral("partition/") + name, ControlKind::partition, label.rect, Selection::ofPartition(p->id)});
+  if (const QRectF button = label.open_records; !button.isEmpty())
     s.controls.push_back({QStringLiteral("partition/%1/records").arg(name), ControlKind::open_records, button, Selection::ofPartition(p->id)});
   const auto [a, b] = l.visibleColumns();
   for (int c = a; c < b; ++c) {
@@ -87,15 +86,6 @@ void addTopicHeading(Scene& s, int row, const Fonts& f) {
   const api::TopicView& t = *s.snapshot->topics[static_cast<std::size_t>(s.layout.rows[static_cast<std::size_t>(row)].topic)];
   s.controls.push_back({QStringLiteral("topic/") + QString::fromStdString(t.name), ControlKind::topic, h.rect, Selection::ofTopic(t.index)});
   s.controls.insert(s.controls.end(), h.settings.controls.begin(), h.settings.controls.end());
-}
-
-void addPartitionRow(Scene& s, int row, const Fonts& f) {
-  const Layout& l = s.layout;
-  const api::PartitionView* p = partitionOf(*s.snapshot, l.rows[static_cast<std::size_t>(row)]);
-  if (!p) return;
-  s.labels.push_back(layoutRowLabel(*s.snapshot, l, row, f));
-  s.scales.push_back(offsetScale(*p, l.cellRect(row, 0), l.level, f, api::group_offsets_of(*s.snapshot, p->id), l.view.details));
-  addRowControls(s, row);
 }
 
 /// The + for topics, and the name of the replica lists.
@@ -262,6 +252,22 @@ std::optional<QRectF> recordRect(const Scene& s, const Fonts& f, TopicPartition 
   const int row = s.layout.rowOf(partition), column = s.layout.columnOf(broker);
   if (!s.scaleOf(row) || column < 0) return std::nullopt;
   return on(shownAxis(s, row), barRect(s.layout.cellRect(row, column), s.layout.level, f));
+}
+
+QRectF Scene::cardOf(NodeId client) const {
+  for (const ProducerCard& card : sides.producers)
+    if (node(snapshot->producers[static_cast<std::size_t>(card.index)].index) == client) return card.rect;
+  for (const ConsumerCard& card : sides.consumers)
+    if (node(snapshot->consumers[static_cast<std::size_t>(card.index)].index) == client) return card.rect;
+  return {};
+}
+
+Selection Scene::placeAt(QPointF point) const {
+  const int row = layout.rowAt(point.y()), column = layout.columnAt(point.x());
+  const api::PartitionView* p = row >= 0 ? partitionOf(*snapshot, layout.rows[static_cast<std::size_t>(row)]) : nullptr;
+  if (!p) return {};
+  const api::ReplicaView* r = column >= 0 ? findReplica(*p, layout.brokerAt(column).id) : nullptr;
+  return r ? Selection::ofReplica(p->id, r->broker) : Selection::ofPartition(p->id);
 }
 
 const Control* Scene::find(const QString& id) const {

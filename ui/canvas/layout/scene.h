@@ -57,6 +57,10 @@ struct Scene {
 
   /// The scale at rest of a row of the matrix. It is null if the row is out of sight, or shows no logs.
   const OffsetScale* scaleOf(int row) const;
+  /// The card of a producer or a consumer. It is empty if there is none.
+  QRectF cardOf(NodeId client) const;
+  /// The replica at a point of the matrix, or else the partition of that row. It needs no control, so it also works in the overview.
+  Selection placeAt(QPointF point) const;
   const Control* find(const QString& id) const;
   /// The topmost control there, or null.
   const Control* at(QPointF point) const;

@@ -148,7 +148,7 @@ void paintPackets(QPainter& painter, const Fonts& fonts, const std::vector<Traff
     }
     if (lightsItsRoute(mark, look)) {
       painter.setPen(QPen(withAlpha(color, 190), 2));
-      painter.drawPolyline(mark.route->points.data(), static_cast<int>(mark.route->points.size()));
+      painter.drawPolyline(mark.route->points);
     }
     if (isSelected(mark, look))
       paintPill(painter, grown(mark.rect, 5), QPen(toneColor(Tone::selection), 2), toneColor(Tone::accent_soft));

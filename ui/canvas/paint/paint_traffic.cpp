@@ -109,7 +109,7 @@ void paintLinks(QPainter& p, const Scene& s, Router& router, const std::vector<L
     QPen pen(withAlpha(toneColor(tone), k.selected || k.out_of_sync ? 255 : k.from.kind == NodeKind::broker ? 150 : alpha), k.selected ? 2 : 1.1);
     if (k.from.kind == NodeKind::broker) pen.setDashPattern({3, 3});
     p.setPen(pen);
-    p.drawPolyline(r->points.data(), static_cast<int>(r->points.size()));
+    p.drawPolyline(r->points);
     if (k.cut) paintCut(p, r->at(0.5), r->directionAt(0.5));
   }
   p.restore();
@@ -127,7 +127,7 @@ void paintFaults(QPainter& p, const Fonts& f, const Scene& s, Router& router) {
   eachFault([&](const api::LinkView& k, const Route& r, const QColor& color) {
     p.setPen(k.cut ? dashedPen(color, 1.6, {4, 3}) : QPen(color, 1.6));
     p.setBrush(Qt::NoBrush);
-    p.drawPolyline(r.points.data(), static_cast<int>(r.points.size()));
+    p.drawPolyline(r.points);
   });
   // No line goes through a chip's words, and two chips never lie on each other: the later one goes beside, or is told by its line and
   // tooltip alone.

@@ -183,16 +183,8 @@ void ClusterCanvas::mousePressEvent(QMouseEvent* e) {
   if (thing.kind == Selection::Kind::packet && !(c && c->isButton())) return d_->choose(thing);
   if (!c && thing.kind == Selection::Kind::none && d_->scene.layout.legend.contains(at)) return emit wordsRequested();
   if (!c) {
-    Selection s = thing;
-    const Layout& l = d_->scene.layout;
-    if (l.level == Level::overview) {
-      const int row = l.rowAt(at.y()), col = l.columnAt(at.x());
-      const auto* p = row >= 0 ? partitionOf(*d_->snapshot, l.rows[static_cast<std::size_t>(row)]) : nullptr;
-      if (p && col >= 0 && findReplica(*p, d_->scene.layout.brokerAt(col).id))
-        s = Selection::ofReplica(p->id, d_->scene.layout.brokerAt(col).id);
-      else if (p) s = Selection::ofPartition(p->id);
-    }
-    return d_->choose(s);
+    const Selection mark = d_->scene.layout.level == Level::overview ? d_->scene.placeAt(at) : Selection();
+    return d_->choose(mark.kind != Selection::Kind::none ? mark : thing);
   }
   d_->pressed = c->id;
   d_->focused = c->id;
@@ -273,10 +265,8 @@ void ClusterCanvas::mouseDoubleClickEvent(QMouseEvent* e) {
   if (e->button() != Qt::LeftButton || (c && (c->isButton() || c->kind == ControlKind::lag))) return mousePressEvent(e);
   Selection s = d_->hitThing(e->position());
   if (s.kind == Selection::Kind::none && c) s = c->target;
-  const Layout& l = d_->scene.layout;
-  if (s.kind == Selection::Kind::none && l.level == Level::overview)  // a mark is no control there
-    if (const int row = l.rowAt(e->position().y()); row >= 0)
-      if (const auto* p = partitionOf(*d_->snapshot, l.rows[static_cast<std::size_t>(row)])) s = Selection::ofPartition(p->id);
+  if (s.kind == Selection::Kind::none && d_->scene.layout.level == Level::overview)  // a mark is no control there
+    if (const Selection mark = d_->scene.placeAt(e->position()); mark.kind != Selection::Kind::none) s = Selection::ofPartition(mark.partition);
   if (s.kind == Selection::Kind::none) return;
   d_->choose(s);
   using K = Selection::Kind;

@@ -73,14 +73,9 @@ Html CanvasImpl::tipAt(QPointF at) {
   }
   if (const Control* c = scene.at(at)) return foldTipAt(scene, fonts, *c, at) + tipOf(*c);
   // Far away a mark is no control, but it still says what it is.
-  const int row = scene.layout.rowAt(at.y()), col = scene.layout.columnAt(at.x());
-  if (scene.layout.level == Level::overview && row >= 0 && col >= 0) {
-    const auto* p = partitionOf(*snapshot, scene.layout.rows[static_cast<std::size_t>(row)]);
-    const auto* r = p ? findReplica(*p, scene.layout.brokerAt(col).id) : nullptr;
-    if (r) return tipOf({QString(), ControlKind::cell, {}, Selection::ofReplica(p->id, r->broker)});
-    if (p) return tipOf({QString(), ControlKind::partition, {}, Selection::ofPartition(p->id)});
-  }
-  return {};
+  const Selection mark = scene.layout.level == Level::overview && scene.layout.columnAt(at.x()) >= 0 ? scene.placeAt(at) : Selection();
+  if (mark.kind == Selection::Kind::none) return {};
+  return tipOf({QString(), mark.kind == Selection::Kind::replica ? ControlKind::cell : ControlKind::partition, {}, mark});
 }
 
 namespace {
@@ -196,14 +191,7 @@ void ClusterCanvas::contextMenuEvent(QContextMenuEvent* e) {
     const Control* c = d_->scene.at(e->pos());
     if (c && isRackControl(*c)) return d_->openRackMenu(*c, global);
     if (s.kind == Selection::Kind::none && c) s = c->target;
-    const int row = d_->scene.layout.rowAt(e->pos().y()), col = d_->scene.layout.columnAt(e->pos().x());
-    const auto* p = s.kind == Selection::Kind::none && row >= 0
-        ? partitionOf(*d_->snapshot, d_->scene.layout.rows[static_cast<std::size_t>(row)]) : nullptr;
-    if (p) {
-      s = Selection::ofPartition(p->id);
-      if (col >= 0 && findReplica(*p, d_->scene.layout.brokerAt(col).id))
-        s = Selection::ofReplica(p->id, d_->scene.layout.brokerAt(col).id);
-    }
+    if (s.kind == Selection::Kind::none) s = d_->scene.placeAt(e->pos());
   }
   if (s.kind != Selection::Kind::none) d_->choose(s);
   openMenu(s, global);
