@@ -58,15 +58,9 @@ void set_state(World& world, Broker& b, ProcessState state, EventTone tone, Even
                std::vector<std::string> more = {}) {
   b.state = state;
   b.state_since = world.now();
-  Event e;
-  e.kind = EventKind::broker_state;
-  e.tone = tone;
-  e.broker = b.id;
-  e.title = title_of(change);
-  e.set_because({because, change});
-  e.args = {std::to_string(b.id.v)};
-  e.args.insert(e.args.end(), more.begin(), more.end());
-  b.state_event = report(world, std::move(e));
+  Texts args{std::to_string(b.id.v)};
+  args.insert(args.end(), more.begin(), more.end());
+  b.state_event = report(world, EventKind::broker_state, tone, {b.id}, title_of(change), {because, change}, std::move(args));
   causes::note_state(world, b);
   for (const Replica& r : b.replicas)
     if (r.hosted) touch(world, r.tp);
@@ -167,15 +161,8 @@ void on_decided(World& world, Broker& b, const msg::Message& m, const msg::Decid
       !world.preset.has(FormerRule::request_of_old_session))
     return answer(world, m, msg::Disconnected{});
   if (d.epoch < b.controller_epoch) {
-    Event e;
-    e.kind = EventKind::controller;
-    e.tone = EventTone::notice;
-    e.broker = b.id;
-    e.title = "broker.stale_controller_rejected"_msg;
-    e.because = "broker.stale_controller_rejected.old_epoch"_msg;
-    e.args = {std::to_string(b.id.v), std::to_string(d.controller), std::to_string(d.epoch), std::to_string(b.controller_epoch)};
-    e.cause = world.zookeeper.event;
-    report(world, std::move(e));
+    report(world, EventKind::controller, EventTone::notice, {b.id}, "broker.stale_controller_rejected"_msg, "broker.stale_controller_rejected.old_epoch"_msg,
+           {std::to_string(b.id.v), std::to_string(d.controller), std::to_string(d.epoch), std::to_string(b.controller_epoch)}, world.zookeeper.event);
     return answer(world, m, msg::DecidedAnswer{ErrorCode::STALE_CONTROLLER_EPOCH});
   }
   b.fenced = false;

@@ -38,12 +38,12 @@ void fence(World& world, BrokerRegistration& b) {
   // A controller that took over since has given it a whole session more.
   const Broker& process = *world.broker(b.id);
   const bool waited = !process.working() && world.quorum.since > process.state_since;
-  const EventSeq seq = tell(world, EventKind::broker_fenced, EventTone::trouble, {b.id}, "broker.fenced"_msg,
-                            waited ? "broker.fenced.no_heartbeat_since_failover"_msg : "broker.fenced.no_heartbeat"_msg,
-                            {std::to_string(b.id.v), shown(world.now() - b.last_contact),
-                             world.preset.has(Rule::kraft) ? "broker.session.timeout.ms" : "zookeeper.session.timeout.ms", std::to_string(world.quorum.active),
-                             shown(world.quorum.since - process.state_since)},
-                            causes::silence(world, *world.broker(b.id)));
+  const EventSeq seq = report(world, EventKind::broker_fenced, EventTone::trouble, {b.id}, "broker.fenced"_msg,
+                              waited ? "broker.fenced.no_heartbeat_since_failover"_msg : "broker.fenced.no_heartbeat"_msg,
+                              {std::to_string(b.id.v), shown(world.now() - b.last_contact),
+                               world.preset.has(Rule::kraft) ? "broker.session.timeout.ms" : "zookeeper.session.timeout.ms", std::to_string(world.quorum.active),
+                               shown(world.quorum.since - process.state_since)},
+                              causes::silence(world, *world.broker(b.id)));
   b.fenced = true;
   b.shutting_down = false;
   move_away(world, b.id, Because("election.cause.broker_fenced"_msg, EventReason::broker_fenced), {std::to_string(b.id.v)}, seq);
@@ -88,9 +88,9 @@ void on_register(World& world, const msg::Message& m, const msg::RegisterBroker&
     answer(world, m, reply);
     return;
   }
-  const EventSeq seq = tell(world, EventKind::broker_registered, EventTone::quiet, {b.id}, "broker.registered"_msg,
-                            r.clean_start ? "broker.registered.started"_msg : "broker.registered.unclean_restart"_msg, {std::to_string(b.id.v)},
-                            causes::return_of(world, *world.broker(b.id)));
+  const EventSeq seq = report(world, EventKind::broker_registered, EventTone::quiet, {b.id}, "broker.registered"_msg,
+                              r.clean_start ? "broker.registered.started"_msg : "broker.registered.unclean_restart"_msg, {std::to_string(b.id.v)},
+                              causes::return_of(world, *world.broker(b.id)));
   if (!r.clean_start) unclean_return(world, b.id, seq);
   // A cancelled reassignment can have put the stopped broker into an ISR (recorded-sequences/*/cancel-to-a-stopped-replica.1.jsonl).
   else if (world.preset.has(Rule::elr) && !world.preset.has(FormerRule::cancellation_by_isr))
@@ -111,9 +111,9 @@ void on_register(World& world, const msg::Message& m, const msg::RegisterBroker&
 void unfence(World& world, BrokerRegistration& b) {
   b.fenced = false;
   alive_changed(world, b);
-  const EventSeq seq = tell(world, EventKind::broker_unfenced, EventTone::good, {b.id}, "broker.unfenced"_msg,
-                            "broker.unfenced.caught_up"_msg, {std::to_string(b.id.v)},
-                            causes::return_of(world, *world.broker(b.id)));
+  const EventSeq seq = report(world, EventKind::broker_unfenced, EventTone::good, {b.id}, "broker.unfenced"_msg,
+                              "broker.unfenced.caught_up"_msg, {std::to_string(b.id.v)},
+                              causes::return_of(world, *world.broker(b.id)));
   elect_leaderless(world, seq);
 }
 
@@ -290,20 +290,6 @@ EventSeq tell_isr(const Told& t, const PartitionState& old, const PartitionState
 
 }  // namespace
 
-EventSeq tell(World& world, EventKind kind, EventTone tone, const About& about, TextId title, TextId because,
-              Texts args, const causes::Causes& cause) {
-  Event e;
-  e.kind = kind;
-  e.tone = tone;
-  e.broker = about.broker;
-  e.partition = about.partition;
-  e.title = title;
-  e.because = because;
-  e.args = std::move(args);
-  cause.write_to(e);
-  return report(world, std::move(e));
-}
-
 std::vector<BrokerId> may_lead(const World& world, BrokerId gone) {
   std::vector<BrokerId> out;
   for (const BrokerRegistration& b : world.meta.brokers)
@@ -412,7 +398,7 @@ Status unregister(World& world, BrokerId id) {
   b->fenced = true;
   b->shutting_down = false;
   alive_changed(world, *b);
-  tell(world, EventKind::broker_registered, EventTone::notice, {id}, "broker.removed"_msg, "broker.removed.unregistered"_msg, {std::to_string(id.v)}, EventSeq{0});
+  report(world, EventKind::broker_registered, EventTone::notice, {id}, "broker.removed"_msg, "broker.removed.unregistered"_msg, {std::to_string(id.v)});
   return Done{};
 }
 

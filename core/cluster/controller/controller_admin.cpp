@@ -120,12 +120,7 @@ Status check_room(const World& world, std::int64_t partitions, std::int64_t repl
 }  // namespace
 
 EventSeq tell_topic(World& world, EventKind kind, const Topic& topic, TextId title, Texts args) {
-  Event e;
-  e.kind = kind;
-  e.partition = TopicPartition{topic.index, PartitionIndex{-1}};
-  e.title = title;
-  e.args = std::move(args);
-  return report(world, std::move(e));
+  return report(world, kind, EventTone::quiet, {kNoBroker, {topic.index, PartitionIndex{-1}}}, title, {}, std::move(args));
 }
 
 Status check_manual_assignment(const World& world, const std::vector<BrokerId>& replicas, std::optional<std::size_t> replication) {

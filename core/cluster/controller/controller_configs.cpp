@@ -49,8 +49,8 @@ Status check_lengths(const SettingChanges& changes) {
 
 void tell_elr_cleared(World& world, Slot slot, EventSeq cause) {
   const Partition& p = world.meta.partition(slot);
-  tell(world, EventKind::elr_changed, EventTone::notice, {kNoBroker, p.tp}, "elr.changed"_msg,
-       "elr.cleared.min_isr_changed"_msg, {"", "", "", world.meta.name_of(p.tp), join(p.now().elr), "broker.list.none"_msg}, cause);
+  report(world, EventKind::elr_changed, EventTone::notice, {kNoBroker, p.tp}, "elr.changed"_msg,
+         "elr.cleared.min_isr_changed"_msg, {"", "", "", world.meta.name_of(p.tp), join(p.now().elr), "broker.list.none"_msg}, cause);
 }
 
 // A changed min ISR clears the ELR and the last known leader, whether or not somebody leads (KIP-966, CLEAR_ELR_RECORD; recorded in

@@ -23,13 +23,6 @@ void begin_shutdown(World& world, BrokerRegistration& broker);
 void move_away(World& world, BrokerId gone, Because because, const Texts& args, const causes::Causes& cause, bool led_only = false);
 void on_controlled_shutdown(World& world, const msg::Message& message);
 
-/// A line in the event log about a broker, or a partition.
-struct About {
-  BrokerId broker = kNoBroker;
-  TopicPartition partition{};
-};
-EventSeq tell(World& world, EventKind kind, EventTone tone, const About& about, TextId title, TextId because,
-              Texts args, const causes::Causes& cause);
 /// A line in the event log about a topic.
 EventSeq tell_topic(World& world, EventKind kind, const Topic& topic, TextId title, Texts args);
 

@@ -84,8 +84,8 @@ void welcome(World& world, const std::vector<ZookeeperSession>& sessions) {
     b.incarnation = session.incarnation;
     b.epoch = session.epoch;
     alive_changed(world, b);
-    newest = tell(world, EventKind::broker_unfenced, EventTone::good, {b.id}, "zookeeper.broker_discovered"_msg, "zookeeper.broker_discovered.has_session"_msg,
-                  {std::to_string(b.id.v)}, session.event);
+    newest = report(world, EventKind::broker_unfenced, EventTone::good, {b.id}, "zookeeper.broker_discovered"_msg, "zookeeper.broker_discovered.has_session"_msg,
+                    {std::to_string(b.id.v)}, session.event);
   }
   if (!sessions.empty()) elect_leaderless(world, newest);
 }

@@ -189,14 +189,8 @@ void wake_at(World& world, ControllerNode& c, Time when) {
 }
 
 EventSeq tell(World& world, EventTone tone, TextId title, Because because, Texts args) {
-  Event e;
-  e.kind = EventKind::controller;
-  e.tone = tone;
-  e.title = title;
-  e.set_because(because);
-  e.args = std::move(args);
-  if (!world.outside && world.cause.v == 0) causes::quorum_change(world).write_to(e);
-  return report(world, std::move(e));
+  const causes::Causes cause = !world.outside && world.cause.v == 0 ? causes::quorum_change(world) : causes::Causes();
+  return report(world, EventKind::controller, tone, {}, title, because, std::move(args), cause);
 }
 
 void begin(World& world, const std::vector<std::int32_t>& ids, const std::vector<std::string>& racks, const std::vector<BrokerId>& down) {

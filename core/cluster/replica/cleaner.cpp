@@ -2,11 +2,10 @@
 
 #include <algorithm>
 #include <string>
-#include <utility>
 
 #include "core/cluster/replica/cleaning.h"
 #include "core/cluster/replica/idle.h"
-#include "core/cluster/world/causes.h"
+#include "core/cluster/replica/retention.h"
 
 namespace hw::cleaner {
 namespace {
@@ -48,21 +47,6 @@ Dirt look(const World& world, const PartitionLog& log, const LogConfig& config) 
   return dirt;
 }
 
-void tell(World& world, const Broker& broker, const Replica& r, const Cleaned& cleaned) {
-  Event e;
-  e.kind = EventKind::topic_changed;
-  e.tone = EventTone::quiet;
-  e.broker = broker.id;
-  e.partition = r.tp;
-  e.count = cleaned.before - cleaned.after;
-  e.title = "log.compacted"_msg;
-  e.reason = EventReason::log_cleanup;
-  e.because = "log.compacted.superseded_or_expired"_msg;
-  e.args = {world.meta.name_of(r.tp), std::to_string(e.count), std::to_string(cleaned.before)};
-  e.cause = causes::settings(world, world.meta.topic(r.tp.topic));
-  report(world, std::move(e));
-}
-
 void clean(World& world, Broker& broker, Replica& r) {
   const LogConfig config = config_of(world, broker, r);
   if (!config.compact) return;
@@ -72,7 +56,9 @@ void clean(World& world, Broker& broker, Replica& r) {
   const Cleaned cleaned = clean_log(world, r.log, dirt.from, dirt.until, config);
   touch(world, r.tp);
   // Followers come to the same by themselves; one line for a partition is enough.
-  if (cleaned.after < cleaned.before && r.role == Replica::Role::leader) tell(world, broker, r, cleaned);
+  if (const std::int64_t count = cleaned.before - cleaned.after; count > 0 && r.role == Replica::Role::leader)
+    retention::report_cleanup(world, broker, r, count, "log.compacted"_msg, "log.compacted.superseded_or_expired"_msg,
+                              {world.meta.name_of(r.tp), std::to_string(count), std::to_string(cleaned.before)});
 }
 
 }  // namespace

@@ -44,20 +44,10 @@ std::size_t too_old(const World& world, const PartitionLog& log, const LogConfig
 
 void tell(World& world, const Broker& broker, const Replica& r, Offset from, TextId because, Texts args) {
   world.ledger.forget_below(r.slot, r.log.start(), [&world](ProducerIndex p) { return world.producers[static_cast<std::size_t>(p.v)].real; });
-  Event e;
-  e.kind = EventKind::topic_changed;
-  e.tone = EventTone::quiet;
-  e.broker = broker.id;
-  e.partition = r.tp;
-  e.count = r.log.start() - from;
-  e.title = "log.records_deleted"_msg;
-  e.reason = EventReason::log_cleanup;
-  e.because = because;
-  e.args = std::move(args);
-  e.args.resize(3);
-  for (const std::string& s : {world.meta.name_of(r.tp), std::to_string(e.count), std::to_string(r.log.start().v)}) e.args.push_back(s);
-  e.cause = causes::settings(world, world.meta.topic(r.tp.topic));
-  report(world, std::move(e));
+  const std::int64_t count = r.log.start() - from;
+  args.resize(3);
+  args.insert(args.end(), {world.meta.name_of(r.tp), std::to_string(count), std::to_string(r.log.start().v)});
+  report_cleanup(world, broker, r, count, "log.records_deleted"_msg, because, std::move(args));
 }
 
 void drop(World& world, Broker& broker, Replica& r, std::size_t segments, TextId because, std::int64_t limit) {
@@ -68,6 +58,15 @@ void drop(World& world, Broker& broker, Replica& r, std::size_t segments, TextId
   touch(world, r.tp);
   // Followers come to the same, sooner or later; one line for a partition is enough.
   if (r.log.start() > from && r.role == Replica::Role::leader) tell(world, broker, r, from, because, {std::to_string(limit)});
+}
+
+// What one look deletes: segments below the log's start, then by retention.bytes, then by retention.ms.
+void clean_up(World& world, Broker& broker, Replica& r) {
+  const LogConfig config = log_config(broker.config, world.meta.topic(r.tp.topic).config);
+  drop(world, broker, r, below_start(r.log), "", 0);
+  if (!config.deletes) return;
+  drop(world, broker, r, too_large(r.log, config), "log.records_deleted.retention_bytes"_msg, config.retention_bytes);
+  drop(world, broker, r, too_old(world, r.log, config), "log.records_deleted.retention_ms"_msg, config.retention_ms);
 }
 
 }  // namespace
@@ -81,12 +80,11 @@ void move_start(World& world, Broker& broker, Replica& r, Offset to, TextId beca
   tell(world, broker, r, from, because, std::move(args));
 }
 
-void clean_up(World& world, Broker& broker, Replica& r) {
-  const LogConfig config = log_config(broker.config, world.meta.topic(r.tp.topic).config);
-  drop(world, broker, r, below_start(r.log), "", 0);
-  if (!config.deletes) return;
-  drop(world, broker, r, too_large(r.log, config), "log.records_deleted.retention_bytes"_msg, config.retention_bytes);
-  drop(world, broker, r, too_old(world, r.log, config), "log.records_deleted.retention_ms"_msg, config.retention_ms);
+void report_cleanup(World& world, const Broker& broker, const Replica& r, std::int64_t count, TextId title, TextId because, Texts args) {
+  Event e{.kind = EventKind::topic_changed, .broker = broker.id, .partition = r.tp, .count = count, .title = title, .args = std::move(args)};
+  e.set_because({because, EventReason::log_cleanup});
+  e.cause = causes::settings(world, world.meta.topic(r.tp.topic));
+  report(world, std::move(e));
 }
 
 namespace {

@@ -9,8 +9,8 @@ namespace hw::retention {
 /// The leader's log starts at `to` from now on; its segments stay until the next look for old ones. `because` as in Event, with its
 /// arguments.
 void move_start(World& world, Broker& broker, Replica& r, Offset to, TextId because, Texts args);
-/// What one look deletes: segments below the log's start, then by retention.bytes, then by retention.ms.
-void clean_up(World& world, Broker& broker, Replica& r);
+/// Reports that retention or compaction removed `count` records from the leader's log.
+void report_cleanup(World& world, const Broker& broker, const Replica& r, std::int64_t count, TextId title, TextId because, Texts args);
 /// Real clients wrote so many bytes. Their records are kept in memory: once they take more than highwater.log.max.bytes the oldest go, of
 /// whatever topic.
 void after_write(World& world, std::int64_t bytes);

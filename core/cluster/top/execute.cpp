@@ -67,16 +67,8 @@ Status check_node(World& world, NodeId n) {
   return Done{};
 }
 
-EventSeq tell_fault(World& world, EventKind kind, TextId title, Texts args, BrokerId broker = kNoBroker,
-                    TopicPartition tp = {}) {
-  Event e;
-  e.kind = kind;
-  e.tone = EventTone::notice;
-  e.title = title;
-  e.args = std::move(args);
-  e.broker = broker;
-  e.partition = tp;
-  return report(world, std::move(e));
+EventSeq tell_fault(World& world, EventKind kind, TextId title, Texts args, BrokerId broker = kNoBroker, TopicPartition tp = {}) {
+  return report(world, kind, EventTone::notice, {broker, tp}, title, {}, std::move(args));
 }
 
 constexpr Duration kFaultMax = secs(3600);

@@ -417,3 +417,11 @@ EventSeq settings(const World& world, const Topic& topic) {
 }
 
 }  // namespace hw::causes
+
+hw::EventSeq hw::report(World& world, EventKind kind, EventTone tone, EventSubject about, TextId title, Because because, Texts args,
+                        const causes::Causes& cause) {
+  Event e{.kind = kind, .tone = tone, .broker = about.broker, .partition = about.partition, .title = title, .args = std::move(args)};
+  e.set_because(because);
+  cause.write_to(e);
+  return report(world, std::move(e));
+}

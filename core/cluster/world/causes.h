@@ -76,3 +76,16 @@ Causes produce_error(const World& world, const Producer& producer, TopicPartitio
 EventSeq settings(const World& world, const Topic& topic);
 
 }  // namespace hw::causes
+
+namespace hw {
+
+/// The broker and the partition that an event is about, if any.
+struct EventSubject {
+  BrokerId broker = kNoBroker;
+  TopicPartition partition{};
+};
+/// Adds an event without a count or facts to the event log. Without causes it takes world.cause.
+EventSeq report(World& world, EventKind kind, EventTone tone, EventSubject about, TextId title, Because because, Texts args,
+                const causes::Causes& cause = {});
+
+}  // namespace hw

@@ -106,17 +106,13 @@ bool is_exceeded_by_empty_responses(const World& world, const Broker& leader, To
 void report_throttled(World& world, const Broker& broker, Side side, Replica& follower_replica, BrokerId follower,
                       std::int64_t rate) {
   const TopicPartition tp = follower_replica.tp;
-  Event e;
-  e.kind = EventKind::replica_fault;
-  e.tone = EventTone::notice;
-  e.broker = follower;
-  e.partition = tp;
-  e.title = "replica.throttled"_msg;
-  e.because = "replica.throttled.over_quota"_msg;
-  e.args = {world.meta.name_of(tp), std::to_string(follower.v), std::to_string(broker.id.v), rate_key(side), std::to_string(rate)};
-  e.cause = reassignment_rate(world, broker.id, side, tp) ? world.meta.partition(follower_replica.slot).reassign_event
-                                                          : causes::settings(world, world.meta.topic(tp.topic));
-  follower_replica.fault_event = report(world, std::move(e));
+  const EventSeq cause = reassignment_rate(world, broker.id, side, tp) ? world.meta.partition(follower_replica.slot).reassign_event
+                                                                       : causes::settings(world, world.meta.topic(tp.topic));
+  follower_replica.fault_event = report(
+      world, EventKind::replica_fault, EventTone::notice, {follower, tp}, "replica.throttled"_msg,
+      "replica.throttled.over_quota"_msg,
+      {world.meta.name_of(tp), std::to_string(follower.v), std::to_string(broker.id.v), rate_key(side), std::to_string(rate)},
+      cause);
   follower_replica.throttle_reported = true;
 }
 

@@ -44,9 +44,9 @@ void end_session(World& world, ZookeeperSession& s, bool expired) {
   s.ended = world.now();
   const bool controlled = world.zookeeper.controller == s.broker;
   s.event = !expired ? process.state_event
-                     : tell(world, EventKind::broker_fenced, EventTone::trouble, s.broker, controlled ? "zookeeper.session_expired_controller"_msg : "zookeeper.session_expired"_msg,
-                            "zookeeper.session_expired.no_heartbeat"_msg,
-                            {std::to_string(s.broker.v), shown(world.now() - world.meta.broker(s.broker)->last_contact)}, causes::silence(world, process));
+                     : report(world, EventKind::broker_fenced, EventTone::trouble, {s.broker}, controlled ? "zookeeper.session_expired_controller"_msg : "zookeeper.session_expired"_msg,
+                              "zookeeper.session_expired.no_heartbeat"_msg,
+                              {std::to_string(s.broker.v), shown(world.now() - world.meta.broker(s.broker)->last_contact)}, causes::silence(world, process));
   if (controlled) {
     world.zookeeper.controller = kNoBroker;
     world.zookeeper.event = s.event;
@@ -65,8 +65,8 @@ void on_register(World& world, const msg::Message& m, const msg::RegisterBroker&
   const bool fresh = !s.alive;
   if (fresh) {
     TextId because = s.incarnation == r.incarnation ? "zookeeper.broker_registered.new_session"_msg : r.clean_start ? "broker.registered.started"_msg : "broker.registered.unclean_restart"_msg;
-    s.event = tell(world, EventKind::broker_registered, EventTone::quiet, s.broker, "broker.registered"_msg, because, {std::to_string(s.broker.v)},
-                   causes::return_of(world, *world.broker(s.broker)));
+    s.event = report(world, EventKind::broker_registered, EventTone::quiet, {s.broker}, "broker.registered"_msg, because, {std::to_string(s.broker.v)},
+                     causes::return_of(world, *world.broker(s.broker)));
     s.alive = true;
     s.incarnation = r.incarnation;
     s.epoch = BrokerEpoch{++world.zookeeper.writes};
@@ -98,8 +98,8 @@ void on_claim(World& world, const msg::Message& m) {
   if (z.controller.v < 0 && s.alive) {
     ++z.epoch;
     z.controller = s.broker;
-    z.event = tell(world, EventKind::controller, EventTone::notice, s.broker, "zookeeper.controller_elected"_msg,
-                   Because("zookeeper.controller_elected.created_znode"_msg, EventReason::controller_elected), {std::to_string(s.broker.v), std::to_string(z.epoch)}, std::max(z.event, s.event));
+    z.event = report(world, EventKind::controller, EventTone::notice, {s.broker}, "zookeeper.controller_elected"_msg,
+                     Because("zookeeper.controller_elected.created_znode"_msg, EventReason::controller_elected), {std::to_string(s.broker.v), std::to_string(z.epoch)}, std::max(z.event, s.event));
   }
   answer(world, m, msg::ClaimAnswer{z.controller.v, z.epoch});
 }
@@ -149,18 +149,6 @@ ZookeeperSession& session_of(World& world, BrokerId broker) {
 
 bool reaches_zookeeper(const World& world, BrokerId broker) {
   return world.zookeeper.runs && !is_cut(world, node(broker), kZookeeperNode) && !is_cut(world, kZookeeperNode, node(broker));
-}
-
-EventSeq tell(World& world, EventKind kind, EventTone tone, BrokerId broker, TextId title, Because because, Texts args, const causes::Causes& cause) {
-  Event e;
-  e.kind = kind;
-  e.tone = tone;
-  e.broker = broker;
-  e.title = title;
-  e.set_because(because);
-  e.args = std::move(args);
-  cause.write_to(e);
-  return report(world, std::move(e));
 }
 
 void begin(World& world) {
@@ -214,10 +202,10 @@ Status act(World& world, bool start) {
   if (z.runs == start) return refused(start ? "zookeeper.error.already_running"_msg : "zookeeper.error.not_running"_msg);
   z.runs = start;
   if (!start) {
-    z.event = tell(world, EventKind::controller, EventTone::loss, kNoBroker, "zookeeper.stopped"_msg, "zookeeper.stopped.by_command"_msg, {}, EventSeq{0});
+    z.event = report(world, EventKind::controller, EventTone::loss, {}, "zookeeper.stopped"_msg, "zookeeper.stopped.by_command"_msg, {});
     return Done{};
   }
-  z.event = tell(world, EventKind::controller, EventTone::good, kNoBroker, "zookeeper.restarted"_msg, "zookeeper.restarted.state_kept"_msg, {}, EventSeq{0});
+  z.event = report(world, EventKind::controller, EventTone::good, {}, "zookeeper.restarted"_msg, "zookeeper.restarted.state_kept"_msg, {});
   for (const ZookeeperSession& s : z.sessions)
     if (s.alive) world.meta.broker(s.broker)->last_contact = world.now();
   for (const MessagePlace at : std::exchange(z.inbox, {})) {

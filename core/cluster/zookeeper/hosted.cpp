@@ -58,8 +58,8 @@ void take_over(World& world, ZookeeperSession& host) {
   HostedController& h = host.hosted;
   h.ready = kNever;
   if (controllers::hosting(world) != &host) return;  // another has won since
-  const EventSeq read = tell(world, EventKind::controller, EventTone::good, host.broker, "zookeeper.controller_ready"_msg,
-                             "zookeeper.controller_ready.pending_changes"_msg, {std::to_string(host.broker.v), std::to_string(partitions_there(world))}, world.zookeeper.event);
+  const EventSeq read = report(world, EventKind::controller, EventTone::good, {host.broker}, "zookeeper.controller_ready"_msg,
+                               "zookeeper.controller_ready.pending_changes"_msg, {std::to_string(host.broker.v), std::to_string(partitions_there(world))}, world.zookeeper.event);
   world.zookeeper.event = read;
   world.zookeeper.unheard = MetadataOffset{-1};
   h.upto = MetadataOffset{0};
@@ -83,8 +83,8 @@ void on_won(World& world, ZookeeperSession& host, const msg::ClaimAnswer& a) {
 }
 
 void resign(World& world, ZookeeperSession& host, TextId because) {
-  tell(world, EventKind::controller, EventTone::notice, host.broker, "zookeeper.controller_resigned"_msg, because,
-       {std::to_string(host.broker.v), std::to_string(host.hosted.epoch)}, world.zookeeper.event);
+  report(world, EventKind::controller, EventTone::notice, {host.broker}, "zookeeper.controller_resigned"_msg, because,
+         {std::to_string(host.broker.v), std::to_string(host.hosted.epoch)}, world.zookeeper.event);
   host.hosted = {};
 }
 

@@ -16,7 +16,6 @@ inline BrokerId broker_of(NodeId n) { return BrokerId{n.kind == NodeKind::contro
 bool reaches_zookeeper(const World& world, BrokerId broker);
 /// Also one that has just begun can be the controller: before that it is told nothing.
 inline bool acts(const Broker& b) { return b.process_alive() && b.state != ProcessState::paused && b.registered; }
-EventSeq tell(World& world, EventKind kind, EventTone tone, BrokerId broker, TextId title, Because because, Texts args, const causes::Causes& cause);
 
 // --- hosted.cpp: the part of a broker that is the controller
 /// False: the message's place must be kept.
