@@ -203,10 +203,8 @@ void show_group_totals(const World& world, const GroupProgress* progress, GroupV
 }  // namespace
 
 const PartitionLog* log_of_leader(const World& world, TopicPartition tp) {
-  const Slot slot = world.meta.slot_of(tp);
-  if (slot.v < 0 || world.meta.partition(slot).deleted) return nullptr;
-  const Broker* leader = world.broker(world.meta.partition(slot).now().leader);
-  const Replica* replica = leader == nullptr ? nullptr : leader->replica(slot);
+  const Slot slot = world.meta.live_slot_of(tp);
+  const Replica* replica = slot.v < 0 ? nullptr : world.replica(world.meta.partition(slot).now().leader, slot);
   return replica == nullptr ? nullptr : &replica->log;
 }
 

@@ -151,9 +151,8 @@ ClientIndex client_of(NodeId from, NodeId to) {
 /// Returns the offset that the broker gave the batch, or -1 if the batch is not among its newest records.
 Offset offset_in_log(const World& world, NodeId at, const msg::ProducePart& part) {
   constexpr std::int64_t kSearched = 64;
-  const Broker* broker = at.kind == NodeKind::broker ? world.broker(BrokerId{at.id}) : nullptr;
   const Slot slot = world.meta.slot_of(part.tp);
-  const Replica* replica = broker == nullptr || slot.v < 0 ? nullptr : broker->replica(slot);
+  const Replica* replica = at.kind != NodeKind::broker || slot.v < 0 ? nullptr : world.replica(BrokerId{at.id}, slot);
   Offset found{-1};
   if (replica == nullptr || replica->log.empty()) return found;
   const PartitionLog& log = replica->log;

@@ -30,11 +30,6 @@ bool may_lead(const World& world, const std::vector<Standing>& standings, Broker
   return s != nullptr && s->may_lead;
 }
 
-const Replica* replica_on(const World& world, BrokerId id, Slot slot) {
-  const Broker* broker = world.broker(id);
-  return broker == nullptr ? nullptr : broker->replica(slot);
-}
-
 // --- records ------------------------------------------------------------------------------------------------------------
 
 std::size_t task_count(const coordinator::Tasks& tasks) { return tasks.active.size() + tasks.standby.size() + tasks.warmup.size(); }
@@ -190,9 +185,9 @@ std::optional<Time> appended_at(const PartitionLog& leader, std::int64_t behind)
 
 bool commits_with_own_isr(const World& world, BrokerId id, const Replica& leader, const PartitionState& s) {
   const auto follows = [&](BrokerId member) {
-    const Replica* follower = replica_on(world, member, leader.slot);
+    const Replica* follower = world.replica(member, leader.slot);
     return member == id || (follower != nullptr && world.broker(member)->working() && follower->leader == id && !follower->frozen &&
-                            !is_cut(world, node(id), node(member)) && !is_cut(world, node(member), node(id)));
+                            are_linked(world, node(id), node(member)));
   };
   return std::ssize(leader.isr) >= effective_min_isr(world, world.meta.topic(leader.tp.topic), s.replicas.size()) && std::ranges::all_of(leader.isr, follows);
 }
@@ -315,11 +310,10 @@ PartitionPicture picture_of(const World& world, const std::vector<Standing>& sta
   view.removing = s.removing;
   view.min_isr = min_isr_of(world, topic);
   const Broker* lead = world.broker(s.leader);
-  if (lead != nullptr)
-    if (const Replica* r = lead->replica(slot); r != nullptr && r->log.last_stable_offset() < r->log.high_watermark()) view.last_stable = r->log.last_stable_offset();
+  if (const Replica* r = world.replica(s.leader, slot); r != nullptr && r->log.last_stable_offset() < r->log.high_watermark()) view.last_stable = r->log.last_stable_offset();
   view.recovering = s.recovering;
   // Where nobody leads, who led last has what the others lack.
-  const Replica* leader = replica_on(world, s.leader.v < 0 ? p.last_leader : s.leader, slot);
+  const Replica* leader = world.replica(s.leader.v < 0 ? p.last_leader : s.leader, slot);
   if (leader != nullptr && leader->role == Replica::Role::none) view.last_high_watermark = leader->hw_at_exit;
   if (leader != nullptr) view.compacted = leader->log.compacted();
   view.replicas.reserve(s.replicas.size());

@@ -16,8 +16,7 @@ constexpr Duration kUsualReplication = millis(250);
 constexpr Duration kLagThatCounts = millis(100);
 
 const Replica* hosted_replica(const World& world, BrokerId id, Slot slot) {
-  const Broker* broker = world.broker(id);
-  const Replica* replica = broker == nullptr ? nullptr : broker->replica(slot);
+  const Replica* replica = world.replica(id, slot);
   return replica != nullptr && replica->hosted ? replica : nullptr;
 }
 

@@ -54,8 +54,8 @@ class Picture {
     out_->from = wanted.from;
     if (const Event* e = world.event(partition_.leader_event)) out_->leader_since = e->time;
     for (BrokerId id : partition_.now().replicas) {
-      const Broker* broker = world.broker(id);
-      logs_.push_back(broker == nullptr || broker->replica(slot) == nullptr ? nullptr : &broker->replica(slot)->log);
+      const Replica* replica = world.replica(id, slot);
+      logs_.push_back(replica == nullptr ? nullptr : &replica->log);
     }
   }
 
@@ -94,10 +94,10 @@ class Picture {
       add_records(*log, r);
       add_only(*log, i, r);
     }
-    if (const Broker* leader = world_.broker(partition_.now().leader); leader != nullptr && leader->replica(slot_) != nullptr)
-      for (const RemoteReplica& remote : leader->replica(slot_)->remotes)
+    if (const Replica* leader = world_.replica(partition_.now().leader, slot_))
+      for (const RemoteReplica& remote : leader->remotes)
         if (remote.broker == r.broker && remote.caught_up >= Time{}) {
-          const Time rests = idle::last_heard(world_, *world_.broker(r.broker), leader->id);
+          const Time rests = idle::last_heard(world_, *world_.broker(r.broker), partition_.now().leader);
           r.caught_up = rests == kNever ? remote.caught_up : rests;
         }
     out_->replicas.push_back(std::move(r));
@@ -293,9 +293,8 @@ class Picture {
 }  // namespace
 
 std::shared_ptr<const RecordsView> records_picture(const World& world, const RecordsWanted& wanted) {
-  const Slot slot = wanted.partition.topic.v < 0 ? Slot{-1} : world.meta.slot_of(wanted.partition);
-  if (slot.v < 0 || world.meta.partition(slot).deleted) return nullptr;
-  return Picture(world, slot, wanted).make();
+  const Slot slot = world.meta.live_slot_of(wanted.partition);
+  return slot.v < 0 ? nullptr : Picture(world, slot, wanted).make();
 }
 
 }  // namespace hw::api

@@ -190,8 +190,8 @@ void on_alter(World& world, const msg::Message& m, const msg::AlterPartition& a)
   BrokerId sender{m.from.id};
   msg::AlterPartitionAnswer reply;
   reply.tp = a.tp;
-  Slot slot = world.meta.slot_of(a.tp);
-  if (slot.v < 0 || world.meta.partition(slot).deleted) {
+  Slot slot = world.meta.live_slot_of(a.tp);
+  if (slot.v < 0) {
     reply.error = ErrorCode::UNKNOWN_TOPIC_OR_PARTITION;
     answer(world, m, reply);
     return;

@@ -92,7 +92,7 @@ Status reassign(World& world, const cmd::Reassign& how) {
   change_to.adding.emplace();
   change_to.removing.emplace();
   if (how.replicas.empty()) {
-    if (s.adding.empty() && s.removing.empty())
+    if (!s.is_reassigning())
       return Error{ErrorCode::NO_REASSIGNMENT_IN_PROGRESS, "No partition reassignment is in progress."};
     std::vector<BrokerId> back;
     // The replicas as before: those added go; the ones that were to go stay, at the end as KRaft keeps them.
@@ -160,7 +160,7 @@ Result<std::size_t> set_replication_factor(World& world, const cmd::TopicReplica
   for (const Slot slot : topic->slots) {
     const Partition& p = world.meta.partition(slot);
     const PartitionState& s = p.now();
-    if (!s.adding.empty() || !s.removing.empty())
+    if (s.is_reassigning())
       return Error{ErrorCode::REASSIGNMENT_IN_PROGRESS, Text::of("topic.replication.error.reassignment_in_progress"_msg, world.meta.name_of(p.tp))};
     std::vector<BrokerId> replicas = s.replicas;
     if (!planner.resize(replicas, static_cast<std::size_t>(how.replication), [&](BrokerId id) { return !contains(s.isr, id) && !contains(s.elr, id); }))
@@ -186,7 +186,7 @@ Result<std::size_t> drain(World& world, BrokerId broker) {
     const PartitionState& s = p.now();
     if (p.deleted || (s.leader != broker && s.replicas.front() != broker)) continue;
     const std::string name = world.meta.name_of(p.tp);
-    if (!s.adding.empty() || !s.removing.empty())
+    if (s.is_reassigning())
       return refuse(Text::of("broker.drain.error.reassignment_in_progress"_msg, name, broker.v));
     // The first of the others that can lead now becomes the preferred leader, the broker comes last.
     std::vector<BrokerId> order = s.replicas;

@@ -1,6 +1,7 @@
 #include "core/cluster/model/metadata.h"
 
 #include <algorithm>
+#include <utility>
 
 #include <fmt/format.h>
 
@@ -68,10 +69,7 @@ const Topic* Metadata::find_id(const std::string& id) const {
   return it == by_id_.end() ? nullptr : &topic(it->second);
 }
 
-Topic* Metadata::find(const std::string& name) {
-  auto it = by_name_.find(name);
-  return it == by_name_.end() ? nullptr : &topic(it->second);
-}
+Topic* Metadata::find(const std::string& name) { return const_cast<Topic*>(std::as_const(*this).find(name)); }
 
 std::string Metadata::name_of(TopicPartition tp) const { return fmt::format("{}-{}", topic(tp.topic).name, tp.partition.v); }
 

@@ -22,6 +22,7 @@ struct PartitionState {
   PartitionEpoch partition_epoch{0};
   bool recovering = false;  // LeaderRecoveryState
   bool untold = false;      // written into ZooKeeper by a broker that was the controller no more: no broker hears of it
+  bool is_reassigning() const { return !adding.empty() || !removing.empty(); }
   bool operator==(const PartitionState&) const = default;
 };
 using PartitionStateRef = std::shared_ptr<const PartitionState>;
@@ -131,6 +132,11 @@ class Metadata {
     // As sizes, numbers below 0 are too large.
     const auto topic = static_cast<std::size_t>(tp.topic.v), partition = static_cast<std::size_t>(tp.partition.v);
     return topic < topics_.size() && partition < topics_[topic].slots.size() ? topics_[topic].slots[partition] : Slot{-1};
+  }
+  /// {-1} also where the partition was deleted.
+  Slot live_slot_of(TopicPartition tp) const {
+    const Slot slot = slot_of(tp);
+    return slot.v < 0 || partition(slot).deleted ? Slot{-1} : slot;
   }
   Partition& partition(Slot slot) { return partitions_[static_cast<std::size_t>(slot.v)]; }
   const PartitionState& state(TopicPartition tp) const { return partition(slot_of(tp)).now(); }

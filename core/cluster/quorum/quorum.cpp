@@ -21,7 +21,7 @@ std::int32_t place_of(const World& world, const ControllerNode& c) { return stat
 std::vector<std::int32_t> reached(const World& world, const ControllerNode& leader) {
   std::vector<std::int32_t> out{leader.id};
   for (const ControllerNode& c : world.quorum.controllers)
-    if (c.id != leader.id && runs(c) && c.role == QuorumRole::follower && c.leader == leader.id && !is_cut(world, node(c), node(leader)) && !is_cut(world, node(leader), node(c)))
+    if (c.id != leader.id && runs(c) && c.role == QuorumRole::follower && c.leader == leader.id && are_linked(world, node(c), node(leader)))
       out.push_back(c.id);
   return out;
 }
@@ -327,7 +327,7 @@ Reach reach_in(const World& world, const std::vector<std::int32_t>& without) {
   Reach reach{(1U << voters.size()) - 1, std::vector<unsigned>(voters.size()), static_cast<int>(majority(log))};
   for (std::size_t i = 0; i < voters.size(); ++i)
     for (std::size_t k = 0; k < voters.size(); ++k)
-      if (i == k || (!is_cut(world, node(*voters[i]), node(*voters[k])) && !is_cut(world, node(*voters[k]), node(*voters[i])))) reach.of[i] |= 1U << k;
+      if (i == k || are_linked(world, node(*voters[i]), node(*voters[k]))) reach.of[i] |= 1U << k;
   return reach;
 }
 
@@ -340,8 +340,7 @@ bool can_elect(const World& world, const std::vector<std::int32_t>& without) {
 bool reaches_majority(const World& world, const ControllerNode& controller) {
   const msg::QuorumLog& log = controllers::newest_log(world);
   const auto is_reached = [&](const ControllerNode& other) {
-    const bool is_linked = &other == &controller || (!is_cut(world, node(controller), node(other)) && !is_cut(world, node(other), node(controller)));
-    return runs(other) && votes(log, other.id) && is_linked;
+    return runs(other) && votes(log, other.id) && (&other == &controller || are_linked(world, node(controller), node(other)));
   };
   return runs(controller) && std::cmp_greater_equal(std::ranges::count_if(world.quorum.controllers, is_reached), majority(log));
 }

@@ -30,7 +30,7 @@ Error refused(Text text) { return {ErrorCode::INVALID_REQUEST, std::move(text)};
 
 Status can_join(World& world, const ControllerNode& leader, const VoterChange& how) {
   const ControllerNode* c = find(world, how.id);
-  const bool answers = c != nullptr && runs(*c) && !is_cut(world, node(leader), node(*c)) && !is_cut(world, node(*c), node(leader));
+  const bool answers = c != nullptr && runs(*c) && are_linked(world, node(leader), node(*c));
   if (!answers) return timed_out("Aborted add voter operation for since API_VERSIONS returned an error BROKER_NOT_AVAILABLE");
   const auto f = std::find_if(leader.followers.begin(), leader.followers.end(), [&](const QuorumFollower& one) { return one.id == how.id; });
   const bool has_all = f != leader.followers.end() && f->caught_up.us >= 0 && how.directory == controllers::directory_id(world, how.id);
@@ -168,7 +168,7 @@ Result<std::string> remove(World& world, std::int32_t id) {
   // Those who are left decide it, also without who is dead and shall go.
   const auto heard = std::count_if(voters.value().begin(), voters.value().end(), [&](std::int32_t one) {
     const ControllerNode* other = find(world, one);
-    return one == leader->id || (runs(*other) && !is_cut(world, node(*other), node(*leader)) && !is_cut(world, node(*leader), node(*other)));
+    return one == leader->id || (runs(*other) && are_linked(world, node(*other), node(*leader)));
   });
   if (static_cast<std::size_t>(heard) < voters.value().size() / 2 + 1)
     return timed_out(Text::of("quorum.error.remaining_voters_no_majority"_msg, voters.value().size(), heard, voters.value().size() / 2 + 1));

@@ -70,8 +70,7 @@ void Audit::look_at(const World& world, TopicPartition tp) {
   const Replica* leader = nullptr;
   BrokerId id;
   for_each_possible_leader(world.meta.partition(slot), book.leader, [&](BrokerId candidate) {
-    const Broker* b = world.broker(candidate);
-    const Replica* r = b == nullptr ? nullptr : b->replica(slot);
+    const Replica* r = world.replica(candidate, slot);
     if (r == nullptr || r->role != Replica::Role::leader || r->epoch < book.epoch) return;
     if (leader == nullptr || r->epoch > leader->epoch || (r->epoch == leader->epoch && world.place_of(candidate) < world.place_of(id)))
       leader = r, id = candidate;

@@ -36,8 +36,7 @@ std::optional<std::string> check_logs(const World& world, TopicPartition tp, con
   BrokerId first_id;
   Slot slot = world.meta.slot_of(tp);
   for (BrokerId id : s.replicas) {
-    const Broker* b = world.broker(id);
-    const Replica* r = b == nullptr ? nullptr : b->replica(slot);
+    const Replica* r = world.replica(id, slot);
     if (r == nullptr || !r->hosted) continue;
     if (r->log.high_watermark() > r->log.end() || r->log.high_watermark() < r->log.start())
       return violated(world, tp, fmt::format("broker {}: high watermark {} outside its log {}..{}", id.v, r->log.high_watermark().v,
@@ -90,8 +89,8 @@ bool preset_keeps_logs_alike(const World& world) { return world.preset.has(Rule:
 }  // namespace
 
 std::optional<std::string> check_partition(const World& world, TopicPartition tp) {
-  Slot slot = world.meta.slot_of(tp);
-  if (slot.v < 0 || world.meta.partition(slot).deleted) return std::nullopt;
+  Slot slot = world.meta.live_slot_of(tp);
+  if (slot.v < 0) return std::nullopt;
   const PartitionState& s = world.meta.partition(slot).now();
   if (auto bad = check_sets(world, tp, s)) return bad;
   // Before KIP-279 logs may stay different for good (KIP-101 and KAFKA-6361 describe how): those ages' known flaw.
@@ -102,12 +101,11 @@ std::optional<std::string> check_partition(const World& world, TopicPartition tp
 
 std::optional<std::string> check_partition(const World& world, TopicPartition tp, Memory& memory) {
   if (auto bad = check_partition(world, tp)) return bad;
-  Slot slot = world.meta.slot_of(tp);
-  if (slot.v < 0 || world.meta.partition(slot).deleted) return std::nullopt;
+  Slot slot = world.meta.live_slot_of(tp);
+  if (slot.v < 0) return std::nullopt;
   const PartitionState& s = world.meta.partition(slot).now();
   for (BrokerId id : s.replicas) {
-    const Broker* b = world.broker(id);
-    const Replica* r = b == nullptr ? nullptr : b->replica(slot);
+    const Replica* r = world.replica(id, slot);
     if (r == nullptr || r->role != Replica::Role::leader) continue;
     if (std::ssize(memory.partitions) <= slot.v) memory.partitions.resize(world.meta.partitions().size());
     Memory::Partition& m = memory.partitions[static_cast<std::size_t>(slot.v)];
@@ -129,10 +127,9 @@ std::optional<std::string> check_partition(const World& world, TopicPartition tp
 }
 
 std::optional<std::string> check_idempotence(const World& world, TopicPartition tp) {
-  Slot slot = world.meta.slot_of(tp);
-  if (slot.v < 0 || world.meta.partition(slot).deleted) return std::nullopt;
-  const Broker* b = world.broker(world.meta.partition(slot).last_leader);
-  const Replica* r = b == nullptr ? nullptr : b->replica(slot);
+  Slot slot = world.meta.live_slot_of(tp);
+  if (slot.v < 0) return std::nullopt;
+  const Replica* r = world.replica(world.meta.partition(slot).last_leader, slot);
   if (r == nullptr) return std::nullopt;
   std::map<std::pair<std::int64_t, std::int16_t>, std::int32_t> next;
   std::optional<std::string> bad;

@@ -65,8 +65,8 @@ std::optional<std::string> check_since(const World& world, const share::Key& key
 }  // namespace
 
 std::optional<std::string> check_shares(const World& world, TopicPartition tp, Memory& memory) {
-  const Slot slot = world.meta.slot_of(tp);
-  if (slot.v < 0 || world.meta.partition(slot).deleted) return std::nullopt;
+  const Slot slot = world.meta.live_slot_of(tp);
+  if (slot.v < 0) return std::nullopt;
   const PartitionState& s = world.meta.partition(slot).now();
   const Broker* leader = world.broker(s.leader);
   if (leader == nullptr || !leader->working()) return std::nullopt;

@@ -18,13 +18,9 @@ Result<Slot> find_partition(const World& world, const cmd::PartitionName& name) 
 }
 
 Text node_name(const World& world, NodeId n) {
-  const auto at = static_cast<std::size_t>(n.id);
   if (n == kControllerNode) return "node.controller"_msg;
   if (n == kZookeeperNode) return "ZooKeeper";
   if (n.kind == NodeKind::controller) return Text::of("node.controller_with_id"_msg, controller_id_of(n));
-  if (n.kind == NodeKind::producer && at < world.producers.size()) return world.producers[at].name;
-  if (n.kind == NodeKind::consumer && at < world.consumers.size()) return world.consumers[at].name;
-  if (n.kind != NodeKind::external) return std::to_string(n.id);
   const std::string* client = injected::client_id(world, n);
   return client == nullptr ? std::to_string(n.id) : *client;
 }

@@ -69,9 +69,7 @@ void continue_restart(World& world, RestartProgress& restart) {
   (void)broker::act(world, next, cmd::BrokerVerb::start, 0);
 }
 
-bool is_reassigning(const Partition& partition) {
-  return !partition.deleted && (!partition.now().adding.empty() || !partition.now().removing.empty());
-}
+bool is_reassigning(const Partition& partition) { return !partition.deleted && partition.now().is_reassigning(); }
 
 cmd::PartitionName name_of_slot(const World& world, Slot slot) {
   const TopicPartition tp = world.meta.partition(slot).tp;

@@ -9,11 +9,9 @@
 namespace hw {
 namespace {
 
-bool apart(const World& world, NodeId a, NodeId b) { return is_cut(world, a, b) || is_cut(world, b, a); }
-
 // A follower that nobody keeps from following.
 bool should_follow(const World& world, const Broker& b, const Replica& r, BrokerId leader) {
-  return b.state == ProcessState::running && !b.fenced && !r.frozen && !b.is_offline(r) && !apart(world, node(b.id), node(leader));
+  return b.state == ProcessState::running && !b.fenced && !r.frozen && !b.is_offline(r) && are_linked(world, node(b.id), node(leader));
 }
 
 bool partition_settled(const World& world, Slot slot, const Partition& p, Time busy_after) {
@@ -49,7 +47,7 @@ bool partition_settled(const World& world, Slot slot, const Partition& p, Time b
     if (!busy && (r->log.end() != l->log.end() || r->log.high_watermark() != l->log.high_watermark())) return false;
     if (r->leader != s.leader || !contains(s.isr, id)) return false;
   }
-  return s.adding.empty() && s.removing.empty();
+  return !s.is_reassigning();
 }
 
 // With KIP-848, a member is stable while partitions are still on their way to it or from it.
@@ -85,10 +83,8 @@ bool is_settled(const World& world, Time busy_after) {
   }
   for (const Producer& p : world.producers)
     if ((p.one_shot || !p.running) && producer::busy(world, p)) return false;
-  for (std::size_t i = 0; i < world.meta.partitions().size(); ++i) {
-    const Partition& p = world.meta.partitions()[i];
-    if (!p.deleted && !partition_settled(world, Slot{static_cast<std::int32_t>(i)}, p, busy_after)) return false;
-  }
+  for (const Partition& p : world.meta.partitions())
+    if (!p.deleted && !partition_settled(world, world.meta.slot_of(p.tp), p, busy_after)) return false;
   // A consumer that is processing records joins when it is done, which may take any time.
   for (const Consumer& c : world.consumers)
     if (c.running && c.loop.in_poll() && (c.state() == ConsumerState::joining || awaits_reconciliation(world, c))) return false;

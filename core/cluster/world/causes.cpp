@@ -374,9 +374,8 @@ Causes produce_error(const World& world, const Producer& p, TopicPartition tp, B
   if (slot.v < 0) return p.event;
   const Partition& partition = world.meta.partition(slot);
   const PartitionState& s = partition.now();
-  if (const Broker* b = world.broker(broker)) {
-    if (const Replica* r = b->replica(slot); r != nullptr && b->is_offline(*r)) return b->disks.dirs[r->dir].event;
-  }
+  const Replica* led = world.replica(broker, slot);
+  if (led != nullptr && asked->is_offline(*led)) return asked->disks.dirs[led->dir].event;
   const Topic& topic = world.meta.topic(tp.topic);
   const EventSeq changed = newest(partition.isr_event, partition.leader_event);
   if (error == ErrorCode::NOT_ENOUGH_REPLICAS || error == ErrorCode::NOT_ENOUGH_REPLICAS_AFTER_APPEND) return small_isr(world, partition, slot);
@@ -388,7 +387,6 @@ Causes produce_error(const World& world, const Producer& p, TopicPartition tp, B
   // An earlier batch may still wait at the former leader.
   if (error == ErrorCode::OUT_OF_ORDER_SEQUENCE_NUMBER && partition.leader_event > topic.event) stalled.add(partition.leader_event);
   // A leader that is cut off from the controller waits for the ISR that it knows.
-  const Replica* led = asked == nullptr ? nullptr : asked->replica(slot);
   const bool believes = led != nullptr && led->role == Replica::Role::leader;
   const BrokerId leader = believes ? broker : s.leader;
   if (believes && s.leader != broker) stalled.add(controller_link_faults(world, *asked, world.now()));

@@ -57,10 +57,10 @@ MetadataOffset told(const World& world) { return world.zookeeper.exists ? world.
 
 bool is_heard(const World& world, BrokerId broker) {
   const NodeId hears = world.zookeeper.exists ? kZookeeperNode : kControllerNode;
-  if (is_cut(world, node(broker), hears) || is_cut(world, hears, node(broker))) return false;
+  if (!are_linked(world, node(broker), hears)) return false;
   // The links of a rack name each controller. Released runs settle as if `controller` were the only name.
   const bool is_named_alone = !world.zookeeper.exists && world.rack_links.rules.empty();
-  return is_named_alone || (!is_cut(world, node(broker), place(world)) && !is_cut(world, place(world), node(broker)));
+  return is_named_alone || are_linked(world, node(broker), place(world));
 }
 
 const msg::QuorumLog& newest_log(const World& world) {

@@ -141,6 +141,11 @@ struct World : State, Observers {
   msg::Message& message(MessagePlace place) { return messages[static_cast<std::size_t>(place.v)]; }
   Broker* broker(BrokerId id);
   const Broker* broker(BrokerId id) const;
+  /// Null if there is no such broker, or it never had the replica.
+  const Replica* replica(BrokerId id, Slot slot) const {
+    const Broker* host = broker(id);
+    return host == nullptr ? nullptr : host->replica(slot);
+  }
   std::int32_t place_of(BrokerId id) const;  // -1: no such broker
   const Event* event(EventSeq seq) const;
 };
@@ -156,6 +161,8 @@ std::optional<std::pair<std::size_t, std::size_t>> fetch_of(const World& world, 
 /// When a message sent now arrives; nothing if the way is cut. A fault of the way to "the controller" is one of the ways to each of several.
 std::optional<Time> arrival(World& world, NodeId from, NodeId to);
 bool is_cut(const World& world, NodeId from, NodeId to);
+/// Whether neither direction is cut.
+inline bool are_linked(const World& world, NodeId a, NodeId b) { return !is_cut(world, a, b) && !is_cut(world, b, a); }
 /// Puts a message on its link. Returns its id. A cut link holds it.
 MessageId send(World& world, NodeId from, NodeId to, std::int64_t corr, bool is_answer, msg::Body body, Duration extra = {});
 /// A request: gets a corr that is new to who asks, which is returned.

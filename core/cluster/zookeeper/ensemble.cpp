@@ -110,7 +110,7 @@ void on_isr(World& world, const msg::Message& m) {
   const MetadataOffset before = world.meta.offset();
   const Slot slot = world.meta.slot_of(get<msg::AlterPartition>(m.body).tp);
   // The controller waits for the ISR of a partition that is reassigned, in every age.
-  const bool awaited = slot.v >= 0 && (!world.meta.partition(slot).now().adding.empty() || !world.meta.partition(slot).now().removing.empty());
+  const bool awaited = slot.v >= 0 && world.meta.partition(slot).now().is_reassigning();
   controller::on_message(world, m);
   if (world.meta.offset() == before || awaited) return;
   if (world.controller.published >= before || z.unheard == before) z.unheard = world.meta.offset();
@@ -148,7 +148,7 @@ ZookeeperSession& session_of(World& world, BrokerId broker) {
 }
 
 bool reaches_zookeeper(const World& world, BrokerId broker) {
-  return world.zookeeper.runs && !is_cut(world, node(broker), kZookeeperNode) && !is_cut(world, kZookeeperNode, node(broker));
+  return world.zookeeper.runs && are_linked(world, node(broker), kZookeeperNode);
 }
 
 void begin(World& world) {
