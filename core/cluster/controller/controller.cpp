@@ -29,7 +29,7 @@ void schedule_fence_check(World& world) {
   Time next = kNever;
   for (const BrokerRegistration& b : world.meta.brokers)
     if (b.registered && !b.fenced) next = std::min(next, b.last_contact + world.config.session_timeout);
-  if (next == kNever || (world.controller.next_fence_check <= next && world.controller.next_fence_check > world.now())) return;
+  if (next == kNever) return;
   world.controller.next_fence_check = next;
   schedule_at(world, next, timer::fence_check());
 }
@@ -53,41 +53,14 @@ void fence(World& world, BrokerRegistration& b) {
 void unclean_return(World& world, BrokerId id, EventSeq cause) {
   if (!world.preset.has(Rule::elr)) return;
   const std::vector<BrokerId> alive = may_lead(world, id);
-  for (std::size_t i = 0; i < world.meta.partitions().size(); ++i) {
-    const Partition& p = world.meta.partitions()[i];
-    if (p.deleted) continue;
-    const PartitionState& s = p.now();
-    if (!contains(s.elr, id) && !contains(s.isr, id)) continue;
-    PartitionChange how;
-    std::vector<BrokerId> isr;
-    for (BrokerId b : s.isr)
-      if (b != id) isr.push_back(b);
-    how.isr = isr;
-    how.unclean_shutdown = {id};
-    how.acceptable = alive;
-    change(world, Slot{static_cast<std::int32_t>(i)}, std::move(how), "election.cause.unclean_restart"_msg, {std::to_string(id.v)},
-           cause);
+  for (const Partition& p : world.meta.partitions()) {
+    if (p.deleted || (!contains(p.now().elr, id) && !contains(p.now().isr, id))) continue;
+    change(world, world.meta.slot_of(p.tp), {.isr = isr_without(p, id), .unclean_shutdown = {id}, .acceptable = alive},
+           "election.cause.unclean_restart"_msg, {std::to_string(id.v)}, cause);
   }
 }
 
-void on_register(World& world, const msg::Message& m, const msg::RegisterBroker& r) {
-  BrokerRegistration& b = *world.meta.broker(BrokerId{m.from.id});
-  msg::RegisterAnswer reply;
-  if (b.incarnation != r.incarnation && session_end(world, b)) {
-    // The old session must end first; the broker tries again (ClusterControlManager.registerBroker).
-    reply.error = ErrorCode::DUPLICATE_BROKER_REGISTRATION;
-    reply.metadata = world.meta.offset();
-    answer(world, m, reply);
-    return;
-  }
-  if (b.registered && b.incarnation == r.incarnation) {
-    // The same process, which got no answer the first time: what it was given stands, and it lost nothing meanwhile (KAFKA-16952).
-    b.last_contact = world.now();
-    reply.epoch = b.epoch;
-    reply.metadata = world.meta.offset();
-    answer(world, m, reply);
-    return;
-  }
+void register_process(World& world, BrokerRegistration& b, const msg::RegisterBroker& r) {
   const EventSeq seq = report(world, EventKind::broker_registered, EventTone::quiet, {b.id}, "broker.registered"_msg,
                               r.clean_start ? "broker.registered.started"_msg : "broker.registered.unclean_restart"_msg, {std::to_string(b.id.v)},
                               causes::return_of(world, *world.broker(b.id)));
@@ -100,12 +73,19 @@ void on_register(World& world, const msg::Message& m, const msg::RegisterBroker&
   b.shutting_down = false;
   b.incarnation = r.incarnation;
   b.epoch = BrokerEpoch{world.meta.offset().v};
-  b.last_contact = world.now();
   b.has_session = false;
   alive_changed(world, b);
-  reply.epoch = b.epoch;
-  reply.metadata = world.meta.offset();
-  answer(world, m, reply);
+}
+
+void on_register(World& world, const msg::Message& m, const msg::RegisterBroker& r) {
+  BrokerRegistration& b = *world.meta.broker(BrokerId{m.from.id});
+  // The old session must end first; the broker tries again (ClusterControlManager.registerBroker).
+  if (b.incarnation != r.incarnation && session_end(world, b))
+    return answer(world, m, msg::RegisterAnswer{ErrorCode::DUPLICATE_BROKER_REGISTRATION, {}, world.meta.offset()});
+  // The same process may have got no answer the first time: what it was given stands, and it lost nothing meanwhile (KAFKA-16952).
+  if (!b.registered || b.incarnation != r.incarnation) register_process(world, b, r);
+  b.last_contact = world.now();
+  answer(world, m, msg::RegisterAnswer{ErrorCode::NONE, b.epoch, world.meta.offset()});
 }
 
 void unfence(World& world, BrokerRegistration& b) {
@@ -203,7 +183,7 @@ void on_alter(World& world, const msg::Message& m, const msg::AlterPartition& a)
     how.isr = a.new_isr;
     how.asked_by_leader = true;
     if (old.recovering) how.recovering = !a.recovered;
-    how.election = unclean_enabled(world, world.meta.topic(a.tp.topic)) ? Election::unclean : Election::online;
+    how.election = allowed_election(world, a.tp);
     how.acceptable = may_lead(world);
     LeaderEpoch before = old.leader_epoch;
     const bool shrinks = a.new_isr.size() < old.isr.size();
@@ -297,6 +277,16 @@ std::vector<BrokerId> may_lead(const World& world, BrokerId gone) {
   return out;
 }
 
+Election allowed_election(const World& world, TopicPartition tp) {
+  return unclean_enabled(world, world.meta.topic(tp.topic)) ? Election::unclean : Election::online;
+}
+
+std::vector<BrokerId> isr_without(const Partition& partition, BrokerId gone) {
+  std::vector<BrokerId> isr = partition.now().isr;
+  std::erase(isr, gone);
+  return isr;
+}
+
 bool change(World& world, Slot slot, PartitionChange how, Because because, Texts args, const causes::Causes& cause) {
   Partition& p = world.meta.partition(slot);
   const PartitionStateRef old = p.versions.back().second;
@@ -325,14 +315,10 @@ bool change(World& world, Slot slot, PartitionChange how, Because because, Texts
 void elect_leaderless(World& world, EventSeq cause) {
   const bool periodic = cause.v == 0;
   const std::vector<BrokerId> alive = may_lead(world);
-  for (std::size_t i = 0; i < world.meta.partitions().size(); ++i) {
-    const Partition& p = world.meta.partitions()[i];
+  for (const Partition& p : world.meta.partitions()) {
     if (p.deleted || p.now().leader.v >= 0) continue;
-    PartitionChange how;
-    how.election = unclean_enabled(world, world.meta.topic(p.tp.topic)) ? Election::unclean : Election::online;
-    how.acceptable = alive;
     const Topic& topic = world.meta.topic(p.tp.topic);
-    change(world, Slot{static_cast<std::int32_t>(i)}, std::move(how),
+    change(world, world.meta.slot_of(p.tp), {.election = allowed_election(world, p.tp), .acceptable = alive},
            periodic ? "election.cause.periodic_unclean"_msg
                     : "election.cause.eligible_replica_online"_msg,
            {shown(world.config.unclean_interval)}, periodic ? causes::newest(p.leader_event, causes::settings(world, topic)) : cause);

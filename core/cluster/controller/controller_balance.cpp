@@ -18,6 +18,11 @@ bool balance_wanted(const World& world, BrokerId preferred) {
   return all > 0 && away * 100 > all * world.config.imbalance_percent;
 }
 
+/// The preferred leader is in the ISR, but does not lead.
+bool can_go_back(const Partition& p) {
+  return !p.deleted && p.now().leader != p.now().replicas.front() && contains(p.now().isr, p.now().replicas.front());
+}
+
 }  // namespace
 
 void rebalance(World& world) {
@@ -26,30 +31,20 @@ void rebalance(World& world) {
   for (const BrokerRegistration& b : world.meta.brokers)
     if (b.active() && balance_wanted(world, b.id)) wanted.push_back(b.id);
   const std::vector<BrokerId> alive = may_lead(world);
-  for (std::size_t i = 0; i < world.meta.partitions().size(); ++i) {
-    const Partition& p = world.meta.partitions()[i];
-    if (p.deleted || p.now().leader == p.now().replicas.front()) continue;
-    BrokerId preferred = p.now().replicas.front();
-    if (!contains(wanted, preferred) || !contains(p.now().isr, preferred)) continue;
-    PartitionChange how;
-    how.election = Election::preferred;
-    how.acceptable = alive;
-    change(world, Slot{static_cast<std::int32_t>(i)}, std::move(how),
+  for (const Partition& p : world.meta.partitions()) {
+    if (!can_go_back(p) || !contains(wanted, p.now().replicas.front())) continue;
+    change(world, world.meta.slot_of(p.tp), {.election = Election::preferred, .acceptable = alive},
            Because("election.cause.auto_preferred"_msg, EventReason::automatic_rebalance), {shown(world.config.imbalance_check)}, causes::imbalance(world, p));
   }
 }
 
 void rebalance_unheard(World& world, BrokerId by, MetadataOffset upto) {
-  for (std::size_t i = 0; i < world.meta.partitions().size(); ++i) {
-    const Slot slot{static_cast<std::int32_t>(i)};
-    Partition& p = world.meta.partition(slot);
-    const BrokerId preferred = p.now().replicas.front();
-    if (p.deleted || p.now().leader == preferred || !contains(p.now().isr, preferred)) continue;
+  for (Partition& p : world.meta.partitions()) {
+    if (!can_go_back(p)) continue;
+    const Slot slot = world.meta.slot_of(p.tp);
     const PartitionState* decided = world.meta.state_seen(slot, upto);  // where a newer controller has written since, it stops
     if (decided == nullptr || decided->leader_epoch != p.now().leader_epoch) continue;
-    PartitionChange how;
-    how.election = Election::preferred;
-    how.acceptable = may_lead(world);
+    PartitionChange how{.election = Election::preferred, .acceptable = may_lead(world)};
     if (!change(world, slot, std::move(how), Because("election.cause.stale_controller"_msg, EventReason::stale_controller), {std::to_string(by.v)}, causes::imbalance(world, p))) continue;
     PartitionState unheard = p.now();
     unheard.untold = true;

@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/cluster/model/partition_change.h"
 #include "core/cluster/world/causes.h"
 #include "core/cluster/world/world.h"
 
@@ -14,6 +15,10 @@ inline Error invalid_assignment(Text text) { return {ErrorCode::INVALID_REPLICA_
 
 /// Brokers that partitions may have as leaders, but for `gone`.
 std::vector<BrokerId> may_lead(const World& world, BrokerId gone = kNoBroker);
+/// The election that the topic's unclean.leader.election.enable allows.
+Election allowed_election(const World& world, TopicPartition tp);
+/// The partition's ISR without that broker.
+std::vector<BrokerId> isr_without(const Partition& partition, BrokerId gone);
 
 // --- controller_sessions.cpp
 /// It is fenced or not any more, or stops: brokers hear of it.

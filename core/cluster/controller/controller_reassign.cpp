@@ -32,10 +32,9 @@ Error elect_one(World& world, Slot slot, cmd::ElectionKind kind) {
 Result<std::vector<api::Elected>> elect(World& world, const cmd::Elect& how) {
   std::vector<api::Elected> out;
   if (!how.topic) {
-    for (std::size_t i = 0; i < world.meta.partitions().size(); ++i) {
-      const Partition& p = world.meta.partitions()[i];
+    for (const Partition& p : world.meta.partitions()) {
       if (p.deleted) continue;
-      Error e = elect_one(world, Slot{static_cast<std::int32_t>(i)}, how.kind);
+      Error e = elect_one(world, world.meta.slot_of(p.tp), how.kind);
       // For all partitions the tool does not speak of those that need none.
       if (e.code != ErrorCode::ELECTION_NOT_NEEDED) out.push_back({world.meta.name_of(p.tp), e});
     }
@@ -181,8 +180,7 @@ Result<std::size_t> set_replication_factor(World& world, const cmd::TopicReplica
 Result<std::size_t> drain(World& world, BrokerId broker) {
   const auto refuse = [](Text text) { return Error{ErrorCode::INVALID_REQUEST, std::move(text)}; };
   std::vector<std::pair<Slot, cmd::Reassign>> plan;
-  for (std::size_t i = 0; i < world.meta.partitions().size(); ++i) {
-    const Partition& p = world.meta.partitions()[i];
+  for (const Partition& p : world.meta.partitions()) {
     const PartitionState& s = p.now();
     if (p.deleted || (s.leader != broker && s.replicas.front() != broker)) continue;
     const std::string name = world.meta.name_of(p.tp);
@@ -198,7 +196,7 @@ Result<std::size_t> drain(World& world, BrokerId broker) {
     if (order.empty()) continue;
     if (next != order.end()) std::rotate(order.begin(), next, next + 1);
     order.push_back(broker);
-    plan.emplace_back(Slot{static_cast<std::int32_t>(i)},
+    plan.emplace_back(world.meta.slot_of(p.tp),
                       cmd::Reassign{{world.meta.topic(p.tp.topic).name, p.tp.partition.v}, std::move(order), {}, {}});
   }
   std::size_t moved = 0;

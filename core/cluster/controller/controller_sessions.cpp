@@ -15,19 +15,10 @@ void alive_changed(World& world, BrokerRegistration& b) {
 // Takes `gone` out of every ISR and leadership (generateLeaderAndIsrUpdates).
 void move_away(World& world, BrokerId gone, Because because, const Texts& args, const causes::Causes& cause, bool led_only) {
   const std::vector<BrokerId> alive = may_lead(world, gone);
-  for (std::size_t i = 0; i < world.meta.partitions().size(); ++i) {
-    const Partition& p = world.meta.partitions()[i];
-    if (p.deleted) continue;
-    const PartitionState& s = p.now();
-    if (s.leader != gone && (led_only || !contains(s.isr, gone))) continue;
-    PartitionChange how;
-    std::vector<BrokerId> isr;
-    for (BrokerId b : s.isr)
-      if (b != gone) isr.push_back(b);
-    how.isr = isr;
-    how.election = unclean_enabled(world, world.meta.topic(p.tp.topic)) ? Election::unclean : Election::online;
-    how.acceptable = alive;
-    change(world, Slot{static_cast<std::int32_t>(i)}, std::move(how), because, args, cause);
+  for (const Partition& p : world.meta.partitions()) {
+    if (p.deleted || (p.now().leader != gone && (led_only || !contains(p.now().isr, gone)))) continue;
+    change(world, world.meta.slot_of(p.tp), {.isr = isr_without(p, gone), .election = allowed_election(world, p.tp), .acceptable = alive},
+           because, args, cause);
   }
 }
 
