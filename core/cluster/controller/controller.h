@@ -57,6 +57,9 @@ void refresh_defaults(World& world);
 /// The broker is no part of the cluster any more (UnregisterBroker). It holds nothing: see broker::leave.
 Status unregister(World& world, BrokerId broker);
 
+/// The error of Kafka's tools for a topic that does not exist.
+Error no_such_topic(const std::string& name);
+
 using Assignment = std::vector<std::vector<BrokerId>>;  // replicas of each partition
 
 /// Creates a topic. Errors in the words of golden/j-errors and a-create-topic.

@@ -117,7 +117,37 @@ Status check_room(const World& world, std::int64_t partitions, std::int64_t repl
   return Done{};
 }
 
+/// The replicas that somebody wrote for a new partition, one of which must be able to lead.
+Status check_new_partition(const World& world, std::size_t partition, const std::vector<BrokerId>& replicas, std::size_t replication) {
+  if (Status fine = check_manual_assignment(world, replicas, replication); !fine) return fine;
+  if (!new_partition(world, replicas).isr.empty()) return Done{};
+  return invalid_assignment(
+      fmt::format("All brokers specified in the manual partition assignment for partition {} are fenced or in controlled shutdown.", partition));
+}
+
+Result<Assignment> assign_new_topic(World& world, const cmd::TopicCreate& how) {
+  if (how.assignment.empty()) {
+    const std::int64_t partitions = how.partitions.value_or(world.config.num_partitions);
+    const std::int64_t replication = how.replication.value_or(world.config.default_replication);
+    // More than there are brokers is refused by place(), in Kafka's words.
+    if (Status fine = check_room(world, partitions, std::min(replication, member_count(world))); !fine) return fine.error();
+    return place(world, static_cast<std::int32_t>(partitions), static_cast<std::int32_t>(replication));
+  }
+  for (std::size_t p = 0; p < how.assignment.size(); ++p) {
+    Status fine = how.state.empty() ? check_new_partition(world, p, how.assignment[p], how.assignment.front().size())
+                                    : check_manual_assignment(world, how.assignment[p], std::nullopt);
+    if (fine && !how.state.empty() && how.state[p]) fine = check_given(world, how.name, p, *how.state[p], how.assignment[p]);
+    if (!fine) return fine.error();
+  }
+  if (Status fine = check_room(world, std::ssize(how.assignment), std::ssize(how.assignment.front())); !fine) return fine.error();
+  return how.assignment;
+}
+
 }  // namespace
+
+Error no_such_topic(const std::string& name) {
+  return {ErrorCode::UNKNOWN_TOPIC_OR_PARTITION, fmt::format("Topic '{}' does not exist as expected", name)};
+}
 
 EventSeq tell_topic(World& world, EventKind kind, const Topic& topic, TextId title, Texts args) {
   return report(world, kind, EventTone::quiet, {kNoBroker, {topic.index, PartitionIndex{-1}}}, title, {}, std::move(args));
@@ -171,37 +201,9 @@ Result<TopicConfig> check_new_topic(const World& world, const cmd::TopicCreate& 
 Result<NewTopic> plan_topic(World& world, const cmd::TopicCreate& how) {
   Result<TopicConfig> config = check_new_topic(world, how);
   if (!config) return config.error();
-  NewTopic plan{how.name, std::move(config.value()), how.assignment, how.state};
-  Status fine = Done{};
-  for (std::size_t p = 0; p < how.assignment.size(); ++p) {
-    fine = check_manual_assignment(world, how.assignment[p],
-                                   p == 0 || !how.state.empty() ? std::nullopt : std::optional<std::size_t>(how.assignment.front().size()));
-    if (!fine) return fine.error();
-    if (!how.state.empty()) {
-      if (how.state[p]) fine = check_given(world, how.name, p, *how.state[p], how.assignment[p]);
-      if (!fine) return fine.error();
-      continue;
-    }
-    if (new_partition(world, how.assignment[p]).isr.empty())
-      return invalid_assignment(fmt::format(
-          "All brokers specified in the manual partition assignment for partition {} are fenced or in controlled shutdown.", p));
-  }
-  if (!plan.assignment.empty()) {
-    fine = check_room(world, static_cast<std::int64_t>(plan.assignment.size()), static_cast<std::int64_t>(plan.assignment.front().size()));
-    if (!fine) return fine.error();
-    return plan;
-  }
-  const std::int64_t partitions = how.partitions.value_or(world.config.num_partitions);
-  // More than there are brokers is refused below, in Kafka's words.
-  const std::int64_t replication =
-      std::min(how.replication.value_or(world.config.default_replication), member_count(world));
-  fine = check_room(world, partitions, replication);
-  if (!fine) return fine.error();
-  auto placed = place(world, static_cast<std::int32_t>(partitions),
-                      static_cast<std::int32_t>(how.replication.value_or(world.config.default_replication)));
-  if (!placed) return placed.error();
-  plan.assignment = std::move(placed.value());
-  return plan;
+  Result<Assignment> assignment = assign_new_topic(world, how);
+  if (!assignment) return assignment.error();
+  return NewTopic{how.name, std::move(config.value()), std::move(assignment.value()), how.state};
 }
 
 TopicIndex make_topic(World& world, NewTopic plan) {
@@ -230,8 +232,7 @@ TopicIndex make_topic(World& world, NewTopic plan) {
 
 Status delete_topic(World& world, const std::string& name) {
   Topic* topic = world.meta.find(name);
-  if (topic == nullptr)
-    return Error{ErrorCode::UNKNOWN_TOPIC_OR_PARTITION, fmt::format("Topic '{}' does not exist as expected", name)};
+  if (topic == nullptr) return no_such_topic(name);
   topic->deleted = true;
   topic->removed = world.meta.append({MetadataRecord::Kind::topic, topic->index.v});
   world.meta.forget_name(name);
@@ -244,8 +245,7 @@ Status delete_topic(World& world, const std::string& name) {
 }
 
 Status add_partitions(World& world, const std::string& name, std::int64_t partitions) {
-  if (world.meta.find(name) == nullptr)
-    return Error{ErrorCode::UNKNOWN_TOPIC_OR_PARTITION, fmt::format("Topic '{}' does not exist as expected", name)};
+  if (world.meta.find(name) == nullptr) return no_such_topic(name);
   Result<NewPartitions> plan = plan_partitions(world, name, partitions, std::nullopt);
   if (!plan) return plan.error();
   make_partitions(world, std::move(plan.value()));
@@ -262,31 +262,16 @@ Result<NewPartitions> plan_partitions(World& world, const std::string& name, std
     return Error{ErrorCode::INVALID_PARTITIONS,
                  fmt::format("The topic {} currently has {} partition(s); {} would not be an increase.", name, have, count)};
   const std::size_t replication = world.meta.partition(topic->slots.front()).now().replicas.size();
-  NewPartitions plan{name, {}};
-  Status fine = Done{};
-  if (assignment) {
-    if (static_cast<std::int64_t>(assignment->size()) != count - have)
-      return invalid_assignment(fmt::format("Attempted to add {} additional partition(s), but only {} assignment(s) were specified.",
-                                            count - have, assignment->size()));
-    for (std::size_t i = 0; i < assignment->size(); ++i) {
-      fine = check_manual_assignment(world, (*assignment)[i], replication);
-      if (!fine) return fine.error();
-      if (new_partition(world, (*assignment)[i]).isr.empty())
-        return invalid_assignment(
-            fmt::format("All brokers specified in the manual partition assignment for partition {} are fenced or in controlled shutdown.",
-                        have + static_cast<std::int64_t>(i)));
-    }
-    fine = check_room(world, count - have, static_cast<std::int64_t>(replication));
-    if (!fine) return fine.error();
-    plan.assignment = *assignment;
-    return plan;
-  }
-  fine = check_room(world, count - have, static_cast<std::int64_t>(replication));
-  if (!fine) return fine.error();
+  if (assignment && std::ssize(*assignment) != count - have)
+    return invalid_assignment(fmt::format("Attempted to add {} additional partition(s), but only {} assignment(s) were specified.",
+                                          count - have, assignment->size()));
+  for (std::size_t i = 0; assignment && i < assignment->size(); ++i)
+    if (Status fine = check_new_partition(world, topic->slots.size() + i, (*assignment)[i], replication); !fine) return fine.error();
+  if (Status fine = check_room(world, count - have, static_cast<std::int64_t>(replication)); !fine) return fine.error();
+  if (assignment) return NewPartitions{name, *assignment};
   auto placed = place(world, static_cast<std::int32_t>(count - have), static_cast<std::int32_t>(replication));
   if (!placed) return placed.error();
-  plan.assignment = std::move(placed.value());
-  return plan;
+  return NewPartitions{name, std::move(placed.value())};
 }
 
 void make_partitions(World& world, NewPartitions plan) {

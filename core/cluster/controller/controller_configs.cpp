@@ -98,8 +98,7 @@ void refresh_defaults(World& world) {
 
 Status set_topic(World& world, const cmd::SetTopic& how) {
   const Topic* topic = world.meta.find(how.name);
-  if (topic == nullptr)
-    return Error{ErrorCode::UNKNOWN_TOPIC_OR_PARTITION, fmt::format("Topic '{}' does not exist as expected", how.name)};
+  if (topic == nullptr) return no_such_topic(how.name);
   // The tool's own look before it asks (ConfigCommand).
   if (!how.value && !topic->config.overrides.contains(how.key))
     return Error{ErrorCode::INVALID_CONFIG, fmt::format("Invalid config(s): {}", how.key)};

@@ -1,16 +1,14 @@
 #include "core/cluster/top/named.h"
 
-#include <fmt/format.h>
-
 #include "core/base/words.h"
+#include "core/cluster/controller/controller.h"
 #include "core/cluster/world/injected.h"
 
 namespace hw {
 
 Result<Slot> find_partition(const World& world, const cmd::PartitionName& name) {
   const Topic* topic = world.meta.find(name.topic);
-  if (topic == nullptr)
-    return Error{ErrorCode::UNKNOWN_TOPIC_OR_PARTITION, fmt::format("Topic '{}' does not exist as expected", name.topic)};
+  if (topic == nullptr) return controller::no_such_topic(name.topic);
   if (name.partition < 0 || name.partition >= static_cast<std::int32_t>(topic->slots.size()))
     return Error{ErrorCode::UNKNOWN_TOPIC_OR_PARTITION,
                  Text::of("topic.error.partition_out_of_range"_msg, name.topic, topic->slots.size() - 1, name.partition)};
