@@ -80,6 +80,34 @@ EventSeq tell_changes(World& world, Event e, const SettingChanges& changes, cons
   return last;
 }
 
+/// An owner without settings has no entry.
+template <class Owner>
+void store_settings(std::map<Owner, cmd::Settings>& all, const Owner& owner, cmd::Settings settings) {
+  if (settings.empty())
+    all.erase(owner);
+  else
+    all[owner] = std::move(settings);
+}
+
+/// Changes the settings of a group or a subscription, if `check` accepts the result.
+template <class Check>
+Status alter_named(World& world, std::map<std::string, cmd::Settings>& all, const char* kind, const std::string& name,
+                   const SettingChanges& changes, bool check_only, Check check) {
+  cmd::Settings next = with_changes(settings_under(all, name), changes);
+  Status fine = check(next);
+  if (fine) fine = check_lengths(changes);
+  if (!fine || check_only) return fine;
+  store_settings(all, name, std::move(next));
+  world.meta.append({MetadataRecord::Kind::config, -1});
+  tell_changes(world, Event{}, changes, kind + name);
+  return Done{};
+}
+
+/// Without a broker: the defaults of all.
+const cmd::Settings& dynamic_settings(const World& world, std::optional<BrokerId> broker) {
+  return broker ? settings_under(world.meta.dynamic_brokers, *broker) : world.meta.dynamic_defaults;
+}
+
 }  // namespace
 
 void refresh_defaults(World& world) {
@@ -89,8 +117,7 @@ void refresh_defaults(World& world) {
   world.unclean_default = config.unclean;
   for (Broker& b : world.brokers) {
     b.config = config;
-    auto own = world.meta.dynamic_brokers.find(b.id);
-    if (own != world.meta.dynamic_brokers.end()) put_in_force(b.config, world.preset, own->second);
+    put_in_force(b.config, world.preset, dynamic_settings(world, b.id));
     if (b.disks.dirs.empty()) b.disks.dirs = configured_log_dirs(world, b.id);
   }
   throttles::configure(world);
@@ -133,10 +160,7 @@ Status set_broker(World& world, const cmd::SetBroker& how) {
   if (how.broker && world.meta.broker(*how.broker) == nullptr)
     return Error{ErrorCode::BROKER_ID_NOT_REGISTERED, fmt::format("There is no broker {}", how.broker->v)};
   if (!is_known_broker_config(how.key)) return Error{ErrorCode::INVALID_CONFIG, fmt::format("Unknown broker config name: {}", how.key)};
-  const auto own = how.broker ? world.meta.dynamic_brokers.find(*how.broker) : world.meta.dynamic_brokers.end();
-  const bool is_set = how.broker ? own != world.meta.dynamic_brokers.end() && own->second.contains(how.key)
-                                 : world.meta.dynamic_defaults.contains(how.key);
-  if (!how.value && is_dynamic_broker_config(how.key) && !is_set)
+  if (!how.value && is_dynamic_broker_config(how.key) && !dynamic_settings(world, how.broker).contains(how.key))
     return Error{ErrorCode::INVALID_CONFIG, fmt::format("Invalid config(s): {}", how.key)};
   return alter_broker(world, how.broker, {{how.key, how.value}}, false);
 }
@@ -198,20 +222,15 @@ Status check_min_isr_rules(const World& world, bool of_one, const SettingChanges
 Status alter_broker(World& world, std::optional<BrokerId> broker, const SettingChanges& changes, bool check_only) {
   if (broker && world.meta.broker(*broker) == nullptr)
     return Error{ErrorCode::BROKER_ID_NOT_REGISTERED, fmt::format("No broker with id {} found.", broker->v)};
-  cmd::Settings now = world.meta.dynamic_defaults;
-  if (broker) {
-    auto own = world.meta.dynamic_brokers.find(*broker);
-    now = own == world.meta.dynamic_brokers.end() ? cmd::Settings{} : own->second;
-  }
-  cmd::Settings next = with_changes(now, changes);
+  cmd::Settings next = with_changes(dynamic_settings(world, broker), changes);
   Status fine = check_broker_settings(world, next, broker);
   if (fine) fine = check_min_isr_rules(world, broker.has_value(), changes);
   if (fine) fine = check_lengths(changes);
   if (!fine || check_only) return fine;
-  if (broker && next.empty())
-    world.meta.dynamic_brokers.erase(*broker);
+  if (broker)
+    store_settings(world.meta.dynamic_brokers, *broker, std::move(next));
   else
-    (broker ? world.meta.dynamic_brokers[*broker] : world.meta.dynamic_defaults) = std::move(next);
+    world.meta.dynamic_defaults = std::move(next);
   refresh_defaults(world);
   world.meta.append({MetadataRecord::Kind::config, -1});
   Event e;
@@ -236,8 +255,7 @@ Status alter_broker(World& world, std::optional<BrokerId> broker, const SettingC
 }
 
 Status set_group(World& world, const cmd::SetGroup& how) {
-  const auto own = world.meta.dynamic_groups.find(how.name);
-  if (!how.value && (own == world.meta.dynamic_groups.end() || !own->second.contains(how.key)))
+  if (!how.value && !settings_under(world.meta.dynamic_groups, how.name).contains(how.key))
     return Error{ErrorCode::INVALID_CONFIG, fmt::format("Invalid config(s): {}", how.key)};
   return alter_group(world, how.name, {{how.key, how.value}}, false);
 }
@@ -297,25 +315,15 @@ Status check_group_names(const World& world, const cmd::Settings& own) {
 
 Status alter_group(World& world, const std::string& group, const SettingChanges& changes, bool check_only) {
   if (group.empty()) return Error{ErrorCode::INVALID_REQUEST, "Default group resources are not allowed."};
-  auto own = world.meta.dynamic_groups.find(group);
-  cmd::Settings next = with_changes(own == world.meta.dynamic_groups.end() ? cmd::Settings{} : own->second, changes);
-  for (const auto& [key, value] : next) {
-    const ConfigDef* def = find_config(group_configs(), key);
-    if (def == nullptr || !exists_in(*def, world.preset)) return refuse_for_group(fmt::format("Unknown group config name: {}", key));
-    Status fine = check_config_value(*def, value);
-    if (!fine) return fine;
-  }
-  Status fine = check_group_bounds(world, next);
-  if (fine) fine = check_group_names(world, next);
-  if (fine) fine = check_lengths(changes);
-  if (!fine || check_only) return fine;
-  if (next.empty())
-    world.meta.dynamic_groups.erase(group);
-  else
-    world.meta.dynamic_groups[group] = std::move(next);
-  world.meta.append({MetadataRecord::Kind::config, -1});
-  tell_changes(world, Event{}, changes, "Group " + group);
-  return Done{};
+  return alter_named(world, world.meta.dynamic_groups, "Group ", group, changes, check_only, [&](const cmd::Settings& next) -> Status {
+    for (const auto& [key, value] : next) {
+      const ConfigDef* def = find_config(group_configs(), key);
+      if (def == nullptr || !exists_in(*def, world.preset)) return refuse_for_group(fmt::format("Unknown group config name: {}", key));
+      if (Status fine = check_config_value(*def, value); !fine) return fine;
+    }
+    const Status fine = check_group_bounds(world, next);
+    return fine ? check_group_names(world, next) : fine;
+  });
 }
 
 namespace {
@@ -354,18 +362,8 @@ Status check_client_metrics(const std::string& subscription, const cmd::Settings
 }  // namespace
 
 Status alter_client_metrics(World& world, const std::string& subscription, const SettingChanges& changes, bool check_only) {
-  auto own = world.meta.client_metrics.find(subscription);
-  cmd::Settings next = with_changes(own == world.meta.client_metrics.end() ? cmd::Settings{} : own->second, changes);
-  Status fine = check_client_metrics(subscription, next);
-  if (fine) fine = check_lengths(changes);
-  if (!fine || check_only) return fine;
-  if (next.empty())
-    world.meta.client_metrics.erase(subscription);
-  else
-    world.meta.client_metrics[subscription] = std::move(next);
-  world.meta.append({MetadataRecord::Kind::config, -1});
-  tell_changes(world, Event{}, changes, "Client metrics " + subscription);
-  return Done{};
+  return alter_named(world, world.meta.client_metrics, "Client metrics ", subscription, changes, check_only,
+                     [&](const cmd::Settings& next) { return check_client_metrics(subscription, next); });
 }
 
 }  // namespace hw::controller

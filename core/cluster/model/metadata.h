@@ -103,6 +103,14 @@ struct MetadataChanges {
   std::set<std::int32_t> configured;    // topics with other settings; -1: all of them
 };
 
+/// The dynamic settings of one broker, group or subscription. They are empty if it has none.
+template <class Owner>
+const cmd::Settings& settings_under(const std::map<Owner, cmd::Settings>& all, const Owner& owner) {
+  static const cmd::Settings kNone;
+  const auto found = all.find(owner);
+  return found == all.end() ? kNone : found->second;
+}
+
 class Metadata {
  public:
   MetadataOffset offset() const { return MetadataOffset{static_cast<std::int64_t>(log_.size())}; }

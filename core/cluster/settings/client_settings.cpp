@@ -46,14 +46,10 @@ Status check_idempotence(ProducerSettings& s, const Preset& preset, const cmd::S
     if (!given.contains("retries")) s.retries = kIntMax;
     if (!given.contains("acks")) s.acks = -1;
   }
-  if (s.retries == 0) {
-    if (asked_for) return refused("Must set retries to non-zero when using the idempotent producer.");
-    s.idempotence = false;
-    return Done{};
-  }
-  if (s.acks != -1) {
+  if (s.retries == 0 || s.acks != -1) {
     if (asked_for)
-      return refused("Must set acks to all in order to use the idempotent producer. Otherwise we cannot guarantee idempotence.");
+      return refused(s.retries == 0 ? "Must set retries to non-zero when using the idempotent producer."
+                                    : "Must set acks to all in order to use the idempotent producer. Otherwise we cannot guarantee idempotence.");
     s.idempotence = false;
     return Done{};
   }

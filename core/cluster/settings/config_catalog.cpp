@@ -3,13 +3,13 @@
 #include "core/cluster/settings/config_catalog.h"
 
 #include <algorithm>
-#include <cctype>
 #include <charconv>
 
 #include <fmt/format.h>
 
 #include "core/api/settings.h"
 #include "core/base/parse_double.h"
+#include "core/base/strings.h"
 #include "core/cluster/settings/config.h"
 
 namespace hw {
@@ -165,26 +165,20 @@ constexpr ConfigDef kGroup[] = {
      "How often members of a streams group report their task offsets.", true, "group.streams.task.offset.interval.ms", true},
 };
 
+template <class Number>
+Status check_range(const ConfigDef& def, std::string_view value, Number n) {
+  if (def.min != kNoMin && n < static_cast<Number>(def.min)) return invalid_config_value(def.name, value, fmt::format("Value must be at least {}", def.min));
+  if (def.max != kNoMax && n > static_cast<Number>(def.max)) return invalid_config_value(def.name, value, fmt::format("Value must be no more than {}", def.max));
+  return Done{};
+}
+
 Status check_number(const ConfigDef& def, std::string_view value) {
   Result<std::int64_t> n = read_config_number(def.name, value, def.type);
   if (!n) return n.error();
   // gzip's level is the library's own default, or one of its levels.
   if (def.name == "compression.gzip.level" && (n.value() < 1 || n.value() > 9) && n.value() != -1)
     return invalid_config_value(def.name, value, "Value must be between 1 and 9 or equal to -1");
-  if (n.value() < def.min) return invalid_config_value(def.name, value, fmt::format("Value must be at least {}", def.min));
-  if (n.value() > def.max) return invalid_config_value(def.name, value, fmt::format("Value must be no more than {}", def.max));
-  return Done{};
-}
-
-Status check_real(const ConfigDef& def, std::string_view value) {
-  const std::optional<double> parsed = parse_double(value);
-  if (!parsed) return invalid_config_value(def.name, value, "Not a number of type DOUBLE");
-  const double d = *parsed;
-  if (def.min != kNoMin && d < static_cast<double>(def.min))
-    return invalid_config_value(def.name, value, fmt::format("Value must be at least {}", def.min));
-  if (def.max != kNoMax && d > static_cast<double>(def.max))
-    return invalid_config_value(def.name, value, fmt::format("Value must be no more than {}", def.max));
-  return Done{};
+  return check_range(def, value, n.value());
 }
 
 Status check_choices(const ConfigDef& def, std::string_view value) {
@@ -255,8 +249,7 @@ Result<std::int64_t> read_config_number(std::string_view key, std::string_view v
 }
 
 Result<bool> read_config_bool(std::string_view key, std::string_view value) {
-  std::string lower;
-  for (char c : value) lower += static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
+  const std::string lower = to_lower(value);
   if (lower == "true") return true;
   if (lower == "false") return false;
   return invalid_config_value(key, value, "Expected value to be either true or false");
@@ -274,7 +267,8 @@ Status check_config_value(const ConfigDef& def, std::string_view value) {
     case T::int64:
       return check_number(def, value);
     case T::real:
-      return check_real(def, value);
+      if (const std::optional<double> parsed = parse_double(value)) return check_range(def, value, *parsed);
+      return invalid_config_value(def.name, value, "Not a number of type DOUBLE");
     default:
       if (def.name.ends_with(".replication.throttled.replicas")) return check_throttled(def, value);
       return check_choices(def, value);

@@ -7,6 +7,7 @@
 
 #include "core/api/client_views.h"
 #include "core/base/parse_double.h"
+#include "core/base/strings.h"
 #include "core/cluster/settings/client_settings.h"
 #include "core/cluster/settings/config_catalog.h"
 
@@ -29,12 +30,6 @@ std::string trimmed(std::string_view text) {
   return std::string(text.substr(from, text.find_last_not_of(" \t") - from + 1));
 }
 
-std::string lower(std::string text) {
-  for (char& c : text)
-    if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
-  return text;
-}
-
 template <class>
 struct FieldOf;
 template <class S, class Value>
@@ -43,7 +38,7 @@ struct FieldOf<Value S::*> {
   using Type = Value;
 };
 
-/// Reads a number, a time in milliseconds, a truth value or a word into its field.
+/// Reads a number, a time in milliseconds, a truth value or a word into its field. An enum has the order of the row's choices.
 template <auto field>
 Status into(typename FieldOf<decltype(field)>::Of& settings, const ConfigDef& def, const std::string& value) {
   using Type = typename FieldOf<decltype(field)>::Type;
@@ -54,7 +49,7 @@ Status into(typename FieldOf<decltype(field)>::Of& settings, const ConfigDef& de
   } else {
     const std::int64_t n = config_number_of(def, text);
     if constexpr (std::is_same_v<Type, Duration>) settings.*field = millis(std::min(n, kMsMax));
-    else if constexpr (std::is_arithmetic_v<Type>) settings.*field = static_cast<Type>(n);
+    else if constexpr (std::is_scalar_v<Type>) settings.*field = static_cast<Type>(n);
     else settings.*field = static_cast<typename Type::value_type>(n);
   }
   return Done{};
@@ -102,7 +97,7 @@ Status read_value(P& s, const ConfigDef& def, const std::string& value) {
 }
 
 Status read_offset_reset(C& s, const ConfigDef& def, const std::string& value) {
-  const std::string text = lower(trimmed(value));
+  const std::string text = to_lower(trimmed(value));
   if (text != "earliest" && text != "latest" && text != "none")
     return invalid_config_value(def.name, value,
                                 fmt::format("Invalid value `{}` for configuration auto.offset.reset. The value must be either 'earliest', "
@@ -112,7 +107,7 @@ Status read_offset_reset(C& s, const ConfigDef& def, const std::string& value) {
 }
 
 Status read_isolation(C& s, const ConfigDef& def, const std::string& value) {
-  const std::string text = lower(trimmed(value));
+  const std::string text = to_lower(trimmed(value));
   if (!check_config_value(def, text)) return invalid_config_value(def.name, value, fmt::format("String must be one of: {}", def.choices));
   s.read_committed = text == "read_committed";
   return Done{};
@@ -137,13 +132,6 @@ Status read_assignors(C& s, const ConfigDef& def, const std::string& value) {
     if (std::find(names.begin(), names.end(), name) == names.end()) names.push_back(name);
   }
   s.assignors = names;
-  return Done{};
-}
-
-Status read_commit_mode(C& s, const ConfigDef& def, const std::string& value) {
-  const std::string text = trimmed(value);
-  if (Status fine = check_config_value(def, text); !fine) return fine;
-  s.commit = text == "before" ? CommitMode::before : text == "after" ? CommitMode::after : CommitMode::automatic;
   return Done{};
 }
 
@@ -236,7 +224,7 @@ constexpr ConfigDef kConsumerConfigs[] = {
      .write_consumer = read_rack},
     {.name = "commit", .type = T::text, .standard = "auto", .choices = "auto, before, after",
      .about = "When offsets are committed: as enable.auto.commit says (auto), or synchronously before or after each poll's records are processed.",
-     .write_consumer = read_commit_mode},
+     .write_consumer = into<&C::commit>},
     {.name = "enable.auto.commit", .type = T::boolean, .standard = "true", .about = "Whether offsets are committed periodically.",
      .write_consumer = into<&C::auto_commit>},
     {.name = "fetch.max.wait.ms", .type = T::int32, .standard = "500", .min = 0, .about = "How long a broker holds a fetch request that has less than fetch.min.bytes of data.",

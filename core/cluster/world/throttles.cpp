@@ -27,11 +27,9 @@ constexpr Since<bool> kDefaultRateApplies[] = {{true, {3, 9}}};
 /// Kafka takes the rates from dynamic settings only.
 std::optional<std::int64_t> configured_rate(const World& world, BrokerId broker, Side side) {
   const char* key = rate_key(side);
-  const auto own = world.meta.dynamic_brokers.find(broker);
-  const bool has_own = own != world.meta.dynamic_brokers.end() && own->second.contains(key);
+  const cmd::Settings& own = settings_under(world.meta.dynamic_brokers, broker);
   const bool default_applies = at_age(kDefaultRateApplies, world.preset) || world.preset.has(FormerRule::default_throttle_rate);
-  if (!has_own && !default_applies) return std::nullopt;
-  const cmd::Settings& settings = has_own ? own->second : world.meta.dynamic_defaults;
+  const cmd::Settings& settings = own.contains(key) || !default_applies ? own : world.meta.dynamic_defaults;
   if (!settings.contains(key)) return std::nullopt;
   return config_number(broker_configs(), settings, key);
 }
@@ -175,8 +173,7 @@ std::optional<std::int64_t> rate_per_second(const World& world, const Broker& le
   if (!world.preset.has(FormerRule::throttle_per_second)) return std::nullopt;
   if (const auto found = world.controller.throttles.find(replica.tp); found != world.controller.throttles.end())
     return contains(world.meta.state(replica.tp).adding, follower) ? std::optional(found->second) : std::nullopt;
-  const auto own = world.meta.dynamic_brokers.find(leader.id);
-  if (own == world.meta.dynamic_brokers.end() || !own->second.contains(rate_key(Side::leader))) return std::nullopt;
+  if (!settings_under(world.meta.dynamic_brokers, leader.id).contains(rate_key(Side::leader))) return std::nullopt;
   const bool is_throttled = !contains(replica.isr, follower) && is_listed(world, leader, Side::leader, replica.tp);
   return is_throttled ? leader.quotas.leader.rate : std::nullopt;
 }

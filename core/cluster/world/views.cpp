@@ -35,9 +35,8 @@ TopicPartition find_partition(const World& world, const Broker& broker, const To
 
 std::string broker_setting(const World& world, BrokerId broker, const std::string& key) {
   const ConfigDef& def = *find_config(broker_configs(), key);
-  const auto own = world.meta.dynamic_brokers.find(broker);
-  for (const cmd::Settings* given : {own == world.meta.dynamic_brokers.end() ? nullptr : &own->second, &world.meta.dynamic_defaults, &world.static_settings})
-    if (given != nullptr && given->contains(key) && exists_in(def, world.preset)) return shown_config_value(def, given->at(key));
+  for (const cmd::Settings* given : {&settings_under(world.meta.dynamic_brokers, broker), &world.meta.dynamic_defaults, &world.static_settings})
+    if (given->contains(key) && exists_in(def, world.preset)) return shown_config_value(def, given->at(key));
   return default_of(def, world.preset);
 }
 
