@@ -50,6 +50,14 @@ void fence(World& world, BrokerRegistration& b) {
   alive_changed(world, b);
 }
 
+/// Fences whoever was not heard of for a session.
+void end_sessions(World& world) {
+  world.controller.next_fence_check = kNever;
+  for (BrokerRegistration& b : world.meta.brokers)
+    if (b.registered && !b.fenced && world.now() - b.last_contact >= world.config.session_timeout) fence(world, b);
+  schedule_fence_check(world);
+}
+
 void unclean_return(World& world, BrokerId id, EventSeq cause) {
   if (!world.preset.has(Rule::elr)) return;
   const std::vector<BrokerId> alive = may_lead(world, id);
@@ -325,13 +333,6 @@ void elect_leaderless(World& world, EventSeq cause) {
   }
 }
 
-void end_sessions(World& world) {
-  world.controller.next_fence_check = kNever;
-  for (BrokerRegistration& b : world.meta.brokers)
-    if (b.registered && !b.fenced && world.now() - b.last_contact >= world.config.session_timeout) fence(world, b);
-  schedule_fence_check(world);
-}
-
 void take_over(World& world) {
   for (BrokerRegistration& b : world.meta.brokers) {
     b.has_session = b.registered && !b.fenced;
@@ -388,18 +389,10 @@ Status unregister(World& world, BrokerId id) {
   return Done{};
 }
 
-void on_timer(World& world, timer::FenceCheck) {
-  if (world.now() >= world.controller.next_fence_check) end_sessions(world);
-}
-
-void on_timer(World& world, timer::Rebalance) {
-  if (world.config.auto_rebalance) rebalance(world);
-  schedule(world, world.config.imbalance_check, timer::rebalance());
-}
-
-void on_timer(World& world, timer::UncleanCheck) {
-  elect_leaderless(world, EventSeq{0});
-  schedule(world, world.config.unclean_interval, timer::unclean_check());
+void run_task(World& world, msg::Decision::What task) {
+  if (task == msg::Decision::What::end_sessions) end_sessions(world);
+  if (task == msg::Decision::What::rebalance) rebalance(world);
+  if (task == msg::Decision::What::elect_unclean) elect_leaderless(world, EventSeq{0});
 }
 
 MetadataOffset told_at(const World& world, Time sent) {

@@ -19,15 +19,12 @@ namespace hw::controller {
 void start(World& world);
 /// A message for the controller.
 void on_message(World& world, const msg::Message& message);
-void on_timer(World& world, timer::FenceCheck);
-void on_timer(World& world, timer::Rebalance);
-void on_timer(World& world, timer::UncleanCheck);
+/// Runs a periodic task now: ends sessions, rebalances leaders or tries unclean elections.
+void run_task(World& world, msg::Decision::What task);
 /// Whether the answer takes a decision, rather than what the controller knows already.
 bool decides(const World& world, const msg::Message& message);
 /// Another one leads from now on: it has heard of no broker yet, and gives each a whole session (tests/data/recorded-quorum).
 void take_over(World& world);
-/// Fences whoever was not heard of for a session.
-void end_sessions(World& world);
 /// With ZooKeeper: brokers whose sessions have ended, and those that have new ones, all that are known of at a time.
 struct Gone {
   BrokerId broker;

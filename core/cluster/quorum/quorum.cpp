@@ -275,21 +275,8 @@ void on_timer(World& world, timer::ControllerTurn t) {
   else if (runs(c)) turn(world, c);
 }
 
-void on_timer(World& world, timer::FenceCheck) {
-  if (world.now() < world.controller.next_fence_check) return;
-  world.controller.next_fence_check = kNever;
-  if (ControllerNode* c = leading(world)) append(world, *c, msg::Decision{msg::Decision::What::end_sessions, nullptr, {}});
-}
-
-void on_timer(World& world, timer::Rebalance) {
-  ControllerNode* c = leading(world);
-  if (c != nullptr && world.config.auto_rebalance) append(world, *c, msg::Decision{msg::Decision::What::rebalance, nullptr, {}});
-  schedule(world, world.config.imbalance_check, timer::rebalance());
-}
-
-void on_timer(World& world, timer::UncleanCheck) {
-  if (ControllerNode* c = leading(world)) append(world, *c, msg::Decision{msg::Decision::What::elect_unclean, nullptr, {}});
-  schedule(world, world.config.unclean_interval, timer::unclean_check());
+void propose(World& world, msg::Decision::What task) {
+  if (ControllerNode* c = leading(world)) append(world, *c, msg::Decision{task, nullptr, {}});
 }
 
 Status can_decide(const World& world) {

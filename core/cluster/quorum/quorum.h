@@ -19,10 +19,8 @@ void begin(World& world, const std::vector<std::int32_t>& ids, const std::vector
 /// False: the message's place must be kept, since the process is paused.
 bool on_message(World& world, const msg::Message& message, MessagePlace place);
 void on_timer(World& world, timer::ControllerTurn turn);
-/// What a single controller does at such times is here something that the leading one wants to decide.
-void on_timer(World& world, timer::FenceCheck);
-void on_timer(World& world, timer::Rebalance);
-void on_timer(World& world, timer::UncleanCheck);
+/// A periodic task of a single controller is here something that the leading one wants to decide.
+void propose(World& world, msg::Decision::What task);
 
 /// Whether something could be decided now. Errors say why not.
 Status can_decide(const World& world);

@@ -31,14 +31,9 @@ void answer_waiting(World& world, ControllerNode& c) {
 }
 
 void carry_out(World& world, ControllerNode& leader, const msg::Decision& d) {
-  using enum msg::Decision::What;
-  switch (d.what) {
-    case request: return controller::on_message(world, *d.request);
-    case end_sessions: return controller::end_sessions(world);
-    case rebalance: return controller::rebalance(world);
-    case elect_unclean: return controller::elect_leaderless(world, EventSeq{0});
-    case voters: return voters_changed(world, leader, d);
-  }
+  if (d.what == msg::Decision::What::request) return controller::on_message(world, *d.request);
+  if (d.what == msg::Decision::What::voters) return voters_changed(world, leader, d);
+  controller::run_task(world, d.what);
 }
 
 void take_over(World& world, ControllerNode& c) {

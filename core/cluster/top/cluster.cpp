@@ -118,6 +118,30 @@ std::string cluster_id_of(std::uint64_t seed) {
   return id.text();
 }
 
+/// A quorum commits the task to its log first.
+void run_controller_task(World& world, msg::Decision::What task) {
+  if (!world.quorum.controllers.empty()) quorum::propose(world, task);
+  else if (zookeeper::can_decide(world)) controller::run_task(world, task);
+}
+
+void on_fence_check(World& world) {
+  if (world.now() < world.controller.next_fence_check) return;
+  world.controller.next_fence_check = kNever;
+  if (world.zookeeper.exists) zookeeper::expire_sessions(world);
+  else run_controller_task(world, msg::Decision::What::end_sessions);
+}
+
+void on_rebalance(World& world) {
+  if (world.zookeeper.exists) return;  // Each hosted controller has its own timer.
+  if (world.config.auto_rebalance) run_controller_task(world, msg::Decision::What::rebalance);
+  schedule(world, world.config.imbalance_check, timer::rebalance());
+}
+
+void on_unclean_check(World& world) {
+  run_controller_task(world, msg::Decision::What::elect_unclean);
+  schedule(world, world.config.unclean_interval, timer::unclean_check());
+}
+
 }  // namespace
 
 Cluster::Cluster() = default;
@@ -215,11 +239,6 @@ void Cluster::advance_to(Time when) {
 }
 
 void Cluster::run(const Timer& due) {
-  const auto of_controller = [&](const auto& t) {
-    if (world_.zookeeper.exists) zookeeper::on_timer(world_, t);
-    else if (world_.quorum.controllers.empty()) controller::on_timer(world_, t);
-    else quorum::on_timer(world_, t);
-  };
   visit(Overloaded{
             [&](const timer::Delivery& t) { deliver(t.message); },
             [&](const timer::OfBroker& t) { broker::on_timer(world_, world_.brokers[static_cast<std::size_t>(t.broker)], due); },
@@ -230,9 +249,9 @@ void Cluster::run(const Timer& due) {
               if (!world_.clients_still) consumer::on_timer(world_, t.client);
             },
             [&](const timer::ControllerTurn& t) { world_.zookeeper.exists ? zookeeper::on_timer(world_, t) : quorum::on_timer(world_, t); },
-            [&](const timer::FenceCheck& t) { of_controller(t); },
-            [&](const timer::Rebalance& t) { of_controller(t); },
-            [&](const timer::UncleanCheck& t) { of_controller(t); },
+            [&](const timer::FenceCheck&) { on_fence_check(world_); },
+            [&](const timer::Rebalance&) { on_rebalance(world_); },
+            [&](const timer::UncleanCheck&) { on_unclean_check(world_); },
             [&](const timer::OperationCheck&) { operations::on_timer(world_); },
         },
         due);

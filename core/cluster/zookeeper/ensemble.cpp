@@ -184,9 +184,7 @@ bool on_message(World& world, msg::Message& m, MessagePlace place) {
   return m.to == kZookeeperNode ? on_zookeeper_message(world, m, place) : on_controller_message(world, m, place);
 }
 
-void on_timer(World& world, timer::FenceCheck) {
-  if (world.now() < world.controller.next_fence_check) return;
-  world.controller.next_fence_check = kNever;
+void expire_sessions(World& world) {
   if (!world.zookeeper.runs) return;
   for (std::size_t i = 0; i < world.zookeeper.sessions.size(); ++i) {
     ZookeeperSession& s = world.zookeeper.sessions[i];

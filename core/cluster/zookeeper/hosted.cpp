@@ -170,13 +170,6 @@ void on_timer(World& world, timer::ControllerTurn t) {
   wake_at(world, host, next_due(h));
 }
 
-void on_timer(World&, timer::Rebalance) {}  // each controller has its own
-
-void on_timer(World& world, timer::UncleanCheck) {
-  if (can_decide(world)) controller::elect_leaderless(world, EventSeq{0});
-  schedule(world, world.config.unclean_interval, timer::unclean_check());
-}
-
 Status can_decide(const World& world) {
   if (!world.zookeeper.exists) return Done{};
   const auto refused = [](Text text) { return Error{ErrorCode::REQUEST_TIMED_OUT, text}; };

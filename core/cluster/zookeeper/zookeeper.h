@@ -12,9 +12,8 @@ void begin(World& world);
 /// For ZooKeeper, or for that part of a broker that is the controller. False: the message's place must be kept.
 bool on_message(World& world, msg::Message& message, MessagePlace place);
 void on_timer(World& world, timer::ControllerTurn turn);
-void on_timer(World& world, timer::FenceCheck);
-void on_timer(World& world, timer::Rebalance);
-void on_timer(World& world, timer::UncleanCheck);
+/// Ends the sessions of brokers that were silent for the session timeout.
+void expire_sessions(World& world);
 
 /// Whether something could be decided now. Errors say why not.
 Status can_decide(const World& world);
