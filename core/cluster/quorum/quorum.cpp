@@ -4,8 +4,6 @@
 #include <algorithm>
 #include <bit>
 
-#include <fmt/format.h>
-
 #include "core/base/words.h"
 #include "core/cluster/controller/controller.h"
 #include "core/cluster/quorum/quorum_parts.h"
@@ -87,9 +85,7 @@ void end_process(World& world, ControllerNode& c, ProcessState state) {
     world.free_places.push_back(at);
     if (!m.is_answer) answer(world, m, msg::Disconnected{});
   }
-  if (world.quorum.active == c.id) world.quorum.active = -1;
-  c.followers.clear();
-  c.writing.clear();
+  leads_no_more(world, c);
   c.disk_free = Time{};
   c.loads = 0;
   c.role = QuorumRole::unattached;
@@ -169,6 +165,15 @@ ControllerNode* find(World& world, std::int32_t id) {
   for (ControllerNode& c : world.quorum.controllers)
     if (c.id == id) return &c;
   return nullptr;
+}
+
+Result<ControllerNode*> find_member(World& world, std::int32_t id) {
+  if (world.quorum.controllers.empty()) return only_one();
+  if (ControllerNode* c = find(world, id); c != nullptr && !c->left) return c;
+  std::string all;
+  for (const ControllerNode& c : world.quorum.controllers)
+    if (!c.left) all += (all.empty() ? "" : ",") + std::to_string(c.id);
+  return Error{ErrorCode::INVALID_REQUEST, Text::of("quorum.error.unknown_controller_with_ids"_msg, id, all)};
 }
 
 ControllerNode* leading(World& world) {
@@ -356,17 +361,12 @@ void decided(World& world) {
 }
 
 Status act(World& world, std::optional<std::int32_t> id, cmd::BrokerVerb verb) {
-  if (world.quorum.controllers.empty()) return Error{ErrorCode::INVALID_REQUEST, "quorum.error.single_controller"_msg};
+  if (world.quorum.controllers.empty()) return only_one();
   if (!id && world.quorum.active < 0) return Error{ErrorCode::INVALID_REQUEST, "quorum.error.no_active_controller_specify_id"_msg};
-  ControllerNode* c = find(world, id.value_or(world.quorum.active));
-  if (c == nullptr || c->left) {
-    std::string all;
-    for (const ControllerNode& one : world.quorum.controllers)
-      if (!one.left) all += fmt::format("{}{}", all.empty() ? "" : ",", one.id);
-    return Error{ErrorCode::INVALID_REQUEST, Text::of("quorum.error.unknown_controller_with_ids"_msg, *id, all)};
-  }
-  if (const Status fine = can_be(*c, verb); !fine) return fine;
-  change_process(world, *c, verb);
+  const Result<ControllerNode*> c = find_member(world, id.value_or(world.quorum.active));
+  if (!c) return c.error();
+  if (const Status fine = can_be(*c.value(), verb); !fine) return fine;
+  change_process(world, *c.value(), verb);
   return Done{};
 }
 

@@ -55,12 +55,6 @@ void run_for_it(World& world, ControllerNode& c) {
   if (c.votes.size() >= majority(c.log)) lead(world, c);
 }
 
-void leads_no_more(World& world, ControllerNode& c) {
-  if (world.quorum.active == c.id) world.quorum.active = -1;
-  c.followers.clear();
-  c.writing.clear();
-}
-
 void let_go(World& world, ControllerNode& c) {
   c.role = QuorumRole::unattached;
   c.leader = -1;
@@ -90,14 +84,17 @@ void back_off(World& world, ControllerNode& c) {
 
 }  // namespace
 
+void leads_no_more(World& world, ControllerNode& c) {
+  if (world.quorum.active == c.id) world.quorum.active = -1;
+  c.followers.clear();
+  c.writing.clear();
+}
+
 void enter(World& world, ControllerNode& c, std::int32_t epoch) {
   leads_no_more(world, c);
-  c.role = QuorumRole::unattached;
   c.epoch = epoch;
-  c.leader = c.voted = -1;
-  c.fetch = 0;
-  wait(world, c, drawn(world));
-  if (!votes(c)) wake_at(world, c, world.now() + kRetry);
+  c.voted = -1;
+  let_go(world, c);
 }
 
 void follow(World& world, ControllerNode& c, std::int32_t epoch, std::int32_t leader) {

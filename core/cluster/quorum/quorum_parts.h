@@ -18,6 +18,9 @@ inline NodeId node(const ControllerNode& c) { return controller_node(c.id); }
 using controllers::majority;
 using controllers::votes;
 ControllerNode* find(World& world, std::int32_t id);
+/// Errors: the cluster has a single controller, or none with that id that has not left.
+Result<ControllerNode*> find_member(World& world, std::int32_t id);
+inline Error only_one() { return {ErrorCode::INVALID_REQUEST, "quorum.error.single_controller"_msg}; }
 /// The one that decides; null: nobody does.
 ControllerNode* leading(World& world);
 /// Its process begins; its log is as it was.
@@ -29,6 +32,7 @@ void wake_at(World& world, ControllerNode& c, Time when);
 EventSeq tell(World& world, EventTone tone, TextId title, Because because, Texts args);
 
 // --- quorum_election.cpp
+void leads_no_more(World& world, ControllerNode& c);
 /// Hears of a newer epoch, in which nobody leads that it knows of.
 void enter(World& world, ControllerNode& c, std::int32_t epoch);
 void follow(World& world, ControllerNode& c, std::int32_t epoch, std::int32_t leader);

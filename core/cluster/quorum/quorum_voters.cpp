@@ -27,11 +27,15 @@ std::string keys_text(const World& world, std::vector<std::int32_t> ids) {
 
 Error timed_out(Text text) { return {ErrorCode::REQUEST_TIMED_OUT, std::move(text)}; }
 Error refused(Text text) { return {ErrorCode::INVALID_REQUEST, std::move(text)}; }
+Error unreachable_voter() { return timed_out("Aborted add voter operation for since API_VERSIONS returned an error BROKER_NOT_AVAILABLE"); }
+Error duplicate_voter(const World& world, std::int32_t id, const protocol::Uuid& directory, const std::vector<std::int32_t>& voters) {
+  return {ErrorCode::DUPLICATE_VOTER, fmt::format("The voter id for {} is already part of the set of voters {}.", key_text(id, directory), keys_text(world, voters))};
+}
 
 Status can_join(World& world, const ControllerNode& leader, const VoterChange& how) {
   const ControllerNode* c = find(world, how.id);
   const bool answers = c != nullptr && runs(*c) && are_linked(world, node(leader), node(*c));
-  if (!answers) return timed_out("Aborted add voter operation for since API_VERSIONS returned an error BROKER_NOT_AVAILABLE");
+  if (!answers) return unreachable_voter();
   const auto f = std::find_if(leader.followers.begin(), leader.followers.end(), [&](const QuorumFollower& one) { return one.id == how.id; });
   const bool has_all = f != leader.followers.end() && f->caught_up.us >= 0 && how.directory == controllers::directory_id(world, how.id);
   if (!has_all) return timed_out(fmt::format("Aborted add voter operation for {} since it is lagging behind", key_text(how.id, how.directory)));
@@ -48,8 +52,7 @@ Result<std::vector<std::int32_t>> changed(World& world, const ControllerNode& le
   std::vector<std::int32_t> voters = log.voters;
   const auto at = std::find(voters.begin(), voters.end(), how.id);
   if (how.add) {
-    if (at != voters.end())
-      return Error{ErrorCode::DUPLICATE_VOTER, fmt::format("The voter id for {} is already part of the set of voters {}.", key_text(how.id, how.directory), keys_text(world, voters))};
+    if (at != voters.end()) return duplicate_voter(world, how.id, how.directory, voters);
     if (const Status fine = can_join(world, leader, how); !fine) return fine.error();
     voters.push_back(how.id);
     return voters;
@@ -59,15 +62,6 @@ Result<std::vector<std::int32_t>> changed(World& world, const ControllerNode& le
   voters.erase(at);
   return voters;
 }
-
-Error no_such(const World& world, std::int32_t id) {
-  std::string all;
-  for (const ControllerNode& c : world.quorum.controllers)
-    if (!c.left) all += (all.empty() ? "" : ",") + std::to_string(c.id);
-  return refused(Text::of("quorum.error.unknown_controller_with_ids"_msg, id, all));
-}
-
-Error only_one() { return refused("quorum.error.single_controller"_msg); }
 
 ControllerNode& place_for(World& world, std::int32_t id) {
   ControllerNode* old = find(world, id);
@@ -137,31 +131,29 @@ Status add(World& world, std::int32_t id, bool votes_too) {
     begin_start(world, c);
     return Done{};
   }
-  if (votes(controllers::newest_log(world), id))
-    return Error{ErrorCode::DUPLICATE_VOTER, fmt::format("The voter id for {} is already part of the set of voters {}.", key_text(id, controllers::directory_id(world, id)),
-                                                         keys_text(world, controllers::newest_log(world).voters))};
+  if (const msg::QuorumLog& log = controllers::newest_log(world); votes(log, id))
+    return duplicate_voter(world, id, controllers::directory_id(world, id), log.voters);
   if (!votes_too) return refused(Text::of("quorum.error.already_observer"_msg, id));
-  if (!runs(*old)) return timed_out("Aborted add voter operation for since API_VERSIONS returned an error BROKER_NOT_AVAILABLE");
+  if (!runs(*old)) return unreachable_voter();
   old->joins = true;
   old->next_join = world.now();
   return Done{};
 }
 
 Result<std::string> remove(World& world, std::int32_t id) {
-  if (world.quorum.controllers.empty()) return only_one();
-  ControllerNode* c = find(world, id);
-  if (c == nullptr || c->left) return no_such(world, id);
+  const Result<ControllerNode*> member = find_member(world, id);
+  if (!member) return member.error();
+  ControllerNode* c = member.value();
   const msg::QuorumLog& log = controllers::newest_log(world);
   const protocol::Uuid directory = controllers::directory_id(world, id);
   const bool is_gone = c->state == ProcessState::stopped || c->state == ProcessState::killed;
-  const ControllerNode* decides = leading(world);  // what is no more than written may yet be undone
-  if (decides != nullptr && log.voters_from < decides->high_watermark && !votes(log, id) && is_gone && !c->combined) {
+  ControllerNode* leader = leading(world);  // what is no more than written may yet be undone
+  if (leader != nullptr && log.voters_from < leader->high_watermark && !votes(log, id) && is_gone && !c->combined) {
     c->left = true;
     c->joins = false;
     world.quorum.event = tell(world, EventTone::notice, "quorum.controller_left"_msg, "quorum.controller_left.not_voter_not_running"_msg, {std::to_string(id)});
     return std::string();
   }
-  ControllerNode* leader = leading(world);
   if (leader == nullptr) return can_decide(world).error();
   const Result<std::vector<std::int32_t>> voters = changed(world, *leader, {false, id, directory});
   if (!voters) return voters.error();
@@ -189,8 +181,9 @@ void bring_back(World& world) {
 Status slow_disk(World& world, std::int32_t id, Duration delay) {
   if (world.quorum.controllers.empty()) return only_one();
   if (delay.us < 0 || delay > secs(3600)) return refused("fault.error.disk_delay_range"_msg);
-  ControllerNode* c = find(world, id);
-  if (c == nullptr || c->left) return no_such(world, id);
+  const Result<ControllerNode*> member = find_member(world, id);
+  if (!member) return member.error();
+  ControllerNode* c = member.value();
   c->disk_delay = delay;
   c->fault_event = tell(world, EventTone::notice, delay.us > 0 ? "fault.controller_disk_delayed"_msg : "fault.controller_disk_delay_cleared"_msg, {},
                         {std::to_string(id), shown(delay)});
