@@ -229,8 +229,7 @@ void finish_stop(World& world, Broker& b, ProcessState state, bool clean, EventR
   replica::process_ended(world, b, clean);
   for (const MessagePlace at : b.inbox) {
     // Taken out first: sending may move the table of messages.
-    const msg::Message m = std::exchange(world.message(at), msg::Message{});
-    world.free_places.push_back(at);
+    const msg::Message m = release_message(world, at);
     if (!m.is_answer) refuse(world, m);
   }
   b.inbox.clear();

@@ -81,8 +81,7 @@ void end_process(World& world, ControllerNode& c, ProcessState state) {
     if (f.waits != 0) answer(world, node(c), controller_node(f.id), f.waits, msg::Disconnected{});
   if (led && state == ProcessState::stopped) name_successors(world, c);
   for (const MessagePlace at : std::exchange(c.inbox, {})) {
-    const msg::Message m = std::exchange(world.message(at), msg::Message{});
-    world.free_places.push_back(at);
+    const msg::Message m = release_message(world, at);
     if (!m.is_answer) answer(world, m, msg::Disconnected{});
   }
   leads_no_more(world, c);

@@ -74,18 +74,6 @@ void set_heard(Broker& leader, const Broker& follower, const Fetcher& f, Time wh
       }
 }
 
-msg::Message on_its_way(NodeId from, NodeId to, std::int64_t corr, bool is_answer, msg::Body body, Time sent, Duration way) {
-  msg::Message m;
-  m.from = from;
-  m.to = to;
-  m.corr = corr;
-  m.is_answer = is_answer;
-  m.body = std::move(body);
-  m.sent = sent;
-  m.arrives = sent + way;
-  return m;
-}
-
 void wake(World& world, Broker& follower, Fetcher& f) {
   if (f.resting_since == kNever) return;
   Broker& leader = *world.broker(f.leader);
@@ -98,9 +86,11 @@ void wake(World& world, Broker& follower, Fetcher& f) {
   f.corr = fetcher::corr_of(follower, f);
   f.resting_since = kNever;
   const Time until = pair.until(round);
-  if (round.over && !round.answered) return put_on_way(world, on_its_way(answers, asks, f.corr, true, msg::FetchAnswer{}, until, pair.way()));
+  if (round.over && !round.answered)
+    return put_on_way(world, {.from = answers, .to = asks, .sent = until, .arrives = until + pair.way(), .corr = f.corr, .is_answer = true, .body = msg::FetchAnswer{}});
   msg::Fetch request = fetcher::request_of(follower, f);
-  if (round.answered) return put_on_way(world, on_its_way(asks, answers, f.corr, false, std::move(request), f.sent, pair.way()));
+  if (round.answered)
+    return put_on_way(world, {.from = asks, .to = answers, .sent = f.sent, .arrives = f.sent + pair.way(), .corr = f.corr, .body = std::move(request)});
   const std::int64_t wait = fetcher::wait_of(follower.id);
   leader.waiting_fetches.insert_or_assign(wait, WaitingFetch{asks, f.corr, std::move(request), {}, 0, until});
   schedule_at(world, until, timer::fetch_wait(world.place_of(leader.id), wait));

@@ -142,6 +142,26 @@ void on_unclean_check(World& world) {
   schedule(world, world.config.unclean_interval, timer::unclean_check());
 }
 
+/// Gives the message to its receiver. False means that it waits there, and keeps its place.
+bool hand_over(World& world, msg::Message& m, MessagePlace place) {
+  if (external::is_void(world, m)) return true;
+  if (m.to.kind == NodeKind::broker) return broker::on_message(world, *world.broker(BrokerId{m.to.id}), m, place);
+  if (m.to == kControllerNode) {
+    controller::on_message(world, m);
+  } else if (m.to.kind == NodeKind::controller || m.to.kind == NodeKind::zookeeper) {
+    return world.zookeeper.exists ? zookeeper::on_message(world, m, place) : quorum::on_message(world, m, place);
+  } else if (world.clients_still) {
+    if (m.to.kind == NodeKind::producer) producer::hear_of_loss(world, m);
+  } else if (m.to.kind == NodeKind::producer) {
+    producer::on_message(world, m);
+  } else if (m.to.kind == NodeKind::consumer) {
+    consumer::on_message(world, m);
+  } else if (m.to.kind == NodeKind::external) {
+    external::on_message(world, m);
+  }
+  return true;
+}
+
 }  // namespace
 
 Cluster::Cluster() = default;
@@ -266,32 +286,9 @@ void Cluster::deliver(MessagePlace place) {
   // Of a follower's fetches those count that brought something; whether the others were played or known is nobody's concern.
   if (const auto* fetched = get_if<msg::FetchAnswer>(&m.body); fetched != nullptr && m.to.kind == NodeKind::broker && !fetched->parts.empty()) world_.steps += 2;
   const bool may_be_injected = m.is_answer && !world_.injections.requests.empty();
-  if (may_be_injected && !injection::on_response(world_, m, place)) {
+  if ((may_be_injected && !injection::on_response(world_, m, place)) || !hand_over(world_, m, place)) {
     world_.message(place) = std::move(m);
     return;
-  }
-  if (external::is_void(world_, m)) {
-    // Nothing comes of it.
-  } else if (m.to.kind == NodeKind::broker) {
-    if (!broker::on_message(world_, *world_.broker(BrokerId{m.to.id}), m, place)) {
-      world_.message(place) = std::move(m);
-      return;
-    }
-  } else if (m.to == kControllerNode) {
-    controller::on_message(world_, m);
-  } else if (m.to.kind == NodeKind::controller || m.to.kind == NodeKind::zookeeper) {
-    if (!(world_.zookeeper.exists ? zookeeper::on_message(world_, m, place) : quorum::on_message(world_, m, place))) {
-      world_.message(place) = std::move(m);
-      return;
-    }
-  } else if (world_.clients_still) {
-    if (m.to.kind == NodeKind::producer) producer::hear_of_loss(world_, m);
-  } else if (m.to.kind == NodeKind::producer) {
-    producer::on_message(world_, m);
-  } else if (m.to.kind == NodeKind::consumer) {
-    consumer::on_message(world_, m);
-  } else if (m.to.kind == NodeKind::external) {
-    external::on_message(world_, m);
   }
   if (may_be_injected) world_.cause = EventSeq{0};  // The cause is part of the state, and must not outlast the delivery.
   world_.free_places.push_back(place);

@@ -38,7 +38,8 @@ using Ok = Result<Outcome>;
 
 Ok said(std::string output) { return Outcome{std::move(output), {}}; }
 Ok said_by(const Result<std::string>& output) { return output ? said(output.value()) : Ok(output.error()); }
-Ok from(const Status& status, std::string output = {}) {
+template <class T>
+Ok from(const Result<T>& status, std::string output = {}) {
   if (!status) return status.error();
   return said(std::move(output));
 }
@@ -311,25 +312,20 @@ class Execute {
       out.waiting_for = client.value();
     return out;
   }
-  Ok operator()(const cmd::ProducerStart& c) {
-    Result<ProducerIndex> client = producer::start(world_, c);
-    if (!client) return client.error();
-    return said("");
-  }
+  Ok operator()(const cmd::ProducerStart& c) { return from(producer::start(world_, c)); }
   Ok operator()(const cmd::ProducerSet& c) { return from(producer::set(world_, c)); }
   Ok operator()(const cmd::ProducerCommit& c) { return from(producer::end_transaction(world_, c.name, true)); }
   Ok operator()(const cmd::ProducerAbort& c) { return from(producer::end_transaction(world_, c.name, false)); }
   Ok operator()(const cmd::ProducerStop& c) { return from(producer::stop(world_, c.name)); }
-  Ok operator()(const cmd::ConsumerStart& c) {
-    Result<ConsumerIndex> client = consumer::start(world_, c);
-    if (!client) return client.error();
-    return said("");
-  }
+  Ok operator()(const cmd::ConsumerStart& c) { return from(consumer::start(world_, c)); }
   Ok operator()(const cmd::ConsumerSet& c) { return from(consumer::set(world_, c)); }
   Ok operator()(const cmd::ConsumerStop& c) { return from(consumer::stop(world_, c)); }
 
   // --- administration ---
-  Ok operator()(const cmd::Elect& c);
+  Ok operator()(const cmd::Elect& c) {
+    const Result<std::vector<api::Elected>> done = controller::elect(world_, c);
+    return done ? said(api::election_text(c.kind, done.value())) : done.error();
+  }
   Ok operator()(const cmd::Reassign& c) {
     Status done = controller::reassign(world_, c);
     const std::string name = fmt::format("{}-{}", c.partition.topic, c.partition.partition);
@@ -400,28 +396,20 @@ Ok Execute::operator()(const cmd::ClientLink& c) {
   return !done || by_id || injected::has_seen_client(world_, c.client) ? done : said(english("console.link.client_not_seen"_msg, printable(c.client)));
 }
 
-Ok Execute::operator()(const cmd::Elect& c) {
-  Result<std::vector<api::Elected>> done = controller::elect(world_, c);
-  if (!done) return done.error();
-  return said(api::election_text(c.kind, done.value()));
-}
-
 }  // namespace
 
 Result<Outcome> Cluster::execute(const Command& command) {
   finish_moment();
-  const bool is_of_controller = !world_.quorum.controllers.empty() && is_decided(command);
-  if (world_.zookeeper.exists && is_decided(command))
-    if (const Status fine = zookeeper::can_decide(world_); !fine) return fine.error();
+  const bool is_of_controller = is_decided(command);
   if (is_of_controller)
-    if (const Status fine = quorum::can_decide(world_); !fine) return fine.error();
+    if (const Status fine = world_.zookeeper.exists ? zookeeper::can_decide(world_) : quorum::can_decide(world_); !fine) return fine.error();
   const Random chance = world_.random;
   Result<Outcome> out = [&] {
     OutsideScope outside(world_);
     Result<Outcome> done = visit(Execute(world_), command);
     if (done.ok()) racks::follow_members(world_);
     if (done.ok() && is_of_controller) quorum::decided(world_);
-    if (done.ok() && !world_.quorum.controllers.empty()) quorum::follow_brokers(world_);
+    if (done.ok()) quorum::follow_brokers(world_);
     zookeeper::follow_brokers(world_);
     controller::publish(world_);
     zookeeper::publish(world_);

@@ -4,7 +4,6 @@
 
 #include <fmt/format.h>
 
-#include "core/base/words.h"
 #include "core/cluster/controller/controller.h"
 #include "core/cluster/world/controllers.h"
 
@@ -144,12 +143,6 @@ std::optional<std::string> check_idempotence(const World& world, TopicPartition 
     it->second = add_sequence(batch.base_sequence, batch.count);
   });
   return bad;
-}
-
-std::optional<std::string> check_nothing_lost(const World& world) {
-  for (const LostRun& run : world.ledger.lost_runs())
-    return violated(world, run.tp, fmt::format("{} from offset {} on lost", counted(static_cast<std::uint64_t>(run.count), "acknowledged record"), run.first.v));
-  return std::nullopt;
 }
 
 std::optional<std::string> check_causes(const World& world, Memory& memory) {

@@ -49,7 +49,5 @@ std::optional<std::string> check_quorum(const World& world, Memory& memory);
 std::optional<std::string> check_groups(const World& world);
 /// Producers: an idempotent producer's records appear once and in order in the leader's log.
 std::optional<std::string> check_idempotence(const World& world, TopicPartition tp);
-/// No acknowledged record of an acks=all producer is lost under clean elections with no lost disk (call where that held all along).
-std::optional<std::string> check_nothing_lost(const World& world);
 
 }  // namespace hw::invariants

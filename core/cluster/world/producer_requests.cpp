@@ -42,8 +42,7 @@ void on_response(World& world, NodeId broker, NodeId producer, std::int64_t corr
 
 void on_closed(World& world, ClientConnection& connection) {
   for (const MessagePlace place : std::exchange(connection.requests, {}).waiting) {
-    const msg::Message unread = std::exchange(world.message(place), msg::Message{});
-    world.free_places.push_back(place);
+    const msg::Message unread = release_message(world, place);
     if (const auto* produce = get_if<msg::Produce>(&unread.body)) {
       for (const msg::ProducePart& part : produce->parts) world.ledger.at_large(part.batch->id, false);
     }

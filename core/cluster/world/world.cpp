@@ -186,6 +186,11 @@ void put_on_way(World& world, msg::Message message) {
   deliver_at(world, world.message(place), place, world.message(place).arrives);
 }
 
+msg::Message release_message(World& world, MessagePlace place) {
+  world.free_places.push_back(place);
+  return std::exchange(world.message(place), msg::Message{});
+}
+
 void deliver_at(World& world, const msg::Message& m, MessagePlace place, Time when) {
   schedule_at(world, when, timer::delivery(place, m.from, m.to, lane_of(m), when - m.sent));
 }

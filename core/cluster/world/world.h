@@ -154,6 +154,8 @@ struct World : State, Observers {
 void put_on_way(World& world, msg::Message message);
 /// The message at that place enters its link now, and arrives `extra` later than the link takes. A cut link holds it.
 void put_on_link(World& world, MessagePlace place, Duration extra);
+/// Takes the message out of the table, and frees its place.
+msg::Message release_message(World& world, MessagePlace place);
 /// What lies at that place is delivered then, in its order among what else is due. `message`: this one, wherever it is now.
 void deliver_at(World& world, const msg::Message& message, MessagePlace place, Time when);
 /// Of the number of a follower's fetch, or of its answer: the places of follower and leader. Nothing for all others.

@@ -210,8 +210,7 @@ Status act(World& world, bool start) {
     msg::Message& m = world.message(at);
     const Broker* asked = world.broker(broker_of(m.from));
     if (asked == nullptr || !asked->process_alive()) {
-      m = msg::Message{};
-      world.free_places.push_back(at);
+      release_message(world, at);
       continue;
     }
     m.arrives = world.now();
