@@ -106,46 +106,40 @@ bool has_left(const Replica& r, const msg::FetchPart& part, msg::FetchedPart& ou
   return true;
 }
 
+/// Whether the part gets an immediate response without records: an error, a divergence or another replica to read from. `r` may be null.
+bool is_turned_away(const World& world, const Broker& broker, const Replica* r, const msg::Fetch& request, const msg::FetchPart& part,
+                    msg::FetchedPart& out) {
+  out.error = check_leader(world, broker, r, part, request.any_replica);
+  if (out.error != ErrorCode::NONE) return true;
+  const bool follower = request.replica.v >= 0;
+  if (follower && world.preset.has(Rule::truncates_on_fetch) && part.last_epoch.v >= 0) {
+    EpochEnd end = r->log.end_of_epoch(part.last_epoch);
+    if (end.end.v >= 0 && (end.epoch < part.last_epoch || end.end < part.offset)) {
+      out.diverging = end;
+      return true;
+    }
+  }
+  if (!follower && part.last_epoch.v >= 0 && has_left(*r, part, out)) return true;
+  out.log_start = r->log.start();
+  if (part.offset > r->log.end() || part.offset < r->log.start()) {
+    out.error = ErrorCode::OFFSET_OUT_OF_RANGE;
+    out.log_end = r->log.end();
+    return true;
+  }
+  out.high_watermark = r->log.high_watermark();
+  if (!follower && r->role == Replica::Role::leader) out.preferred_read_replica = preferred_replica(world, broker, *r, request, part.offset);
+  return out.preferred_read_replica.v >= 0;
+}
+
 Read read_part(World& world, Broker& broker, const msg::Fetch& request, const msg::FetchPart& part, bool first_look, std::int64_t left) {
   Read read;
   read.out.tp = part.tp;
   read.out.current_epoch = part.current_epoch;
   Replica* r = broker.replica(world.meta.slot_of(part.tp));
-  read.out.error = check_leader(world, broker, r, part, request.any_replica);
-  if (read.out.error != ErrorCode::NONE) {
-    read.speaks = read.urgent = true;
-    return read;
-  }
+  read.speaks = read.urgent = is_turned_away(world, broker, r, request, part, read.out);
+  if (read.urgent) return read;
   const bool follower = request.replica.v >= 0;
-  if (follower && world.preset.has(Rule::truncates_on_fetch) && part.last_epoch.v >= 0) {
-    EpochEnd end = r->log.end_of_epoch(part.last_epoch);
-    if (end.end.v >= 0 && (end.epoch < part.last_epoch || end.end < part.offset)) {
-      read.out.diverging = end;
-      read.speaks = read.urgent = true;
-      return read;
-    }
-  }
-  if (!follower && part.last_epoch.v >= 0 && has_left(*r, part, read.out)) {
-    read.speaks = read.urgent = true;
-    return read;
-  }
   const Offset limit = follower ? r->log.end() : consumer_limit(r->log, request);
-  if (part.offset > r->log.end() || part.offset < r->log.start()) {
-    read.out.error = ErrorCode::OFFSET_OUT_OF_RANGE;
-    read.out.log_end = r->log.end();
-    read.out.log_start = r->log.start();
-    read.speaks = read.urgent = true;
-    return read;
-  }
-  read.out.high_watermark = r->log.high_watermark();
-  read.out.log_start = r->log.start();
-  if (!follower && r->role == Replica::Role::leader) {
-    read.out.preferred_read_replica = preferred_replica(world, broker, *r, request, part.offset);
-    if (read.out.preferred_read_replica.v >= 0) {
-      read.speaks = read.urgent = true;
-      return read;
-    }
-  }
   const bool throttled = follower && throttles::may_apply(world, broker, throttles::Side::leader) && part.offset < limit &&
                          !contains(r->isr, request.replica) && throttles::holds_back(world, broker, throttles::Side::leader, part.tp, request.replica);
   const auto per_second = follower && throttles::may_apply(world, broker, throttles::Side::leader)
@@ -270,14 +264,8 @@ void on_fetch_wait_over(World& world, Broker& broker, std::int64_t wait) {
 }
 
 void forget_reader(World& world, Broker& broker, NodeId reader) {
-  std::vector<std::int64_t> gone;
-  for (const auto& [id, waiting] : broker.waiting_fetches)
-    if (waiting.from == reader) gone.push_back(id);
-  for (std::int64_t id : gone) {
-    for (const msg::FetchPart& part : broker.waiting_fetches.at(id).request.parts)
-      if (Replica* r = broker.replica(world.meta.slot_of(part.tp))) std::erase(r->readers, id);
-    broker.waiting_fetches.erase(id);
-  }
+  for (auto next = broker.waiting_fetches.begin(); next != broker.waiting_fetches.end();)
+    if (const auto it = next++; it->second.from == reader) take_waiting(world, broker, it);
 }
 
 void on_epoch_query(World& world, Broker& broker, const msg::Message& m, const msg::EpochQuery& query) {

@@ -139,9 +139,13 @@ void watch(World& world, Broker& broker) {
   schedule_at(world, first, timer::produce_timeout(world.place_of(broker.id)));
 }
 
-msg::ProducedPart answer_of(PendingProduce::Part& part) {
-  if (part.answer.error != ErrorCode::NONE) part.answer.base = kNoOffset;
-  return std::move(part.answer);
+void respond(World& world, const Broker& broker, PendingProduce& pending) {
+  msg::ProduceAnswer reply;
+  for (PendingProduce::Part& part : pending.parts) {
+    if (part.answer.error != ErrorCode::NONE) part.answer.base = kNoOffset;
+    reply.parts.push_back(std::move(part.answer));
+  }
+  answer(world, node(broker.id), pending.from, pending.corr, std::move(reply));
 }
 
 void finish(World& world, Broker& broker, std::int64_t id) {
@@ -153,9 +157,7 @@ void finish(World& world, Broker& broker, std::int64_t id) {
     ports::written(world, broker, part.answer.tp, *part.batch, pending.corr, part.answer.error);
     return;
   }
-  msg::ProduceAnswer reply;
-  for (auto& part : pending.parts) reply.parts.push_back(answer_of(part));
-  answer(world, node(broker.id), pending.from, pending.corr, std::move(reply));
+  respond(world, broker, pending);
 }
 
 void await(World& world, Broker& broker, PendingProduce pending) {
@@ -256,9 +258,7 @@ void produce_verified(World& world, Broker& broker, NodeId from, std::int64_t co
   }
   const auto refused = [](const PendingProduce::Part& p) { return p.answer.error != ErrorCode::NONE; };
   if (request.acks != 0) {
-    msg::ProduceAnswer reply;
-    for (auto& part : pending.parts) reply.parts.push_back(answer_of(part));
-    answer(world, node(broker.id), from, corr, std::move(reply));
+    respond(world, broker, pending);
   } else if (std::any_of(pending.parts.begin(), pending.parts.end(), refused)) {
     // acks=0 expects no answer, so an error closes the connection: the client then asks for new metadata.
     answer(world, node(broker.id), from, corr, msg::Disconnected{});

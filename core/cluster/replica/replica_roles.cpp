@@ -14,34 +14,47 @@
 namespace hw::replica {
 namespace {
 
+void take_role(Replica& r, Replica::Role role, const PartitionState& s) {
+  r.role = role;
+  r.leader = s.leader;
+  r.epoch = s.leader_epoch;
+  r.partition_epoch = s.partition_epoch;
+  r.isr = s.isr;
+}
+
+void clear_role(Replica& r) {
+  r.role = Replica::Role::none;
+  r.leader = kNoBroker;
+  r.epoch = kNoEpoch;
+  r.partition_epoch = PartitionEpoch{-1};
+}
+
+/// Adds the followers that the leader does not know yet.
+void add_remotes(const World& world, Replica& r, const PartitionState& s) {
+  for (BrokerId id : s.replicas)
+    if (id != s.leader && leader::remote_of(r, id) == nullptr) r.remotes.push_back({.broker = id, .end_changed = world.now()});
+}
+
 void become_leader(World& world, Broker& broker, Replica& r, const PartitionState& s) {
   fetcher::follow(world, broker, r.slot, r.leader, kNoBroker);
   std::vector<RemoteReplica> known;
   if (r.role == Replica::Role::leader && world.preset.has(Rule::reelected_knows_followers)) known = std::move(r.remotes);
-  r.role = Replica::Role::leader;
-  r.leader = broker.id;
-  r.epoch = s.leader_epoch;
-  r.partition_epoch = s.partition_epoch;
+  take_role(r, Replica::Role::leader, s);
   r.must_query_epoch = false;
   r.pending_isr.reset();
-  r.isr = s.isr;
   r.recovering = s.recovering;
   r.log.begin_epoch(s.leader_epoch);
   r.epoch_start = r.log.end();
   r.remotes.clear();
-  for (BrokerId id : s.replicas) {
-    if (id == broker.id) continue;
-    RemoteReplica remote;
-    remote.broker = id;
-    remote.end_changed = world.now();
-    if (contains(s.isr, id)) remote.caught_up = world.now();
-    if (const auto before = std::find_if(known.begin(), known.end(), [&](const RemoteReplica& x) { return x.broker == id; }); before != known.end()) {
+  add_remotes(world, r, s);
+  for (RemoteReplica& remote : r.remotes) {
+    if (contains(s.isr, remote.broker)) remote.caught_up = world.now();
+    if (const auto before = std::ranges::find(known, remote.broker, &RemoteReplica::broker); before != known.end()) {
       remote.end = before->end;
       remote.log_start = before->log_start;
       remote.leader_end_at_last_fetch = r.log.end();
       remote.last_fetch = remote.caught_up;
     }
-    r.remotes.push_back(remote);
   }
   bookkeeping::took_over(world, broker, r);
   ports::coordinate(world, broker, r.tp);
@@ -58,13 +71,7 @@ void update_leader(World& world, Broker& broker, Replica& r, const PartitionStat
   r.isr = s.isr;
   r.recovering = s.recovering;
   std::erase_if(r.remotes, [&](const RemoteReplica& x) { return !contains(s.replicas, x.broker); });
-  for (BrokerId id : s.replicas) {
-    if (id == broker.id || leader::remote_of(r, id) != nullptr) continue;
-    RemoteReplica remote;
-    remote.broker = id;
-    remote.end_changed = world.now();
-    r.remotes.push_back(remote);
-  }
+  add_remotes(world, r, s);
   leader::advance(world, broker, r);
 }
 
@@ -72,11 +79,7 @@ void become_follower(World& world, Broker& broker, Replica& r, const PartitionSt
   const bool new_epoch = s.leader_epoch != r.epoch || r.role != Replica::Role::follower;
   if (r.role == Replica::Role::leader) leader::resign(world, broker, r);
   const BrokerId before = r.leader;
-  r.role = Replica::Role::follower;
-  r.leader = s.leader;
-  r.epoch = s.leader_epoch;
-  r.partition_epoch = s.partition_epoch;
-  r.isr = s.isr;
+  take_role(r, Replica::Role::follower, s);
   if (r.throttle_reported && contains(s.isr, broker.id)) r.throttle_reported = false;
   if (new_epoch && s.leader.v >= 0) {
     r.reached_leader_hw = false;
@@ -93,10 +96,7 @@ void become_follower(World& world, Broker& broker, Replica& r, const PartitionSt
 void give_up_role(World& world, Broker& broker, Replica& r) {
   if (r.role == Replica::Role::leader) leader::resign(world, broker, r);
   fetcher::follow(world, broker, r.slot, r.leader, kNoBroker);
-  r.role = Replica::Role::none;
-  r.leader = kNoBroker;
-  r.epoch = kNoEpoch;
-  r.partition_epoch = PartitionEpoch{-1};
+  clear_role(r);
 }
 
 void drop(World& world, Broker& broker, Replica& r) {
@@ -171,10 +171,7 @@ void process_ended(World& world, Broker& broker, bool clean) {
       r.hw_checkpoint = r.log.high_watermark();
     else
       r.log.set_high_watermark(std::min(r.hw_checkpoint, r.log.high_watermark()));
-    r.role = Replica::Role::none;
-    r.leader = kNoBroker;
-    r.epoch = kNoEpoch;
-    r.partition_epoch = PartitionEpoch{-1};
+    clear_role(r);
     r.remotes.clear();
     r.isr.clear();
     r.pending_isr.reset();
