@@ -38,8 +38,6 @@ void show_waiting(const Producer& p, ProducerView& v) {
   }
 }
 
-Acks acks_of(std::int8_t acks) { return acks == 0 ? Acks::none : acks == 1 ? Acks::leader : Acks::all; }
-
 std::shared_ptr<const SentRecordView> single_record_picture(const Producer& p) {
   auto view = std::make_shared<SentRecordView>();
   if (!p.partitions.empty()) view->partition = PartitionIndex{p.partitions.begin()->first};
@@ -189,7 +187,7 @@ GroupView group_picture(const World& world, const coordinator::Group& g, BrokerI
 }  // namespace
 
 void show_settings(const ProducerSettings& s, ProducerView& v) {
-  v.acks = acks_of(s.acks);
+  v.acks = acks_picture(s.acks);
   v.rack = s.rack;
   v.rate_per_s = s.rate;
   v.batch_size = s.batch_size;

@@ -11,6 +11,7 @@ namespace hw::api {
 /// A producer's lost runs that are shown: the newest.
 constexpr std::size_t kLostShown = 20;
 
+inline Acks acks_picture(std::int8_t acks) { return acks == 0 ? Acks::none : acks == 1 ? Acks::leader : Acks::all; }
 /// What a producer sends by, in a simulation or to real brokers.
 void show_settings(const ProducerSettings& settings, ProducerView& view);
 /// Each record was written once, in its order, and nothing else: of a single `produce` there is nothing to tell then.

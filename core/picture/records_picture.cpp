@@ -6,14 +6,13 @@
 #include "core/cluster/replica/idle.h"
 #include "core/cluster/shares/shares.h"
 #include "core/cluster/world/batch_bytes.h"
+#include "core/picture/client_picture.h"
 #include "core/picture/partition_picture.h"
 
 namespace hw::api {
 namespace {
 
 constexpr std::size_t kSummedMax = 10000;  // batches of one sum
-
-Acks wanted_acks(std::int8_t acks) { return acks == 0 ? Acks::none : acks == 1 ? Acks::leader : Acks::all; }
 
 Told told_of(const BatchFate* fate) {
   if (fate == nullptr) return Told::nothing;
@@ -28,10 +27,10 @@ Told told_of(const BatchFate* fate) {
 
 /// What its producer asked for; of one that has no answer yet, what it asks for now.
 Acks acks_asked(const World& world, const BatchFate& fate) {
-  if (fate.taken_as_written()) return wanted_acks(fate.acks);
+  if (fate.taken_as_written()) return acks_picture(fate.acks);
   const auto i = static_cast<std::size_t>(fate.producer.v);
   if (i >= world.producers.size() || world.producers[i].settings == nullptr) return Acks::all;
-  return wanted_acks(world.producers[i].settings->acks);
+  return acks_picture(world.producers[i].settings->acks);
 }
 
 /// acks=0 first, then 1, then all.

@@ -29,7 +29,7 @@ bool wants(const Member& member, const std::string& topic) {
   return std::find(member.topics.begin(), member.topics.end(), topic) != member.topics.end();
 }
 
-std::vector<msg::MemberAssignment> in_order(const std::vector<Member>& members, Shares& shares) {
+std::vector<msg::MemberAssignment> in_order(const std::vector<Member>& members, Shares shares) {
   std::vector<msg::MemberAssignment> out;
   for (const Member& m : members) {
     std::vector<TopicPartition>& share = shares[m.id];
@@ -213,24 +213,17 @@ void hold_back(const std::vector<Member>& members, Shares& shares) {
 bool is_cooperative(std::string_view name) { return name == "cooperative-sticky"; }
 
 std::vector<msg::MemberAssignment> assign_sticky(const std::vector<Member>& members, const std::vector<TopicSize>& topics) {
-  Shares shares = sticky(members, topics);
-  return in_order(members, shares);
+  return in_order(members, sticky(members, topics));
 }
 
 std::vector<msg::MemberAssignment> assign(std::string_view name, const std::vector<Member>& members,
                                           const std::vector<TopicSize>& topics) {
   HW_CHECK(is_known_assignor(name), "no such assignor: " + std::string(name));
-  if (name == "range") {
-    Shares shares = range(members, topics);
-    return in_order(members, shares);
-  }
-  if (name == "roundrobin") {
-    Shares shares = round_robin(members, topics);
-    return in_order(members, shares);
-  }
+  if (name == "range") return in_order(members, range(members, topics));
+  if (name == "roundrobin") return in_order(members, round_robin(members, topics));
   Shares shares = sticky(members, topics);
   hold_back(members, shares);
-  return in_order(members, shares);
+  return in_order(members, std::move(shares));
 }
 
 }  // namespace hw::assignor

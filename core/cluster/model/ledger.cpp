@@ -73,8 +73,6 @@ void BatchFates::erase(std::int64_t batch) {
 
 // --- the ledger -------------------------------------------------------------------------------------------------------------
 
-BatchFate* Ledger::get(std::int64_t batch) { return fates_.edit(batch); }
-
 const BatchFate* Ledger::find(std::int64_t batch) const { return fates_.find(batch); }
 
 void LedgerSums::add(const LedgerSums& other, std::int64_t sign) {
@@ -139,7 +137,7 @@ Resends& Ledger::edit_resends() {
 
 template <class F>
 void Ledger::change(std::int64_t batch, F f) {
-  BatchFate* fate = get(batch);
+  BatchFate* fate = fates_.edit(batch);
   if (fate == nullptr) return;
   add(*fate, -1);
   f(*fate);

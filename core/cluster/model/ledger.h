@@ -211,7 +211,6 @@ class Ledger {
   const BatchFates& fates() const { return fates_; }
 
  private:
-  BatchFate* get(std::int64_t batch);
   void add(const BatchFate& fate, std::int64_t sign);
   template <class F>
   void change(std::int64_t batch, F f);

@@ -20,7 +20,8 @@ inline bool is_alike(const Run& a, const Run& b) {
 }
 
 /// The run that holds the offset; the end where none does.
-inline Runs::iterator run_at(Runs& runs, Offset o) {
+template <class Map>
+auto run_at(Map& runs, Offset o) {
   auto it = runs.upper_bound(o);
   if (it == runs.begin()) return runs.end();
   --it;

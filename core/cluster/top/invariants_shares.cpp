@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include "core/cluster/model/share_partition.h"
+#include "core/cluster/model/share_runs.h"
 #include "core/cluster/top/invariants.h"
 
 namespace hw::invariants {
@@ -40,17 +41,13 @@ std::optional<std::string> check_runs(const World& world, const share::State& le
   return std::nullopt;
 }
 
-const Run* run_at(const std::map<Offset, Run>& runs, Offset at) {
-  auto it = runs.upper_bound(at);
-  return it == runs.begin() || std::prev(it)->second.last < at ? nullptr : &std::prev(it)->second;
-}
-
 /// What is done stays done; what a member holds is not given to another before it was let go, which counts as a delivery more.
 std::optional<std::string> check_since(const World& world, const share::Key& key, const share::Partition& p, const Memory::Shared& before) {
   if (p.start < before.start) return bad_share(world, key, fmt::format("the start offset fell from {} to {}", before.start.v, p.start.v));
   for (const auto& [first, old] : before.runs)
     for (Offset o = std::max(first, p.start); o <= old.last;) {
-      const Run* run = run_at(p.runs, o);
+      const auto found = share::run_at(p.runs, o);
+      const Run* run = found == p.runs.end() ? nullptr : &found->second;
       if (old.state == RecordState::acknowledged && (run == nullptr || run->state != RecordState::acknowledged))
         return bad_share(world, key, fmt::format("offset {} was acknowledged, and may be given out again", o.v));
       const bool held = old.state == RecordState::acquired && run != nullptr && run->state == RecordState::acquired;
