@@ -151,10 +151,9 @@ awaitable<Said> act(remote::Connection& broker, cmd::Elect c, const remote::Seen
   if (c.topic) {
     auto& topic = request.topic_partitions.emplace().emplace_back();
     topic.topic = *c.topic;
-    const auto known = seen.topics.find(*c.topic);
     if (c.partition) topic.partitions.push_back(*c.partition);
-    else if (known != seen.topics.end())
-      for (std::size_t i = 0; i < known->second->partitions.size(); ++i) topic.partitions.push_back(static_cast<std::int32_t>(i));
+    else
+      for (std::int32_t p = 0, count = partition_count(seen, *c.topic); p < count; ++p) topic.partitions.push_back(p);
   }
   const Result<ElectLeadersResponse> answer = co_await send_once<ElectLeadersResponse>(broker, std::move(request));
   if (!answer.ok()) co_return answer.error();

@@ -172,9 +172,7 @@ std::shared_ptr<const api::SourceView> Attachment::source() const {
   out->began_unix_ms = course_.began_unix_ms();
   out->unlocked = unlocked_;
   out->search = search_.progress;
-  std::size_t partitions = 0;
-  for (const auto& [name, topic] : course_.seen().topics) partitions += topic->partitions.size();
-  if (partitions > Deaths::kPartitionsMost) out->untold.push_back(Text::of("attach.unavailable.what_if"_msg, Deaths::kPartitionsMost));
+  if (partition_count(course_.seen()) > Deaths::kPartitionsMost) out->untold.push_back(Text::of("attach.unavailable.what_if"_msg, Deaths::kPartitionsMost));
   return out;
 }
 
@@ -407,9 +405,7 @@ void Attachment::log_outcome(const ConsoleLine& line, const Text& outcome) {
 
 awaitable<Result<std::string>> Attachment::transactions() {
   std::vector<api::TransactionLine> all;
-  std::vector<BrokerId> brokers;
-  for (const auto& [id, b] : course_.seen().brokers)
-    if (b.alive) brokers.push_back(id);
+  const std::vector<BrokerId> brokers = live_brokers(course_.seen());
   for (const BrokerId id : brokers) {
     const Result<std::shared_ptr<remote::Connection>> broker = co_await watcher_->connection(id);
     if (!broker.ok()) co_return broker.error();

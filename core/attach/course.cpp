@@ -169,10 +169,9 @@ void Course::tell(Time at, Duration between, const Change& change) {
     // A new one's first state is no change.
     if (old != nullptr && !fresh_topics_.contains(partition->topic) && !old->replicas.empty()) tell_partition(std::move(e), *partition, *old);
   } else if (const auto* is = get_if<BrokerIs>(&change)) {
-    const auto old = seen_.brokers.find(is->broker.id);
     e.broker = is->broker.id;
     const std::string id = std::to_string(e.broker.v);
-    const bool was = old != seen_.brokers.end() && old->second.alive;
+    const bool was = is_alive(seen_, e.broker);
     if (first || was == is->broker.alive) return;
     if (was) say(e, EventKind::broker_fenced, EventTone::loss, "attach.broker.down"_msg, {id});
     else say(e, EventKind::broker_unfenced, EventTone::good, "attach.broker.up"_msg, {id});
@@ -223,8 +222,7 @@ void Course::tell_partition(Event base, const PartitionIs& now, const remote::Se
     const Event* cause = found == broker_events_.end() ? nullptr : event(found->second);
     if (cause != nullptr && base.time - cause->time <= kExplains) base.cause = cause->seq;
   };
-  const auto leader = seen_.brokers.find(s.leader);
-  const explain::Transition transition{.before = observed(old), .after = observed(s), .leader_was_running = leader != seen_.brokers.end() && leader->second.alive};
+  const explain::Transition transition{.before = observed(old), .after = observed(s), .leader_was_running = is_alive(seen_, s.leader)};
   if (s.leader != old.leader) blame(old.leader);
   for (const explain::Aspect aspect : {explain::Aspect::leader, explain::Aspect::isr, explain::Aspect::reassignment}) {
     if (!explain::change_of(transition, aspect)) continue;

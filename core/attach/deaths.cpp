@@ -38,14 +38,10 @@ history::WhatIfTable renamed(history::WhatIfTable table, const World& copy, cons
 }  // namespace
 
 bool Deaths::find_out(const remote::Seen& seen, const Course& course, Time now) {
-  std::size_t partitions = 0;
-  std::map<std::string, TopicIndex> indices;
-  for (const auto& [name, t] : seen.topics) {
-    partitions += t->partitions.size();
-    indices[name] = course.index_of(name);
-  }
-  if (partitions > kPartitionsMost) return true;
+  if (partition_count(seen) > kPartitionsMost) return true;
   if (busy_->exchange(true)) return false;
+  std::map<std::string, TopicIndex> indices;
+  for (const auto& [name, t] : seen.topics) indices[name] = course.index_of(name);
   boost::asio::post(thread_, [news = news_, busy = busy_, over = over_, seen, indices = std::move(indices), now] {
     const ChecksThrow throwing;
     history::WhatIfTableRef out;

@@ -53,10 +53,7 @@ awaitable<Result<std::string>> read_group_state(remote::Connection& broker, cons
 
 /// The live brokers, beginning with the group's last known coordinator.
 std::vector<BrokerId> coordinator_candidates(const Watcher& watcher, const remote::Seen& metadata, const std::string& group) {
-  std::vector<BrokerId> out;
-  for (const auto& [id, broker] : metadata.brokers) {
-    if (broker.alive) out.push_back(id);
-  }
+  std::vector<BrokerId> out = live_brokers(metadata);
   for (const api::GroupView& known : watcher.numbers().groups) {
     if (known.id == group) std::stable_partition(out.begin(), out.end(), [&](BrokerId id) { return id == known.coordinator; });
   }

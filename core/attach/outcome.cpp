@@ -14,14 +14,9 @@ namespace {
 using boost::asio::awaitable;
 using OutcomeCheck = Result<CheckedOutcome>;
 
-std::int64_t partition_count_in(const remote::Seen& metadata, const std::string& topic) {
-  const auto found = metadata.topics.find(topic);
-  return found == metadata.topics.end() ? 0 : static_cast<std::int64_t>(found->second->partitions.size());
-}
-
 Text topic_finding(const remote::Seen& metadata, const std::string& topic) {
   if (!metadata.topics.contains(topic)) return Text::of("attach.check.topic_absent"_msg, topic);
-  return Text::of("attach.check.topic_present"_msg, topic, partition_count_in(metadata, topic));
+  return Text::of("attach.check.topic_present"_msg, topic, partition_count(metadata, topic));
 }
 
 CheckedOutcome election_outcome(const cmd::Elect& elect, const remote::Seen& now) {
@@ -43,7 +38,7 @@ OutcomeCheck metadata_outcome(const AdminChange& change, const remote::Seen& now
   if (const auto* c = get_if<cmd::TopicDelete>(&command))
     return CheckedOutcome{!now.topics.contains(c->name), topic_finding(now, c->name)};
   if (const auto* c = get_if<cmd::TopicAlter>(&command)) {
-    return CheckedOutcome{partition_count_in(now, c->name) == c->partitions, topic_finding(now, c->name)};
+    return CheckedOutcome{partition_count(now, c->name) == c->partitions, topic_finding(now, c->name)};
   }
   if (const auto* c = get_if<cmd::TopicCreate>(&command)) {
     if (change.metadata.topics.contains(c->name) && !c->if_not_exists) {

@@ -14,7 +14,7 @@ namespace {
 using api::PartitionView;
 using api::WhyNot;
 
-void fill_replicas(PartitionView& view, const remote::SeenPartition& p, const PartitionNumbers* numbers, const std::set<BrokerId>& alive) {
+void fill_replicas(PartitionView& view, const remote::SeenPartition& p, const PartitionNumbers* numbers, const std::vector<BrokerId>& alive) {
   auto leader_end = numbers != nullptr && numbers->ends.contains(p.leader) ? numbers->ends.at(p.leader) : Offset{-1};
   // Brokers are asked one after the other. What a follower in the ISR has, its leader had before.
   if (leader_end.v >= 0)
@@ -24,7 +24,7 @@ void fill_replicas(PartitionView& view, const remote::SeenPartition& p, const Pa
     api::ReplicaView r;
     r.broker = id;
     r.leader = id == p.leader;
-    r.online = alive.contains(id);
+    r.online = std::ranges::binary_search(alive, id);
     r.in_isr = contains(p.isr, id);
     r.in_elr = contains(p.elr, id);
     r.adding = contains(p.adding, id);
@@ -43,10 +43,10 @@ void fill_replicas(PartitionView& view, const remote::SeenPartition& p, const Pa
   }
 }
 
-void fill_controls(PartitionView& view, const std::set<BrokerId>& alive, bool unlocked) {
+void fill_controls(PartitionView& view, const std::vector<BrokerId>& alive, bool unlocked) {
   const bool any = std::any_of(view.replicas.begin(), view.replicas.end(), [](const api::ReplicaView& r) { return r.online; });
   if (view.leader == view.preferred) view.can_elect_preferred = WhyNot::is_preferred;
-  else if (!alive.contains(view.preferred)) view.can_elect_preferred = WhyNot::preferred_offline;
+  else if (!std::ranges::binary_search(alive, view.preferred)) view.can_elect_preferred = WhyNot::preferred_offline;
   else if (!contains(view.isr, view.preferred)) view.can_elect_preferred = WhyNot::preferred_not_in_isr;
   else if (!unlocked) view.can_elect_preferred = WhyNot::read_only;
   if (view.leader.v >= 0) view.can_elect_unclean = WhyNot::has_leader;
@@ -56,7 +56,7 @@ void fill_controls(PartitionView& view, const std::set<BrokerId>& alive, bool un
 }
 
 std::shared_ptr<const PartitionView> partition_picture(const remote::SeenTopic& t, TopicIndex topic, std::size_t number, const PartitionNumbers* numbers,
-                                                       const std::set<BrokerId>& alive, bool unlocked, std::uint64_t version,
+                                                       const std::vector<BrokerId>& alive, bool unlocked, std::uint64_t version,
                                                        const api::WhatIfTable* what_if) {
   const remote::SeenPartition& p = t.partitions[number];
   auto view = std::make_shared<PartitionView>();
@@ -115,9 +115,7 @@ std::vector<std::shared_ptr<const api::BrokerView>> broker_pictures(const remote
 
 std::shared_ptr<api::Snapshot> Pictures::paint(const remote::Seen& seen, const IndexOf& index_of, const Numbers* numbers, bool unlocked,
                                                std::shared_ptr<const api::WhatIfTable> what_if) {
-  std::set<BrokerId> alive;
-  for (const auto& [id, b] : seen.brokers)
-    if (b.alive) alive.insert(id);
+  std::vector<BrokerId> alive = live_brokers(seen);
   if (alive != alive_ || unlocked != unlocked_ || what_if != what_if_) topics_.clear();
   what_if_ = std::move(what_if);
   alive_ = std::move(alive);

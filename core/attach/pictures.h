@@ -4,7 +4,6 @@
 #include <functional>
 #include <map>
 #include <memory>
-#include <set>
 #include <string>
 #include <vector>
 
@@ -54,7 +53,7 @@ class Pictures {
     std::shared_ptr<const api::TopicView> view;
   };
   std::map<std::string, Painted> topics_;
-  std::set<BrokerId> alive_;
+  std::vector<BrokerId> alive_;
   bool unlocked_ = false;
   std::shared_ptr<const api::WhatIfTable> what_if_;
   std::uint64_t version_ = 0;

@@ -50,12 +50,11 @@ Answer log(const cmd::Log& what, const remote::Seen& seen, const Numbers& number
   const remote::SeenPartition* p = partition_in(seen, what.partition.topic, what.partition.partition);
   if (p == nullptr) return refused(what, Text::of("partition.error.not_found"_msg, what.partition.topic, what.partition.partition));
   const PartitionNumbers* known = numbers_of(numbers, what.partition.topic, what.partition.partition);
-  const auto is_alive = [&](BrokerId b) { return seen.brokers.contains(b) && seen.brokers.at(b).alive; };
   const auto end_of = [&](BrokerId b) { return known != nullptr && known->ends.contains(b) ? known->ends.at(b) : Offset{-1}; };
   std::string out;
   for (const BrokerId b : p->replicas) {
     const bool leads = b == p->leader;
-    out += (out.empty() ? "" : "\n") + api::replica_text(b, !is_alive(b) ? "offline" : leads ? "leader" : "follower", leads ? p->epoch : LeaderEpoch{-1}, end_of(b),
+    out += (out.empty() ? "" : "\n") + api::replica_text(b, !is_alive(seen, b) ? "offline" : leads ? "leader" : "follower", leads ? p->epoch : LeaderEpoch{-1}, end_of(b),
                                                          leads && known != nullptr ? known->high_watermark : Offset{-1}, "-");
   }
   return {true, out, {}};

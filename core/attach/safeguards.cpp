@@ -16,11 +16,6 @@ namespace {
 
 using boost::asio::awaitable;
 
-bool is_live_broker(const remote::Seen& metadata, BrokerId id) {
-  const auto broker = metadata.brokers.find(id);
-  return broker != metadata.brokers.end() && broker->second.alive;
-}
-
 /// Metadata lists neither a broker that is down nor one that never existed, so Kafka's tools use one message for both.
 Error unknown_broker_error(BrokerId id) {
   return {ErrorCode::BROKER_NOT_AVAILABLE, Text::of("attach.error.broker_not_live"_msg, id.v)};
@@ -59,10 +54,10 @@ Status check_reassignment(const cmd::Reassign& move, const remote::Seen& metadat
       return Error{ErrorCode::INVALID_REPLICA_ASSIGNMENT,
                    Text::of("attach.error.duplicate_replica"_msg, name.topic, name.partition, id.v)};
     }
-    if (!lab && !is_live_broker(metadata, id)) return unknown_broker_error(id);
+    if (!lab && !is_alive(metadata, id)) return unknown_broker_error(id);
   }
   for (const BrokerId id : move.alive) {
-    if (!is_live_broker(metadata, id)) return unknown_broker_error(id);
+    if (!is_alive(metadata, id)) return unknown_broker_error(id);
   }
   if (partition_in(metadata, name.topic, name.partition) != nullptr) return Done{};
   return Error{ErrorCode::UNKNOWN_TOPIC_OR_PARTITION, Text::of("partition.error.not_found"_msg, name.topic, name.partition)};
@@ -151,7 +146,7 @@ awaitable<Status> prepare_change_once(Watcher& watcher, AdminChange& change, con
   Result<AdminConnection> broker = AdminConnection();
   // Only the broker itself validates its own settings.
   if (const auto* set = get_if<cmd::SetBroker>(&first); set != nullptr && set->broker) {
-    if (!is_live_broker(change.metadata, *set->broker)) co_return unknown_broker_error(*set->broker);
+    if (!is_alive(change.metadata, *set->broker)) co_return unknown_broker_error(*set->broker);
     broker = co_await admin_connection(watcher, *set->broker);
   } else {
     broker = co_await controller_connection(watcher, change.metadata);

@@ -285,20 +285,14 @@ void Watcher::count_requests() {
 
 Wanted Watcher::wanted() const {
   Wanted out;
-  std::size_t all = 0;
-  for (const auto& [name, t] : next_.topics) all += t->partitions.size();
-  std::map<std::string, std::set<std::int32_t>> chosen;
-  const auto add = [&](const std::string& name, std::int32_t p) { chosen[name].insert(p); };
-  if (const auto asked = next_.topics.find(asked_for_); asked != next_.topics.end())
-    for (std::size_t i = 0; i < asked->second->partitions.size(); ++i) add(asked_for_, static_cast<std::int32_t>(i));
+  const bool is_small = partition_count(next_) <= kAllNumbers;
   for (const auto& [name, t] : next_.topics) {
-    if (all > kAllNumbers && close_up_.empty()) break;
+    const bool whole = is_small || name == asked_for_;
+    if (!whole && close_up_.empty()) continue;
     const TopicIndex topic = course_.index_of(name);
-    for (std::size_t i = 0; i < t->partitions.size(); ++i)
-      if (all <= kAllNumbers || close_up_.contains({topic, PartitionIndex{static_cast<std::int32_t>(i)}})) add(name, static_cast<std::int32_t>(i));
+    for (std::int32_t p = 0; p < std::ssize(t->partitions); ++p)
+      if (whole || close_up_.contains({topic, PartitionIndex{p}})) out[name].push_back(p);
   }
-  for (const auto& [name, partitions] : chosen)
-    if (!partitions.empty()) out[name] = {partitions.begin(), partitions.end()};
   return out;
 }
 
@@ -365,8 +359,7 @@ awaitable<void> Watcher::look_anew() {
 
 bool Watcher::told_since(Clock::time_point from) const {
   return looked_ >= from && std::all_of(followers_.begin(), followers_.end(), [&](const auto& f) {
-    const auto b = next_.brokers.find(f.first);
-    return b == next_.brokers.end() || !b->second.alive || (f.second->offsets >= from && f.second->told >= f.second->offsets);
+    return !is_alive(next_, f.first) || (f.second->offsets >= from && f.second->told >= f.second->offsets);
   });
 }
 

@@ -315,10 +315,8 @@ Status LabCluster::wait_until_up() {
     if (up) {
       Result<remote::Client> client = remote::Client::connect(addresses());
       remote::Seen seen;
-      if (client.ok() && client.value().wait(remote::see_cluster(client.value().connection(), std::vector<std::string>{}, seen)).ok()) {
-        const auto alive = std::count_if(seen.brokers.begin(), seen.brokers.end(), [](const auto& b) { return b.second.alive; });
-        if (static_cast<std::size_t>(alive) == nodes_.size()) return Done{};
-      }
+      const bool answered = client.ok() && client.value().wait(remote::see_cluster(client.value().connection(), std::vector<std::string>{}, seen)).ok();
+      if (answered && live_brokers(seen).size() == nodes_.size()) return Done{};
     }
     if (std::chrono::steady_clock::now() > until) return refuse(fmt::format("the brokers started but did not form a cluster: {}", end_of_log(nodes_.begin()->first)));
   }

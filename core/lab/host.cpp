@@ -241,7 +241,7 @@ class LabHands final : public attach::Hands {
       const bool same = seen.topics == before.topics && seen.brokers == before.brokers;
       // Of a broker that is down and has no replica the cluster tells nothing.
       const std::vector<BrokerId> all = cluster_->brokers();
-      const bool whole = std::all_of(all.begin(), all.end(), [&](BrokerId id) { return is_settled(id, seen.brokers.contains(id) && seen.brokers.at(id).alive); });
+      const bool whole = std::all_of(all.begin(), all.end(), [&](BrokerId id) { return is_settled(id, is_alive(seen, id)); });
       if (!same || !whole || !is_in_step(seen)) quiet = {};
       before = seen;
       co_await pause(kSoon);

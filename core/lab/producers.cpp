@@ -69,8 +69,7 @@ awaitable<Status> Producers::reach(std::string topic, Duration limit, std::optio
   const auto until = Clock::now() + milliseconds(limit.ms());
   for (;;) {
     // It may have been created a moment ago.
-    const auto known = seen_.topics.find(topic);
-    const auto count = known == seen_.topics.end() ? 0 : static_cast<std::int32_t>(known->second->partitions.size());
+    const std::int32_t count = partition_count(seen_, topic);
     if (count > partition.value_or(0)) co_return Done{};
     if (count > 0 && Clock::now() > until)
       co_return Error{ErrorCode::REQUEST_TIMED_OUT, fmt::format("Partition {} of topic {} with partition count {} is not present in metadata after {} ms.", *partition, topic, count, limit.ms())};

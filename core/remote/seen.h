@@ -53,6 +53,12 @@ struct Seen {
 
 /// Null: there is none.
 const SeenPartition* partition_in(const Seen& seen, const std::string& topic, std::int64_t number);
+/// It is 0 for an unknown topic.
+std::int32_t partition_count(const Seen& seen, const std::string& topic);
+std::size_t partition_count(const Seen& seen);
+bool is_alive(const Seen& seen, BrokerId id);
+/// In rising order.
+std::vector<BrokerId> live_brokers(const Seen& seen);
 /// min.insync.replicas, which is 1 where nobody set it.
 std::int32_t min_isr_of(const SeenTopic& topic);
 
