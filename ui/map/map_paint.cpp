@@ -142,15 +142,11 @@ void MapPicture::paintChip(QPainter& p, const QRectF& rect, const Mark& m, Broke
   p.setPen(toneColor(down ? Tone::offline : Tone::text));
   fonts_.draw(p, m.leads ? FontRole::small_bold : FontRole::small, {left, y}, name);
   const double after = left + fonts_.width(m.leads ? FontRole::small_bold : FontRole::small, name) + 3;
-  for (const QString& words : {CanvasText::tr("LEO %1").arg(canvas::offsetText(r->leo.v)) + QStringLiteral("  ") + CanvasText::tr("HW %1").arg(canvas::offsetText(r->hw.v)),
-                               CanvasText::tr("LEO %1").arg(canvas::offsetText(r->leo.v)),
-                               CanvasText::tr("LEO %1").arg(canvas::offsetText(r->leo.v)).remove(QLatin1Char(' '))}) {
-    const double w = fonts_.width(FontRole::mono_tiny, words);
-    if (w > right - after) continue;
-    p.setPen(toneColor(Tone::text_dim));
-    fonts_.draw(p, FontRole::mono_tiny, {right - w, rect.center().y() - fonts_.height(FontRole::mono_tiny) / 2}, words);
-    return;
-  }
+  const QString leo = CanvasText::tr("LEO %1").arg(canvas::offsetText(r->leo.v)), hw = CanvasText::tr("HW %1").arg(canvas::offsetText(r->hw.v));
+  const QString words = fonts_.fitting(FontRole::mono_tiny, {leo + QStringLiteral("  ") + hw, leo, QString(leo).remove(QLatin1Char(' '))}, right - after);
+  if (words.isEmpty()) return;
+  p.setPen(toneColor(Tone::text_dim));
+  fonts_.draw(p, FontRole::mono_tiny, {right - fonts_.width(FontRole::mono_tiny, words), rect.center().y() - fonts_.height(FontRole::mono_tiny) / 2}, words);
 }
 
 /// As in the matrix, under its name.

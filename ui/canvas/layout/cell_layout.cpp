@@ -74,17 +74,16 @@ struct Badge {
   QString text;
   Tone tone;
   Icon icon;
-  bool with_icon;
 };
 
 std::vector<Badge> badgesOf(const api::PartitionView& p, const api::ReplicaView& r) {
   std::vector<Badge> out;
-  if (r.frozen) out.push_back({CanvasText::tr("frozen"), Tone::packet_fetch, Icon::snowflake, true});
-  if (r.slow.us > 0) out.push_back({QStringLiteral("+") + durationText(r.slow), Tone::trouble, Icon::hourglass, true});
-  if (r.adding) out.push_back({CanvasText::tr("adding"), Tone::adding, Icon::plus, true});
-  if (r.removing) out.push_back({CanvasText::tr("removing"), Tone::adding, Icon::cross, true});
-  if (r.in_elr) out.push_back({CanvasText::tr("ELR"), Tone::notice, Icon::diamond, true});
-  if (p.recovering && r.leader) out.push_back({CanvasText::tr("unclean"), Tone::loss, Icon::warning, true});
+  if (r.frozen) out.push_back({CanvasText::tr("frozen"), Tone::packet_fetch, Icon::snowflake});
+  if (r.slow.us > 0) out.push_back({QStringLiteral("+") + durationText(r.slow), Tone::trouble, Icon::hourglass});
+  if (r.adding) out.push_back({CanvasText::tr("adding"), Tone::adding, Icon::plus});
+  if (r.removing) out.push_back({CanvasText::tr("removing"), Tone::adding, Icon::cross});
+  if (r.in_elr) out.push_back({CanvasText::tr("ELR"), Tone::notice, Icon::diamond});
+  if (p.recovering && r.leader) out.push_back({CanvasText::tr("unclean"), Tone::loss, Icon::warning});
   return out;
 }
 
@@ -123,7 +122,7 @@ void placeBottomLine(CellLayout& out, const api::PartitionView& p, const api::Re
     }
   }
   for (const Badge& b : badgesOf(p, r)) {
-    const double w = (b.with_icon ? h : 0) + 3 + f.width(FontRole::small, b.text);
+    const double w = h + 3 + f.width(FontRole::small, b.text);
     if (x + w > right) break;
     out.glyphs.push_back({b.icon, QRectF(x, y + 1, h - 2, h - 2), b.tone});
     out.texts.push_back(textAt(f, FontRole::small, b.tone, b.text, x + h + 2, y, right - x, h));

@@ -169,10 +169,8 @@ void ClientNotes::addPartition(const api::GroupPartitionView& partition, const Q
   const Tone tone = lagOutlookTone(partition, now);
   texts_.push_back(textAt(fonts_, FontRole::small_bold, Tone::text, countText(partition.lag), x, top, right - x, line));
   const double room = right - texts_.back().rect.right() - 6;
-  const QStringList outlooks = lagOutlookTexts(partition, now);
-  const auto fits = [&](const QString& form) { return fonts_.width(FontRole::small, form) <= room; };
-  if (const auto outlook = std::find_if(outlooks.begin(), outlooks.end(), fits); outlook != outlooks.end())
-    texts_.push_back(textEndingAt(fonts_, FontRole::small, tone, *outlook, right, top, room, line));
+  if (const QString outlook = fonts_.fitting(FontRole::small, lagOutlookTexts(partition, now), room); !outlook.isEmpty())
+    texts_.push_back(textEndingAt(fonts_, FontRole::small, tone, outlook, right, top, room, line));
   indicators_.gauges.push_back({QRectF(x, top + line, right - x, 3), std::clamp(fraction, 0.0, 1.0), tone});
   bottom_ = top + line + 4;
 }

@@ -21,7 +21,6 @@ namespace hw::ui::canvas {
 
 namespace {
 
-
 QString isrPhrase(const api::PartitionView& p) {
   return QStringLiteral("ISR: ") + (!p.isr_known ? CanvasText::tr("unknown") : p.isr.empty() ? CanvasText::tr("none") : brokersPhrase(p.isr));
 }
@@ -209,7 +208,7 @@ Html controlTip(const api::Snapshot& s, const Control& c) {
       if (!v) return name;
       Html out = name + lineBreak()
           + CanvasText::tr("state %1, records read: %2, lag %3").arg(coreSaid(v->state)).arg(v->records_read).arg(lagRecordsText(consumerLag(s, *v)));
-      if (!v->assigned.empty()) out += lineBreak() + CanvasText::tr("partitions %1").arg(assignedText(*v));
+      if (!v->assigned.empty()) out += lineBreak() + CanvasText::tr("partitions %1").arg(partitionNumbersText(v->assigned));
       out += pollLoopTip(s, *v) + injectionsTip(s, v->name);
       if (v->share) return out + lineBreak() + CanvasText::tr("Share group member. Each record is delivered to one member, which locks it while processing it.");
       return out + lineBreak() + CanvasText::tr("A consumer never reads past the high watermark.");

@@ -199,8 +199,7 @@ void addControllersOfRacks(ControllersLayout& out, const api::Snapshot& s, const
   }
   if (s.controllers.empty()) return;
   const LaneVerdict verdict = laneVerdict(s);
-  const QString text = f.first(FontRole::small_bold, verdict.words, widest.width());
-  if (!text.isEmpty() && f.width(FontRole::small_bold, text) <= widest.width())
+  if (const QString text = f.fitting(FontRole::small_bold, verdict.words, widest.width()); !text.isEmpty())
     out.texts.push_back(textEndingAt(f, FontRole::small_bold, verdict.tone, text, widest.right(), widest.top(), widest.width(), widest.height()));
 }
 

@@ -67,6 +67,12 @@ QString Fonts::first(FontRole role, const QStringList& words, double room) const
   return words.back();
 }
 
+QString Fonts::fitting(FontRole role, const QStringList& words, double room) const {
+  for (const QString& one : words)
+    if (width(role, one) <= room) return one;
+  return {};
+}
+
 QStringList Fonts::wrap(FontRole role, const QString& text, double room, int most) const {
   QStringList out;
   QTextBoundaryFinder at(QTextBoundaryFinder::Line, text);

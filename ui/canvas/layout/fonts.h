@@ -32,6 +32,8 @@ class Fonts {
   QString fit(FontRole role, const QString& text, double room) const;
   /// The first of the words that is not too wide; else the last of them, to be shortened.
   QString first(FontRole role, const QStringList& words, double room) const;
+  /// The first of the words that is not too wide, or an empty text.
+  QString fitting(FontRole role, const QStringList& words, double room) const;
   /// At most `most` lines of `room`, broken where the language allows it; what is left stands in the last one.
   QStringList wrap(FontRole role, const QString& text, double room, int most) const;
   double scale() const { return scale_; }

@@ -22,9 +22,7 @@ QString stateText(const api::BrokerView& b, std::optional<Duration> session_left
   if (!session_left) return state;
   const QString left = coming::left(*session_left);
   const QString soon = (b.previous_session_ends ? CanvasText::tr("old session ends in %1") : CanvasText::tr("fenced in %1")).arg(left);
-  for (const QString& words : {state + QStringLiteral(" · ") + soon, soon, b.previous_session_ends ? CanvasText::tr("waits %1").arg(left) : state})
-    if (f.width(FontRole::small_bold, words) <= room) return words;
-  return state;
+  return f.first(FontRole::small_bold, {state + QStringLiteral(" · ") + soon, soon, b.previous_session_ends ? CanvasText::tr("waits %1").arg(left) : state, state}, room);
 }
 
 /// A broker that the logs say nothing about may lead partitions that they do not mention.
@@ -87,8 +85,7 @@ void layoutCompact(HeaderLayout& h, const api::BrokerView& b, const Fonts& f, Du
   double y = h.rect.top() + 7;
   const double line = f.height(FontRole::body_bold), small = f.height(FontRole::small);
   // Cut short, every column would have the same name: the number alone tells them apart.
-  QString name = CanvasText::tr("Broker %1").arg(b.id.v);
-  if (f.width(FontRole::body_bold, name) > room) name = QString::number(b.id.v);
+  const QString name = f.first(FontRole::body_bold, {CanvasText::tr("Broker %1").arg(b.id.v), QString::number(b.id.v)}, room);
   h.texts.push_back(textAt(f, FontRole::body_bold, h.down ? Tone::offline : Tone::text, name, left, y, room, line));
   crownAfterName(h, right);
   if (!b.rack.empty()) {

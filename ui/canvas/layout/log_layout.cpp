@@ -12,12 +12,6 @@ using BoxLook = RecordBox::Look;
 
 constexpr std::int64_t kWholeOffsetsBelow = 100000;
 
-QString firstThatFits(const QStringList& forms, FontRole font, double room, const Fonts& fonts) {
-  for (const QString& text : forms)
-    if (fonts.width(font, text) <= room) return text;
-  return {};
-}
-
 /// Returns at most four characters: "54", "12k" or "4.5M".
 QString shortCount(std::int64_t count) {
   auto value = static_cast<double>(count);
@@ -35,9 +29,9 @@ QString shortCount(std::int64_t count) {
 QString foldSize(const RecordBox& box, FontRole font, double room, const Fonts& fonts) {
   const QString count = countText(box.count);
   if (box.look == BoxLook::deleted)
-    return firstThatFits({CanvasText::tr("%1 deleted").arg(count), CanvasText::tr("%1 deleted").arg(shortCount(box.count))}, font,
-                         room, fonts);
-  return firstThatFits({QLatin1Char('+') + count, QLatin1Char('+') + shortCount(box.count)}, font, room, fonts);
+    return fonts.fitting(font, {CanvasText::tr("%1 deleted").arg(count), CanvasText::tr("%1 deleted").arg(shortCount(box.count))},
+                         room);
+  return fonts.fitting(font, {QLatin1Char('+') + count, QLatin1Char('+') + shortCount(box.count)}, room);
 }
 
 void labelFold(RecordBox& box, const Fonts& fonts) {
@@ -49,15 +43,15 @@ void labelFold(RecordBox& box, const Fonts& fonts) {
   const bool two_lines = font == FontRole::small_bold;
   if (!box.number.isEmpty()) {
     if (two_lines)
-      box.key = firstThatFits({QStringLiteral("%1\u2013%2").arg(box.offset).arg(box.offset + box.count - 1)}, FontRole::mono_tiny,
-                              room, fonts);
+      box.key =
+          fonts.fitting(FontRole::mono_tiny, {QStringLiteral("%1\u2013%2").arg(box.offset).arg(box.offset + box.count - 1)}, room);
   } else if (box.look != BoxLook::deleted) {
     // Among many landmarks, a fold is narrow.
     box.number_font = FontRole::tiny;
     box.number = foldSize(box, FontRole::tiny, room, fonts);
   } else if (two_lines) {
-    box.key = firstThatFits({CanvasText::tr("deleted")}, FontRole::mono_tiny, room, fonts);
-    if (!box.key.isEmpty()) box.number = firstThatFits({countText(box.count), shortCount(box.count)}, *font, room, fonts);
+    box.key = fonts.fitting(FontRole::mono_tiny, {CanvasText::tr("deleted")}, room);
+    if (!box.key.isEmpty()) box.number = fonts.fitting(*font, {countText(box.count), shortCount(box.count)}, room);
   }
 }
 
@@ -69,7 +63,7 @@ void labelRecord(RecordBox& box, const OffsetScale& scale, const Fonts& fonts) {
   const bool large = numberedRecordWidth(scale.landmarks.end, FontRole::body_bold, fonts) <= scale.axis.record_width() &&
                      box.rect.height() >= fonts.height(FontRole::body_bold) + 6;
   box.number_font = large ? FontRole::body_bold : FontRole::mono_tiny;
-  box.number = firstThatFits({whole, text}, box.number_font, box.rect.width() - 3, fonts);
+  box.number = fonts.fitting(box.number_font, {whole, text}, box.rect.width() - 3);
 }
 
 /// Tells the states of one replica's records apart.
@@ -145,7 +139,7 @@ void describeRecord(RecordBox& box, const api::RecordCell& record, const Fonts& 
   int lines = static_cast<int>((box.rect.height() - fonts.height(box.number_font)) / fonts.height(FontRole::mono_tiny) - 0.6);
   const auto fitting = [&](const std::string& text) {
     QString shown =
-        lines > 0 ? firstThatFits({QString::fromStdString(text)}, FontRole::mono_tiny, box.rect.width() - 4, fonts) : QString();
+        lines > 0 ? fonts.fitting(FontRole::mono_tiny, {QString::fromStdString(text)}, box.rect.width() - 4) : QString();
     if (!shown.isEmpty()) --lines;
     return shown;
   };

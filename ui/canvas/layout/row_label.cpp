@@ -47,8 +47,8 @@ class RowLabelBuilder {
   std::vector<std::pair<QString, Tone>> noteLines() const {
     std::vector<std::pair<QString, Tone>> out;
     const auto add = [&](const QStringList& forms, Tone tone) {
-      const QString text = fonts_.first(FontRole::small, forms, right_ - left_);
-      if (fonts_.width(FontRole::small, text) <= right_ - left_) out.emplace_back(text, tone);
+      if (const QString text = fonts_.fitting(FontRole::small, forms, right_ - left_); !text.isEmpty())
+        out.emplace_back(text, tone);
     };
     QStringList trouble{rowTroubleWord(label_.trouble)};
     if (label_.trouble == explain::PartitionStatus::not_preferred) trouble << CanvasText::tr("not preferred");

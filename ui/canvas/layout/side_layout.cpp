@@ -78,10 +78,8 @@ QString realText(const std::string& software) {
 
 /// The first of the words that has room, in bold if it can be; else the last ones cut short.
 TextBox fitting(const Fonts& f, const QStringList& words, bool loud, Tone tone, double x, double y, double room, double h) {
-  for (const FontRole role : {FontRole::small_bold, FontRole::small})
-    for (const QString& one : words)
-      if ((loud || role == FontRole::small) && f.width(role, one) <= room) return textAt(f, role, tone, one, x, y, room, h);
-  return textAt(f, FontRole::small, tone, words.back(), x, y, room, h);
+  const FontRole role = loud && !f.fitting(FontRole::small_bold, words, room).isEmpty() ? FontRole::small_bold : FontRole::small;
+  return textAt(f, role, tone, f.first(role, words, room), x, y, room, h);
 }
 
 /// Where a producer's newest answer stands, between `left` and `right`; returns where the card goes on.
@@ -137,20 +135,14 @@ ProducerCard layoutProducer(const api::Snapshot& s, int index, double x, double 
   const double seg_x = c.texts.back().rect.right() + 9, seg_w = (right - seg_x) / 3;
   for (int i = 0; i < 3; ++i) c.acks[static_cast<std::size_t>(i)] = QRectF(seg_x + i * seg_w, y, seg_w, seg_h);
   y = layoutVerdict(c, verdictOf(s, p), left, right, y + seg_h + 5, f);
-  for (const LedgerLine& l : ledgerLines(s, p, counters)) {
-    const bool loud = l.tone == Tone::loss && l.value > 0;
+  const auto addLine = [&](const QStringList& labels, const QString& value, FontRole font, Tone tone, bool loud = false) {
     const double h = loud ? line + 4 : line;
     if (loud) c.indicators.chips.push_back({.rect = QRectF(left - 5, y, right - left + 10, h - 1), .tone = Tone::loss});
-    TextBox value = textEndingAt(f, loud ? FontRole::small_bold : FontRole::mono, l.tone, countText(l.value), right, y, w / 2, h);
-    c.texts.push_back(value);
-    c.texts.push_back(fitting(f, l.labels, loud, loud ? Tone::loss : Tone::text_dim, left, y, value.rect.left() - 4 - left, h));
+    c.texts.push_back(textEndingAt(f, loud ? FontRole::small_bold : font, tone, value, right, y, w / 2, h));
+    c.texts.push_back(fitting(f, labels, loud, loud ? Tone::loss : Tone::text_dim, left, y, c.texts.back().rect.left() - 4 - left, h));
     y += h;
-  }
-  const auto addLine = [&](const QStringList& labels, const QString& value, FontRole font, Tone tone) {
-    c.texts.push_back(textEndingAt(f, font, tone, value, right, y, w / 2, line));
-    c.texts.push_back(fitting(f, labels, false, Tone::text_dim, left, y, c.texts.back().rect.left() - 4 - left, line));
-    y += line;
   };
+  for (const LedgerLine& l : ledgerLines(s, p, counters)) addLine(l.labels, countText(l.value), FontRole::mono, l.tone, l.tone == Tone::loss && l.value > 0);
   if (!p.rack.empty()) addLine({CanvasText::tr("Rack")}, QString::fromStdString(p.rack), FontRole::small, Tone::text);
   if (with_latency && p.running && p.acks != api::Acks::none && explain::is_acknowledged_steadily(p, s.now))
     addLine({CanvasText::tr("Ack latency")}, durationText(millis((p.ack_latency.us + 500) / 1000)), FontRole::mono, Tone::text);
@@ -249,34 +241,31 @@ ConsumerCard layoutConsumer(const api::Snapshot& s, int index, double x, double 
   }
   c.texts.push_back(textAt(f, FontRole::body_bold, Tone::text, QString::fromStdString(v.name), left + 16, y, room, head));
   y += head + 2;
+  const auto addLine = [&](FontRole role, Tone tone, const QStringList& forms) {
+    c.texts.push_back(textAt(f, role, tone, f.first(role, forms, right - left), left, y, right - left, line));
+    y += line;
+  };
   if (!v.assigned.empty()) {
     const QString word = v.assigned.size() == 1 ? CanvasText::tr("partition %1") : CanvasText::tr("partitions %1");
-    const QString words = f.first(FontRole::small, {word.arg(assignedText(v)), CanvasText::tr("%n partition(s)", nullptr, static_cast<int>(v.assigned.size()))}, right - left);
-    c.texts.push_back(textAt(f, FontRole::small, Tone::text, words, left, y, right - left, line));
-    y += line;
+    addLine(FontRole::small, Tone::text, {word.arg(partitionNumbersText(v.assigned)), CanvasText::tr("%n partition(s)", nullptr, static_cast<int>(v.assigned.size()))});
   } else if (!v.lingering) {
-    c.texts.push_back(textAt(f, FontRole::small, Tone::text_dim, f.first(FontRole::small, unassignedWords(s, v), right - left), left, y, right - left, line));
-    y += line;
+    addLine(FontRole::small, Tone::text_dim, unassignedWords(s, v));
   }
   ClientNotes session(c.texts, c.indicators, f, {left, y}, right - left);
   session.addSession(v, s.now);
   y = session.bottom();
   if (!v.assigned.empty() && v.share) {
-    const QString holds = CanvasText::tr("%n record(s) acquired", nullptr, pluralOf(v.held));
-    c.texts.push_back(textAt(f, FontRole::small_bold, v.held > 0 ? Tone::packet_consume : Tone::text_dim, holds, left, y, right - left, line));
-    y += line;
+    addLine(FontRole::small_bold, v.held > 0 ? Tone::packet_consume : Tone::text_dim, {CanvasText::tr("%n record(s) acquired", nullptr, pluralOf(v.held))});
   } else if (showsLag(v)) {
     const Lag behind = consumerLag(s, v);
     const bool large = behind.records > 100;
-    const TextBox lag = textAt(f, large ? FontRole::small_bold : FontRole::small, large ? Tone::notice : Tone::text_dim,
-                               CanvasText::tr("Lag: %1").arg(lagRecordsText(behind)), left, y, right - left, line);
-    c.texts.push_back(lag);
+    addLine(large ? FontRole::small_bold : FontRole::small, large ? Tone::notice : Tone::text_dim, {CanvasText::tr("Lag: %1").arg(lagRecordsText(behind))});
+    const QRectF lag = c.texts.back().rect;
     // An open transaction holds it back before the high watermark.
     const bool held = std::any_of(v.assigned.begin(), v.assigned.end(), [](const api::AssignedPartition& a) { return a.last_stable.v >= 0; });
     const QString reads = CanvasText::tr("reads ≤ LSO");
-    if (held && f.width(FontRole::small, reads) < right - lag.rect.right() - 8)
-      c.texts.push_back(textEndingAt(f, FontRole::small, Tone::text_dim, reads, right, y, right - left, line));
-    y += line;
+    if (held && f.width(FontRole::small, reads) < right - lag.right() - 8)
+      c.texts.push_back(textEndingAt(f, FontRole::small, Tone::text_dim, reads, right, lag.top(), right - left, line));
   }
   ClientNotes notes(c.texts, c.indicators, f, {left, y}, right - left);
   notes.addConsumer(s, v);
@@ -365,8 +354,6 @@ double layoutRight(SideLayout& out, const api::Snapshot& s, const Layout& l, con
 }
 
 }  // namespace
-
-QString assignedText(const api::ConsumerView& c) { return partitionNumbersText(c.assigned); }
 
 SideLayout layoutSides(const api::Snapshot& s, const Layout& l, const Fonts& f, const Selection& selection) {
   SideLayout out;

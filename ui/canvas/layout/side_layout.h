@@ -61,9 +61,6 @@ struct SideLayout {
 
 SideLayout layoutSides(const api::Snapshot& s, const Layout& layout, const Fonts& fonts, const Selection& selection);
 
-/// "0, 1, 2" or, with more than one topic, "a 0, 1 · b 2".
-QString assignedText(const api::ConsumerView& c);
-
 /// Whether a text of a producer's card is a count that changes with each record. It is painted apart from the card.
 inline bool isCounter(const TextBox& text) { return text.font == FontRole::mono; }
 
