@@ -253,20 +253,11 @@ void on_resign(World& world, Broker& broker, std::int32_t partition) {
   s.loading.erase(partition);
   if (s.loaded.erase(partition) == 0) return;
   std::erase_if(s.undecided, [&](const auto& entry) { return entry.first.first == partition; });
-  for (auto it = s.groups.begin(); it != s.groups.end();) {
-    if (it->second.partition != partition) {
-      ++it;
-      continue;
-    }
-    JoinResult no_join;
-    no_join.error = ErrorCode::NOT_COORDINATOR;
-    for (Member& member : it->second.members) {
-      no_join.member = member.id;
-      answer_joining(world, broker, member, no_join);
-      answer_syncing(world, broker, it->second, member, ErrorCode::NOT_COORDINATOR);
-    }
-    it = s.groups.erase(it);
+  for (auto& [id, group] : s.groups) {
+    if (group.partition != partition) continue;
+    for (Member& member : group.members) fail_waiting(world, broker, group, member, ErrorCode::NOT_COORDINATOR);
   }
+  std::erase_if(s.groups, [&](const auto& entry) { return entry.second.partition == partition; });
 }
 
 void on_process_end(World&, Broker& broker) {

@@ -100,18 +100,10 @@ void add_member(World& world, Broker& broker, Group& group, const JoinRequest& r
   rebalance_or_complete(world, broker, group, Text::of("group.rebalance.member_joined"_msg, request.client), seq);
 }
 
-JoinResult fenced(const Member& member) {
-  JoinResult out;
-  out.error = ErrorCode::FENCED_INSTANCE_ID;
-  out.member = member.id;
-  return out;
-}
-
 // A static member that comes back without its old id gets a new one; who still uses the old one is fenced.
 void replace_static(World& world, Broker& broker, Group& group, Member& member, const JoinRequest& request, const Asker& asker) {
   const std::string old_id = member.id, old_leader = group.leader, new_id = new_member_id(world, group, *request.instance, true);
-  answer_joining(world, broker, member, fenced(member));
-  answer_syncing(world, broker, group, member, ErrorCode::FENCED_INSTANCE_ID);
+  fail_waiting(world, broker, group, member, ErrorCode::FENCED_INSTANCE_ID);
   member.id = new_id;
   member.client = request.client;
   member.host = request.host;
@@ -148,10 +140,7 @@ void join_new(World& world, Broker& broker, Group& group, const JoinRequest& req
   if (!request.asks_for_id) return add_member(world, broker, group, request, id, asker);
   group.pending.insert(id);
   start_timer(world, broker, {PendingTimer::Kind::pending_member, group.partition, group.id, id}, request.session_timeout);
-  JoinResult out;
-  out.error = ErrorCode::MEMBER_ID_REQUIRED;
-  out.member = id;
-  say(world, broker, asker, out);
+  refuse_join(world, broker, asker, ErrorCode::MEMBER_ID_REQUIRED, id);
 }
 
 void rejoin(World& world, Broker& broker, Group& group, Member& member, const JoinRequest& request, const Asker& asker) {
@@ -192,12 +181,7 @@ bool elect_leader(Group& group) {
 }  // namespace
 
 void join(World& world, Broker& broker, const JoinRequest& request, const Asker& asker) {
-  const auto refuse = [&](ErrorCode error, const std::string& member) {
-    JoinResult out;
-    out.error = error;
-    out.member = member;
-    say(world, broker, asker, out);
-  };
+  const auto refuse = [&](ErrorCode error, const std::string& member) { refuse_join(world, broker, asker, error, member); };
   if (request.group.empty()) return refuse(ErrorCode::INVALID_GROUP_ID, request.member);
   if (request.session_timeout < broker.config.group_min_session || request.session_timeout > broker.config.group_max_session)
     return refuse(ErrorCode::INVALID_SESSION_TIMEOUT, request.member);
@@ -246,6 +230,15 @@ void answer_joining(World& world, const Broker& broker, Member& member, const Jo
   const Asker asker = std::move(*member.joining);
   member.joining.reset();
   say(world, broker, asker, result);
+}
+
+void fail_waiting(World& world, const Broker& broker, const Group& group, Member& member, ErrorCode error) {
+  answer_joining(world, broker, member, {.error = error, .member = member.id});
+  answer_syncing(world, broker, group, member, error);
+}
+
+void refuse_join(World& world, const Broker& broker, const Asker& asker, ErrorCode error, const std::string& member) {
+  say(world, broker, asker, JoinResult{.error = error, .member = member});
 }
 
 bool all_joined(const Group& group) {

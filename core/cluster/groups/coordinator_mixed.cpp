@@ -101,13 +101,7 @@ Refusal upgrade_fault(const Broker& broker, const Group& group) {
 }
 
 Draft upgrade(World& world, const Broker& broker, Group& group) {
-  JoinResult again;
-  again.error = ErrorCode::REBALANCE_IN_PROGRESS;
-  for (Member& m : group.members) {
-    again.member = m.id;
-    answer_joining(world, broker, m, again);
-    answer_syncing(world, broker, group, m, ErrorCode::REBALANCE_IN_PROGRESS);
-  }
+  for (Member& m : group.members) fail_waiting(world, broker, group, m, ErrorCode::REBALANCE_IN_PROGRESS);
   Draft draft{group, {group_tombstone(group)}};
   Group& g = draft.group;
   for (Member& m : g.members) {
@@ -171,12 +165,7 @@ void downgrade(const World& world, Draft& draft) {
 }
 
 void join_mixed(World& world, Broker& broker, Group& group, const JoinRequest& request, const Asker& asker) {
-  const auto refuse = [&](ErrorCode error, const std::string& member) {
-    JoinResult out;
-    out.error = error;
-    out.member = member;
-    say(world, broker, asker, out);
-  };
+  const auto refuse = [&](ErrorCode error, const std::string& member) { refuse_join(world, broker, asker, error, member); };
   if (broker.config.consumer_migration == 0 && at_age(kMixedByPolicy, world.preset)) return refuse(ErrorCode::INCONSISTENT_GROUP_PROTOCOL, "");
   const std::string id = request.member.empty() ? new_id(world) : request.member;
   if (is_full(broker, group, id)) return refuse(ErrorCode::GROUP_MAX_SIZE_REACHED, "");

@@ -174,6 +174,11 @@ PendingWrite* newest_write(Broker& broker, std::int32_t partition) {
   return nullptr;
 }
 
+void forget_undecided(State& state, std::int32_t partition, const std::string& group, TopicPartition tp) {
+  for (auto& [key, groups] : state.undecided)
+    if (auto offsets = groups.find(group); key.first == partition && offsets != groups.end()) offsets->second.erase(tp);
+}
+
 void delete_offsets(World& world, Broker& broker, Group& group, const std::vector<TopicPartition>& which,
                     const std::optional<Asker>& asker, WriteReply told) {
   std::vector<GroupRecord> records;
@@ -194,8 +199,7 @@ void delete_offsets(World& world, Broker& broker, Group& group, const std::vecto
   Group* still = find_group(broker, id);
   for (TopicPartition tp : which) {
     if (still != nullptr) still->offsets.erase(tp);
-    for (auto& [key, groups] : broker.groups.undecided)
-      if (auto offsets = groups.find(id); key.first == partition && offsets != groups.end()) offsets->second.erase(tp);
+    forget_undecided(broker.groups, partition, id, tp);
   }
 }
 

@@ -103,6 +103,9 @@ bool all_joined(const Group& group);
 JoinResult join_result(const Group& group, const Member& member);
 void answer_joining(World& world, const Broker& broker, Member& member, const JoinResult& result);
 void answer_syncing(World& world, const Broker& broker, const Group& group, Member& member, ErrorCode error);
+/// Fails the JoinGroup and the SyncGroup that a member waits for.
+void fail_waiting(World& world, const Broker& broker, const Group& group, Member& member, ErrorCode error);
+void refuse_join(World& world, const Broker& broker, const Asker& asker, ErrorCode error, const std::string& member);
 /// Takes it out; answers what it waits for. The rebalance that follows is the caller's.
 void drop_member(World& world, const Broker& broker, Group& group, const std::string& id);
 void on_join_timer(World& world, Broker& broker, Group& group);
@@ -126,6 +129,8 @@ const CommittedOffset* committed_offset(const Broker& broker, const std::string&
 bool is_undecided(const Broker& broker, const Group& group, TopicPartition tp);
 /// The newest write to the group's partition that is not committed; null: none.
 PendingWrite* newest_write(Broker& broker, std::int32_t partition);
+/// Removes an offset of the group from all open transactions.
+void forget_undecided(State& state, std::int32_t partition, const std::string& group, TopicPartition tp);
 /// Removes these offsets; who asked is told when that is written.
 void delete_offsets(World& world, Broker& broker, Group& group, const std::vector<TopicPartition>& which,
                     const std::optional<Asker>& asker, WriteReply told);

@@ -24,18 +24,13 @@ void restore_group(World& world, Broker& broker, Group& group) {
   for (Member& m : group.members) keep_alive(world, broker, group, m);
 }
 
-void forget_offset(State& s, const Group& group, TopicPartition tp) {
-  for (auto& [key, groups] : s.undecided)
-    if (auto of_group = groups.find(group.id); key.first == group.partition && of_group != groups.end()) of_group->second.erase(tp);
-}
-
 void apply_offset(const World& world, State& s, Group& group, const GroupRecord& r, std::int64_t producer_id) {
   const Topic* topic = world.meta.find(r.topic);
   if (topic == nullptr) return;
   const TopicPartition tp{topic->index, PartitionIndex{r.partition}};
   if (r.tombstone) {
     group.offsets.erase(tp);
-    return forget_offset(s, group, tp);
+    return forget_undecided(s, group.partition, group.id, tp);
   }
   Offsets& into = producer_id < 0 ? group.offsets : s.undecided[{group.partition, producer_id}][group.id];
   into[tp] = CommittedOffset{r.offset, r.leader_epoch, r.metadata, r.committed_ms, r.expires_ms};
