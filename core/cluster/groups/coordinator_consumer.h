@@ -138,6 +138,12 @@ bool has_unassigned(const World& world, const Group& group);
 /// Brings a member as near to its target as others and it itself allow. Returns whether it changed.
 bool reconcile(const World& world, const Group& group, Member& member, const std::optional<std::vector<TopicPartition>>& owned);
 std::vector<TopicPartition> all_partitions(const World& world, const Group& group);
+template <class Partitions>
+std::map<TopicIndex, std::vector<std::int32_t>> by_topic(const Partitions& partitions) {
+  std::map<TopicIndex, std::vector<std::int32_t>> out;
+  for (const TopicPartition tp : partitions) out[tp.topic].push_back(tp.partition.v);
+  return out;
+}
 
 // --- coordinator_consumer_store.cpp ---------------------------------------------------------------------------------------
 GroupRecord epoch_record(const Group& group);

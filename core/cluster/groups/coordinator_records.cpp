@@ -58,12 +58,14 @@ void put_target_epoch(Writer& w, const GroupRecord& r) {
   put_first_tag(w, when);
 }
 
-void put_compact(Writer& w, const World& world, const std::vector<TopicPartition>& partitions, const std::map<TopicPartition, std::int32_t>& held_since = {}) {
-  std::map<TopicIndex, std::vector<std::int32_t>> by_topic;
-  for (TopicPartition tp : partitions) by_topic[tp.topic].push_back(tp.partition.v);
-  w.unsigned_varint(static_cast<std::uint32_t>(by_topic.size() + 1));
-  for (const auto& [topic, list] : by_topic) {
+// With `named`, each topic's name follows its id (TopicPartitionsInfo), because the topic may be gone when the record is read.
+void put_partitions(Writer& w, const World& world, const std::vector<TopicPartition>& partitions, bool named,
+                    const std::map<TopicPartition, std::int32_t>& held_since = {}) {
+  const auto topics = by_topic(partitions);
+  w.unsigned_varint(static_cast<std::uint32_t>(topics.size() + 1));
+  for (const auto& [topic, list] : topics) {
     w.uuid(protocol::Uuid::parse(world.meta.topic(topic).id).value_or(protocol::Uuid{}));
+    if (named) put_compact(w, world.meta.topic(topic).name);
     w.unsigned_varint(static_cast<std::uint32_t>(list.size() + 1));
     for (std::int32_t p : list) w.int32(p);
     if (held_since.empty() || !world.preset.has(Rule::late_commits_count)) {
@@ -165,87 +167,47 @@ void put_classic_metadata(Writer& w, const ConsumerMemberRecord& m) {
   put_first_tag(w, inside);
 }
 
-void put_consumer_member(Writer& w, const ConsumerMemberRecord& m) {
-  put_compact_or_null(w, m.instance.value_or(""), !m.instance);
+void put_consumer_member(Writer& w, const ConsumerMemberRecord& m, bool of_share) {
+  if (!of_share) put_compact_or_null(w, m.instance.value_or(""), !m.instance);
   put_compact_or_null(w, m.rack, m.rack.empty());
   put_compact(w, m.client);
   put_compact(w, m.host);
   w.unsigned_varint(static_cast<std::uint32_t>(m.topics.size() + 1));
   for (const std::string& topic : m.topics) put_compact(w, topic);
+  if (of_share) return;
   put_compact_or_null(w, m.regex, m.regex.empty());
   w.int32(static_cast<std::int32_t>(m.rebalance_timeout.ms()));
   put_compact_or_null(w, m.assignor, m.assignor.empty());
 }
 
-// TopicPartitionsInfo: with the names of topics, which may be gone by now.
-void put_named(Writer& w, const World& world, const std::vector<TopicPartition>& partitions) {
-  std::map<TopicIndex, std::vector<std::int32_t>> by_topic;
-  for (TopicPartition tp : partitions) by_topic[tp.topic].push_back(tp.partition.v);
-  w.unsigned_varint(static_cast<std::uint32_t>(by_topic.size() + 1));
-  for (const auto& [topic, list] : by_topic) {
-    w.uuid(protocol::Uuid::parse(world.meta.topic(topic).id).value_or(protocol::Uuid{}));
-    put_compact(w, world.meta.topic(topic).name);
-    w.unsigned_varint(static_cast<std::uint32_t>(list.size() + 1));
-    for (std::int32_t p : list) w.int32(p);
-    put_no_tags(w);
-  }
-}
-
-void put_share_value(Writer& w, const World& world, const GroupRecord& r) {
-  w.int16(0);
-  switch (r.kind) {
-    case Kind::consumer_member:
-      put_compact_or_null(w, r.consumer->rack, r.consumer->rack.empty());
-      put_compact(w, r.consumer->client);
-      put_compact(w, r.consumer->host);
-      w.unsigned_varint(static_cast<std::uint32_t>(r.consumer->topics.size() + 1));
-      for (const std::string& topic : r.consumer->topics) put_compact(w, topic);
-      break;
-    case Kind::target:
-      put_compact(w, world, r.consumer->assigned);
-      break;
-    case Kind::current:
-      w.int32(r.consumer->epoch);
-      w.int32(r.consumer->previous_epoch);
-      w.int8(r.consumer->step);
-      put_compact(w, world, r.consumer->assigned);
-      break;
-    case Kind::share_partitions:
-      put_named(w, world, r.consumer->revoking);
-      put_named(w, world, r.consumer->assigned);
-      w.unsigned_varint(1);  // topics whose state is being deleted: none
-      break;
-    case Kind::consumer_epoch:
-      w.int32(r.generation);
-      w.int64(0);  // MetadataHash
-      break;
-    default:
-      return put_target_epoch(w, r);
-  }
-  put_no_tags(w);
-}
-
+// Of a consumer group or a share group.
 void put_consumer_value(Writer& w, const World& world, const GroupRecord& r) {
   w.int16(0);
   switch (r.kind) {
     case Kind::consumer_member:
-      put_consumer_member(w, *r.consumer);
+      put_consumer_member(w, *r.consumer, r.of_share);
       if (r.consumer->classic) return put_classic_metadata(w, *r.consumer);
       break;
     case Kind::target:
-      put_compact(w, world, r.consumer->assigned);
+      put_partitions(w, world, r.consumer->assigned, false);
       break;
     case Kind::current:
       w.int32(r.consumer->epoch);
       w.int32(r.consumer->previous_epoch);
       w.int8(r.consumer->step);
-      put_compact(w, world, r.consumer->assigned, r.consumer->held_since);
-      put_compact(w, world, r.consumer->revoking, r.consumer->held_since);
+      put_partitions(w, world, r.consumer->assigned, false, r.consumer->held_since);
+      if (!r.of_share) put_partitions(w, world, r.consumer->revoking, false, r.consumer->held_since);
+      break;
+    case Kind::share_partitions:
+      put_partitions(w, world, r.consumer->revoking, true);
+      put_partitions(w, world, r.consumer->assigned, true);
+      w.unsigned_varint(1);  // topics whose state is being deleted: none
       break;
     case Kind::target_epoch:
       return put_target_epoch(w, r);
     default:
       w.int32(r.generation);
+      if (r.of_share) w.int64(0);  // MetadataHash
   }
   put_no_tags(w);
 }
@@ -264,8 +226,6 @@ std::string value_of(const World& world, const GroupRecord& r) {
     put_group(w, r);
   else if (r.kind >= Kind::streams_epoch)
     return streams_value(r);
-  else if (r.of_share)
-    put_share_value(w, world, r);
   else
     put_consumer_value(w, world, r);
   return std::string(w.own());

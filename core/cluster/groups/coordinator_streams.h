@@ -5,6 +5,7 @@
 
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -60,6 +61,30 @@ bool reconcile_tasks(const Group& group, Member& member, const std::optional<Tas
 void apply_streams_record(Group& group, const GroupRecord& record);
 /// The value as Kafka would write it (StreamsCoordinatorRecordHelpers).
 std::string streams_value(const GroupRecord& record);
+
+/// Tasks by subtopology, as records and responses list them.
+template <class Row>
+std::vector<Row> task_rows(const std::set<TaskId>& tasks) {
+  std::vector<Row> out;
+  for (const TaskId& task : tasks) {
+    if (out.empty() || out.back().subtopology_id != task.subtopology) out.emplace_back().subtopology_id = task.subtopology;
+    out.back().partitions.push_back(task.partition);
+  }
+  return out;
+}
+
+template <class Row>
+std::vector<Row> topic_rows(const std::vector<InternalTopic>& topics) {
+  std::vector<Row> out;
+  for (const InternalTopic& topic : topics) {
+    Row& row = out.emplace_back();
+    row.name = topic.name;
+    row.partitions = topic.partitions;
+    row.replication_factor = topic.replication;
+    for (const auto& [key, value] : topic.settings) row.topic_configs.push_back({key, value, {}});
+  }
+  return out;
+}
 
 }  // namespace hw::coordinator
 

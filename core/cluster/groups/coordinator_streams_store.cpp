@@ -58,17 +58,7 @@ std::string member_value(const GroupRecord& r) {
 }
 
 template <class Row>
-std::vector<Row> rows_of(const std::set<TaskId>& tasks) {
-  std::vector<Row> out;
-  for (const TaskId& task : tasks) {
-    if (out.empty() || out.back().subtopology_id != task.subtopology) out.emplace_back().subtopology_id = task.subtopology;
-    out.back().partitions.push_back(task.partition);
-  }
-  return out;
-}
-
-template <class Row>
-std::vector<Row> rows_of(const std::map<TaskId, std::int32_t>& tasks) {
+std::vector<Row> rows_with_epochs(const std::map<TaskId, std::int32_t>& tasks) {
   std::vector<Row> out;
   for (const auto& [task, epoch] : tasks) {
     if (out.empty() || out.back().subtopology_id != task.subtopology) out.emplace_back().subtopology_id = task.subtopology;
@@ -81,9 +71,9 @@ std::vector<Row> rows_of(const std::map<TaskId, std::int32_t>& tasks) {
 std::string target_value(const Tasks& target) {
   using Value = protocol::StreamsGroupTargetAssignmentMemberValue;
   Value out;
-  out.active_tasks = rows_of<Value::TaskIds>(active_of(target));
-  out.standby_tasks = rows_of<Value::TaskIds>(target.standby);
-  out.warmup_tasks = rows_of<Value::TaskIds>(target.warmup);
+  out.active_tasks = task_rows<Value::TaskIds>(active_of(target));
+  out.standby_tasks = task_rows<Value::TaskIds>(target.standby);
+  out.warmup_tasks = task_rows<Value::TaskIds>(target.warmup);
   return versioned(out);
 }
 
@@ -94,12 +84,12 @@ std::string current_value(const GroupRecord& r) {
   out.member_epoch = r.consumer->epoch;
   out.previous_member_epoch = r.consumer->previous_epoch;
   out.state = r.consumer->step;
-  out.active_tasks = rows_of<Value::TaskIds>(has.active);
-  out.standby_tasks = rows_of<Value::TaskIds>(has.standby);
-  out.warmup_tasks = rows_of<Value::TaskIds>(has.warmup);
-  out.active_tasks_pending_revocation = rows_of<Value::TaskIds>(revoking.active);
-  out.standby_tasks_pending_revocation = rows_of<Value::TaskIds>(revoking.standby);
-  out.warmup_tasks_pending_revocation = rows_of<Value::TaskIds>(revoking.warmup);
+  out.active_tasks = rows_with_epochs<Value::TaskIds>(has.active);
+  out.standby_tasks = task_rows<Value::TaskIds>(has.standby);
+  out.warmup_tasks = task_rows<Value::TaskIds>(has.warmup);
+  out.active_tasks_pending_revocation = rows_with_epochs<Value::TaskIds>(revoking.active);
+  out.standby_tasks_pending_revocation = task_rows<Value::TaskIds>(revoking.standby);
+  out.warmup_tasks_pending_revocation = task_rows<Value::TaskIds>(revoking.warmup);
   return versioned(out);
 }
 
@@ -107,24 +97,13 @@ std::string topology_value(const Topology& topology) {
   using Value = protocol::StreamsGroupTopologyValue;
   Value out;
   out.epoch = topology.epoch;
-  const auto topics = [](const std::vector<InternalTopic>& in) {
-    std::vector<Value::TopicInfo> rows;
-    for (const InternalTopic& topic : in) {
-      Value::TopicInfo& row = rows.emplace_back();
-      row.name = topic.name;
-      row.partitions = topic.partitions;
-      row.replication_factor = topic.replication;
-      for (const auto& [key, value] : topic.settings) row.topic_configs.push_back({key, value, {}});
-    }
-    return rows;
-  };
   for (const auto& [id, part] : topology.parts) {
     auto& row = out.subtopologies.emplace_back();
     row.subtopology_id = id;
     row.source_topics = part.sources;
-    row.state_changelog_topics = topics(part.changelogs);
+    row.state_changelog_topics = topic_rows<Value::TopicInfo>(part.changelogs);
     row.repartition_sink_topics = part.repartition_sinks;
-    row.repartition_source_topics = topics(part.repartition_sources);
+    row.repartition_source_topics = topic_rows<Value::TopicInfo>(part.repartition_sources);
     for (const Subtopology::Copartition& group : part.copartitions) row.copartition_groups.push_back({group.sources, {}, group.repartition_sources, {}});
   }
   return versioned(out);

@@ -67,35 +67,13 @@ std::vector<TopicPartition> owned_of(const World& world, const Broker& broker, c
   return out;
 }
 
-template <class Partitions>
-std::map<TopicIndex, std::vector<std::int32_t>> by_topic(const Partitions& partitions) {
-  std::map<TopicIndex, std::vector<std::int32_t>> out;
-  for (TopicPartition tp : partitions) out[tp.topic].push_back(tp.partition.v);
-  return out;
-}
-
-template <class Partitions>
-Described::MemberAssignment describe_assignment(const World& world, const Partitions& partitions) {
-  Described::MemberAssignment out;
-  for (auto& [index, list] : by_topic(partitions)) {
-    const Topic& topic = world.meta.topic(index);
-    out.topic_partitions.push_back({uuid_of(topic), topic.name, list, {}});
-  }
-  return out;
-}
-
 Described::Group::Member describe_member(const World& world, const coordinator::Member& m) {
-  Described::Group::Member out;
-  out.member_id = m.id;
+  auto out = member_row<Described::Group::Member>(m);
   out.instance_id = m.instance;
-  if (!m.consumer.rack.empty()) out.rack_id = m.consumer.rack;
-  out.member_epoch = m.consumer.epoch;
-  out.client_id = m.client;
-  out.client_host = m.host;
   out.subscribed_topic_names = m.consumer.topics;
   out.subscribed_topic_regex = m.consumer.regex;  // "" for none
-  out.assignment = describe_assignment(world, assignment_told(m, world.preset.has(Rule::revoking_is_described)));
-  out.target_assignment = describe_assignment(world, m.consumer.target);
+  describe_assignment(world, assignment_told(m, world.preset.has(Rule::revoking_is_described)), out.assignment);
+  describe_assignment(world, m.consumer.target, out.target_assignment);
   out.member_type = m.consumer.classic ? kClassicMember : kConsumerMember;
   return out;
 }
@@ -108,10 +86,6 @@ Described::Group describe_group(const World& world, const Broker& broker, const 
   for (const coordinator::Member& m : group->members) out.members.push_back(describe_member(world, m));
   return out;
 }
-
-}  // namespace
-
-namespace {
 
 template <class Response>
 void say(World& world, const Caller& caller, const coordinator::ConsumerBeatResult& result) {
@@ -126,7 +100,7 @@ void say(World& world, const Caller& caller, const coordinator::ConsumerBeatResu
   if (result.epoch >= 0) out.heartbeat_interval_ms = static_cast<std::int32_t>(result.heartbeat.ms());
   if (result.assignment) {
     out.assignment.emplace();
-    for (auto& [topic, list] : by_topic(*result.assignment))
+    for (auto& [topic, list] : coordinator::by_topic(*result.assignment))
       out.assignment->topic_partitions.push_back({uuid_of(world.meta.topic(topic)), list, {}});
   }
   reply(world, caller, std::move(out));

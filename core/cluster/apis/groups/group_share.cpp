@@ -36,27 +36,15 @@ const char* share_fault(const protocol::ShareGroupHeartbeatRequest& in) {
   return nullptr;
 }
 
-/// The group if it is a share group of this broker, or why not.
-ErrorCode find_share_group(const World& world, const Broker& broker, const std::string& id, const Group** group, std::string* text) {
-  return find_typed_group(world, broker, id, GroupType::share, group, text);
-}
-
 protocol::ShareGroupDescribeResponse::Group describe_share_group(const World& world, const Broker& broker, const std::string& id) {
   protocol::ShareGroupDescribeResponse::Group out;
   const Group* group = begin_description(world, broker, id, GroupType::share, out);
   if (group == nullptr) return out;
   out.assignor_name = coordinator::kShareAssignor;
   for (const coordinator::Member& m : group->members) {
-    auto& row = out.members.emplace_back();
-    row.member_id = m.id;
-    if (!m.consumer.rack.empty()) row.rack_id = m.consumer.rack;
-    row.member_epoch = m.consumer.epoch;
-    row.client_id = m.client;
-    row.client_host = m.host;
+    auto& row = out.members.emplace_back(member_row<protocol::ShareGroupDescribeResponse::Group::Member>(m));
     row.subscribed_topic_names = m.consumer.topics;
-    std::map<TopicIndex, std::vector<std::int32_t>> by_topic;
-    for (const TopicPartition tp : m.assignment) by_topic[tp.topic].push_back(tp.partition.v);
-    for (auto& [index, list] : by_topic) row.assignment.topic_partitions.push_back({uuid_of(world.meta.topic(index)), world.meta.topic(index).name, list, {}});
+    describe_assignment(world, m.assignment, row.assignment);
   }
   return out;
 }
@@ -134,7 +122,7 @@ void answer_offsets(World& world, Broker& broker, const Gather& gather) {
     row.group_id = asked.group_id;
     const Group* group = nullptr;
     std::string text;
-    ErrorCode error = find_share_group(world, broker, asked.group_id, &group, &text);
+    ErrorCode error = find_typed_group(world, broker, asked.group_id, GroupType::share, &group, &text);
     // A group that nobody knows has no offsets, which is no error.
     if (error == ErrorCode::GROUP_ID_NOT_FOUND && coordinator::find_group(broker, asked.group_id) == nullptr) error = ErrorCode::NONE;
     row.error_code = code(error);
@@ -222,7 +210,7 @@ const Group* group_to_change(World& world, Broker& broker, const Caller& caller,
     coordinator::make_share_group(world, broker, id);
   const Group* group = nullptr;
   std::string text;
-  ErrorCode error = served ? find_share_group(world, broker, id, &group, &text) : ErrorCode::UNSUPPORTED_VERSION;
+  ErrorCode error = served ? find_typed_group(world, broker, id, GroupType::share, &group, &text) : ErrorCode::UNSUPPORTED_VERSION;
   if (error == ErrorCode::NONE && !coordinator::is_empty(*group)) error = ErrorCode::NON_EMPTY_GROUP;
   if (error == ErrorCode::NONE) return group;
   Response out;
@@ -249,7 +237,7 @@ static void share_offsets(World& world, Broker& broker, const Caller& caller) {
   for (const auto& asked : in.groups) {
     const Group* group = nullptr;
     std::string text;
-    if (find_share_group(world, broker, asked.group_id, &group, &text) != ErrorCode::NONE) continue;
+    if (find_typed_group(world, broker, asked.group_id, GroupType::share, &group, &text) != ErrorCode::NONE) continue;
     for (const TopicPartition tp : wanted_partitions(world, broker, asked, *group)) asks.push_back({Ask::What::summary, asked.group_id, tp, {}});
   }
   ask_coordinators(world, broker, caller, {}, std::move(asks));

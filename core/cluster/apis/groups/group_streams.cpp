@@ -22,6 +22,7 @@ using StreamsResponse = protocol::StreamsGroupHeartbeatResponse;
 using StreamsDescribed = protocol::StreamsGroupDescribeResponse;
 using coordinator::Refusal;
 using coordinator::StreamsBeatResult;
+using coordinator::task_rows;
 using coordinator::TaskId;
 
 constexpr std::int8_t kNoDescriptionStored = 1;  // TopologyDescriptionStatus
@@ -151,16 +152,6 @@ std::optional<std::map<TaskId, std::int64_t>> offsets_of(const std::optional<std
 
 // --- answers ------------------------------------------------------------------------------------------------------------------
 
-template <class Row>
-std::vector<Row> rows_of(const std::set<TaskId>& tasks) {
-  std::vector<Row> out;
-  for (const TaskId& task : tasks) {
-    if (out.empty() || out.back().subtopology_id != task.subtopology) out.push_back({task.subtopology, {}, {}});
-    out.back().partitions.push_back(task.partition);
-  }
-  return out;
-}
-
 std::vector<StreamsResponse::TopicPartition> partitions_of(const coordinator::NamedPartitions& in) {
   std::vector<StreamsResponse::TopicPartition> out;
   for (const auto& [topic, partitions] : in) out.push_back({topic, partitions, {}});
@@ -168,8 +159,8 @@ std::vector<StreamsResponse::TopicPartition> partitions_of(const coordinator::Na
 }
 
 StreamsDescribed::Assignment describe_tasks(const coordinator::Tasks& tasks) {
-  return {rows_of<StreamsDescribed::TaskIds>(coordinator::active_of(tasks)), rows_of<StreamsDescribed::TaskIds>(tasks.standby),
-          rows_of<StreamsDescribed::TaskIds>(tasks.warmup), {}};
+  return {task_rows<StreamsDescribed::TaskIds>(coordinator::active_of(tasks)), task_rows<StreamsDescribed::TaskIds>(tasks.standby),
+          task_rows<StreamsDescribed::TaskIds>(tasks.warmup), {}};
 }
 
 std::vector<StreamsDescribed::TaskOffset> describe_offsets(const std::map<TaskId, std::int64_t>& offsets) {
@@ -180,13 +171,8 @@ std::vector<StreamsDescribed::TaskOffset> describe_offsets(const std::map<TaskId
 
 StreamsDescribed::Group::Member describe_streams_member(const coordinator::Member& m) {
   const coordinator::StreamsMember& s = *m.streams;
-  StreamsDescribed::Group::Member out;
-  out.member_id = m.id;
-  out.member_epoch = m.consumer.epoch;
+  auto out = member_row<StreamsDescribed::Group::Member>(m);
   out.instance_id = m.instance;
-  if (!m.consumer.rack.empty()) out.rack_id = m.consumer.rack;
-  out.client_id = m.client;
-  out.client_host = m.host;
   out.topology_epoch = s.topology_epoch;
   out.process_id = s.process;
   if (s.endpoint) out.user_endpoint = StreamsDescribed::Endpoint{s.endpoint->host, s.endpoint->port, {}};
@@ -200,15 +186,7 @@ StreamsDescribed::Group::Member describe_streams_member(const coordinator::Membe
 
 std::vector<StreamsDescribed::TopicInfo> describe_topics(std::vector<coordinator::InternalTopic> topics) {
   stable_sort(topics, [](const auto& a, const auto& b) { return a.name < b.name; });
-  std::vector<StreamsDescribed::TopicInfo> out;
-  for (const coordinator::InternalTopic& topic : topics) {
-    auto& row = out.emplace_back();
-    row.name = topic.name;
-    row.partitions = topic.partitions;
-    row.replication_factor = topic.replication;
-    for (const auto& [key, value] : topic.settings) row.topic_configs.push_back({key, value, {}});
-  }
-  return out;
+  return coordinator::topic_rows<StreamsDescribed::TopicInfo>(topics);
 }
 
 // With the numbers of partitions that were decided, as soon as the application can run.
@@ -257,9 +235,9 @@ void say_streams_beat(World& world, const Broker& broker, const coordinator::Ask
   if (result.epoch >= 0) out.acceptable_recovery_lag = result.recovery_lag;
   for (const auto& [status, detail] : result.statuses) out.status->push_back({static_cast<std::int8_t>(status), detail, {}});
   if (result.tasks) {
-    out.active_tasks = rows_of<StreamsResponse::TaskIds>(coordinator::active_of(*result.tasks));
-    out.standby_tasks = rows_of<StreamsResponse::TaskIds>(result.tasks->standby);
-    out.warmup_tasks = rows_of<StreamsResponse::TaskIds>(result.tasks->warmup);
+    out.active_tasks = task_rows<StreamsResponse::TaskIds>(coordinator::active_of(*result.tasks));
+    out.standby_tasks = task_rows<StreamsResponse::TaskIds>(result.tasks->standby);
+    out.warmup_tasks = task_rows<StreamsResponse::TaskIds>(result.tasks->warmup);
   }
   out.endpoint_information_epoch = result.endpoint_epoch;
   if (result.endpoints) {

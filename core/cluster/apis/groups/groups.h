@@ -62,6 +62,26 @@ const coordinator::Group* begin_description(const World& world, const Broker& br
   return group;
 }
 
+/// What is told of a member in every type of group.
+template <class Row>
+Row member_row(const coordinator::Member& m) {
+  Row out;
+  out.member_id = m.id;
+  if (!m.consumer.rack.empty()) out.rack_id = m.consumer.rack;
+  out.member_epoch = m.consumer.epoch;
+  out.client_id = m.client;
+  out.client_host = m.host;
+  return out;
+}
+
+template <class Assignment, class Partitions>
+void describe_assignment(const World& world, const Partitions& partitions, Assignment& out) {
+  for (const auto& [index, list] : coordinator::by_topic(partitions)) {
+    const Topic& topic = world.meta.topic(index);
+    out.topic_partitions.push_back({uuid_of(topic), topic.name, list, {}});
+  }
+}
+
 /// Answers with a row for each group, as far as they fit into an answer.
 template <class Response, class Describe>
 void describe_each(World& world, const Caller& caller, const std::vector<std::string>& ids, bool with_operations, Describe&& describe) {
