@@ -21,6 +21,12 @@ std::int64_t key_number(const RecordRecipe& recipe, std::int64_t n) {
 
 }  // namespace
 
+std::shared_ptr<RecordBatch> stored_batch(std::int64_t id, std::int32_t count, Time created, std::string bytes) {
+  auto batch = std::make_shared<RecordBatch>(RecordBatch{.id = id, .count = count, .created = created});
+  batch->store(std::move(bytes));
+  return batch;
+}
+
 std::string RecordRecipe::key_shown(std::int64_t n) const {
   switch (key) {
     case Key::none:

@@ -91,4 +91,7 @@ struct RecordBatch {
 };
 using BatchRef = std::shared_ptr<const RecordBatch>;
 
+/// A batch that a broker writes itself, with its bytes.
+std::shared_ptr<RecordBatch> stored_batch(std::int64_t id, std::int32_t count, Time created, std::string bytes);
+
 }  // namespace hw

@@ -126,16 +126,13 @@ std::string build_marker(const NewBatch& batch, TransactionMarker marker, std::i
   Writer key;
   key.int16(0);
   key.int16(marker.commit ? kCommit : kAbort);
-  Writer value;
-  value.int16(0);
   EndTxnMarker body;
   body.coordinator_epoch = marker.coordinator_epoch;
-  const Status written = encode(body, 0, value);
-  HW_CHECK(written.ok(), written.error().text);
+  const std::string value = encode_prefixed(0, body);
   NewRecord record;
   record.timestamp_ms = timestamp_ms;
   record.key = key.own();
-  record.value = value.own();
+  record.value = value;
   NewBatch plain = batch;
   plain.codec = Codec::none;
   plain.base_sequence = -1;

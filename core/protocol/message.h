@@ -7,6 +7,7 @@
 #include <string_view>
 #include <utility>
 
+#include "core/base/check.h"
 #include "core/base/result.h"
 #include "core/protocol/reader.h"
 #include "core/protocol/schema_types.h"
@@ -21,6 +22,16 @@ Status encode(const MessageInfo& info, const TypeInfo& type, const void* message
 template <class M>
 Status encode(const M& message, std::int16_t version, Writer& out) {
   return encode(M::kMessage, M::kType, &message, version, out);
+}
+
+/// A key or value of a record that a broker writes itself: `prefix`, which is its version or type, and then the body. The message must be valid.
+template <class M>
+std::string encode_prefixed(std::int16_t prefix, const M& message, std::int16_t version = 0) {
+  Writer out;
+  out.int16(prefix);
+  const Status written = encode(message, version, out);
+  HW_CHECK(written.ok(), written.error().text);
+  return std::string{out.own()};
 }
 
 /// Reads a body. `bytes` may lie inside `owner`, which records then share. Fails with UNSUPPORTED_VERSION, or with INVALID_REQUEST

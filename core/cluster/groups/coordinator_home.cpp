@@ -21,11 +21,6 @@ constexpr Duration kAskTopicAgain = secs(1);
 // Reading a log takes time: so much, and so much for each of its batches.
 constexpr Duration kLoad = millis(1), kLoadEach = micros(10);
 
-const Topic* offsets_topic(const World& world, const Broker& broker) {
-  const Topic* topic = world.meta.find(kOffsetsTopic);
-  return topic != nullptr && world.meta.topic_seen(*topic, broker.applied) ? topic : nullptr;
-}
-
 std::int32_t home_of(const Topic& topic, const std::string& group) {
   return partition_for(group, static_cast<std::int32_t>(topic.slots.size()));
 }
@@ -71,7 +66,7 @@ void on_group_timer(World& world, Broker& broker, Group& group, const PendingTim
 
 ErrorCode find_coordinator(World& world, Broker& broker, const std::string& group, BrokerId* coordinator) {
   *coordinator = kNoBroker;
-  const Topic* topic = offsets_topic(world, broker);
+  const Topic* topic = find_topic(world, broker, kOffsetsTopic);
   if (topic == nullptr) {
     create_offsets_topic(world, broker);
     return ErrorCode::COORDINATOR_NOT_AVAILABLE;
@@ -84,7 +79,7 @@ ErrorCode find_coordinator(World& world, Broker& broker, const std::string& grou
 }
 
 ErrorCode check_owner(const World& world, const Broker& broker, const std::string& group) {
-  const Topic* topic = offsets_topic(world, broker);
+  const Topic* topic = find_topic(world, broker, kOffsetsTopic);
   if (topic == nullptr) return ErrorCode::NOT_COORDINATOR;
   const std::int32_t home = home_of(*topic, group);
   if (broker.groups.loaded.contains(home)) return ErrorCode::NONE;
@@ -240,8 +235,7 @@ void on_leader(World& world, Broker& broker, std::int32_t partition) {
   // The same leader under a new epoch has everything in memory already.
   if (s.loaded.contains(partition) || s.loading.contains(partition)) return;
   const Topic* topic = world.meta.find(kOffsetsTopic);
-  if (topic == nullptr || partition < 0 || static_cast<std::size_t>(partition) >= topic->slots.size()) return;
-  const Replica* r = broker.replica(topic->slots[static_cast<std::size_t>(partition)]);
+  const Replica* r = topic == nullptr ? nullptr : broker.replica(world.meta.slot_of({topic->index, PartitionIndex{partition}}));
   if (r == nullptr) return;
   s.loading.insert(partition);
   start_timer(world, broker, {PendingTimer::Kind::load, partition, {}, {}},

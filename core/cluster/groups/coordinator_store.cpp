@@ -141,14 +141,11 @@ void gather_done(World& world, Broker& broker, std::int64_t id, const std::strin
 // Registers the write first: with one replica it is committed before produce_locally returns.
 ErrorCode write_records(World& world, Broker& broker, std::int32_t partition, std::vector<GroupRecord> records,
                         PendingWrite pending, std::int64_t producer_id, std::int16_t producer_epoch) {
-  auto batch = std::make_shared<RecordBatch>();
-  batch->id = world.next_batch++;
-  batch->count = static_cast<std::int32_t>(records.size());
+  const auto count = static_cast<std::int32_t>(records.size());
+  auto batch = stored_batch(world.next_batch++, count, world.now(), batch_bytes(world, records, producer_id, producer_epoch));
   batch->producer_id = producer_id;
   batch->producer_epoch = producer_epoch;
   batch->transactional = producer_id >= 0;
-  batch->store(batch_bytes(world, records, producer_id, producer_epoch));
-  batch->created = world.now();
   batch->content = std::make_shared<const GroupRecords>(std::move(records));
   State& s = broker.groups;
   const std::int64_t tag = s.next_tag++;

@@ -5,21 +5,11 @@
 #include "core/cluster/world/world.h"
 #include "core/protocol/generated/streams_log.h"
 #include "core/protocol/message.h"
-#include "core/protocol/writer.h"
 
 namespace hw::coordinator {
 namespace {
 
 using Kind = GroupRecord::Kind;
-
-template <class M>
-std::string versioned(const M& message) {
-  protocol::Writer out;
-  out.int16(0);
-  const Status written = protocol::encode(message, 0, out);
-  HW_CHECK(written.ok(), "a record of a streams group can be written");
-  return std::string{out.own()};
-}
 
 /// What tells that the topics are others; Kafka has a hash of its own here.
 std::int64_t hash_of(const StreamsGroup& group) {
@@ -35,7 +25,7 @@ std::string epoch_value(const GroupRecord& r) {
   out.metadata_hash = hash_of(*r.streams_group);
   out.validated_topology_epoch = r.streams_group->validated_epoch;
   for (const auto& [key, value] : r.streams_group->configs) out.last_assignment_configs.push_back({key, value, {}});
-  return versioned(out);
+  return protocol::encode_prefixed(0, out);
 }
 
 std::string member_value(const GroupRecord& r) {
@@ -54,7 +44,7 @@ std::string member_value(const GroupRecord& r) {
     out.user_endpoint->port = m.endpoint->port;
   }
   for (const auto& [key, value] : m.tags) out.client_tags.push_back({key, value, {}});
-  return versioned(out);
+  return protocol::encode_prefixed(0, out);
 }
 
 template <class Row>
@@ -74,7 +64,7 @@ std::string target_value(const Tasks& target) {
   out.active_tasks = task_rows<Value::TaskIds>(active_of(target));
   out.standby_tasks = task_rows<Value::TaskIds>(target.standby);
   out.warmup_tasks = task_rows<Value::TaskIds>(target.warmup);
-  return versioned(out);
+  return protocol::encode_prefixed(0, out);
 }
 
 std::string current_value(const GroupRecord& r) {
@@ -90,7 +80,7 @@ std::string current_value(const GroupRecord& r) {
   out.active_tasks_pending_revocation = rows_with_epochs<Value::TaskIds>(revoking.active);
   out.standby_tasks_pending_revocation = task_rows<Value::TaskIds>(revoking.standby);
   out.warmup_tasks_pending_revocation = task_rows<Value::TaskIds>(revoking.warmup);
-  return versioned(out);
+  return protocol::encode_prefixed(0, out);
 }
 
 std::string topology_value(const Topology& topology) {
@@ -106,7 +96,7 @@ std::string topology_value(const Topology& topology) {
     row.repartition_source_topics = topic_rows<Value::TopicInfo>(part.repartition_sources);
     for (const Subtopology::Copartition& group : part.copartitions) row.copartition_groups.push_back({group.sources, {}, group.repartition_sources, {}});
   }
-  return versioned(out);
+  return protocol::encode_prefixed(0, out);
 }
 
 }  // namespace
@@ -123,7 +113,7 @@ std::string streams_value(const GroupRecord& r) {
   protocol::StreamsGroupTargetAssignmentMetadataValue out;
   out.assignment_epoch = r.generation;
   out.assignment_timestamp = r.assigned_ms;
-  return versioned(out);
+  return protocol::encode_prefixed(0, out);
 }
 
 namespace {

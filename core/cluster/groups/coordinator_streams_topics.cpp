@@ -70,8 +70,8 @@ class Plan {
   }
 
   std::optional<std::int32_t> existing(const std::string& name) const {
-    const Topic* topic = world_.meta.find(name);
-    if (topic == nullptr || !world_.meta.topic_seen(*topic, broker_.applied)) return std::nullopt;
+    const Topic* topic = find_topic(world_, broker_, name);
+    if (topic == nullptr) return std::nullopt;
     return partitions_seen(world_, broker_, *topic);
   }
   std::optional<std::int32_t> count(const std::string& name) const {
@@ -240,7 +240,7 @@ std::vector<std::pair<TopicIndex, std::int32_t>> topics_seen(const World& world,
   }
   std::vector<std::pair<TopicIndex, std::int32_t>> out;
   for (const std::string& name : names)
-    if (const Topic* topic = world.meta.find(name); topic != nullptr && world.meta.topic_seen(*topic, broker.applied))
+    if (const Topic* topic = find_topic(world, broker, name))
       out.emplace_back(topic->index, partitions_seen(world, broker, *topic));
   return out;
 }
@@ -263,8 +263,7 @@ NamedPartitions sources_of(const World& world, const Broker& broker, const Topol
     std::vector<std::string> names = part->second.sources;
     for (const InternalTopic& topic : part->second.repartition_sources) names.push_back(topic.name);
     for (const std::string& name : names)
-      if (const Topic* topic = world.meta.find(name);
-          topic != nullptr && world.meta.topic_seen(*topic, broker.applied) && task.partition < partitions_seen(world, broker, *topic))
+      if (const Topic* topic = find_topic(world, broker, name); topic != nullptr && task.partition < partitions_seen(world, broker, *topic))
         out[name].push_back(task.partition);
   }
   return {out.begin(), out.end()};

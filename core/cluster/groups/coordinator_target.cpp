@@ -137,10 +137,8 @@ bool count_topics(const World& world, const Broker& broker, Group& group) {
     topics.insert(mine.begin(), mine.end());
   }
   std::vector<std::pair<std::string, std::int32_t>> counted;
-  for (const std::string& name : topics) {
-    const Topic* topic = world.meta.find(name);
-    if (topic != nullptr && world.meta.topic_seen(*topic, broker.applied)) counted.emplace_back(name, partitions_seen(world, broker, *topic));
-  }
+  for (const std::string& name : topics)
+    if (const Topic* topic = find_topic(world, broker, name)) counted.emplace_back(name, partitions_seen(world, broker, *topic));
   group.counted_at = broker.applied;
   const bool changed = counted != group.counted;
   group.counted = std::move(counted);

@@ -10,11 +10,6 @@ namespace {
 
 constexpr Duration kAskTopicAgain = secs(1);
 
-const Topic* state_topic(const World& world, const Broker& broker) {
-  const Topic* topic = world.meta.find(kStateTopic);
-  return topic != nullptr && world.meta.topic_seen(*topic, broker.applied) ? topic : nullptr;
-}
-
 // ShareCoordinatorService.shareGroupStateTopicConfigs
 void create_state_topic(World& world, Broker& broker) {
   State& s = broker.shares;
@@ -77,7 +72,7 @@ std::int32_t home_of(const World& world, const Key& key, const Topic& state_topi
 
 ErrorCode find_coordinator(World& world, Broker& broker, const Key& key, BrokerId* coordinator) {
   *coordinator = kNoBroker;
-  const Topic* topic = state_topic(world, broker);
+  const Topic* topic = find_topic(world, broker, kStateTopic);
   if (topic == nullptr) {
     create_state_topic(world, broker);
     return ErrorCode::COORDINATOR_NOT_AVAILABLE;

@@ -122,12 +122,7 @@ BatchRef next_letters(World& world, Broker& broker, const Posting& posting, std:
     if (std::cmp_greater(bytes, most_bytes) && !letters.empty()) break;
     letters.push_back(std::move(letter));
   }
-  auto batch = std::make_shared<RecordBatch>();
-  batch->id = world.next_batch++;
-  batch->count = static_cast<std::int32_t>(letters.size());
-  batch->created = world.now();
-  batch->store(protocol::build_batch({}, letters));
-  return batch;
+  return stored_batch(world.next_batch++, static_cast<std::int32_t>(letters.size()), world.now(), protocol::build_batch({}, letters));
 }
 
 /// The topic that takes the letters; null where they are lost, or wait for it.

@@ -17,15 +17,6 @@ namespace {
 constexpr std::int32_t kUpdatesMax = 500;  // share.coordinator.snapshot.update.records.per.snapshot
 constexpr std::int16_t kWhole = 0, kUpdate = 1;
 
-template <class M>
-std::string versioned(const M& message, std::int16_t version) {
-  protocol::Writer out;
-  out.int16(version);
-  const Status written = protocol::encode(message, 0, out);
-  HW_CHECK(written.ok(), "a record of __share_group_state can be written");
-  return std::string{out.own()};
-}
-
 template <class Value>
 void put_common(Value& value, const Kept& kept, std::int32_t snapshot) {
   value.snapshot_epoch = snapshot;
@@ -40,13 +31,13 @@ std::string value_of(const World& world, const ShareRecord& r) {
   if (r.kind == ShareRecord::Kind::update) {
     protocol::ShareUpdateValue value;
     put_common(value, r.kept, 0);
-    return versioned(value, 0);
+    return protocol::encode_prefixed(0, value);
   }
   protocol::ShareSnapshotValue value;
   put_common(value, r.kept, 0);
   value.state_epoch = r.kept.state_epoch;
   value.create_timestamp = value.write_timestamp = wall_ms(world);
-  return versioned(value, 0);
+  return protocol::encode_prefixed(0, value);
 }
 
 BatchRef batch_of(World& world, std::shared_ptr<const ShareRecord> r) {
@@ -54,18 +45,14 @@ BatchRef batch_of(World& world, std::shared_ptr<const ShareRecord> r) {
   name.group_id = r->key.first;
   name.topic_id = protocol::Uuid::parse(world.meta.topic(r->key.second.topic).id).value_or(protocol::Uuid{});
   name.partition = r->key.second.partition.v;
-  const std::string key = versioned(name, r->kind == ShareRecord::Kind::update ? kUpdate : kWhole);
+  const std::string key = protocol::encode_prefixed(r->kind == ShareRecord::Kind::update ? kUpdate : kWhole, name);
   const std::string value = r->kind == ShareRecord::Kind::tombstone ? std::string{} : value_of(world, *r);
   protocol::NewRecord record;
   record.timestamp_ms = wall_ms(world);
   record.key = key;
   if (r->kind != ShareRecord::Kind::tombstone) record.value = value;
-  auto batch = std::make_shared<RecordBatch>();
-  batch->id = world.next_batch++;
-  batch->count = 1;
-  batch->created = world.now();
+  auto batch = stored_batch(world.next_batch++, 1, world.now(), protocol::build_batch({}, {&record, 1}));
   batch->content = std::move(r);
-  batch->store(protocol::build_batch({}, {&record, 1}));
   return batch;
 }
 

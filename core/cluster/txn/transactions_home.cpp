@@ -156,13 +156,8 @@ void defer(World& world, Broker& broker, Duration after, Then what) {
   schedule(world, after, timer::of_transactions(world.place_of(broker.id), tag));
 }
 
-const Topic* state_topic(const World& world, const Broker& broker) {
-  const Topic* topic = world.meta.find(kStateTopic);
-  return topic != nullptr && world.meta.topic_seen(*topic, broker.applied) ? topic : nullptr;
-}
-
 std::int32_t home_of(const World& world, const Broker& broker, const std::string& id) {
-  const Topic* topic = state_topic(world, broker);
+  const Topic* topic = find_topic(world, broker, kStateTopic);
   return topic == nullptr ? -1 : coordinator::partition_for(id, static_cast<std::int32_t>(topic->slots.size()));
 }
 
@@ -194,7 +189,7 @@ ErrorCode find_coordinator(World& world, Broker& broker, const std::string& tran
     create_state_topic(world, broker);
     return ErrorCode::COORDINATOR_NOT_AVAILABLE;
   }
-  const PartitionState* s = seen(world, broker, {state_topic(world, broker)->index, PartitionIndex{home}});
+  const PartitionState* s = seen(world, broker, {find_topic(world, broker, kStateTopic)->index, PartitionIndex{home}});
   if (s == nullptr || s->leader.v < 0 || !world.meta.alive_seen(s->leader, broker.applied)) return ErrorCode::COORDINATOR_NOT_AVAILABLE;
   *coordinator = s->leader;
   return ErrorCode::NONE;
@@ -227,8 +222,7 @@ void on_message(World& world, Broker& broker, const msg::Message& m) {
 
 void on_leader(World& world, Broker& broker, std::int32_t partition) {
   const Topic* topic = world.meta.find(kStateTopic);
-  if (topic == nullptr || partition < 0 || static_cast<std::size_t>(partition) >= topic->slots.size()) return;
-  const Replica* r = broker.replica(topic->slots[static_cast<std::size_t>(partition)]);
+  const Replica* r = topic == nullptr ? nullptr : broker.replica(world.meta.slot_of({topic->index, PartitionIndex{partition}}));
   if (r == nullptr) return;
   // Also a leader that goes on under a new epoch reads anew: others may have led between (a process that hung).
   Home home;

@@ -15,16 +15,12 @@ BatchRef marker(World& world, std::int64_t producer_id, std::int16_t producer_ep
   protocol::NewBatch head;
   head.producer_id = producer_id;
   head.producer_epoch = producer_epoch;
-  auto batch = std::make_shared<RecordBatch>();
-  batch->id = world.next_batch++;
-  batch->count = 1;
+  auto batch = stored_batch(world.next_batch++, 1, world.now(), protocol::build_marker(head, {commit, coordinator_epoch}, wall_ms(world)));
   batch->producer_id = producer_id;
   batch->producer_epoch = producer_epoch;
   batch->control = batch->transactional = true;
   batch->commit = commit;
   batch->coordinator_epoch = coordinator_epoch;
-  batch->created = world.now();
-  batch->store(protocol::build_marker(head, protocol::TransactionMarker{commit, coordinator_epoch}, wall_ms(world)));
   return batch;
 }
 

@@ -41,7 +41,6 @@ void take(World& world, Broker& broker, const TellAdded& step, const Outcome& ou
 void take(World& world, Broker& broker, const AnswerAdded& step, const Outcome& outcome);
 void take(World& world, Broker& broker, const ProduceGoesOn& step, const Outcome& outcome);
 
-const Topic* state_topic(const World& world, const Broker& broker);
 /// The partition of __transaction_state that holds the id; -1 without the topic.
 std::int32_t home_of(const World& world, const Broker& broker, const std::string& id);
 /// Something is being written about it, or its markers are: nothing else may begin. (Kafka's coordinator prepares the completion as

@@ -21,15 +21,6 @@ ErrorCode coordinator_error(ErrorCode error) {
   return too_large ? ErrorCode::UNKNOWN_SERVER_ERROR : error;
 }
 
-template <class M>
-std::string versioned(const M& message, std::int16_t version) {
-  protocol::Writer out;
-  out.int16(version);
-  const Status written = protocol::encode(message, version, out);
-  HW_CHECK(written.ok(), "a record of __transaction_state can be written");
-  return std::string{out.own()};
-}
-
 std::string value_bytes(const World& world, const TransactionRecord& r) {
   protocol::TransactionLogValue value;
   value.producer_id = r.producer_id;
@@ -51,22 +42,18 @@ std::string value_bytes(const World& world, const TransactionRecord& r) {
       value.transaction_partitions->back().partition_ids.push_back(tp.partition.v);
     }
   }
-  return versioned(value, 1);
+  return protocol::encode_prefixed(1, value, 1);
 }
 
 BatchRef batch_of(World& world, const TransactionRecord& r) {
-  const std::string key = versioned(protocol::TransactionLogKey{r.id}, 0);
+  const std::string key = protocol::encode_prefixed(0, protocol::TransactionLogKey{r.id});
   const std::string value = r.tombstone ? std::string{} : value_bytes(world, r);
   protocol::NewRecord record;
   record.timestamp_ms = wall_ms(world);
   record.key = key;
   if (!r.tombstone) record.value = value;
-  auto batch = std::make_shared<RecordBatch>();
-  batch->id = world.next_batch++;
-  batch->count = 1;
-  batch->created = world.now();
+  auto batch = stored_batch(world.next_batch++, 1, world.now(), protocol::build_batch({}, {&record, 1}));
   batch->content = std::make_shared<const TransactionContent>(r);
-  batch->store(protocol::build_batch({}, {&record, 1}));
   return batch;
 }
 
