@@ -53,8 +53,7 @@ ErrorCode check_producer(const Transaction* t, std::int64_t producer_id, std::in
   if (t == nullptr) return ErrorCode::INVALID_PRODUCER_ID_MAPPING;
   if (t->now.producer_id != producer_id) return ErrorCode::INVALID_PRODUCER_ID_MAPPING;
   if (t->now.epoch != producer_epoch) return ErrorCode::PRODUCER_FENCED;
-  const bool ending = t->now.state == TransactionState::prepare_commit || t->now.state == TransactionState::prepare_abort;
-  return ending ? ErrorCode::CONCURRENT_TRANSACTIONS : ErrorCode::NONE;
+  return ending(t->now.state) ? ErrorCode::CONCURRENT_TRANSACTIONS : ErrorCode::NONE;
 }
 
 void tell_fenced(World& world, const Broker& broker, const std::string& id, const Place& at, std::int16_t epoch) {

@@ -100,12 +100,8 @@ bool retriable(ErrorCode error) {
 
 // The same transaction still waits for markers at this coordinator?
 Transaction* ending_transaction(Broker& broker, std::int32_t partition, LeaderEpoch epoch, const std::string& id) {
-  auto home = broker.transactions.homes.find(partition);
-  if (home == broker.transactions.homes.end() || home->second.epoch != epoch || home->second.loading) return nullptr;
-  auto t = home->second.transactions.find(id);
-  if (t == home->second.transactions.end()) return nullptr;
-  const S state = t->second.now.state;
-  return state == S::prepare_commit || state == S::prepare_abort ? &t->second : nullptr;
+  Transaction* t = find_transaction(broker, partition, epoch, id);
+  return t != nullptr && ending(t->now.state) ? t : nullptr;
 }
 
 void again(World& world, Broker& broker, std::int32_t partition, LeaderEpoch epoch, const std::string& id) {
@@ -220,12 +216,9 @@ void fence_and_abort(World& world, Broker& broker, std::int32_t partition, Home&
 
 void take(World& world, Broker& broker, const Fenced& step, const Outcome& outcome) {
   const bool failed = outcome.error != ErrorCode::NONE;
-  auto home = broker.transactions.homes.find(step.partition);
-  if (home != broker.transactions.homes.end() && home->second.epoch == step.home) {
-    if (auto it = home->second.transactions.find(step.id); it != home->second.transactions.end()) {
-      if (failed) it->second.now.epoch = step.raised;
-      it->second.failed_fence = failed;
-    }
+  if (Transaction* t = find_transaction(broker, step.partition, step.home, step.id)) {
+    if (failed) t->now.epoch = step.raised;
+    t->failed_fence = failed;
   }
   // A client that begins anew comes again while its old transaction ends.
   go_on(world, broker, *step.then, {failed ? outcome.error : ErrorCode::CONCURRENT_TRANSACTIONS});
@@ -238,7 +231,7 @@ void send_markers(World& world, Broker& broker, std::int32_t partition, const st
   auto it = home->second.transactions.find(id);
   if (it == home->second.transactions.end()) return;
   Transaction& t = it->second;
-  if (t.pending || (t.now.state != S::prepare_commit && t.now.state != S::prepare_abort)) return;
+  if (t.pending || !ending(t.now.state)) return;
   std::map<BrokerId, std::vector<TopicPartition>> by_leader;
   std::vector<TopicPartition> gone;
   bool leaderless = false;
@@ -263,10 +256,7 @@ void on_markers_answer(World& world, Broker& broker, std::int64_t corr, const Pa
   if (it == broker.transactions.marker_requests.end()) return;
   const MarkerRequest request = std::move(it->second);
   broker.transactions.marker_requests.erase(it);
-  if (parts != nullptr) return on_marked(world, broker, request, *parts);
-  PartErrors lost;
-  for (TopicPartition tp : request.partitions) lost.emplace_back(tp, ErrorCode::NETWORK_EXCEPTION);
-  on_marked(world, broker, request, lost);
+  on_marked(world, broker, request, parts != nullptr ? *parts : all_of(request.partitions, ErrorCode::NETWORK_EXCEPTION));
 }
 
 }  // namespace hw::txn

@@ -176,6 +176,13 @@ Place place_of(World& world, Broker& broker, const std::string& id) {
   return out;
 }
 
+Transaction* find_transaction(Broker& broker, std::int32_t partition, LeaderEpoch epoch, const std::string& id) {
+  const auto home = broker.transactions.homes.find(partition);
+  if (home == broker.transactions.homes.end() || home->second.epoch != epoch) return nullptr;
+  const auto t = home->second.transactions.find(id);
+  return t == home->second.transactions.end() ? nullptr : &t->second;
+}
+
 ErrorCode look_up(const World& world, const Broker& broker, const std::string& id, const Transaction** found) {
   const Place at = place_of(const_cast<World&>(world), const_cast<Broker&>(broker), id);
   *found = at.transaction;

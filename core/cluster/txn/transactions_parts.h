@@ -43,11 +43,10 @@ void take(World& world, Broker& broker, const ProduceGoesOn& step, const Outcome
 
 /// The partition of __transaction_state that holds the id; -1 without the topic.
 std::int32_t home_of(const World& world, const Broker& broker, const std::string& id);
+inline bool ending(TransactionState state) { return state == TransactionState::prepare_commit || state == TransactionState::prepare_abort; }
 /// Something is being written about it, or its markers are: nothing else may begin. (Kafka's coordinator prepares the completion as
 /// soon as it sends markers, so both are its pendingTransitionInProgress.)
-inline bool busy(const Transaction& t) {
-  return t.pending || t.now.state == TransactionState::prepare_commit || t.now.state == TransactionState::prepare_abort;
-}
+inline bool busy(const Transaction& t) { return t.pending || ending(t.now.state); }
 /// The home of the id at this broker, or what it answers instead.
 struct Place {
   ErrorCode error = ErrorCode::NONE;
@@ -56,6 +55,9 @@ struct Place {
   Transaction* transaction = nullptr;  // null: unknown id
 };
 Place place_of(World& world, Broker& broker, const std::string& id);
+/// Null unless this broker still coordinates that partition in that epoch, and knows the id.
+Transaction* find_transaction(Broker& broker, std::int32_t partition, LeaderEpoch epoch, const std::string& id);
+PartErrors all_of(const std::vector<TopicPartition>& partitions, ErrorCode error);
 
 /// Writes the transaction's next state; `then` when it is committed, and in force. Sets `pending`.
 void store(World& world, Broker& broker, std::int32_t partition, Home& home, Transaction& t, TransactionRecord next, Then then);

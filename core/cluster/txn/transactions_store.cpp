@@ -57,8 +57,6 @@ BatchRef batch_of(World& world, const TransactionRecord& r) {
   return batch;
 }
 
-bool ending(TransactionState state) { return state == TransactionState::prepare_commit || state == TransactionState::prepare_abort; }
-
 void take_over(Home& home, Transaction& t, const TransactionRecord& next) {
   if (next.tombstone) {
     home.transactions.erase(next.id);
@@ -102,15 +100,12 @@ void on_committed(World& world, Broker& broker, std::int64_t tag, ErrorCode erro
   const PendingWrite write = std::move(it->second);
   broker.transactions.writes.erase(it);
   error = coordinator_error(error);
-  auto home = broker.transactions.homes.find(write.partition);
-  if (home == broker.transactions.homes.end() || home->second.epoch != write.epoch)
-    return go_on(world, broker, write.then, {ErrorCode::NOT_COORDINATOR});
-  auto t = home->second.transactions.find(write.next.id);
-  if (t == home->second.transactions.end()) return go_on(world, broker, write.then, {ErrorCode::NOT_COORDINATOR});
+  Transaction* t = find_transaction(broker, write.partition, write.epoch, write.next.id);
+  if (t == nullptr) return go_on(world, broker, write.then, {ErrorCode::NOT_COORDINATOR});
   if (error == ErrorCode::NONE)
-    take_over(home->second, t->second, write.next);
+    take_over(broker.transactions.homes.at(write.partition), *t, write.next);
   else
-    t->second.pending.reset();
+    t->pending.reset();
   go_on(world, broker, write.then, {error});
 }
 
@@ -120,12 +115,7 @@ void load(World& world, Broker& broker, std::int32_t partition) {
   const Replica* r = broker.replica(last_slot_of(world, kStateTopic, partition));
   if (r == nullptr) return;
   r->log.for_each_from(r->log.start(), [&](const LogEntry& entry) {
-    const TransactionRecord* record = transaction_record(*entry.batch);
-    if (record == nullptr) return;
-    if (record->tombstone)
-      home.transactions.erase(record->id);
-    else
-      take_over(home, home.transactions[record->id], *record);
+    if (const TransactionRecord* record = transaction_record(*entry.batch)) take_over(home, home.transactions[record->id], *record);
   });
   report_moved(world, broker, home, *r);
   begin_checking(world, broker);

@@ -52,12 +52,6 @@ void answered(World& world, Broker& broker, Asking asking, const PartErrors& par
   go_on(world, broker, *asking.then, out);
 }
 
-PartErrors all_of(const std::vector<TopicPartition>& partitions, ErrorCode error) {
-  PartErrors out;
-  for (TopicPartition tp : partitions) out.emplace_back(tp, error);
-  return out;
-}
-
 void ask_coordinator(World& world, Broker& broker, Asking asking) {
   BrokerId coordinator;
   if (find_coordinator(world, broker, asking.what.id, &coordinator) != ErrorCode::NONE) {
@@ -108,6 +102,12 @@ std::pair<ErrorCode, std::string> produce_error(ErrorCode error, Support support
 }
 
 }  // namespace
+
+PartErrors all_of(const std::vector<TopicPartition>& partitions, ErrorCode error) {
+  PartErrors out;
+  for (TopicPartition tp : partitions) out.emplace_back(tp, error);
+  return out;
+}
 
 void take(World& world, Broker& broker, const AskAgain& step, const Outcome&) { ask_coordinator(world, broker, step.asking); }
 

@@ -163,11 +163,8 @@ void tell(World& world, Broker&, const txn::ReplyAddOffsets& to, const txn::Outc
   reply(world, to.caller, std::move(out));
 }
 
-static void add_partitions_to_txn(World& world, Broker& broker, const Caller& caller) {
-  go_on(world, broker, caller, broker.transactions.next_tag++);
-}
-
-static void write_txn_markers(World& world, Broker& broker, const Caller& caller) {
+// AddPartitionsToTxn and WriteTxnMarkers.
+static void begin_several(World& world, Broker& broker, const Caller& caller) {
   go_on(world, broker, caller, broker.transactions.next_tag++);
 }
 
@@ -190,11 +187,11 @@ static void add_offsets_to_txn(World& world, Broker& broker, const Caller& calle
 std::span<const Row> transaction_partition_rows() {
   using protocol::ApiKey;
   static constexpr Row kRows[] = {
-    {.api = ApiKey::add_partitions_to_txn, .at_broker = add_partitions_to_txn,
+    {.api = ApiKey::add_partitions_to_txn, .at_broker = begin_several,
         .served = {{0, {0, 8}}, {1, {2, 0}}, {2, {2, 7}}, {3, {2, 8}}, {4, {3, 6}}, {5, {3, 8}}}},
     {.api = ApiKey::add_offsets_to_txn, .at_broker = add_offsets_to_txn,
         .served = {{0, {0, 8}}, {1, {2, 0}}, {2, {2, 7}}, {3, {2, 8}}, {4, {3, 8}}}},
-    {.api = ApiKey::write_txn_markers, .at_broker = write_txn_markers, .served = {{1, {2, 8}}, {2, {4, 2}}}},
+    {.api = ApiKey::write_txn_markers, .at_broker = begin_several, .served = {{1, {2, 8}}, {2, {4, 2}}}},
   };
   return kRows;
 }
