@@ -1,6 +1,7 @@
 // An administrator's requests: topics, settings, elections, reassignment, and what tools ask to look inside. Core thread.
 #pragma once
 
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -50,6 +51,14 @@ struct ShownConfig {
 /// Every setting of a topic that has these of its own, as `broker` (null: the controller) sees it. With `keys`, only those.
 std::vector<ShownConfig> shown_topic_configs(const World& world, const Broker* broker, const cmd::Settings& own,
                                              const std::set<std::string_view>& keys = {});
+
+/// The dynamic settings of one broker, group or subscription; empty if it has none.
+template <class Key>
+const cmd::Settings& own_settings(const std::map<Key, cmd::Settings>& all, const Key& key) {
+  static const cmd::Settings kNone;
+  const auto own = all.find(key);
+  return own == all.end() ? kNone : own->second;
+}
 
 /// The words of an error for a nullable field: null for NONE.
 std::optional<std::string> message_of(const Error& error);

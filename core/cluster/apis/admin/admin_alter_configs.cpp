@@ -77,25 +77,13 @@ std::span<const ConfigDef> defs_of(ResourceType type) {
 }
 
 const cmd::Settings* settings_now(const World& world, const Wanted& w) {
-  switch (w.type) {
-    case ResourceType::topic: {
-      const Topic* topic = world.meta.find(w.name);
-      return topic == nullptr ? nullptr : &topic->config.overrides;
-    }
-    case ResourceType::group: {
-      auto own = world.meta.dynamic_groups.find(w.name);
-      return own == world.meta.dynamic_groups.end() ? nullptr : &own->second;
-    }
-    case ResourceType::client_metrics: {
-      auto own = world.meta.client_metrics.find(w.name);
-      return own == world.meta.client_metrics.end() ? nullptr : &own->second;
-    }
-    default: {
-      if (w.name.empty()) return &world.meta.dynamic_defaults;
-      auto own = world.meta.dynamic_brokers.find(BrokerId{std::stoi(w.name)});
-      return own == world.meta.dynamic_brokers.end() ? nullptr : &own->second;
-    }
+  if (w.type == ResourceType::topic) {
+    const Topic* topic = world.meta.find(w.name);
+    return topic == nullptr ? nullptr : &topic->config.overrides;
   }
+  if (w.type == ResourceType::group) return &own_settings(world.meta.dynamic_groups, w.name);
+  if (w.type == ResourceType::client_metrics) return &own_settings(world.meta.client_metrics, w.name);
+  return w.name.empty() ? &world.meta.dynamic_defaults : &own_settings(world.meta.dynamic_brokers, BrokerId{std::stoi(w.name)});
 }
 
 // What a list is after words were added to it or taken from it.

@@ -47,20 +47,25 @@ std::optional<std::string> standard_of(const World& world, const std::string& na
   return value == nullptr ? std::nullopt : std::optional<std::string>(value);
 }
 
-// ConfigHelper.configSynonyms: by source, then by name; what comes before the name itself does not count.
-Synonyms broker_synonyms(const World& world, const Broker* broker, const cmd::Settings& fixed, const std::string& name) {
+// Every value of a broker setting and its synonyms: by source, then by name. The first one is in force.
+Synonyms all_values(const World& world, const Broker* broker, const cmd::Settings& fixed, const std::string& name) {
   Synonyms out;
   const std::vector<std::string> names = broker_config_synonyms(name);
   auto add = [&](const cmd::Settings& from, ConfigSource source) {
     for (const std::string& n : names)
       if (const std::string* value = find(from, n)) out.push_back({n, *value, source});
   };
-  if (broker != nullptr)
-    if (auto own = world.meta.dynamic_brokers.find(broker->id); own != world.meta.dynamic_brokers.end()) add(own->second, ConfigSource::broker);
+  if (broker != nullptr) add(own_settings(world.meta.dynamic_brokers, broker->id), ConfigSource::broker);
   add(world.meta.dynamic_defaults, ConfigSource::broker_default);
   add(fixed, ConfigSource::broker_static);
   for (const std::string& n : names)
     if (auto value = standard_of(world, n)) out.push_back({n, std::move(value), ConfigSource::standard});
+  return out;
+}
+
+// ConfigHelper.configSynonyms: what comes before the name itself does not count.
+Synonyms broker_synonyms(const World& world, const Broker* broker, const cmd::Settings& fixed, const std::string& name) {
+  Synonyms out = all_values(world, broker, fixed, name);
   auto first = std::find_if(out.begin(), out.end(), [&](const auto& s) { return s.name == name; });
   out.erase(out.begin(), first);
   return out;
@@ -75,28 +80,16 @@ std::string in_topic_units(const ShownConfig::Synonym& s) {
 
 // The topic's value where the topic has none of its own: from whichever of the broker's names counts first.
 std::string inherited(const World& world, const Broker* broker, const cmd::Settings& fixed, const ConfigDef& def) {
-  std::optional<std::string> value;
-  if (def.of_broker != nullptr) {
-    const std::vector<std::string> names = broker_config_synonyms(def.of_broker);
-    auto take = [&](const cmd::Settings& from) {
-      for (const std::string& n : names)
-        if (const std::string* v = find(from, n); v != nullptr && !value) value = in_topic_units({n, *v, ConfigSource::standard});
-    };
-    if (broker != nullptr)
-      if (auto own = world.meta.dynamic_brokers.find(broker->id); own != world.meta.dynamic_brokers.end()) take(own->second);
-    take(world.meta.dynamic_defaults);
-    take(fixed);
-    for (const std::string& n : names)
-      if (auto v = standard_of(world, n); v && !value) value = in_topic_units({n, v, ConfigSource::standard});
-  }
-  return value.value_or(def.standard);
+  const Synonyms values = def.of_broker == nullptr ? Synonyms{} : all_values(world, broker, fixed, def.of_broker);
+  return values.empty() ? def.standard : in_topic_units(values.front());
+}
+
+ShownConfig without_value(const ConfigDef& def) {
+  return {.name = std::string(def.name), .type = static_cast<std::int8_t>(def.type), .about = def.about};
 }
 
 ShownConfig shown_group_config(const World& world, const cmd::Settings& fixed, const cmd::Settings& own, const ConfigDef& def) {
-  ShownConfig c;
-  c.name = def.name;
-  c.type = static_cast<std::int8_t>(def.type);
-  c.about = def.about;
+  ShownConfig c = without_value(def);
   const std::string* set = find(own, c.name);
   c.value = set != nullptr ? *set : inherited(world, nullptr, fixed, def);
   c.source = set != nullptr ? ConfigSource::group : ConfigSource::standard;
@@ -105,14 +98,11 @@ ShownConfig shown_group_config(const World& world, const cmd::Settings& fixed, c
 }
 
 std::vector<ShownConfig> shown_client_metrics(const World& world, const std::string& subscription) {
-  const auto own = world.meta.client_metrics.find(subscription);
+  const cmd::Settings& own = own_settings(world.meta.client_metrics, subscription);
   std::vector<ShownConfig> out;
   for (const ConfigDef& def : client_metrics_configs()) {
-    ShownConfig c;
-    c.name = def.name;
-    c.type = static_cast<std::int8_t>(def.type);
-    c.about = def.about;
-    const std::string* set = own == world.meta.client_metrics.end() ? nullptr : find(own->second, c.name);
+    ShownConfig c = without_value(def);
+    const std::string* set = find(own, c.name);
     c.value = set != nullptr ? *set : def.standard;
     c.source = set != nullptr ? ConfigSource::client_metrics : ConfigSource::standard;
     if (set != nullptr) c.synonyms.push_back({c.name, c.value, c.source});
@@ -150,7 +140,7 @@ std::vector<ShownConfig> shown_broker_configs(const World& world, const Broker& 
   };
   more(fixed);
   more(world.meta.dynamic_defaults);
-  if (auto own = world.meta.dynamic_brokers.find(broker.id); own != world.meta.dynamic_brokers.end()) more(own->second);
+  more(own_settings(world.meta.dynamic_brokers, broker.id));
   std::sort(names.begin(), names.end());
   names.erase(std::unique(names.begin(), names.end()), names.end());
   std::vector<ShownConfig> out;
@@ -219,10 +209,9 @@ Result<std::vector<ShownConfig>> shown(World& world, const Broker& broker, const
       return shown_client_metrics(world, name);
     case ResourceType::group: {
       if (name.empty()) return refuse("Group name must not be empty");
-      auto own = world.meta.dynamic_groups.find(name);
       std::vector<ShownConfig> out;
       const cmd::Settings fixed = static_settings(world, &broker);
-      const cmd::Settings given = own == world.meta.dynamic_groups.end() ? cmd::Settings{} : own->second;
+      const cmd::Settings& given = own_settings(world.meta.dynamic_groups, name);
       for (const ConfigDef& def : group_configs())
         if ((!def.hidden && exists_in(def, world.preset)) || given.contains(std::string(def.name))) out.push_back(shown_group_config(world, fixed, given, def));
       return out;
@@ -270,10 +259,7 @@ std::vector<ShownConfig> shown_topic_configs(const World& world, const Broker* b
   out.reserve(topic_configs().size());
   for (const ConfigDef& def : topic_configs()) {
     if (!exists_in(def, world.preset) || !(keys.empty() || keys.contains(def.name))) continue;
-    ShownConfig c;
-    c.name = def.name;
-    c.type = static_cast<std::int8_t>(def.type);
-    c.about = def.about;
+    ShownConfig c = without_value(def);
     if (def.of_broker != nullptr) c.synonyms = broker_synonyms(world, broker, fixed, def.of_broker);
     if (const std::string* set = find(own, c.name)) {
       c.value = shown_config_value(def, *set);
