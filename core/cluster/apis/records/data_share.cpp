@@ -68,19 +68,27 @@ void update_session(share::Session& session, const ShareFetchRequest& in) {
     for (const std::int32_t p : topic.partitions) std::erase(session.parts, PartKey{topic.topic_id.bytes, p});
 }
 
+/// Checks the epoch of a request in an open session, and advances or closes the session.
+ErrorCode advance_session(Broker& broker, const share::Key& key, std::int32_t epoch) {
+  if (epoch == kFirstShareEpoch) return ErrorCode::INVALID_SHARE_SESSION_EPOCH;
+  const auto known = broker.shares.sessions.find(key);
+  if (known == broker.shares.sessions.end()) return ErrorCode::SHARE_SESSION_NOT_FOUND;
+  if (epoch == kLastShareEpoch) {
+    broker.shares.sessions.erase(known);
+    return ErrorCode::NONE;
+  }
+  if (known->second.epoch != epoch) return ErrorCode::INVALID_SHARE_SESSION_EPOCH;
+  known->second.epoch = epoch == INT32_MAX ? 1 : epoch + 1;
+  return ErrorCode::NONE;
+}
+
 /// The session that a ShareFetch goes on with, or why it cannot (SharePartitionManager.newContext).
 ErrorCode find_session(Broker& broker, const Caller& caller, const ShareFetchRequest& in, const AnswersOf& answers, share::Session& out) {
   auto& sessions = broker.shares.sessions;
   const share::Key key = session_key(*in.group_id, *in.member_id);
-  const auto known = sessions.find(key);
-  if (in.share_session_epoch == kLastShareEpoch) {
-    if (known == sessions.end()) return ErrorCode::SHARE_SESSION_NOT_FOUND;
-    sessions.erase(known);
-    return ErrorCode::NONE;
-  }
   if (in.share_session_epoch == kFirstShareEpoch) {
     if (!answers.empty()) return ErrorCode::INVALID_REQUEST;
-    if (known == sessions.end() && sessions.size() >= kSessionsMax) return ErrorCode::SHARE_SESSION_LIMIT_REACHED;
+    if (!sessions.contains(key) && sessions.size() >= kSessionsMax) return ErrorCode::SHARE_SESSION_LIMIT_REACHED;
     share::Session fresh;
     fresh.epoch = 1;
     fresh.connection = caller.request->connection;
@@ -88,27 +96,13 @@ ErrorCode find_session(Broker& broker, const Caller& caller, const ShareFetchReq
     out = sessions[key] = std::move(fresh);
     return ErrorCode::NONE;
   }
-  if (known == sessions.end()) return ErrorCode::SHARE_SESSION_NOT_FOUND;
-  if (known->second.epoch != in.share_session_epoch) return ErrorCode::INVALID_SHARE_SESSION_EPOCH;
-  update_session(known->second, in);
-  known->second.epoch = known->second.epoch == INT32_MAX ? 1 : known->second.epoch + 1;
+  const ErrorCode error = advance_session(broker, key, in.share_session_epoch);
+  if (error != ErrorCode::NONE || in.share_session_epoch == kLastShareEpoch) return error;
+  share::Session& session = sessions.at(key);
+  update_session(session, in);
   // Who was served first is served last the next time.
-  if (!known->second.parts.empty()) std::rotate(known->second.parts.begin(), known->second.parts.begin() + 1, known->second.parts.end());
-  out = known->second;
-  return ErrorCode::NONE;
-}
-
-ErrorCode find_session(Broker& broker, const ShareAcknowledgeRequest& in) {
-  auto& sessions = broker.shares.sessions;
-  const auto known = sessions.find(session_key(*in.group_id, *in.member_id));
-  if (in.share_session_epoch == kFirstShareEpoch) return ErrorCode::INVALID_SHARE_SESSION_EPOCH;
-  if (known == sessions.end()) return ErrorCode::SHARE_SESSION_NOT_FOUND;
-  if (in.share_session_epoch == kLastShareEpoch) {
-    sessions.erase(known);
-    return ErrorCode::NONE;
-  }
-  if (known->second.epoch != in.share_session_epoch) return ErrorCode::INVALID_SHARE_SESSION_EPOCH;
-  known->second.epoch = known->second.epoch == INT32_MAX ? 1 : known->second.epoch + 1;
+  if (!session.parts.empty()) std::rotate(session.parts.begin(), session.parts.begin() + 1, session.parts.end());
+  out = session;
   return ErrorCode::NONE;
 }
 
@@ -234,7 +228,8 @@ static void share_acknowledge(World& world, Broker& broker, const Caller& caller
   if (!world.preset.has(Rule::share_groups)) return refuse_share<ShareAcknowledgeResponse>(world, caller, ErrorCode::UNSUPPORTED_VERSION);
   if (!in.group_id || !in.member_id || in.group_id->empty() || in.member_id->empty())
     return refuse_share<ShareAcknowledgeResponse>(world, caller, ErrorCode::INVALID_REQUEST);
-  if (const ErrorCode error = find_session(broker, in); error != ErrorCode::NONE) return refuse_share<ShareAcknowledgeResponse>(world, caller, error);
+  if (const ErrorCode error = advance_session(broker, session_key(*in.group_id, *in.member_id), in.share_session_epoch); error != ErrorCode::NONE)
+    return refuse_share<ShareAcknowledgeResponse>(world, caller, error);
   msg::ShareFetch own;
   own.group = *in.group_id;
   own.member = *in.member_id;

@@ -88,21 +88,14 @@ void update(FetchSession& session, const FetchRequest& request, std::int16_t ver
     // Places by name: a client may read thousands of partitions. New ones are added after, so that no key outlives its part.
     std::map<FetchSessionKey, std::size_t> places;
     for (std::size_t i = 0; i < session.parts.size(); ++i) places.emplace(key_of(session.parts[i]), i);
-    std::map<FetchSessionKey, std::size_t> fresh;
-    for (std::size_t i = 0; i < asked.size(); ++i) {
-      auto old = places.find(key_of(asked[i]));
-      if (old != places.end())
-        session.parts[old->second].part = asked[i].part;
+    std::vector<FetchSessionPart> fresh;
+    for (FetchSessionPart& part : asked) {
+      if (const auto old = places.find(key_of(part)); old != places.end())
+        session.parts[old->second].part = part.part;
       else
-        fresh[key_of(asked[i])] = i;
+        fresh.push_back(std::move(part));
     }
-    // In the order asked for; of one named twice the last counts.
-    std::vector<std::size_t> order;
-    for (const auto& [key, i] : fresh) order.push_back(i);
-    std::sort(order.begin(), order.end());
-    places.clear();
-    fresh.clear();
-    for (std::size_t i : order) session.parts.push_back(std::move(asked[i]));
+    for (FetchSessionPart& part : fresh) session.parts.push_back(std::move(part));
   }
   forget(session, request);
 }
