@@ -27,6 +27,19 @@ void skip_tags(Reader& in) {
   if (in.failed()) in.within("tags");
 }
 
+// The size, the header and the body.
+template <class Header>
+Result<WireBytes> whole_frame(const Header& header, std::int16_t header_version, const MessageInfo& info, const TypeInfo& type, const void* body,
+                              std::int16_t version) {
+  Writer out;
+  out.int32(0);
+  const Status begun = encode(header, header_version, out);
+  HW_CHECK(begun.ok(), begun.error().text);
+  if (const Status written = encode(info, type, body, version, out); !written) return written.error();
+  out.patch_front(static_cast<std::int32_t>(out.size() - sizeof(std::int32_t)));
+  return out.finish();
+}
+
 Error refused(const OpenedRequest& request, std::string_view sentence) {
   return {ErrorCode::UNSUPPORTED_VERSION,
           fmt::format("{} v{} from client {}: {}", api_name(request.header.request_api_key), request.version,
@@ -69,49 +82,21 @@ Result<OpenedRequest> open_request(Frame frame) {
   return out;
 }
 
-Writer begin_response(const ApiInfo& api, std::int16_t version, std::int32_t correlation_id) {
-  Writer out;
-  out.int32(0);
-  ResponseHeader header;
-  header.correlation_id = correlation_id;
-  const Status written = encode(header, response_header_version(api, version), out);
-  HW_CHECK(written.ok(), written.error().text);
-  return out;
-}
-
-Writer begin_request(const ApiInfo& api, std::int16_t version, std::int32_t correlation_id,
-                     const std::optional<std::string>& client_id) {
-  Writer out;
-  out.int32(0);
-  RequestHeader header;
-  header.request_api_key = static_cast<std::int16_t>(api.key);
-  header.request_api_version = version;
-  header.correlation_id = correlation_id;
-  header.client_id = client_id;
-  const Status written = encode(header, request_header_version(api, version), out);
-  HW_CHECK(written.ok(), written.error().text);
-  return out;
-}
-
-WireBytes finish_frame(Writer& writer) {
-  writer.patch_front(static_cast<std::int32_t>(writer.size() - sizeof(std::int32_t)));
-  return writer.finish();
-}
-
 Result<WireBytes> response_frame(const MessageInfo& info, const TypeInfo& type, const void* response, std::int16_t version,
                                  std::int32_t correlation_id) {
-  Writer out = begin_response(*find_api(info.api_key), version, correlation_id);
-  const Status written = encode(info, type, response, version, out);
-  if (!written) return written.error();
-  return finish_frame(out);
+  ResponseHeader header;
+  header.correlation_id = correlation_id;
+  return whole_frame(header, response_header_version(*find_api(info.api_key), version), info, type, response, version);
 }
 
 Result<WireBytes> request_frame(const MessageInfo& info, const TypeInfo& type, const void* request, std::int16_t version,
                                 std::int32_t correlation_id, const std::optional<std::string>& client_id) {
-  Writer out = begin_request(*find_api(info.api_key), version, correlation_id, client_id);
-  const Status written = encode(info, type, request, version, out);
-  if (!written) return written.error();
-  return finish_frame(out);
+  RequestHeader header;
+  header.request_api_key = info.api_key;
+  header.request_api_version = version;
+  header.correlation_id = correlation_id;
+  header.client_id = client_id;
+  return whole_frame(header, request_header_version(*find_api(info.api_key), version), info, type, request, version);
 }
 
 WireBytes refuse_api_versions(std::int32_t correlation_id) {
