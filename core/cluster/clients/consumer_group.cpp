@@ -160,12 +160,18 @@ void report_share(World& world, const Consumer& c) {
   e.tone = EventTone::quiet;
   e.client = c.index;
   e.count = static_cast<std::int64_t>(names.size());
-  e.title = names.empty() ? "consumer.assignment.empty"_msg : "consumer.assignment.received"_msg;
-  e.because = "consumer.assignment.generation"_msg;
-  e.args = {c.name, fmt::format("{}", fmt::join(names, ", ")), std::to_string(c.generation), c.group, c.assignor};
+  e.args = {c.name, fmt::format("{}", fmt::join(names, ", ")), std::to_string(c.generation), c.group};
   e.cause = c.event;
-  if (const Broker* b = world.broker(c.coordinator))
-    if (auto group = b->groups.groups.find(c.group); group != b->groups.groups.end() && group->second.event.v > 0) e.cause = group->second.event;
+  if (c.settings.share) {
+    e.title = names.empty() ? "consumer.assignment.empty"_msg : "share.assignment.received"_msg;
+    e.because = names.empty() ? "share.assignment.awaiting_initialization"_msg : "share.assignment.epoch"_msg;
+  } else {
+    e.title = names.empty() ? "consumer.assignment.empty"_msg : "consumer.assignment.received"_msg;
+    e.because = "consumer.assignment.generation"_msg;
+    e.args.emplace_back(c.assignor);
+    if (const Broker* b = world.broker(c.coordinator))
+      if (auto group = b->groups.groups.find(c.group); group != b->groups.groups.end() && group->second.event.v > 0) e.cause = group->second.event;
+  }
   report(world, std::move(e));
 }
 

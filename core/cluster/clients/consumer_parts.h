@@ -47,6 +47,7 @@ void forget_membership(World& world, Consumer& c, bool member_too);
 bool send_leave(World& world, Consumer& c);
 bool revokes_any(const Consumer& c, const std::vector<TopicPartition>& assignment);
 bool take_share(Consumer& c, std::vector<TopicPartition> share);
+/// Reports the partitions that it is assigned, in a consumer group or a share group.
 void report_share(World& world, const Consumer& c);
 
 // --- consumer_heartbeat.cpp: group.protocol=consumer ---

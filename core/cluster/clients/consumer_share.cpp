@@ -29,18 +29,17 @@ void say(Consumer& c, TopicPartition tp, Offset at, Answer answer) {
   ++(answer == Answer::accept ? r.accepted : answer == Answer::release ? r.released : r.rejected);
 }
 
-/// The record that it worked on is done, and gaps behind it.
-void finish_one(Consumer& c) {
-  ShareReading::Held& held = c.reading.held.front();
-  const bool gap = std::binary_search(held.gaps.begin(), held.gaps.end(), held.next);
-  say(c, held.tp, held.next, gap ? Answer::gap : answer_of(c));
-  if (held.next == held.last) c.reading.held.erase(c.reading.held.begin());
-  else held.next = held.next + 1;
-}
-
 bool at_gap(const Consumer& c) {
   const ShareReading::Held& held = c.reading.held.front();
   return std::binary_search(held.gaps.begin(), held.gaps.end(), held.next);
+}
+
+/// The record that it worked on is done, and gaps behind it.
+void finish_one(Consumer& c) {
+  ShareReading::Held& held = c.reading.held.front();
+  say(c, held.tp, held.next, at_gap(c) ? Answer::gap : answer_of(c));
+  if (held.next == held.last) c.reading.held.erase(c.reading.held.begin());
+  else held.next = held.next + 1;
 }
 
 void work(World& world, Consumer& c) {
@@ -125,26 +124,6 @@ void leave_share_group(World& world, Consumer& c) {
   if (client::ready(world, c.net, c.coordinator)) beat(world, c, -1);
 }
 
-void take_partitions(World& world, Consumer& c, std::vector<TopicPartition> share) {
-  std::sort(share.begin(), share.end());
-  std::vector<std::string> names;
-  c.assigned.clear();
-  for (const TopicPartition tp : share) {
-    c.assigned.emplace_back().tp = tp;
-    names.push_back(world.meta.name_of(tp));
-  }
-  Event e;
-  e.kind = EventKind::group_member;
-  e.tone = EventTone::quiet;
-  e.client = c.index;
-  e.count = static_cast<std::int64_t>(names.size());
-  e.title = names.empty() ? "consumer.assignment.empty"_msg : "share.assignment.received"_msg;
-  e.because = names.empty() ? "share.assignment.awaiting_initialization"_msg : "share.assignment.epoch"_msg;
-  e.args = {c.name, fmt::format("{}", fmt::join(names, ", ")), std::to_string(c.reading.epoch), c.group};
-  e.cause = c.event;
-  report(world, std::move(e));
-}
-
 /// What stands in no record that a program would see: markers of transactions, and what compaction took.
 std::vector<Offset> gaps_in(const msg::ShareFetchAnswer::Part& part, const share::Acquired& a) {
   std::vector<Offset> out;
@@ -186,8 +165,10 @@ void on_share_heartbeat(World& world, Consumer& c, const msg::ShareHeartbeatAnsw
     c.reading.epoch = c.generation = answer.epoch;
     c.member = c.name;
     c.next_heartbeat = world.now() + answer.interval;
-    if (answer.assignment) take_partitions(world, c, *answer.assignment);
-    return;
+    if (!answer.assignment) return;
+    c.assigned.clear();
+    take_share(c, *answer.assignment);
+    return report_share(world, c);
   }
   remember_error(world, c, answer.error, answer.text);
   c.next_heartbeat = world.now() + backoff(c);

@@ -56,14 +56,10 @@ void report_error(World& world, Producer& p, std::int32_t partition, BrokerId br
   p.error_event = report(world, std::move(e));
 }
 
-bool is_next(const ProducerPartition& q, std::int32_t sequence) { return sequence == q.last_acked + 1; }
-
-// TransactionManager.canRetry for a gap in the sequences; true if the batch is sent again. `bump`: under a new epoch.
-bool retry_out_of_order(const ProducerPartition& q, const ProducerBatch& b, bool& bump) {
+// TransactionManager.canRetry for a gap in the sequences. The batch is always sent again; true if that needs a new epoch.
+bool gap_needs_epoch(const ProducerPartition& q, const ProducerBatch& b) {
   const std::int32_t sequence = b.sealed->base_sequence;
-  if (q.unresolved < 0 && (b.sequence_reset || !is_next(q, sequence))) return true;
-  bump = q.unresolved < 0 || q.unresolved == sequence;
-  return true;
+  return q.unresolved < 0 ? !b.sequence_reset && sequence == q.last_acked + 1 : q.unresolved == sequence;
 }
 
 // `text`: what a client prints; `why`: what the broker's own log says, for the event.
@@ -74,12 +70,9 @@ void refuse(World& world, Producer& p, std::int32_t partition, ProducerBatch bat
   const bool is_fenced = is_transactional(p) && (error == ErrorCode::INVALID_PRODUCER_EPOCH || error == ErrorCode::PRODUCER_FENCED);
   batch.last_error = error;
   batch.last_text = text;
-  bool bump = false;
-  bool again = is_retriable(error);
-  if (batch.has_sequence()) {
-    if (error == ErrorCode::OUT_OF_ORDER_SEQUENCE_NUMBER) again = retry_out_of_order(q, batch, bump);
-    if (error == ErrorCode::UNKNOWN_PRODUCER_ID) again = bump = true;
-  }
+  const bool gap = batch.has_sequence() && error == ErrorCode::OUT_OF_ORDER_SEQUENCE_NUMBER;
+  const bool bump = gap ? gap_needs_epoch(q, batch) : batch.has_sequence() && error == ErrorCode::UNKNOWN_PRODUCER_ID;
+  bool again = is_retriable(error) || gap || bump;
   again = again && expiry_of(batch) > world.now() && batch.attempts - 1 < batch.settings->retries;
   if (!again) {
     fail(world, p, partition, batch, error, text, why);
