@@ -7,6 +7,7 @@
 #include "core/api/settings.h"
 #include "core/base/printable.h"
 #include "ui/shared/text.h"
+#include "ui/shared/words.h"
 
 namespace hw::ui {
 namespace {
@@ -23,11 +24,7 @@ constexpr std::array<OptionalColumn, 4> kOptionalColumns{{{"Adding Replicas: ", 
                                                           {"Elr: ", &api::PartitionView::elr},
                                                           {"LastKnownElr: ", &api::PartitionView::last_known_elr}}};
 
-std::string listOf(const std::vector<BrokerId>& brokers) {
-  std::string out;
-  for (const BrokerId id : brokers) out += (out.empty() ? "" : ",") + std::to_string(id.v);
-  return out;
-}
+std::string listOf(const std::vector<BrokerId>& brokers) { return canvas::brokerList(brokers).toStdString(); }
 
 std::string leaderOf(const api::PartitionView& partition) {
   if (partition.leader == api::kUnknownBroker) return kUnknown;
@@ -37,9 +34,7 @@ std::string leaderOf(const api::PartitionView& partition) {
 std::string replicasOf(const api::PartitionView& partition) {
   // A replay without the assignment lists only the replicas that its logs mention.
   if (partition.preferred == api::kUnknownBroker) return kUnknown;
-  std::vector<BrokerId> brokers(partition.replicas.size());
-  std::ranges::transform(partition.replicas, brokers.begin(), &api::ReplicaView::broker);
-  return listOf(brokers);
+  return listOf(replicaBrokers(partition));
 }
 
 DescriptionLine headingOf(const api::TopicView& topic) {

@@ -8,20 +8,8 @@ namespace hw::ui {
 using text::qs;
 
 namespace {
-/// Zero is quiet: only a number that says something is loud.
-QVariant loudNumber(int role, std::int64_t n, Tone loud) {
-  if (role == Qt::DisplayRole) return text::number(n);
-  if (role == SortRole) return static_cast<qlonglong>(n);
-  if (role == ToneRole && n > 0) return tone(loud);
-  if (role == BoldRole) return n > 0;
-  if (role == DimRole) return n == 0;
-  return {};
-}
-QVariant plainNumber(int role, std::int64_t n) {
-  if (role == Qt::DisplayRole) return text::knownNumber(n);
-  if (role == SortRole) return static_cast<qlonglong>(n);
-  return {};
-}
+QVariant plainNumber(int role, std::int64_t n) { return role == Qt::DisplayRole ? QVariant(text::knownNumber(n)) : countCell(role, n); }
+
 }  // namespace
 
 // --- brokers ----------------------------------------------------------------------------------------------------------
@@ -52,7 +40,7 @@ QVariant BrokerModel::cell(int at, int column, int role) const {
     case id:
       if (role == BoldRole) return true;
       return role == Qt::DisplayRole || role == SortRole ? QVariant(b.id.v) : QVariant();
-    case rack: return role == Qt::DisplayRole ? QVariant(qs(b.rack)) : QVariant();
+    case rack: return textCell(role, b.rack);
     case state:
       if (role == Qt::DisplayRole) return text::state(b);
       return role == ToneRole ? tone(text::stateTone(b)) : QVariant();
@@ -62,7 +50,7 @@ QVariant BrokerModel::cell(int at, int column, int role) const {
     case leads: return plainNumber(role, b.leads);
     case preferred: return plainNumber(role, b.preferred);
     case replicas: return plainNumber(role, b.replicas);
-    case out_of_sync: return loudNumber(role, b.out_of_sync, Tone::notice);
+    case out_of_sync: return countCell(role, b.out_of_sync, Tone::notice);
     case lag:
     case disk: {
       const Duration d = column == lag ? b.lag : b.disk_delay;
@@ -71,11 +59,11 @@ QVariant BrokerModel::cell(int at, int column, int role) const {
       if (role == DimRole) return d.us == 0;
       return role == ToneRole && d.us > 0 ? tone(Tone::notice) : QVariant();
     }
-    case offline_if: return loudNumber(role, b.if_died.partitions_offline, Tone::trouble);
+    case offline_if: return countCell(role, b.if_died.partitions_offline, Tone::trouble);
     case lost_if:
       if (b.if_died.acked_at_risk > 0 && role == Qt::DisplayRole) return lossRangeText(b.if_died);
       if (role == Qt::ToolTipRole) return recordsAtRiskText(b.if_died.acked_only_there, b.if_died.acked_at_risk);
-      return loudNumber(role, b.if_died.acked_records_lost + b.if_died.acked_at_risk, Tone::loss);
+      return countCell(role, b.if_died.acked_records_lost + b.if_died.acked_at_risk, Tone::loss);
     default: return {};
   }
 }
@@ -121,9 +109,8 @@ QVariant PartitionModel::cell(int at, int column, int role) const {
   const auto* lead = findReplica(p, p.leader);
   switch (column) {
     case name:
-      if (role == BoldRole) return true;
       if (role == SortRole) return partitionKey(p.id);
-      return role == Qt::DisplayRole ? QVariant(qs(p.name)) : QVariant();
+      return textCell(role, p.name, true);
     case leader:
       if (role == Qt::DisplayRole) return text::broker(p.leader);
       if (role == SortRole) return p.leader.v;
@@ -131,12 +118,7 @@ QVariant PartitionModel::cell(int at, int column, int role) const {
       if (role == Qt::ToolTipRole && p.leader != p.preferred) return tr("The preferred leader is broker %1").arg(p.preferred.v);
       return {};
     case epoch: return plainNumber(role, p.leader_epoch.v);
-    case replicas: {
-      if (role != Qt::DisplayRole) return {};
-      std::vector<BrokerId> ids;
-      for (const auto& r : p.replicas) ids.push_back(r.broker);
-      return canvas::brokerList(ids);
-    }
+    case replicas: return role == Qt::DisplayRole ? QVariant(canvas::brokerList(replicaBrokers(p))) : QVariant();
     case isr:
       if (role == Qt::DisplayRole) return p.isr_known ? canvas::brokerList(p.isr) : tr("unknown");
       return role == ToneRole && p.under_replicated ? tone(Tone::notice) : QVariant();
@@ -151,7 +133,7 @@ QVariant PartitionModel::cell(int at, int column, int role) const {
     case would_lose:
       // Without a new leader, the loss depends on which replica returns first.
       if (p.heir_known && p.heir == kNoBroker && p.would_lose == 0 && role == Qt::DisplayRole) return tr("goes offline");
-      return p.heir_known ? loudNumber(role, p.would_lose, Tone::loss) : plainNumber(role, -1);
+      return p.heir_known ? countCell(role, p.would_lose, Tone::loss) : plainNumber(role, -1);
     default: return {};
   }
 }
@@ -185,17 +167,15 @@ QVariant TopicModel::cell(int at, int column, int role) const {
     return static_cast<std::int64_t>(std::count_if(t.partitions.begin(), t.partitions.end(), holds));
   };
   switch (column) {
-    case name:
-      if (role == BoldRole) return true;
-      return role == Qt::DisplayRole ? QVariant(qs(t.name)) : QVariant();
+    case name: return textCell(role, t.name, true);
     case partitions: return plainNumber(role, static_cast<std::int64_t>(t.partitions.size()));
     case replication: return plainNumber(role, t.replication_factor);
     case min_isr: return plainNumber(role, t.partitions.empty() ? 1 : t.partitions.front()->min_isr);
     case unclean:
       if (role == Qt::DisplayRole) return !t.unclean_known ? tr("unknown") : t.unclean_enabled ? tr("on") : tr("off");
       return role == ToneRole && t.unclean_enabled ? tone(Tone::notice) : QVariant();
-    case under_replicated: return loudNumber(role, count([](const auto& p) { return p->under_replicated; }), Tone::notice);
-    case offline: return loudNumber(role, count([](const auto& p) { return p->leader == kNoBroker; }), Tone::loss);
+    case under_replicated: return countCell(role, count([](const auto& p) { return p->under_replicated; }), Tone::notice);
+    case offline: return countCell(role, count([](const auto& p) { return p->leader == kNoBroker; }), Tone::loss);
     case settings: {
       if (role != Qt::DisplayRole) return {};
       QStringList all;

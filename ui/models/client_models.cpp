@@ -9,17 +9,8 @@ namespace hw::ui {
 using text::qs;
 
 namespace {
-QVariant count(int role, std::int64_t n, Tone loud = Tone::text) {
-  if (role == Qt::DisplayRole) return text::number(n);
-  if (role == SortRole) return static_cast<qlonglong>(n);
-  if (loud == Tone::text) return {};
-  if (role == ToneRole && n > 0) return tone(loud);
-  if (role == BoldRole) return n > 0;
-  if (role == DimRole) return n == 0;
-  return {};
-}
-QVariant lagCell(int role, std::int64_t lag, bool known) { return role == Qt::DisplayRole ? QVariant(lagText(text::number(lag), lag, known)) : count(role, lag); }
-QVariant plain(int role, const std::string& s) { return role == Qt::DisplayRole ? QVariant(qs(s)) : QVariant(); }
+QVariant lagCell(int role, std::int64_t lag, bool known) { return role == Qt::DisplayRole ? QVariant(lagText(text::number(lag), lag, known)) : countCell(role, lag); }
+
 }  // namespace
 
 // --- groups -----------------------------------------------------------------------------------------------------------
@@ -50,24 +41,24 @@ QVariant GroupModel::cell(int at, int column, int role) const {
   const auto& g = row(at);
   if (role == SubjectRole) return qs(g.id);
   switch (column) {
-    case id: return role == BoldRole ? QVariant(true) : plain(role, g.id);
-    case type: return plain(role, g.type);
+    case id: return textCell(role, g.id, true);
+    case type: return textCell(role, g.type);
     case state:
       if (role == Qt::ToolTipRole) return coreSaid(g.stuck);
       if (role == Qt::DisplayRole && !g.stuck.empty()) return g.state.empty() ? tr("No coordinator") : tr("%1, stuck").arg(qs(g.state));
       if (role == ToneRole && !g.stuck.empty()) return tone(Tone::trouble);
       if (role == ToneRole) return tone(g.standing == api::GroupState::stable ? Tone::good : g.standing == api::GroupState::empty ? Tone::text_dim : Tone::notice);
-      return plain(role, g.state);
-    case assignor: return plain(role, g.assignor);
-    case members: return count(role, g.members);
-    case generation: return count(role, g.generation);
+      return textCell(role, g.state);
+    case assignor: return textCell(role, g.assignor);
+    case members: return countCell(role, g.members);
+    case generation: return countCell(role, g.generation);
     case coordinator:
       if (role == Qt::DisplayRole) return text::broker(BrokerId{g.coordinator});
       if (role == SortRole) return g.coordinator;
       if (role == Qt::ToolTipRole && g.offsets_partition >= 0) return tr("Leader of __consumer_offsets-%1").arg(g.offsets_partition);
       return role == ToneRole && g.coordinator < 0 ? tone(Tone::trouble) : QVariant();
     case lag: return lagCell(role, g.lag, g.lag_known);
-    case held: return g.type == "share" ? count(role, g.held) : QVariant();
+    case held: return g.type == "share" ? countCell(role, g.held) : QVariant();
     default: return {};
   }
 }
@@ -101,8 +92,8 @@ QVariant MemberModel::cell(int at, int column, int role) const {
   if (role == SubjectRole) return c.index;
   if (role == DimRole && !c.running) return true;
   switch (column) {
-    case name: return role == BoldRole ? QVariant(c.running) : plain(role, c.name);
-    case group: return plain(role, c.group);
+    case name: return role == BoldRole ? QVariant(c.running) : textCell(role, c.name);
+    case group: return textCell(role, c.group);
     case state:
       if (role == ToneRole && c.running && c.state.id() != "consumer.state.stable"_msg) return tone(Tone::notice);
       return role == Qt::DisplayRole ? QVariant(coreSaid(c.state)) : QVariant();
@@ -110,11 +101,11 @@ QVariant MemberModel::cell(int at, int column, int role) const {
       if (role == SortRole) return c.count;
       if (role == Qt::ToolTipRole) return qs(c.partitions);
       if (role == Qt::DisplayRole && c.partitions.empty()) return c.running ? tr("none: idle") : QString();
-      return plain(role, c.partitions);
-    case read: return count(role, c.read);
+      return textCell(role, c.partitions);
+    case read: return countCell(role, c.read);
     case lag: return c.share ? QVariant() : lagCell(role, c.lag, c.lag_known);
-    case held: return c.share ? count(role, c.held) : QVariant();
-    case error: return role == ToneRole ? tone(Tone::trouble) : plain(role, c.error);
+    case held: return c.share ? countCell(role, c.held) : QVariant();
+    case error: return role == ToneRole ? tone(Tone::trouble) : textCell(role, c.error);
     default: return {};
   }
 }
@@ -160,23 +151,23 @@ QVariant LedgerModel::cell(int at, int column, int role) const {
       if (role == BoldRole) return p.running;
       if (role == DimRole) return !p.running;
       if (role == Qt::ToolTipRole && !p.running) return tr("The producer is stopped. Its delivery report is kept.");
-      return plain(role, p.name);
-    case topic: return plain(role, p.topic);
-    case acks: return plain(role, p.acks);
-    case sent: return count(role, p.sent);
-    case in_flight: return count(role, p.in_flight);
-    case acked: return count(role, p.acked);
-    case failed: return count(role, p.failed, Tone::trouble);
-    case lost: return count(role, p.lost, Tone::loss);
-    case kept: return count(role, p.kept, Tone::notice);
-    case duplicated: return p.duplicated >= 0 ? count(role, p.duplicated, Tone::notice) : plain(role, std::string("?"));
+      return textCell(role, p.name);
+    case topic: return textCell(role, p.topic);
+    case acks: return textCell(role, p.acks);
+    case sent: return countCell(role, p.sent);
+    case in_flight: return countCell(role, p.in_flight);
+    case acked: return countCell(role, p.acked);
+    case failed: return countCell(role, p.failed, Tone::trouble);
+    case lost: return countCell(role, p.lost, Tone::loss);
+    case kept: return countCell(role, p.kept, Tone::notice);
+    case duplicated: return p.duplicated >= 0 ? countCell(role, p.duplicated, Tone::notice) : textCell(role, "?");
     case out_of_order:
-      if (p.out_of_order >= 0) return count(role, p.out_of_order, Tone::notice);
+      if (p.out_of_order >= 0) return countCell(role, p.out_of_order, Tone::notice);
       if (role == Qt::ToolTipRole) return tr("Unknown: this producer's records have no sequence numbers (enable.idempotence=false)");
-      return plain(role, std::string("?"));
-    case unconfirmed: return count(role, p.unconfirmed);
-    case unconfirmed_lost: return count(role, p.unconfirmed_lost, Tone::loss);
-    case error: return role == ToneRole ? tone(Tone::trouble) : plain(role, p.error);
+      return textCell(role, "?");
+    case unconfirmed: return countCell(role, p.unconfirmed);
+    case unconfirmed_lost: return countCell(role, p.unconfirmed_lost, Tone::loss);
+    case error: return role == ToneRole ? tone(Tone::trouble) : textCell(role, p.error);
     default: return {};
   }
 }
@@ -201,10 +192,10 @@ QVariant ProcessingModel::cell(int at, int column, int role) const {
   const ProcessingRow& counts = row(at);
   if (role == SubjectRole) return qs(counts.group);
   switch (column) {
-    case group: return role == BoldRole ? QVariant(true) : plain(role, counts.group);
-    case once: return count(role, counts.once);
-    case twice: return count(role, counts.twice, Tone::notice);
-    case skipped: return count(role, counts.skipped, Tone::loss);
+    case group: return textCell(role, counts.group, true);
+    case once: return countCell(role, counts.once);
+    case twice: return countCell(role, counts.twice, Tone::notice);
+    case skipped: return countCell(role, counts.skipped, Tone::loss);
     default: return {};
   }
 }
@@ -227,7 +218,6 @@ void LostModel::apply(const api::Snapshot& snapshot) {
     for (const auto& l : p.lost) {
       LostRow r;
       r.producer = p.name;
-      r.producer_index = p.index.v;
       r.partition = l.partition_name;
       r.where = l.partition;
       r.first = l.first.v;
@@ -251,14 +241,14 @@ QVariant LostModel::cell(int at, int column, int role) const {
   const auto& l = row(at);
   if (role == SubjectRole) return static_cast<qlonglong>(l.election);
   switch (column) {
-    case producer: return role == BoldRole ? QVariant(true) : plain(role, l.producer);
-    case partition: return plain(role, l.partition);
-    case count: return ui::count(role, l.count, Tone::loss);
+    case producer: return textCell(role, l.producer, true);
+    case partition: return textCell(role, l.partition);
+    case count: return countCell(role, l.count, Tone::loss);
     case offsets:
       if (role == SortRole) return static_cast<qlonglong>(l.first);
       if (role != Qt::DisplayRole) return {};
       return l.count == 1 ? QString::number(l.first) : QStringLiteral("%1–%2").arg(l.first).arg(l.first + l.count - 1);
-    case epoch: return ui::count(role, l.epoch);
+    case epoch: return countCell(role, l.epoch);
     case acked_by:
       if (role == Qt::DisplayRole) return l.acked_by < 0 ? QString() : tr("broker %1").arg(l.acked_by);
       return role == SortRole ? QVariant(l.acked_by) : QVariant();

@@ -136,7 +136,6 @@ class LedgerModel : public KeyedModel<int, LedgerRow> {
 /// One row a run of records that were acknowledged and then lost. SubjectRole: the election's event number (qint64).
 struct LostRow {
   std::string key, producer, partition;
-  int producer_index = -1;
   TopicPartition where;
   std::int64_t first = 0, count = 0, election = 0;
   int epoch = 0, acked_by = -1;

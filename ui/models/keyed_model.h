@@ -23,6 +23,11 @@ enum TableRole {
 /// For ToneRole.
 inline QVariant tone(Tone t) { return static_cast<int>(t); }
 
+/// A cell with a text; `bold` for the one that names its row.
+QVariant textCell(int role, const std::string& text, bool bold = false);
+/// A cell with a count. With a `loud` tone, zero is quiet: only a number that says something is loud.
+QVariant countCell(int role, std::int64_t n, Tone loud = Tone::text);
+
 /// One column: its heading, what it means in a sentence, and whether it holds numbers (right-aligned).
 struct Column {
   QString title;

@@ -2,8 +2,24 @@
 
 #include "ui/language/language.h"
 #include "ui/models/keyed_model.h"
+#include "ui/shared/text.h"
 
 namespace hw::ui {
+
+QVariant textCell(int role, const std::string& text, bool bold) {
+  if (role == BoldRole && bold) return true;
+  return role == Qt::DisplayRole ? QVariant(QString::fromStdString(text)) : QVariant();
+}
+
+QVariant countCell(int role, std::int64_t n, Tone loud) {
+  if (role == Qt::DisplayRole) return text::number(n);
+  if (role == SortRole) return static_cast<qlonglong>(n);
+  if (loud == Tone::text) return {};
+  if (role == ToneRole && n > 0) return tone(loud);
+  if (role == BoldRole) return n > 0;
+  if (role == DimRole) return n == 0;
+  return {};
+}
 
 void TableModel::setColumns(std::function<std::vector<Column>()> columns) {
   inEveryLanguage(this, [this, columns = std::move(columns)] {

@@ -16,12 +16,7 @@ namespace {
 
 QVariant loud(int role, std::int64_t n, Tone tone, bool known) {
   if (!known) return role == Qt::DisplayRole ? QVariant(QStringLiteral("–")) : role == DimRole ? QVariant(true) : QVariant();
-  if (role == Qt::DisplayRole) return text::number(n);
-  if (role == SortRole) return static_cast<qlonglong>(n);
-  if (role == ToneRole && n > 0) return static_cast<int>(tone);
-  if (role == BoldRole) return n > 0;
-  if (role == DimRole) return n == 0;
-  return {};
+  return countCell(role, n, tone);
 }
 
 /// An offline partition loses nothing until another replica is elected, so a plain zero would reassure.
@@ -134,7 +129,7 @@ void IfDiedPartitionModel::show(const api::IfDiedRow* row) {
 QVariant IfDiedPartitionModel::cell(int at, int column, int role) const {
   const auto& r = row(at);
   if (role == SubjectRole) return partitionKey(r.id);
-  if (column == name) return role == BoldRole ? QVariant(true) : role == Qt::DisplayRole ? QVariant(qs(r.name)) : QVariant();
+  if (column == name) return textCell(role, r.name, true);
   const auto& p = column == clean ? r.clean : r.unclean;
   const bool at_risk = column == unclean && r.possible_loss;
   if (role == ToneRole) return static_cast<int>(p.lost > 0 || p.offline || at_risk ? Tone::loss : p.under_min_isr ? Tone::notice : Tone::text_dim);

@@ -164,8 +164,7 @@ class PartitionPage : public InspectorPage {
     topic_ = t->name;
     full_ = p->name;
     setTitle(text::qs(p->name));
-    std::vector<BrokerId> replicas;
-    for (const auto& r : p->replicas) replicas.push_back(r.broker);
+    const std::vector<BrokerId> replicas = replicaBrokers(*p);
     form_->set(tr("state"), text::trouble(*p), text::troubleTone(*p));
     form_->set(tr("leader"), text::broker(p->leader), p->leader == kNoBroker ? Tone::loss : Tone::leader);
     form_->set(tr("preferred"), text::broker(p->preferred), p->leader == p->preferred ? Tone::text : Tone::notice);
