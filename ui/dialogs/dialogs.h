@@ -39,9 +39,6 @@ class CommandDialog : public QDialog {
  public slots:
   void send();
 
- signals:
-  void sent(const hw::Command& command, quint64 id);
-
  protected:
   /// A sentence when the fields cannot make a command.
   virtual QString problem() const { return {}; }

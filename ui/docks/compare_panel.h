@@ -24,7 +24,6 @@ class ComparePanel : public LivePanel {
   QComboBox* accident() const { return accident_; }
   /// "acks=0,1,all min.insync.replicas=1,2,3"
   QLineEdit* vary() const { return vary_; }
-  QSpinBox* seeds() const { return seeds_; }
   QPushButton* button() const { return run_; }
   QTableView* table() const { return table_; }
   CompareModel* model() const { return model_; }

@@ -191,11 +191,6 @@ void EventsPanel::addDropped(qint64 count) {
   dropped_label_->setText(said.arg(text::number(dropped_)));
 }
 
-void EventsPanel::follow() {
-  following_ = true;
-  table_->scrollToBottom();
-}
-
 void EventsPanel::showEvent(QShowEvent* event) {
   QWidget::showEvent(event);
   if (following_) table_->scrollToBottom();

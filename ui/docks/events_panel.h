@@ -24,8 +24,6 @@ class EventsPanel : public QWidget {
   void showMoment(EventSeq newest, bool live);
   void reveal(EventSeq seq);
   void addDropped(qint64 count);
-  /// To the newest event.
-  void follow();
 
  signals:
   void eventPicked(hw::EventSeq seq);

@@ -22,7 +22,6 @@ class TablesView : public QWidget {
   void apply(const std::shared_ptr<const api::Snapshot>& snapshot);
   void share(Selected& selected);
   void setShowInternal(bool on);
-  BrokersPanel& brokers() { return *brokers_; }
   PartitionsPanel& partitions() { return *partitions_; }
   QPushButton* allButton() { return all_; }
 

@@ -31,7 +31,6 @@ class LessonPage : public QWidget {
   QWidget* focusTarget() const;
 
   QPushButton* nextButton() const { return next_; }
-  QPushButton* backButton() const { return back_; }
   QPushButton* exploreButton() const { return explore_; }
   QPushButton* leaveButton() const { return leave_; }
   const std::vector<ChoiceButton*>& choices() const { return choices_; }

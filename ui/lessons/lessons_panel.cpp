@@ -115,8 +115,6 @@ LessonsPanel::LessonsPanel(HostBridge& bridge, QWidget* parent, QSettings* setti
   });
 }
 
-LessonsPanel::~LessonsPanel() = default;
-
 void LessonsPanel::restyle() {
   setMinimumWidth(scaled(320));  // the longest name of a setting
   page_->restyle();

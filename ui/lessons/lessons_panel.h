@@ -27,7 +27,6 @@ class LessonsPanel : public QWidget {
  public:
   /// `settings` keep which lessons were gone through; may be null.
   explicit LessonsPanel(HostBridge& bridge, QWidget* parent = nullptr, QSettings* settings = nullptr);
-  ~LessonsPanel() override;
   /// Opens a file of a person. False, with the sentence in `error`.
   bool openFile(const QString& path, QString* error);
   /// By its place in the library.

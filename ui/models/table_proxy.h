@@ -31,7 +31,6 @@ class EventProxy : public TableProxy {
  public:
   using TableProxy::TableProxy;
   void setHidden(EventKind kind, bool hidden);
-  bool isHidden(EventKind kind) const { return hidden_.contains(static_cast<int>(kind)); }
   void setHideQuiet(bool hide);
   /// Leaves out events about partitions of these topics: fifty lines about __consumer_offsets would bury the one that matters.
   void setHiddenTopics(const QSet<int>& topics);

@@ -51,9 +51,6 @@ void paintApp(QPainter& p, const QColor& color) {
 
 void paintStroked(QPainter& p, Sign which) {
   switch (which) {
-    case Sign::menu:
-      for (const double y : {4.0, 8.0, 12.0}) p.drawLine(QPointF(2.5, y), QPointF(13.5, y));
-      break;
     case Sign::copy:
       p.drawRoundedRect(QRectF(5.5, 5.5, 8, 8), 1.4, 1.4);
       p.drawPolyline(QPolygonF({{3.8, 10.5}, {2.5, 10.5}, {2.5, 2.5}, {10.5, 2.5}, {10.5, 3.8}}));
@@ -73,12 +70,6 @@ void paintStroked(QPainter& p, Sign which) {
       p.drawPolyline(QPolygonF({at(6.2, 3), at(3, 6), at(6.2, 9)}));
       break;
     }
-    case Sign::accident: p.drawPolygon(QPolygonF({{9.4, 1.8}, {3.6, 9.2}, {7.4, 9.2}, {6.6, 14.2}, {12.4, 6.8}, {8.6, 6.8}})); break;
-    case Sign::stops:
-      p.drawPolygon(QPolygonF({{5.4, 1.8}, {10.6, 1.8}, {14.2, 5.4}, {14.2, 10.6}, {10.6, 14.2}, {5.4, 14.2}, {1.8, 10.6}, {1.8, 5.4}}));
-      p.drawLine(QPointF(8, 4.8), QPointF(8, 8.6));
-      p.drawLine(QPointF(8, 11.2), QPointF(8, 11.3));
-      break;
     case Sign::close:
       p.drawLine(QPointF(4, 4), QPointF(12, 12));
       p.drawLine(QPointF(12, 4), QPointF(4, 12));
@@ -103,28 +94,9 @@ void paintStroked(QPainter& p, Sign which) {
       break;
     }
     case Sign::done: p.drawPolyline(QPolygonF({{2.5, 8.6}, {6.4, 12.6}, {13.6, 3.6}})); break;
-    case Sign::below_isr:
-      p.drawLine(QPointF(2, 6), QPointF(14, 6));
-      p.drawPolyline(QPolygonF({{4.8, 10}, {8, 13.4}, {11.2, 10}}));
-      p.drawLine(QPointF(8, 2.4), QPointF(8, 13));
-      break;
-    case Sign::kill_leader:
-      p.drawPolygon(QPolygonF({{2.4, 5}, {5, 7.4}, {8, 3.2}, {11, 7.4}, {13.6, 5}, {12.6, 12}, {3.4, 12}}));
-      p.drawLine(QPointF(2, 14.4), QPointF(14, 1.8));
-      break;
-    case Sign::bring_back: {
-      QPainterPath arc;
-      arc.arcMoveTo(QRectF(3, 3, 10, 10), 60);
-      arc.arcTo(QRectF(3, 3, 10, 10), 60, 300);
-      p.drawPath(arc);
-      p.drawPolyline(QPolygonF({{13.6, 3.2}, {12.6, 6.6}, {9.4, 5.6}}));
-      break;
-    }
     default: break;
   }
 }
-
-}  // namespace
 
 void paintSign(QPainter& painter, const QRectF& rect, Sign which, const QColor& color) {
   painter.save();
@@ -156,6 +128,8 @@ void paintSign(QPainter& painter, const QRectF& rect, Sign which, const QColor& 
   }
   painter.restore();
 }
+
+}  // namespace
 
 QIcon drawnIcon(std::function<void(QPainter&, const QRectF&, const QColor&)> draw, Tone tone) { return QIcon(new Engine(std::move(draw), tone)); }
 

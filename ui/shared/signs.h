@@ -13,14 +13,13 @@ class QToolButton;
 
 namespace hw::ui {
 
-enum class Sign { app, play, pause, step, reverse, step_back, undo, redo, menu, copy, search, close, detach, add, below_isr, kill_leader, bring_back, accident, stops, filter, untouched, half, done };
+enum class Sign { app, play, pause, step, reverse, step_back, undo, redo, copy, search, close, detach, add, filter, untouched, half, done };
 
 /// A vector icon of whatever is drawn into that square, in that colour. `tone` is its colour when enabled; disabled it is dim.
 QIcon drawnIcon(std::function<void(QPainter&, const QRectF&, const QColor&)> draw, Tone tone);
 QIcon signIcon(Sign which, Tone tone = Tone::text);
 /// A button of a bar that shows it; reached by Tab.
 QToolButton* signButton(Sign which, QWidget* parent, Tone tone = Tone::text);
-void paintSign(QPainter& painter, const QRectF& rect, Sign which, const QColor& color);
 
 /// The sign of an event: shape by tone (and a crown for elections), so that colour is never the only sign.
 void paintEventGlyph(QPainter& painter, const QRectF& rect, EventKind kind, EventTone tone);

@@ -111,12 +111,10 @@ QWidget[role="ground"], QScrollArea[role="ground"], QScrollArea[role="ground"] >
 QWidget[role="card"] { background: @panel; border: 1px solid @panel_border; border-radius: #6#; }
 QFrame[role="alarm"] { background: @loss_fill; border: 1px solid @loss; border-radius: #6#; }
 QFrame[role="line"] { background: @panel_border; border: none; max-height: 1px; }
-QFrame[role="upright"] { background: @panel_border; border: none; max-width: 1px; }
 QLabel { background: transparent; color: @text; }
 QLabel[role="name"] { font-size: #17#; font-weight: 700; }
 QLabel[role="title"] { font-size: #15#; font-weight: 700; }
 QLabel[role="section"] { color: @text_dim; font-weight: 700; padding-top: #6#; }
-QLabel[role="outcome"] { font-size: #19#; font-weight: 700; }
 QLabel[role="dim"] { color: @text_dim; }
 QLabel[role="small"] { color: @text_dim; font-size: #11#; }
 QLabel[role="error"] { color: @trouble; }
@@ -125,7 +123,6 @@ QLabel[role="turn"] { font-size: #15#; font-weight: 700; background: @accent_sof
 QLabel[role="question"] { font-size: #14#; font-weight: 700; }
 QProgressBar { background: @panel_border; border: none; border-radius: #2#; }
 QProgressBar::chunk { background: @accent; border-radius: #2#; }
-QLabel[role="chip"] { background: @accent_soft; color: @text; border-radius: #5#; padding: #3# #8#; }
 )";
 
 constexpr const char* kDocks = R"(
@@ -218,7 +215,6 @@ QLineEdit:focus, QSpinBox:focus, QDoubleSpinBox:focus, QComboBox:focus { border-
 QLineEdit:disabled, QSpinBox:disabled, QDoubleSpinBox:disabled, QComboBox:disabled { color: @text_dim; border-style: dashed; }
 QLineEdit[role="filter"] { background: @window; border-color: transparent; }
 QLineEdit[role="filter"]:focus { border-color: @focus; }
-QLineEdit[bad="true"] { border-color: @trouble; }
 QSpinBox::up-button, QSpinBox::down-button { border: none; width: #20#; }
 QSpinBox::up-arrow { image: url(@img_up); width: #9#; height: #9#; }
 QSpinBox::down-arrow { image: url(@img_down); width: #9#; height: #9#; }
@@ -266,16 +262,13 @@ static QString menusFor(const StyleOptions& options) {
                         "QMenu::separator { margin-top: %2px; margin-bottom: %2px; }\n").arg(std::lround(font)).arg(padding);
 }
 
-QString styleSheet(const StyleOptions& options) {
-  const double before = g_scale;
-  g_scale = options.scale;
+static QString styleSheet(const StyleOptions& options) {
   QString out = fill(QLatin1String(kFrame) + QLatin1String(kDocks) + QLatin1String(kControls)) + menusFor(options);
   if (options.large_prose)
     out += fill(QStringLiteral(R"(QLabel[role="lesson"], QLabel[role="question"], QLabel[role="turn"], QWidget[role="caption"] QLabel, QPushButton[role="next"], hw--ui--MapPicture { font-size: #16#; }
 QWidget[role="caption"] QLabel[role="headline"] { font-size: #22#; })"));
   for (int i = 0; i <= static_cast<int>(Tone::differs); ++i)
     out += QStringLiteral("QLabel[tone=\"%1\"] { color: %2; }\n").arg(i).arg(Theme::instance().color(static_cast<Tone>(i)).name());
-  g_scale = before;
   return out;
 }
 

@@ -16,7 +16,6 @@ struct StyleOptions {
   bool large_prose = false;
 };
 
-QString styleSheet(const StyleOptions& options);
 /// Font, palette and style sheet of the whole program; call again when the theme or the size changes.
 void applyStyle(QApplication& app, const StyleOptions& options);
 /// Pixels of a length that grows with the text; `base` at scale 1.

@@ -203,11 +203,6 @@ void Actions::run(const Action& row) {
   update();
 }
 
-QString Actions::whyNot(std::string_view id) const {
-  const auto row = std::find_if(rows_.begin(), rows_.end(), [&](const Action& a) { return a.id == id; });
-  return row == rows_.end() ? QString() : whyNot(*row);
-}
-
 QString Actions::whyNot(const Command& command) const { return text::reason(api::can_do(parts_.bridge.current()->source.get(), command)); }
 
 QString Actions::whyNot(const Action& row) const {

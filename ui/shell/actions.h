@@ -143,7 +143,6 @@ class Actions : public QObject {
 
   void add(Action row);
   void run(const Action& row);
-  QString whyNot(std::string_view id) const;
   QString whyNot(const Action& row) const;
   /// Of a real cluster.
   QString whyNot(const Command& command) const;

@@ -119,7 +119,6 @@ void SourceBar::say(const api::Snapshot& s) {
   for (const Text& one : source.untold) untold << coreSaid(one);
   untold << tr("%1 requests per minute").arg(source.requests_per_minute);
   state_->setToolTip(untold.join(QLatin1Char('\n')));
-  setProperty("trouble", !source.trouble.empty());
   QPalette palette = state_->palette();
   palette.setColor(QPalette::WindowText, Theme::instance().color(!source.trouble.empty() ? Tone::loss : source.unlocked ? Tone::trouble : Tone::text));
   state_->setPalette(palette);

@@ -27,8 +27,6 @@ class Views : public QObject {
 
   View shown() const { return shown_; }
   TablesView& tables() { return *tables_; }
-  /// The widget that holds all views.
-  QStackedWidget& widget() { return stack_; }
   void choose(View view);
   void toggle() { choose(shown_ == View::map ? View::matrix : View::map); }
   void toggleTables();

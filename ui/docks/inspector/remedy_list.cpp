@@ -25,9 +25,8 @@ QString inWords(const std::vector<api::Coming::Phrase>& phrases) {
 
 RemedyList::RemedyList(QWidget* parent) : QWidget(parent) {
   box_ = flushColumn(this, scaled(3));
-  head_ = wrappingLabel(tr("Suggested fixes (simulated)"), "section", this);
+  box_->addWidget(wrappingLabel(tr("Suggested fixes (simulated)"), "section", this));
   none_ = wrappingLabel(tr("None of the simulated fixes helps."), "small", this);
-  box_->addWidget(head_);
   box_->addWidget(none_);
   hide();
 }
@@ -39,10 +38,10 @@ std::vector<QPushButton*> RemedyList::buttons() const {
 }
 
 void RemedyList::apply(const api::Snapshot& s) {
-  any_ = s.remedies != nullptr && s.remedies->done;
+  const bool done = s.remedies != nullptr && s.remedies->done;
   std::vector<api::Remedy> next;
-  if (any_) next.assign(s.remedies->found.begin(), s.remedies->found.begin() + static_cast<std::ptrdiff_t>(std::min(kMost, s.remedies->found.size())));
-  setVisible(any_);
+  if (done) next.assign(s.remedies->found.begin(), s.remedies->found.begin() + static_cast<std::ptrdiff_t>(std::min(kMost, s.remedies->found.size())));
+  setVisible(done);
   none_->setVisible(next.empty());
   if (next == shown_) return;
   shown_ = std::move(next);

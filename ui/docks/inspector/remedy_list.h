@@ -32,10 +32,9 @@ class RemedyList : public QWidget {
     QLabel* tried;
   };
   QVBoxLayout* box_;
-  QLabel *head_, *none_;
+  QLabel* none_;
   std::vector<Row> rows_;
   std::vector<api::Remedy> shown_;
-  bool any_ = false;
 };
 
 }  // namespace hw::ui
