@@ -37,12 +37,6 @@ class BrokerBar::Button : public QAbstractButton {
     setAttribute(Qt::WA_Hover);
   }
 
-  cmd::BrokerAction command() const {
-    using Verb = cmd::BrokerVerb;
-    const Verb power = control.kind == ControlKind::pause ? Verb::resume : control.on ? Verb::stop : Verb::start;
-    return {control.kind == ControlKind::kill ? Verb::kill : power, control.target.broker};
-  }
-
   canvas::Control control;
 
  protected:
@@ -109,7 +103,8 @@ BrokerBar::BrokerBar(QWidget* parent)
   setTabOrder(power_, kill_);
   setTabOrder(kill_, lag_);
   for (Button* button : {power_, kill_})
-    connect(button, &QAbstractButton::clicked, this, [this, button] { emit commandRequested(button->command()); });
+    connect(button, &QAbstractButton::clicked, this,
+            [this, button] { emit commandRequested(canvas::brokerAction(button->control)); });
   lag_held_.setSingleShot(true);
   lag_held_.setInterval(500);
   // display() replaces these names with ones that include the broker.
@@ -173,7 +168,8 @@ void BrokerBar::display(std::shared_ptr<const api::Snapshot> snapshot, BrokerId 
                   .target = Selection::ofBroker(broker),
                   .why = api::can_do(snapshot_->source.get(), cmd::LagBroker{broker, {}})};
   for (Button* button : {power_, kill_}) {
-    if (const api::WhyNot why = api::can_do(snapshot_->source.get(), button->command()); why != api::WhyNot::possible)
+    if (const api::WhyNot why = api::can_do(snapshot_->source.get(), canvas::brokerAction(button->control));
+        why != api::WhyNot::possible)
       button->control.why = why;
     describe(button, button->control);
   }

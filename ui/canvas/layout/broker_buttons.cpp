@@ -44,6 +44,12 @@ std::vector<Control> brokerButtonControls(const api::BrokerView& broker, const B
           brokerButton(broker, ControlKind::kill, buttons.kill)};
 }
 
+cmd::BrokerAction brokerAction(const Control& button) {
+  using Verb = cmd::BrokerVerb;
+  const Verb power = button.kind == ControlKind::pause ? Verb::resume : button.on ? Verb::stop : Verb::start;
+  return {button.kind == ControlKind::kill ? Verb::kill : power, button.target.broker};
+}
+
 QString brokerButtonWord(const Control& button) {
   if (isRackControl(button)) return rackButtonWord(button);
   if (button.kind == ControlKind::kill) return CanvasText::tr("Kill");

@@ -4,6 +4,7 @@
 #include <QRectF>
 #include <vector>
 
+#include "core/api/command.h"
 #include "ui/canvas/layout/control.h"
 #include "ui/canvas/layout/fonts.h"
 
@@ -23,6 +24,8 @@ double brokerButtonsWidth(const api::BrokerView& broker, const Fonts& fonts);
 BrokerButtons placeBrokerButtons(const api::BrokerView& broker, const QRectF& room, const Fonts& fonts);
 /// The buttons that are shown, from left to right.
 std::vector<Control> brokerButtonControls(const api::BrokerView& broker, const BrokerButtons& buttons);
+/// What a click on the button does.
+cmd::BrokerAction brokerAction(const Control& button);
 /// The label of a button.
 QString brokerButtonWord(const Control& button);
 

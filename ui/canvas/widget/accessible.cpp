@@ -1,4 +1,4 @@
-#include "ui/canvas/widget/accessible.h"
+// Lets screen readers see the controls that the canvas paints. GUI thread.
 
 #include <QAccessible>
 #include <QAccessibleWidget>
@@ -7,6 +7,7 @@
 #include <map>
 
 #include "ui/canvas/widget/canvas_impl.h"
+#include "ui/canvas/widget/cluster_canvas.h"
 
 namespace hw::ui {
 
@@ -17,15 +18,15 @@ using canvas::ControlKind;
 /// sight or not.
 class CanvasAccessible : public QAccessibleWidget, public QAccessibleTableInterface {
  public:
-  CanvasAccessible(QWidget* widget, CanvasImpl& canvas) : QAccessibleWidget(widget, QAccessible::Pane), widget_(widget), canvas_(canvas) {}
+  explicit CanvasAccessible(ClusterCanvas* widget) : QAccessibleWidget(widget, QAccessible::Pane), widget_(widget), canvas_(*widget->d_) {}
   void* interface_cast(QAccessible::InterfaceType t) override {
     if (t == QAccessible::TableInterface && rowCount() > 0) return static_cast<QAccessibleTableInterface*>(this);
     return QAccessibleWidget::interface_cast(t);
   }
   ~CanvasAccessible() override;
-  int childCount() const override { return static_cast<int>(canvas_.ids().size()); }
+  int childCount() const override { return static_cast<int>(widget_->controlIds().size()); }
   QAccessibleInterface* child(int index) const override {
-    const QStringList ids = canvas_.ids();
+    const QStringList ids = widget_->controlIds();
     return index >= 0 && index < ids.size() ? childFor(ids[index]) : nullptr;
   }
   int indexOfChild(const QAccessibleInterface* child) const override;
@@ -72,22 +73,18 @@ class CanvasAccessible : public QAccessibleWidget, public QAccessibleTableInterf
       if (row.partition >= 0) out.push_back(canvas::partitionOf(*canvas_.snapshot, row));
     return out;
   }
-  QWidget* shown() const { return widget_; }
+  ClusterCanvas* shown() const { return widget_; }
   CanvasImpl& canvas() const { return canvas_; }
-  const Control* control(const QString& id) const {
-    canvas_.ensure();
-    return canvas_.scene.find(id);
-  }
   void setFocus(const QString& id) {
     widget_->setFocus(Qt::OtherFocusReason);
-    canvas_.focus(id);
+    widget_->focusControl(id);
   }
 
  private:
   static std::size_t at(int i) { return static_cast<std::size_t>(i); }
   const std::vector<std::shared_ptr<const api::BrokerView>>& brokers() const { return canvas_.snapshot->brokers; }
   bool inColumns(int column) const { return column >= 0 && column < columnCount(); }
-  QWidget* widget_;
+  ClusterCanvas* widget_;
   CanvasImpl& canvas_;
   mutable std::map<QString, QAccessible::Id> children_;
 };
@@ -113,12 +110,12 @@ class ControlAccessible : public QAccessibleInterface,
   int childCount() const override { return 0; }
   int indexOfChild(const QAccessibleInterface*) const override { return -1; }
   QRect rect() const override {
-    const QRect r = parent_->canvas().rectOf(id_).toRect();
+    const QRect r = parent_->shown()->controlRect(id_).toRect();
     return r.translated(parent_->shown()->mapToGlobal(QPoint(0, 0)));
   }
   QString text(QAccessible::Text t) const override {
     switch (t) {
-      case QAccessible::Name: return control() ? parent_->canvas().nameOf(*control()) : parent_->canvas().nameOf(id_);
+      case QAccessible::Name: return control() ? parent_->canvas().nameOf(*control()) : QString();
       case QAccessible::Description: return control() ? parent_->canvas().tipOf(*control()).words() : QString();
       case QAccessible::Value: {
         const Control* c = control();
@@ -186,7 +183,7 @@ class ControlAccessible : public QAccessibleInterface,
   }
   QStringList actionNames() const override { return {pressAction(), setFocusAction()}; }
   void doAction(const QString& name) override {
-    if (name == pressAction()) parent_->canvas().press(id_);
+    if (name == pressAction()) parent_->shown()->activate(id_);
     if (name == setFocusAction()) parent_->setFocus(id_);
   }
   QStringList keyBindingsForAction(const QString&) const override { return {}; }
@@ -218,7 +215,7 @@ class ControlAccessible : public QAccessibleInterface,
 
  private:
   const Control* control() const {
-    const Control* seen = parent_->control(id_);
+    const Control* seen = parent_->canvas().control(id_);
     return seen || unseen_.id.isEmpty() ? seen : &unseen_;
   }
   CanvasAccessible* parent_;
@@ -228,7 +225,7 @@ class ControlAccessible : public QAccessibleInterface,
 
 QAccessibleInterface* make(const QString& key, QObject* object) {
   if (key == QLatin1String("hw::ui::ClusterCanvas"))
-    if (auto* canvas = dynamic_cast<ReadAloud*>(object)) return new CanvasAccessible(static_cast<QWidget*>(object), canvas->insides());
+    if (auto* canvas = dynamic_cast<ClusterCanvas*>(object)) return new CanvasAccessible(canvas);
   return nullptr;
 }
 
@@ -267,7 +264,7 @@ QAccessibleInterface* CanvasAccessible::childFor(const QString& id, const Contro
 
 int CanvasAccessible::indexOfChild(const QAccessibleInterface* child) const {
   const auto* c = dynamic_cast<const ControlAccessible*>(child);
-  return c ? static_cast<int>(canvas_.ids().indexOf(c->id())) : -1;
+  return c ? static_cast<int>(widget_->controlIds().indexOf(c->id())) : -1;
 }
 
 void installCanvasAccessibility(QWidget* canvas) {

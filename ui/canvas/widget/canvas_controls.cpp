@@ -1,7 +1,6 @@
 // ClusterCanvas: its controls by their ids, for tests and screen readers.
 #include "ui/canvas/layout/caption_layout.h"
 #include "ui/canvas/layout/difference_words.h"
-#include "ui/canvas/widget/accessible.h"
 #include "ui/canvas/widget/canvas_impl.h"
 #include "ui/canvas/widget/cluster_canvas.h"
 
@@ -51,33 +50,35 @@ QRectF CanvasImpl::rectOf(const QString& id) {
   return c ? scene.visibleRect(*c) : QRectF();
 }
 
-QStringList CanvasImpl::ids() {
-  ensure();
+QStringList ClusterCanvas::controlIds() const {
+  d_->ensure();
   QStringList out;
-  for (const Control& c : scene.controls)
-    if (!scene.visibleRect(c).isEmpty()) out << c.id;
+  for (const Control& c : d_->scene.controls)
+    if (!d_->scene.visibleRect(c).isEmpty()) out << c.id;
   return out;
 }
 
-bool CanvasImpl::press(const QString& id) {
-  ensure();
-  const Control* c = scene.find(id);
+bool ClusterCanvas::activate(const QString& id) {
+  const Control* c = d_->control(id);
   if (!c) return false;
   const Control copy = *c;  // a command may bring a new scene
-  activateControl(copy, copy.rect.center());
+  d_->activateControl(copy, copy.rect.center());
   return true;
 }
 
-QString CanvasImpl::nameOf(const QString& id) {
-  ensure();
-  const Control* c = scene.find(id);
-  return c ? nameOf(*c) : QString();
+QString ClusterCanvas::controlName(const QString& id) const {
+  const Control* c = d_->control(id);
+  return c ? d_->nameOf(*c) : QString();
 }
 
-Html CanvasImpl::tipOf(const QString& id) {
+QString ClusterCanvas::controlTip(const QString& id) const {
+  const Control* c = d_->control(id);
+  return c ? d_->tipOf(*c).toString() : QString();
+}
+
+const Control* CanvasImpl::control(const QString& id) {
   ensure();
-  const Control* c = scene.find(id);
-  return c ? tipOf(*c) : Html();
+  return scene.find(id);
 }
 
 void CanvasImpl::pointAt(const Control* control) {
@@ -85,12 +86,12 @@ void CanvasImpl::pointAt(const Control* control) {
   if (const BrokerId broker = of_header ? control->target.broker : kNoBroker; std::exchange(view.pointed, broker) != broker) invalidate();
 }
 
-void CanvasImpl::focus(const QString& id) {
-  focused = id;
-  focus_visible = true;
-  pointAt(scene.find(id));
-  q->update();
-  notifyCanvasFocus(q, id);
+void ClusterCanvas::focusControl(const QString& id) {
+  d_->focused = id;
+  d_->focus_visible = true;
+  d_->pointAt(d_->scene.find(id));
+  update();
+  notifyCanvasFocus(this, id);
 }
 
 }  // namespace hw::ui

@@ -133,13 +133,9 @@ struct CanvasImpl {
   QString nameOf(const canvas::Control& c) const;
   Html tipOf(const canvas::Control& c) const;
 
-  // Things by their ids: see the functions of ClusterCanvas.
+  /// See ClusterCanvas::controlRect().
   QRectF rectOf(const QString& id);
-  QStringList ids();
-  bool press(const QString& id);
-  QString nameOf(const QString& id);
-  Html tipOf(const QString& id);
-  void focus(const QString& id);
+  const canvas::Control* control(const QString& id);
 
   void paint(QPainter& p, bool live);
   /// Paints `region` of the widget, with the help of the backdrop.
@@ -174,7 +170,6 @@ struct CanvasImpl {
   bool isChosen(const Selection& s) const { return s == selection || std::find(marked.begin(), marked.end(), s) != marked.end(); }
   void activateControl(const canvas::Control& c, QPointF at);
   void openRackMenu(const canvas::Control& control, QPoint global);
-  void activateBroker(const canvas::Control& c);
   void sendLag(BrokerId broker, Duration lag, bool final);
   const canvas::Control* hit(QPointF at);
   /// A packet, record or link where no control is meant; kind none: nothing.
@@ -199,5 +194,9 @@ struct CanvasImpl {
   void askWhyGone();
   Html recordsTipAt(QPointF at);
 };
+
+/// Call this at the end of the canvas's constructor (accessible.cpp).
+void installCanvasAccessibility(QWidget* canvas);
+void notifyCanvasFocus(QWidget* canvas, const QString& id);
 
 }  // namespace hw::ui

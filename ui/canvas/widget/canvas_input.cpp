@@ -48,15 +48,6 @@ void CanvasImpl::sendLag(BrokerId broker, Duration lag, bool final) {
   if (final) send(cmd::LagBroker{broker, lag});
 }
 
-void CanvasImpl::activateBroker(const Control& c) {
-  using V = cmd::BrokerVerb;
-  V verb = V::stop;
-  if (c.kind == ControlKind::power) verb = c.on ? V::stop : V::start;
-  if (c.kind == ControlKind::kill) verb = V::kill;
-  if (c.kind == ControlKind::pause) verb = c.on ? V::resume : V::pause;
-  send(cmd::BrokerAction{verb, c.target.broker});
-}
-
 void CanvasImpl::activateControl(const Control& c, QPointF at) {
   if (!c.enabled()) {
     emit q->messageRequested(whyNotText(c.why));
@@ -65,7 +56,7 @@ void CanvasImpl::activateControl(const Control& c, QPointF at) {
   switch (c.kind) {
     case ControlKind::power:
     case ControlKind::kill:
-    case ControlKind::pause: activateBroker(c); break;
+    case ControlKind::pause: send(brokerAction(c)); break;
     case ControlKind::acks: {
       const api::ProducerView* p = findProducer(*snapshot, c.target.client.producer);
       if (p && !c.on) send(cmd::ProducerSet{p->name, {{"acks", c.value < 0 ? "all" : std::to_string(c.value)}}});

@@ -336,17 +336,12 @@ QSize ClusterCanvas::sizeHint() const { return {1180, 640}; }
 QSize ClusterCanvas::minimumSizeHint() const { return {480, 180}; }
 
 QRectF ClusterCanvas::controlRect(const QString& id) const { return d_->rectOf(id); }
-QStringList ClusterCanvas::controlIds() const { return d_->ids(); }
-bool ClusterCanvas::activate(const QString& id) { return d_->press(id); }
-QString ClusterCanvas::controlName(const QString& id) const { return d_->nameOf(id); }
-QString ClusterCanvas::controlTip(const QString& id) const { return d_->tipOf(id).toString(); }
 void ClusterCanvas::announce(const QString& sentence) {
   setAccessibleDescription(sentence);
   QAccessibleEvent alert(this, QAccessible::Alert);
   QAccessible::updateAccessibility(&alert);
 }
 QString ClusterCanvas::focusedControl() const { return d_->focused; }
-void ClusterCanvas::focusControl(const QString& id) { d_->focus(id); }
 
 void ClusterCanvas::resizeEvent(QResizeEvent* e) {
   QWidget::resizeEvent(e);

@@ -14,7 +14,6 @@
 #include "core/api/snapshot.h"
 #include "core/explain/recent_events.h"
 #include "ui/canvas/layout/differences.h"
-#include "ui/canvas/widget/accessible.h"
 #include "ui/shared/metatypes.h"
 #include "ui/shared/selected.h"
 
@@ -22,7 +21,9 @@ class QMenu;
 
 namespace hw::ui {
 
-class ClusterCanvas : public QWidget, public ReadAloud {
+struct CanvasImpl;
+
+class ClusterCanvas : public QWidget {
   Q_OBJECT
  public:
   explicit ClusterCanvas(QWidget* parent = nullptr);
@@ -166,7 +167,7 @@ class ClusterCanvas : public QWidget, public ReadAloud {
   bool focusNextPrevChild(bool next) override;
 
  private:
-  CanvasImpl& insides() override { return *d_; }
+  friend class CanvasAccessible;
   std::unique_ptr<CanvasImpl> d_;
 };
 
