@@ -5,7 +5,6 @@
 #include <QGuiApplication>
 #include <array>
 #include <cmath>
-#include <optional>
 
 namespace hw::ui {
 
@@ -122,67 +121,56 @@ bool isDarkPalette(const QPalette& p) {
   return p.color(QPalette::Window).lightness() < p.color(QPalette::WindowText).lightness();
 }
 
+bool isOurPalette(const QPalette& p) {
+  const QColor w = p.color(QPalette::Window);
+  return w == QColor(pairOf(Tone::window).light) || w == QColor(pairOf(Tone::window).dark);
+}
+
 }  // namespace
 
-struct Theme::Impl : public QObject {
-  explicit Impl(Theme* t) : theme(t) {}
-  Theme* theme;
-  ThemeMode mode = ThemeMode::follow_desktop;
-  bool desktop_dark = false;
-  bool dark = false;
-  bool desktop_stark = false, stark = false;
-  std::optional<bool> stark_chosen;
-  bool reading = false;
+void Theme::settle() {
+  const bool now = mode_ == ThemeMode::dark || (mode_ == ThemeMode::follow_desktop && desktop_dark_);
+  const bool clear = stark_chosen_.value_or(desktop_stark_);
+  if (now == dark_ && clear == stark_) return;
+  dark_ = now;
+  stark_ = clear;
+  emit changed();
+}
 
-  bool isOurs(const QPalette& p) const {
-    const QColor w = p.color(QPalette::Window);
-    return w == QColor(pairOf(Tone::window).light) || w == QColor(pairOf(Tone::window).dark);
-  }
-  void settle() {
-    const bool now = mode == ThemeMode::dark || (mode == ThemeMode::follow_desktop && desktop_dark);
-    const bool clear = stark_chosen.value_or(desktop_stark);
-    if (now == dark && clear == stark) return;
-    dark = now;
-    stark = clear;
-    emit theme->changed();
-  }
-  void take(const QPalette& desktop) {
-    desktop_dark = isDarkPalette(desktop);
-    desktop_stark = isStarkPalette(desktop);
-  }
-  // Our own palette hides the desktop's; taking it away for a moment shows the desktop's again.
-  void readDesktop() {
-    reading = true;
-    const QPalette mine = QGuiApplication::palette();
-    const bool ours = isOurs(mine);
-    if (ours) QGuiApplication::setPalette(QPalette());
-    const QPalette desktop = QGuiApplication::palette();
-    if (!isOurs(desktop)) take(desktop);
-    if (ours) QGuiApplication::setPalette(mine);
-    reading = false;
+void Theme::take(const QPalette& desktop) {
+  desktop_dark_ = isDarkPalette(desktop);
+  desktop_stark_ = isStarkPalette(desktop);
+}
+
+// Our own palette hides the desktop's; taking it away for a moment shows the desktop's again.
+void Theme::readDesktop() {
+  reading_ = true;
+  const QPalette mine = QGuiApplication::palette();
+  const bool ours = isOurPalette(mine);
+  if (ours) QGuiApplication::setPalette(QPalette());
+  const QPalette desktop = QGuiApplication::palette();
+  if (!isOurPalette(desktop)) take(desktop);
+  if (ours) QGuiApplication::setPalette(mine);
+  reading_ = false;
+  settle();
+}
+
+bool Theme::eventFilter(QObject* watched, QEvent* event) {
+  if (reading_) return false;
+  if (event->type() == QEvent::ThemeChange) {
+    readDesktop();
+  } else if (event->type() == QEvent::ApplicationPaletteChange && watched == qApp && !isOurPalette(QGuiApplication::palette())) {
+    take(QGuiApplication::palette());
     settle();
   }
-  bool eventFilter(QObject* watched, QEvent* event) override {
-    const auto type = event->type();
-    if (!reading && (type == QEvent::ApplicationPaletteChange || type == QEvent::ThemeChange)) {
-      if (type == QEvent::ThemeChange) readDesktop();
-      else if (watched == qApp && !isOurs(QGuiApplication::palette())) {
-        take(QGuiApplication::palette());
-        settle();
-      }
-    }
-    return false;
-  }
-};
+  return false;
+}
 
-Theme::Theme() : d_(new Impl(this)) {
-  d_->setParent(this);
-  if (qGuiApp) {
-    d_->take(QGuiApplication::palette());
-    d_->dark = d_->desktop_dark;
-    d_->stark = d_->desktop_stark;
-    qGuiApp->installEventFilter(d_);
-  }
+Theme::Theme() {
+  if (!qGuiApp) return;
+  take(QGuiApplication::palette());
+  settle();
+  qGuiApp->installEventFilter(this);
 }
 
 Theme& Theme::instance() {
@@ -191,17 +179,14 @@ Theme& Theme::instance() {
 }
 
 void Theme::setMode(ThemeMode mode) {
-  d_->mode = mode;
-  d_->settle();
+  mode_ = mode;
+  settle();
 }
-ThemeMode Theme::mode() const { return d_->mode; }
-bool Theme::isDark() const { return d_->dark; }
 
 void Theme::setHighContrast(bool on) {
-  d_->stark_chosen = on;
-  d_->settle();
+  stark_chosen_ = on;
+  settle();
 }
-bool Theme::highContrast() const { return d_->stark; }
 
 QColor Theme::color(Tone tone) const {
   static const auto table = [] {
@@ -213,18 +198,18 @@ QColor Theme::color(Tone tone) const {
     }
     return t;
   }();
-  return table[static_cast<std::size_t>(tone)][(d_->dark ? 1u : 0u) + (d_->stark ? 2u : 0u)];
+  return table[static_cast<std::size_t>(tone)][(dark_ ? 1u : 0u) + (stark_ ? 2u : 0u)];
 }
 
 QColor Theme::epochColor(int epoch) const {
   static const auto table = tableOf(kEpochs);
-  return table[static_cast<std::size_t>(((epoch % 8) + 8) % 8)][d_->dark ? 1 : 0];
+  return table[static_cast<std::size_t>(((epoch % 8) + 8) % 8)][dark_ ? 1 : 0];
 }
 
 QColor Theme::clientColor(int index) const {
   if (index < 0) return color(Tone::quiet);
   static const auto table = tableOf(kClients);
-  return table[static_cast<std::size_t>(index % 8)][d_->dark ? 1 : 0];
+  return table[static_cast<std::size_t>(index % 8)][dark_ ? 1 : 0];
 }
 
 QPalette Theme::palette() const {
@@ -244,7 +229,7 @@ QPalette Theme::palette() const {
   p.setColor(QPalette::HighlightedText, color(Tone::text_on_accent));
   p.setColor(QPalette::Link, color(Tone::accent));
   p.setColor(QPalette::LinkVisited, color(Tone::adding));
-  p.setColor(QPalette::Light, d_->dark ? color(Tone::raised).lighter(120) : QColor(Qt::white));
+  p.setColor(QPalette::Light, dark_ ? color(Tone::raised).lighter(120) : QColor(Qt::white));
   p.setColor(QPalette::Midlight, color(Tone::raised));
   p.setColor(QPalette::Mid, color(Tone::panel_border));
   p.setColor(QPalette::Dark, color(Tone::panel_border).darker(130));

@@ -5,6 +5,7 @@
 #include <QFont>
 #include <QObject>
 #include <QPalette>
+#include <optional>
 
 namespace hw::ui {
 
@@ -25,11 +26,11 @@ class Theme : public QObject {
  public:
   static Theme& instance();
   void setMode(ThemeMode mode);
-  ThemeMode mode() const;
-  bool isDark() const;
+  ThemeMode mode() const { return mode_; }
+  bool isDark() const { return dark_; }
   /// Words and lines stand out more, for who sees little. Follows the desktop until somebody chooses.
   void setHighContrast(bool on);
-  bool highContrast() const;
+  bool highContrast() const { return stark_; }
   QColor color(Tone tone) const;
   /// Colour of a leader epoch: neighbours differ clearly; it repeats after 8. Distinguishable by lightness too.
   QColor epochColor(int epoch) const;
@@ -45,8 +46,16 @@ class Theme : public QObject {
 
  private:
   Theme();
-  struct Impl;
-  Impl* d_;
+  bool eventFilter(QObject* watched, QEvent* event) override;
+  void settle();
+  void take(const QPalette& desktop);
+  void readDesktop();
+
+  ThemeMode mode_ = ThemeMode::follow_desktop;
+  bool desktop_dark_ = false, dark_ = false;
+  bool desktop_stark_ = false, stark_ = false;
+  std::optional<bool> stark_chosen_;
+  bool reading_ = false;
 };
 
 }  // namespace hw::ui
