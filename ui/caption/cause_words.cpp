@@ -1,6 +1,5 @@
 #include "ui/caption/cause_words.h"
 
-#include <QCoreApplication>
 #include <algorithm>
 #include <map>
 
@@ -13,10 +12,6 @@
 namespace hw::ui {
 namespace {
 
-class CauseText {
-  Q_DECLARE_TR_FUNCTIONS(Narrator)
-};
-
 constexpr std::size_t kBrokersNamed = 6;
 
 QString wholeSeconds(Time time) { return text::clock(time).section(QLatin1Char('.'), 0, 0); }
@@ -25,19 +20,19 @@ QString wholeSeconds(Time time) { return text::clock(time).section(QLatin1Char('
 QString currentBrokerPattern(const Event& action, const Event& latest) {
   switch (action.reason) {
     case EventReason::killed:
-      return CauseText::tr("%1 killed (SIGKILL).");
+      return CaptionWords::tr("%1 killed (SIGKILL).");
     case EventReason::power_loss:
-      return CauseText::tr("%1 lost power.");
+      return CaptionWords::tr("%1 lost power.");
     case EventReason::paused:
-      return CauseText::tr("%1 paused (SIGSTOP).");
+      return CaptionWords::tr("%1 paused (SIGSTOP).");
     case EventReason::resumed:
-      return CauseText::tr("%1 resumed (SIGCONT).");
+      return CaptionWords::tr("%1 resumed (SIGCONT).");
     case EventReason::starting:
-      return latest.reason == EventReason::running ? CauseText::tr("%1 running.") : CauseText::tr("%1 starting.");
+      return latest.reason == EventReason::running ? CaptionWords::tr("%1 running.") : CaptionWords::tr("%1 starting.");
     case EventReason::shutting_down:
     case EventReason::stopped:
-      if (latest.reason == EventReason::shutting_down) return CauseText::tr("%1 shutting down.");
-      return latest.reason == EventReason::stopped ? CauseText::tr("%1 stopped.") : CauseText::tr("%1 restarted.");
+      if (latest.reason == EventReason::shutting_down) return CaptionWords::tr("%1 shutting down.");
+      return latest.reason == EventReason::stopped ? CaptionWords::tr("%1 stopped.") : CaptionWords::tr("%1 restarted.");
     default:
       return {};
   }
@@ -48,16 +43,16 @@ QString pastBrokerPattern(EventReason change) {
   switch (change) {
     case EventReason::killed:
     case EventReason::power_loss:
-      return CauseText::tr("%1 killed at %2.");
+      return CaptionWords::tr("%1 killed at %2.");
     case EventReason::paused:
-      return CauseText::tr("%1 paused at %2.");
+      return CaptionWords::tr("%1 paused at %2.");
     case EventReason::resumed:
-      return CauseText::tr("%1 resumed at %2.");
+      return CaptionWords::tr("%1 resumed at %2.");
     case EventReason::starting:
-      return CauseText::tr("%1 started at %2.");
+      return CaptionWords::tr("%1 started at %2.");
     case EventReason::shutting_down:
     case EventReason::stopped:
-      return CauseText::tr("%1 stopped at %2.");
+      return CaptionWords::tr("%1 stopped at %2.");
     default:
       return {};
   }
@@ -77,25 +72,27 @@ QString electionPattern(explain::ElectionRule rule) {
   using Rule = explain::ElectionRule;
   switch (rule) {
     case Rule::possibly_unclean:
-      return CauseText::tr("It is not known whether the election of broker %1 for %3 was clean.");
+      return CaptionWords::tr("It is not known whether the election of broker %1 for %3 was clean.");
     case Rule::last_known_leader:
-      return CauseText::tr("The ISR and the ELR of %3 were empty, so broker %1, the last known leader, was elected.");
+      return CaptionWords::tr("The ISR and the ELR of %3 were empty, so broker %1, the last known leader, was elected.");
     case Rule::unclean:
-      return CauseText::tr("Unclean election: broker %1 was out of sync, but is the first available replica in the list %2 of %3.");
+      return CaptionWords::tr(
+          "Unclean election: broker %1 was out of sync, but is the first available replica in the list %2 of %3.");
     case Rule::outside_isr:
-      return CauseText::tr("Unclean election: broker %1 was not in the ISR of %3.");
+      return CaptionWords::tr("Unclean election: broker %1 was not in the ISR of %3.");
     case Rule::eligible_replica:
-      return CauseText::tr("The ISR of %3 was empty, so broker %1, an eligible leader replica (ELR), was elected.");
+      return CaptionWords::tr("The ISR of %3 was empty, so broker %1, an eligible leader replica (ELR), was elected.");
     case Rule::returned:
-      return CauseText::tr("Broker %1 was still in the ISR of %3, so it was elected when it returned.");
+      return CaptionWords::tr("Broker %1 was still in the ISR of %3, so it was elected when it returned.");
     case Rule::reassignment:
-      return CauseText::tr("The reassignment of %3 removed the old leader, and broker %1 is an in-sync replica in the new list.");
+      return CaptionWords::tr(
+          "The reassignment of %3 removed the old leader, and broker %1 is an in-sync replica in the new list.");
     case Rule::preferred:
-      return CauseText::tr("Broker %1 is the preferred leader of %3, because it is first in the list %2.");
+      return CaptionWords::tr("Broker %1 is the preferred leader of %3, because it is first in the list %2.");
     case Rule::first_remaining_in_sync:
-      return CauseText::tr("Broker %1 was the first remaining in-sync replica in the list %2 of %3.");
+      return CaptionWords::tr("Broker %1 was the first remaining in-sync replica in the list %2 of %3.");
     case Rule::first_available_in_sync:
-      return CauseText::tr("Broker %1 was the first in-sync replica that was available in the list %2 of %3.");
+      return CaptionWords::tr("Broker %1 was the first in-sync replica that was available in the list %2 of %3.");
     case Rule::unknown:
       break;
   }
@@ -105,15 +102,15 @@ QString electionPattern(explain::ElectionRule rule) {
 /// An action that has run its course is described by how it ended.
 QString actionSentence(const Event& action, const explain::RecentEvents& recent, const api::Snapshot& snapshot) {
   if (explain::has_finished_sending(action, snapshot))
-    return CauseText::tr("Producer %1 has finished.").arg(text::qs(action.args.front().english()));
+    return CaptionWords::tr("Producer %1 has finished.").arg(text::qs(action.args.front().english()));
   return titleSentence(explain::outcome_of(action, recent), snapshot);
 }
 
 }  // namespace
 
 QString brokersInCaption(const std::set<BrokerId>& ids) {
-  if (ids.size() > kBrokersNamed) return CauseText::tr("%n broker(s)", nullptr, static_cast<int>(ids.size()));
-  return (ids.size() == 1 ? CauseText::tr("broker %1") : CauseText::tr("brokers %1"))
+  if (ids.size() > kBrokersNamed) return CaptionWords::tr("%n broker(s)", nullptr, static_cast<int>(ids.size()));
+  return (ids.size() == 1 ? CaptionWords::tr("broker %1") : CaptionWords::tr("brokers %1"))
       .arg(canvas::spacedBrokerList({ids.begin(), ids.end()}));
 }
 
@@ -121,14 +118,14 @@ QString startOfLine(const QString& phrase, const api::Snapshot& snapshot) {
   const QString word = phrase.section(QLatin1Char(' '), 0, 0).section(QLatin1Char(':'), 0, 0);
   for (const auto& topic : snapshot.topics) {
     const QString name = text::qs(topic->name);
-    if (word == name && phrase.startsWith(name + QLatin1Char(':'))) return CauseText::tr("Topic %1").arg(phrase);
-    if (word.section(QLatin1Char('-'), 0, -2) == name && word.back().isDigit()) return CauseText::tr("Partition %1").arg(phrase);
+    if (word == name && phrase.startsWith(name + QLatin1Char(':'))) return CaptionWords::tr("Topic %1").arg(phrase);
+    if (word.section(QLatin1Char('-'), 0, -2) == name && word.back().isDigit()) return CaptionWords::tr("Partition %1").arg(phrase);
   }
   return coming::begun(phrase);
 }
 
 QString titleSentence(const Event& event, const api::Snapshot& snapshot) {
-  return CauseText::tr("%1.").arg(startOfLine(text::title(event), snapshot));
+  return CaptionWords::tr("%1.").arg(startOfLine(text::title(event), snapshot));
 }
 
 QString rootSentences(const explain::CausalChain& chain, const explain::RecentEvents& recent, const api::Snapshot& snapshot,
@@ -136,11 +133,11 @@ QString rootSentences(const explain::CausalChain& chain, const explain::RecentEv
   QStringList sentences;
   std::map<QString, std::set<BrokerId>> brokers_of_pattern;
   const explain::Reassignments moves = explain::reassignments_of(chain, recent, snapshot);
-  if (moves.complete > 0) sentences << CauseText::tr("%n partition(s) reassigned.", nullptr, moves.complete);
-  if (moves.running > 0) sentences << CauseText::tr("Reassigning %n partition(s).", nullptr, moves.running);
+  if (moves.complete > 0) sentences << CaptionWords::tr("%n partition(s) reassigned.", nullptr, moves.complete);
+  if (moves.running > 0) sentences << CaptionWords::tr("Reassigning %n partition(s).", nullptr, moves.running);
   for (const Event* root : chain.roots) {
     if (std::ranges::find(moves.roots, root) != moves.roots.end()) continue;
-    if (root->reason == EventReason::automatic_rebalance) return CauseText::tr("Automatic leader rebalance.");
+    if (root->reason == EventReason::automatic_rebalance) return CaptionWords::tr("Automatic leader rebalance.");
     // A requested election is described by its result.
     if (root == omitted || explain::changes_partition(*root) || root->kind == EventKind::elr_changed) continue;
     const bool current = explain::is_current_action(*root, recent);
@@ -149,7 +146,7 @@ QString rootSentences(const explain::CausalChain& chain, const explain::RecentEv
       brokers_of_pattern[sentence].insert(root->broker);
     } else {
       sentence = actionSentence(*root, recent, snapshot);
-      if (!current && !recent.actions.empty()) sentence = CauseText::tr("At %1: %2").arg(wholeSeconds(root->time), sentence);
+      if (!current && !recent.actions.empty()) sentence = CaptionWords::tr("At %1: %2").arg(wholeSeconds(root->time), sentence);
     }
     if (!sentences.contains(sentence)) sentences << sentence;
   }
@@ -182,8 +179,8 @@ QString sessionSentence(const explain::CausalChain& chain, const api::Snapshot& 
     timeouts.insert(broker->session_timeout);
   }
   if (timeouts.size() != 1) return {};
-  return (ids.size() == 1 ? CauseText::tr("The session of %1 timed out after %2.")
-                          : CauseText::tr("The sessions of %1 timed out after %2."))
+  return (ids.size() == 1 ? CaptionWords::tr("The session of %1 timed out after %2.")
+                          : CaptionWords::tr("The sessions of %1 timed out after %2."))
       .arg(brokersInCaption(ids), canvas::durationText(*timeouts.begin()));
 }
 
@@ -193,8 +190,8 @@ QString registrationSentence(const api::Snapshot& snapshot) {
     if (broker->previous_session_ends) ids.insert(broker->id);
   }
   if (ids.empty()) return {};
-  return (ids.size() == 1 ? CauseText::tr("The old session of %1 must end before it can register again.")
-                          : CauseText::tr("The old sessions of %1 must end before they can register again."))
+  return (ids.size() == 1 ? CaptionWords::tr("The old session of %1 must end before it can register again.")
+                          : CaptionWords::tr("The old sessions of %1 must end before they can register again."))
       .arg(brokersInCaption(ids));
 }
 

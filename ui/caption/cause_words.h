@@ -1,12 +1,18 @@
 // Words for the causes in a caption: the brokers, what was done to them, and why a leader was chosen. GUI thread.
 #pragma once
 
+#include <QCoreApplication>
 #include <QStringList>
 #include <set>
 
 #include "core/explain/causal_chain.h"
 
 namespace hw::ui {
+
+/// The translation context of the caption.
+class CaptionWords {
+  Q_DECLARE_TR_FUNCTIONS(Narrator)
+};
 
 /// "broker 2", "brokers 1, 3", or "12 brokers" if the list would be long.
 QString brokersInCaption(const std::set<BrokerId>& ids);

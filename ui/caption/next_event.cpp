@@ -1,32 +1,27 @@
 #include "ui/caption/next_event.h"
 
-#include <QCoreApplication>
-
 #include "core/explain/outlook.h"
+#include "ui/caption/cause_words.h"
 #include "ui/shared/coming.h"
 #include "ui/shared/words.h"
 
 namespace hw::ui {
 namespace {
 
-class NextEventText {
-  Q_DECLARE_TR_FUNCTIONS(Narrator)
-};
-
 QString remainingIsrSentence(const explain::RemainingIsrs& isrs) {
   if (isrs.fall_under_min_isr > 0)
-    return NextEventText::tr("Then %n partition(s) will be under min ISR and reject acks=all.", nullptr, isrs.fall_under_min_isr);
+    return CaptionWords::tr("Then %n partition(s) will be under min ISR and reject acks=all.", nullptr, isrs.fall_under_min_isr);
   if (!isrs.size) return {};
   return (isrs.commits_resume
-              ? NextEventText::tr("The ISR keeps %n replica(s), enough for min ISR %1, so commits resume.", nullptr, *isrs.size)
-              : NextEventText::tr("The ISR keeps %n replica(s), enough for min ISR %1.", nullptr, *isrs.size))
+              ? CaptionWords::tr("The ISR keeps %n replica(s), enough for min ISR %1, so commits resume.", nullptr, *isrs.size)
+              : CaptionWords::tr("The ISR keeps %n replica(s), enough for min ISR %1.", nullptr, *isrs.size))
       .arg(isrs.min_isr);
 }
 
 /// The countdown is longer than the limit suggests, because it ends at the first check after the limit.
 QString lagLimitSentence(const api::Coming& next, const api::Snapshot& snapshot) {
   if (next.reason != EventReason::lag_time_exceeded || snapshot.isr_check_interval.us == 0) return {};
-  return NextEventText::tr("The %1 lag limit is checked every %2.")
+  return CaptionWords::tr("The %1 lag limit is checked every %2.")
       .arg(canvas::durationText(snapshot.lag_time_max), canvas::durationText(snapshot.isr_check_interval));
 }
 
@@ -36,17 +31,17 @@ QStringList nextEventForms(const api::Snapshot& snapshot) {
   const explain::Outlook outlook = explain::outlook_of(snapshot);
   if (outlook.next == nullptr) return {};
   const QString next =
-      (snapshot.time.live ? NextEventText::tr("Next, in %1: %2") : NextEventText::tr("Without further actions, in %1: %2"))
+      (snapshot.time.live ? CaptionWords::tr("Next, in %1: %2") : CaptionWords::tr("Without further actions, in %1: %2"))
           .arg(coming::left(outlook.next->at - snapshot.now), coming::sentence(*outlook.next));
   QStringList later;
   for (const api::Coming* event : {outlook.loss, outlook.recovery})
     if (event != nullptr && event != outlook.next)
-      later << NextEventText::tr("%1.").arg(coming::begun(coming::line(*event, snapshot.now)));
+      later << CaptionWords::tr("%1.").arg(coming::begun(coming::line(*event, snapshot.now)));
   QStringList details{remainingIsrSentence(outlook.isrs), lagLimitSentence(*outlook.next, snapshot)};
   details.removeAll(QString());
   if (later.isEmpty() && details.isEmpty()) return {next};
 
-  const QStringList first{NextEventText::tr("%1.").arg(next)};
+  const QStringList first{CaptionWords::tr("%1.").arg(next)};
   QStringList forms;
   for (qsizetype kept = details.size(); kept >= 0; --kept) forms << (first + details.mid(0, kept) + later).join(QLatin1Char(' '));
   if (later.isEmpty()) return forms;

@@ -1,6 +1,5 @@
 #include "ui/caption/outage.h"
 
-#include <QCoreApplication>
 #include <algorithm>
 #include <set>
 
@@ -11,10 +10,6 @@ namespace {
 
 using explain::PartitionStatus;
 
-class OutageText {
-  Q_DECLARE_TR_FUNCTIONS(Narrator)
-};
-
 /// Says when the broker went down, if there is only one and the headline does not name it.
 QString otherBrokerDown(const std::set<BrokerId>& ids, const explain::Situation& now, const api::Snapshot& snapshot) {
   const auto names_it = [&ids](const Event* root) {
@@ -24,23 +19,24 @@ QString otherBrokerDown(const std::set<BrokerId>& ids, const explain::Situation&
   return downSentence(*ids.begin(), snapshot);
 }
 
-QString noControllerSentence() { return OutageText::tr("No controller is active, so no leader can be elected."); }
+QString noControllerSentence() { return CaptionWords::tr("No controller is active, so no leader can be elected."); }
 
 QStringList offlineExplanation(const explain::Situation& now, const api::Snapshot& snapshot) {
   const explain::Outage& outage = now.outage;
-  if (outage.election_pending) return {OutageText::tr("The controller has not elected a new leader yet.")};
-  QStringList sentences{OutageText::tr("No in-sync replica is available.")};
+  if (outage.election_pending) return {CaptionWords::tr("The controller has not elected a new leader yet.")};
+  QStringList sentences{CaptionWords::tr("No in-sync replica is available.")};
   if (outage.no_controller) return sentences << noControllerSentence();
   if (!outage.brokers.empty()) {
-    sentences << (outage.shutdowns_unknown ? OutageText::tr("An election waits for %1.")
-                                           : OutageText::tr("A clean election waits for %1."))
+    sentences << (outage.shutdowns_unknown ? CaptionWords::tr("An election waits for %1.")
+                                           : CaptionWords::tr("A clean election waits for %1."))
                      .arg(brokersInCaption(outage.brokers));
   }
   if (outage.unclean_enabled) {
-    sentences << OutageText::tr("Unclean election is enabled, so any replica that returns first is elected.");
+    sentences << CaptionWords::tr("Unclean election is enabled, so any replica that returns first is elected.");
   } else if (outage.unclean_only > 0) {
-    sentences << OutageText::tr("After an unclean shutdown, %n partition(s) can only get an unclean election, which waits for %1.",
-                                nullptr, outage.unclean_only)
+    sentences << CaptionWords::tr(
+                     "After an unclean shutdown, %n partition(s) can only get an unclean election, which waits for %1.", nullptr,
+                     outage.unclean_only)
                      .arg(brokersInCaption(outage.unclean_brokers));
   }
   return sentences << otherBrokerDown(outage.brokers.empty() ? outage.unclean_brokers : outage.brokers, now, snapshot);
@@ -51,29 +47,29 @@ QStringList unreachableExplanation(const explain::Situation& now, const api::Sna
   QStringList sentences{otherBrokerDown(silent, now, snapshot)};
   if (now.outage.no_controller) return sentences << noControllerSentence();
   if (silent.empty()) return sentences;
-  return sentences << (silent.size() == 1 ? OutageText::tr("No leader is elected until the session of %1 times out.")
-                                          : OutageText::tr("No leader is elected until the sessions of %1 time out."))
+  return sentences << (silent.size() == 1 ? CaptionWords::tr("No leader is elected until the session of %1 times out.")
+                                          : CaptionWords::tr("No leader is elected until the sessions of %1 time out."))
                           .arg(brokersInCaption(silent));
 }
 
 QStringList minIsrExplanation(const explain::Outage& outage) {
   QStringList sentences{
       outage.holds_earlier_writes
-          ? OutageText::tr("New acks=all writes get NOT_ENOUGH_REPLICAS. Those already in the log wait until REQUEST_TIMED_OUT.")
-          : OutageText::tr("Producers with acks=all get NOT_ENOUGH_REPLICAS.")};
-  if (!outage.brokers.empty()) sentences << OutageText::tr("The ISR lacks %1.").arg(brokersInCaption(outage.brokers));
+          ? CaptionWords::tr("New acks=all writes get NOT_ENOUGH_REPLICAS. Those already in the log wait until REQUEST_TIMED_OUT.")
+          : CaptionWords::tr("Producers with acks=all get NOT_ENOUGH_REPLICAS.")};
+  if (!outage.brokers.empty()) sentences << CaptionWords::tr("The ISR lacks %1.").arg(brokersInCaption(outage.brokers));
   return sentences;
 }
 
 QString countSentence(PartitionStatus status, int count, bool from_chain) {
   if (status == PartitionStatus::offline)
-    return from_chain ? OutageText::tr("%n partition(s) offline.", nullptr, count)
-                      : OutageText::tr("%n partition(s) still offline.", nullptr, count);
+    return from_chain ? CaptionWords::tr("%n partition(s) offline.", nullptr, count)
+                      : CaptionWords::tr("%n partition(s) still offline.", nullptr, count);
   if (status == PartitionStatus::unreachable_leader)
-    return from_chain ? OutageText::tr("%n leader(s) unreachable.", nullptr, count)
-                      : OutageText::tr("%n leader(s) still unreachable.", nullptr, count);
-  return from_chain ? OutageText::tr("%n partition(s) under min ISR.", nullptr, count)
-                    : OutageText::tr("%n partition(s) still under min ISR.", nullptr, count);
+    return from_chain ? CaptionWords::tr("%n leader(s) unreachable.", nullptr, count)
+                      : CaptionWords::tr("%n leader(s) still unreachable.", nullptr, count);
+  return from_chain ? CaptionWords::tr("%n partition(s) under min ISR.", nullptr, count)
+                    : CaptionWords::tr("%n partition(s) still under min ISR.", nullptr, count);
 }
 
 }  // namespace
@@ -83,7 +79,7 @@ QString outageHeadline(const explain::Outage& outage) {
   if (outage.from_chain == 0) return countSentence(outage.status, outage.partitions, false);
   QString headline = countSentence(outage.status, outage.from_chain, true);
   if (outage.from_chain < outage.partitions)
-    headline += QLatin1Char(' ') + OutageText::tr("%n more from other causes.", nullptr, outage.partitions - outage.from_chain);
+    headline += QLatin1Char(' ') + CaptionWords::tr("%n more from other causes.", nullptr, outage.partitions - outage.from_chain);
   return headline;
 }
 
@@ -97,9 +93,9 @@ QString underReplicationSentence(const explain::Situation& now, const api::Snaps
   const explain::UnderReplication& under = now.under_replication;
   if (under.partitions == 0) return {};
   if (under.missing.empty() || under.from_chain)
-    return OutageText::tr("%n partition(s) under-replicated.", nullptr, under.partitions);
+    return CaptionWords::tr("%n partition(s) under-replicated.", nullptr, under.partitions);
   const QString sentence =
-      OutageText::tr("The ISR of %n partition(s) lacks %1.", nullptr, under.partitions).arg(brokersInCaption(under.missing));
+      CaptionWords::tr("The ISR of %n partition(s) lacks %1.", nullptr, under.partitions).arg(brokersInCaption(under.missing));
   return QStringLiteral("%1 %2").arg(sentence, otherBrokerDown(under.missing, now, snapshot)).trimmed();
 }
 

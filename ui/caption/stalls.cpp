@@ -1,7 +1,5 @@
 #include "ui/caption/stalls.h"
 
-#include <QCoreApplication>
-
 #include "core/api/source.h"
 #include "ui/caption/cause_words.h"
 #include "ui/shared/coming.h"
@@ -13,43 +11,40 @@ namespace {
 
 using canvas::durationText;
 
-class StallText {
-  Q_DECLARE_TR_FUNCTIONS(Narrator)
-};
-
 QString slowBrokerSentence(const explain::Fault& fault, const api::Snapshot& snapshot) {
   const QString broker = QString::number(fault.broker.v);
-  if (fault.delay.us > 0) return StallText::tr("Broker %1's disk is delayed by %2.").arg(broker, durationText(fault.delay));
+  if (fault.delay.us > 0) return CaptionWords::tr("Broker %1's disk is delayed by %2.").arg(broker, durationText(fault.delay));
   const QString limit = text::qs(shown(findBroker(snapshot, fault.broker)->bandwidth));
-  if (fault.reassignment == nullptr) return StallText::tr("Broker %1 is limited to %2 per second.").arg(broker, limit);
-  return StallText::tr("Broker %1 is limited to %2 per second, and the reassignment of %3 uses that bandwidth.")
+  if (fault.reassignment == nullptr) return CaptionWords::tr("Broker %1 is limited to %2 per second.").arg(broker, limit);
+  return CaptionWords::tr("Broker %1 is limited to %2 per second, and the reassignment of %3 uses that bandwidth.")
       .arg(broker, limit, text::qs(fault.reassignment->name));
 }
 
 QString errorSentence(const api::ProducerView& producer) {
-  return StallText::tr("Producer %1 got %2.").arg(text::qs(producer.name), text::qs(producer.last_error));
+  return CaptionWords::tr("Producer %1 got %2.").arg(text::qs(producer.name), text::qs(producer.last_error));
 }
 
 QString acksAllSentence(const explain::Stall& stall) {
-  if (stall.acks_all_timed_out) return StallText::tr("acks=all gets REQUEST_TIMED_OUT.");
-  if (stall.only_delays) return StallText::tr("acks=all is delayed.");
-  return stall.other_partitions_continue ? StallText::tr("acks=all is blocked on the stalled partitions.")
-                                         : StallText::tr("acks=all is blocked.");
+  if (stall.acks_all_timed_out) return CaptionWords::tr("acks=all gets REQUEST_TIMED_OUT.");
+  if (stall.only_delays) return CaptionWords::tr("acks=all is delayed.");
+  return stall.other_partitions_continue ? CaptionWords::tr("acks=all is blocked on the stalled partitions.")
+                                         : CaptionWords::tr("acks=all is blocked.");
 }
 
 QString consumersSentence(const explain::Stall& stall) {
-  if (stall.only_delays) return StallText::tr("Consumers see those records late.");
-  return stall.other_partitions_continue ? StallText::tr("Consumers see nothing new on the stalled partitions.")
-                                         : StallText::tr("Consumers see nothing new.");
+  if (stall.only_delays) return CaptionWords::tr("Consumers see those records late.");
+  return stall.other_partitions_continue ? CaptionWords::tr("Consumers see nothing new on the stalled partitions.")
+                                         : CaptionWords::tr("Consumers see nothing new.");
 }
 
 QString newReplicaSentence(const explain::Slowness& slowness) {
   const api::ReplicaView& replica = *slowness.new_replica;
   if (slowness.new_replicas > 1 || replica.behind <= 0)
-    return StallText::tr("%n new replica(s) not in sync yet.", nullptr, slowness.new_replicas);
+    return CaptionWords::tr("%n new replica(s) not in sync yet.", nullptr, slowness.new_replicas);
   const int behind = text::plural(replica.behind);
-  return (replica.throttled ? StallText::tr("The throttled new replica of %2 on broker %1 is %n record(s) behind.", nullptr, behind)
-                            : StallText::tr("The new replica of %2 on broker %1 is %n record(s) behind.", nullptr, behind))
+  return (replica.throttled
+              ? CaptionWords::tr("The throttled new replica of %2 on broker %1 is %n record(s) behind.", nullptr, behind)
+              : CaptionWords::tr("The new replica of %2 on broker %1 is %n record(s) behind.", nullptr, behind))
       .arg(QString::number(replica.broker.v), text::qs(slowness.new_partition->name));
 }
 
@@ -58,36 +53,38 @@ QString newReplicaSentence(const explain::Slowness& slowness) {
 QString stallHeadline(const explain::Stall& stall, const api::Snapshot& snapshot) {
   if (const api::ProducerView* producer = stall.producer) {
     if (stall.producer_is_slow)
-      return StallText::tr("Producer %1 is slow: an acknowledgement takes %2.")
+      return CaptionWords::tr("Producer %1 is slow: an acknowledgement takes %2.")
           .arg(text::qs(producer->name), durationText(millis(producer->ack_latency.ms() / 100 * 100)));
     const Duration wait = snapshot.now - producer->waits_since.value_or(snapshot.now);
-    return StallText::tr("Producer %1 is stalled: %n record(s) waiting, for up to %2.", nullptr, text::plural(producer->unanswered))
+    return CaptionWords::tr("Producer %1 is stalled: %n record(s) waiting, for up to %2.", nullptr,
+                            text::plural(producer->unanswered))
         .arg(text::qs(producer->name), durationText(secs(wait.ms() / 1000)));
   }
   if (stall.replica == nullptr) return {};
   if (stall.followers == 1)
-    return StallText::tr("Broker %1 is %n record(s) behind, so %2 cannot commit them.", nullptr,
-                         text::plural(stall.replica->behind))
+    return CaptionWords::tr("Broker %1 is %n record(s) behind, so %2 cannot commit them.", nullptr,
+                            text::plural(stall.replica->behind))
         .arg(QString::number(stall.replica->broker.v), text::qs(stall.partition->name));
   const int count = stall.partitions;
-  return coming::begun((stall.brokers.size() == 1
-                            ? StallText::tr("%1 lags on %n partition(s), so new records are not committed there.", nullptr, count)
-                            : StallText::tr("%1 lag on %n partition(s), so new records are not committed there.", nullptr, count))
-                           .arg(brokersInCaption(stall.brokers)));
+  return coming::begun(
+      (stall.brokers.size() == 1
+           ? CaptionWords::tr("%1 lags on %n partition(s), so new records are not committed there.", nullptr, count)
+           : CaptionWords::tr("%1 lag on %n partition(s), so new records are not committed there.", nullptr, count))
+          .arg(brokersInCaption(stall.brokers)));
 }
 
 QString faultSentence(const explain::Fault& fault, const api::Snapshot& snapshot) {
   if (fault.link != nullptr)
-    return (fault.link->cut ? StallText::tr("The link from %1 to %2 is cut.")
-                            : StallText::tr("The link from %1 to %2 is slow or loses packets."))
+    return (fault.link->cut ? CaptionWords::tr("The link from %1 to %2 is cut.")
+                            : CaptionWords::tr("The link from %1 to %2 is slow or loses packets."))
         .arg(text::nodeName(fault.link->from, snapshot), text::nodeName(fault.link->to, snapshot));
   switch (fault.kind) {
     case api::ReplicaFault::broker_down:
       return downSentence(fault.broker, snapshot);
     case api::ReplicaFault::frozen:
-      return StallText::tr("The replica on broker %1 is frozen.").arg(fault.broker.v);
+      return CaptionWords::tr("The replica on broker %1 is frozen.").arg(fault.broker.v);
     case api::ReplicaFault::fetch_delay:
-      return StallText::tr("Broker %1's fetches are delayed by %2.").arg(fault.broker.v).arg(durationText(fault.delay));
+      return CaptionWords::tr("Broker %1's fetches are delayed by %2.").arg(fault.broker.v).arg(durationText(fault.delay));
     case api::ReplicaFault::slow_broker:
       return slowBrokerSentence(fault, snapshot);
     default:
@@ -99,9 +96,9 @@ QStringList stallConsequences(const explain::Stall& stall, const api::Snapshot& 
   if (stall.producer != nullptr && explain::has_recent_error(*stall.producer, snapshot.now))
     return {errorSentence(*stall.producer)};
   if (stall.replica == nullptr) return {};
-  QStringList sentences{StallText::tr("The high watermark waits for every ISR member.")};
+  QStringList sentences{CaptionWords::tr("The high watermark waits for every ISR member.")};
   if (stall.acks_all_waits) sentences << acksAllSentence(stall);
-  if (stall.acks_1_continues) sentences << StallText::tr("acks=1 continues.");
+  if (stall.acks_1_continues) sentences << CaptionWords::tr("acks=1 continues.");
   if (stall.consumers_wait) sentences << consumersSentence(stall);
   return sentences;
 }
@@ -110,8 +107,8 @@ QString soleCopySentence(const api::Snapshot& snapshot) {
   const explain::SoleCopies copies = explain::sole_copies_of(snapshot);
   if (copies.records == 0) return {};
   if (copies.brokers.size() > 1)
-    return StallText::tr("%n acknowledged record(s) exist on one broker only.", nullptr, text::plural(copies.records));
-  return StallText::tr("%n acknowledged record(s) exist only on broker %1.", nullptr, text::plural(copies.records))
+    return CaptionWords::tr("%n acknowledged record(s) exist on one broker only.", nullptr, text::plural(copies.records));
+  return CaptionWords::tr("%n acknowledged record(s) exist only on broker %1.", nullptr, text::plural(copies.records))
       .arg(copies.brokers.begin()->v);
 }
 
@@ -120,11 +117,11 @@ QString syncSentence(const api::Snapshot& snapshot) {
   if (slowness.new_replicas > 0) return newReplicaSentence(slowness);
   // Of a real cluster, only the ISR is known, and only while it responds.
   if (!api::has(snapshot, api::Capability::internals))
-    return snapshot.source->trouble.empty() ? StallText::tr("Every replica is in the ISR.") : QString();
+    return snapshot.source->trouble.empty() ? CaptionWords::tr("Every replica is in the ISR.") : QString();
   if (!slowness.slow_members.empty())
-    return StallText::tr("Each commit waits for %1, which the ISR still includes.").arg(brokersInCaption(slowness.slow_members));
+    return CaptionWords::tr("Each commit waits for %1, which the ISR still includes.").arg(brokersInCaption(slowness.slow_members));
   if (slowness.failing_producer != nullptr) return errorSentence(*slowness.failing_producer);
-  return StallText::tr("All replicas are in sync.");
+  return CaptionWords::tr("All replicas are in sync.");
 }
 
 }  // namespace hw::ui
