@@ -20,6 +20,12 @@ Duration timeStep(double us_per_unit, double apart) {
   return secs(3600);
 }
 
+const api::BranchView* findBranch(const api::TimeView& time, BranchId id) {
+  for (const api::BranchView& b : time.branches)
+    if (b.id == id) return &b;
+  return nullptr;
+}
+
 QString branchName(const api::BranchView& b) {
   if (!b.name.empty()) return text::qs(b.name);
   return b.first_command.empty() ? QCoreApplication::translate("hw::ui::TimeBar", "first") : text::qs(b.first_command);

@@ -17,6 +17,8 @@ QColor toned(Tone tone, double alpha = 1);
 /// A round step so that labels are at least `apart` units from each other.
 Duration timeStep(double us_per_unit, double apart);
 
+/// Returns null if there is no such branch.
+const api::BranchView* findBranch(const api::TimeView& time, BranchId id);
 /// As a person named it, else its first command, else "first".
 QString branchName(const api::BranchView& branch);
 

@@ -4,6 +4,7 @@
 
 #include "ui/shared/text.h"
 #include "ui/shared/words.h"
+#include "ui/timebar/bar_marks.h"
 
 namespace hw::ui {
 
@@ -44,8 +45,8 @@ std::vector<api::Sample> samplesOf(const api::TimeView& time) {
   BranchId id = time.branch;
   Time until{INT64_MAX};
   for (std::size_t guard = 0; guard <= time.branches.size(); ++guard) {
-    const auto branch = std::find_if(time.branches.begin(), time.branches.end(), [id](const api::BranchView& b) { return b.id == id; });
-    if (branch == time.branches.end()) break;
+    const api::BranchView* branch = findBranch(time, id);
+    if (branch == nullptr) break;
     std::vector<api::Sample> own;
     if (branch->metrics) std::copy_if(branch->metrics->begin(), branch->metrics->end(), std::back_inserter(own), [until](const api::Sample& s) { return s.at <= until; });
     out.insert(out.begin(), own.begin(), own.end());

@@ -137,9 +137,8 @@ void SideBySide::pick(int row) {
 }
 
 QString SideBySide::nameOf(const api::Snapshot& s, BranchId id) const {
-  for (const api::BranchView& b : s.time.branches)
-    if (b.id == id) return branchName(b);
-  return {};
+  const api::BranchView* branch = findBranch(s.time, id);
+  return branch ? branchName(*branch) : QString();
 }
 
 void SideBySide::fitList() {

@@ -184,12 +184,8 @@ QMenu* TimeBar::makeBranchMenu(BranchId id) {
   auto* menu = new QMenu(this);
   menu->setToolTipsVisible(true);
   const api::TimeView& time = snapshot_->time;
-  const api::BranchView* branch = nullptr;
-  bool has_children = false;
-  for (const api::BranchView& b : time.branches) {
-    if (b.id == id) branch = &b;
-    has_children = has_children || b.parent == id;
-  }
+  const api::BranchView* branch = findBranch(time, id);
+  const bool has_children = std::ranges::count(time.branches, id, &api::BranchView::parent) > 0;
   if (branch == nullptr) return menu;
   const auto add = [&](const QString& words, auto fn, const QString& whyNot = {}) {
     QAction* action = menu->addAction(words, this, fn);
@@ -232,14 +228,12 @@ QMenu* TimeBar::makeBranchMenu(BranchId id) {
 }
 
 void TimeBar::renameBranch(BranchId id) {
-  QString old;
-  for (const api::BranchView& b : snapshot_->time.branches)
-    if (b.id == id) old = branchName(b);
+  const api::BranchView* branch = findBranch(snapshot_->time, id);
   auto* dialog = new QInputDialog(this);
   dialog->setAttribute(Qt::WA_DeleteOnClose);
   dialog->setWindowTitle(tr("Branch name"));
   dialog->setLabelText(tr("Name"));
-  dialog->setTextValue(old);
+  dialog->setTextValue(branch ? branchName(*branch) : QString());
   connect(dialog, &QInputDialog::textValueSelected, this,
           [this, id](const QString& words) { bridge_.host().tell(&api::Branches::rename_branch, id, words.trimmed().toStdString()); });
   dialog->open();

@@ -93,7 +93,6 @@ class TimeTrack : public QWidget {
   Time now() const { return snapshot_->now; }
   const api::TimeView& time() const { return snapshot_->time; }
   BranchId laneAt(double y) const;
-  const api::BranchView* branch(BranchId id) const;
   void zoom(double factor, double aroundX);
   void keepInSight();
   void drag(double x);
