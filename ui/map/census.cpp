@@ -98,7 +98,7 @@ Census census(const api::Snapshot& s, bool internal) {
           if (leaders) look.mix(static_cast<std::uint64_t>(r.broker.v) << 1 | (r.in_isr ? 1u : 0u));
           const auto at_broker = r.leader == leaders ? place.find(r.broker.v) : place.end();
           if (at_broker == place.end()) continue;
-          out.tiles[at_broker->second].push_back({at, static_cast<explain::PartitionStatus>(trouble), r.leader, !r.in_isr, floor});
+          out.tiles[at_broker->second].push_back({at, static_cast<explain::PartitionStatus>(trouble), r.leader, floor});
         }
       }
   }

@@ -11,7 +11,6 @@
 
 namespace hw::ui::map {
 
-
 /// A partition, by the places of its topic and of itself in the snapshot.
 struct Place {
   std::int32_t topic = 0, partition = 0;
@@ -22,7 +21,6 @@ struct Mark {
   Place at;
   explain::PartitionStatus trouble = explain::PartitionStatus::none;  // of its partition
   bool leads = false;
-  bool missing = false;                   // this replica is not in the ISR
   bool at_floor = false;                  // its partition takes writes, and would not after one loss more
 };
 

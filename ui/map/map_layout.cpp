@@ -67,23 +67,16 @@ void fillTile(TileBox& t, std::size_t marks, const TextWidths& widths, const can
   // A narrow tile has no room for its leader count beside its id.
   if (!t.head.isEmpty() && t.rect.height() >= 4 * line && !t.worded && t.rect.width() >= widths.count) t.head.setHeight(t.head.height() + f.height(FontRole::mono_tiny));
   t.body = t.rect.adjusted(2, t.head.height() + 1, -2, -2);
-  const double cell_w = 150 * f.scale(), cell_h = line + 48 * f.scale();
-  if (const int across = static_cast<int>(t.body.width() / cell_w); across >= 1 && std::ceil(n / across) * cell_h <= t.body.height()) {
-    t.look = MarkLook::cells;
-    t.columns = std::max(1, static_cast<int>(std::ceil(n / std::floor(t.body.height() / cell_h))));
-    t.mark = QSizeF(t.body.width() / t.columns, std::min(t.body.height() / std::ceil(n / t.columns), cell_h * 1.3));
-    return;
-  }
-  // Chips, if all have room for a name.
-  const double high = line + 2;
-  const int across = static_cast<int>(t.body.width() / widths.chip);
-  if (across >= 1 && std::ceil(n / across) * high <= t.body.height()) {
-    t.look = MarkLook::chips;
-    // As few columns as there is height for: longer names are whole.
+  // Marks with names, if all have room. There are as few columns as there is height for: longer names are whole.
+  const auto arrange = [&](MarkLook look, double wide, double high, double stretch) {
+    const int across = static_cast<int>(t.body.width() / wide);
+    if (across < 1 || std::ceil(n / across) * high > t.body.height()) return false;
+    t.look = look;
     t.columns = std::max(1, static_cast<int>(std::ceil(n / std::floor(t.body.height() / high))));
-    t.mark = QSizeF(t.body.width() / t.columns, std::min(t.body.height() / std::ceil(n / t.columns), high * 1.8));
-    return;
-  }
+    t.mark = QSizeF(t.body.width() / t.columns, std::min(t.body.height() / std::ceil(n / t.columns), high * stretch));
+    return true;
+  };
+  if (arrange(MarkLook::cells, 150 * f.scale(), line + 48 * f.scale(), 1.3) || arrange(MarkLook::chips, widths.chip, line + 2, 1.8)) return;
   double side = std::min(kMostMark, std::sqrt(std::max(0.1, t.body.width() * t.body.height() / n)));
   const auto fit = [&](double w) { return std::floor(t.body.width() / w) * std::floor(t.body.height() / w) >= n; };
   // Whole pixels, if they can be: else squares would look like stripes.
@@ -103,11 +96,6 @@ QRectF TileBox::markRect(std::size_t index) const {
   const auto column = static_cast<double>(index % static_cast<std::size_t>(columns)), row = static_cast<double>(index / static_cast<std::size_t>(columns));
   const double gap = look >= MarkLook::chips ? 2 : mark.height() >= 4 ? 1 : 0;
   return {body.left() + column * mark.width(), body.top() + row * mark.height(), mark.width() - gap, mark.height() - gap};
-}
-
-const TileBox* MapLayout::tileOf(std::int32_t broker) const {
-  const auto found = std::find_if(tiles.begin(), tiles.end(), [&](const TileBox& t) { return t.broker == broker; });
-  return found == tiles.end() ? nullptr : &*found;
 }
 
 const TileBox* MapLayout::tileAt(QPointF at) const {

@@ -42,7 +42,6 @@ struct MapLayout {
   std::vector<TileBox> tiles;
   std::vector<RackBox> racks;
 
-  const TileBox* tileOf(std::int32_t broker) const;
   const TileBox* tileAt(QPointF at) const;
   /// The mark at that place of the tile, or -1.
   int markAt(const TileBox& tile, QPointF at, std::size_t marks) const;

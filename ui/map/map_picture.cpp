@@ -133,33 +133,33 @@ const MapLayout& MapPicture::places() {
 
 // --- where things are -----------------------------------------------------------------------------------------------------
 
+const TileBox* MapPicture::findTile(BrokerId broker) {
+  if (!snapshot_) return nullptr;
+  for (const TileBox& tile : places().tiles)
+    if (snapshot_->brokers[static_cast<std::size_t>(tile.broker)]->id == broker) return &tile;
+  return nullptr;
+}
+
 QRectF MapPicture::tileOf(BrokerId broker) {
-  if (!snapshot_) return {};
-  for (std::size_t i = 0; i < snapshot_->brokers.size(); ++i)
-    if (snapshot_->brokers[i]->id == broker)
-      if (const TileBox* tile = places().tileOf(static_cast<std::int32_t>(i))) return tile->rect;
-  return {};
+  const TileBox* tile = findTile(broker);
+  return tile ? tile->rect : QRectF();
 }
 
 QRectF MapPicture::markOf(TopicPartition partition, BrokerId broker) {
-  if (!snapshot_) return {};
-  for (const TileBox& tile : places().tiles) {
-    if (snapshot_->brokers[static_cast<std::size_t>(tile.broker)]->id != broker || tile.look == MarkLook::bands) continue;
-    const std::vector<Mark>& marks = census_.tiles[static_cast<std::size_t>(tile.broker)];
-    const auto found = std::find_if(marks.begin(), marks.end(), [&](const Mark& m) { return map::partitionOf(*snapshot_, m.at).id == partition; });
-    return found == marks.end() ? QRectF() : tile.markRect(static_cast<std::size_t>(found - marks.begin()));
-  }
-  return {};
+  const TileBox* tile = findTile(broker);
+  if (!tile || tile->look == MarkLook::bands) return {};
+  const std::vector<Mark>& marks = census_.tiles[static_cast<std::size_t>(tile->broker)];
+  const auto found = std::find_if(marks.begin(), marks.end(), [&](const Mark& m) { return map::partitionOf(*snapshot_, m.at).id == partition; });
+  return found == marks.end() ? QRectF() : tile->markRect(static_cast<std::size_t>(found - marks.begin()));
 }
 
 std::vector<QRectF> MapPicture::otherNamedMarks(BrokerId broker, const std::vector<TopicPartition>& partitions) {
+  const TileBox* tile = findTile(broker);
+  if (!tile || tile->look < MarkLook::chips || !tile->rect.intersects(QRectF(rect()))) return {};
   std::vector<QRectF> out;
-  for (const TileBox& tile : places().tiles) {
-    if (tile.look < MarkLook::chips || snapshot_->brokers[static_cast<std::size_t>(tile.broker)]->id != broker || !tile.rect.intersects(QRectF(rect()))) continue;
-    const std::vector<Mark>& marks = census_.tiles[static_cast<std::size_t>(tile.broker)];
-    for (std::size_t i = 0; i < marks.size(); ++i)
-      if (std::find(partitions.begin(), partitions.end(), map::partitionOf(*snapshot_, marks[i].at).id) == partitions.end()) out.push_back(tile.markRect(i));
-  }
+  const std::vector<Mark>& marks = census_.tiles[static_cast<std::size_t>(tile->broker)];
+  for (std::size_t i = 0; i < marks.size(); ++i)
+    if (std::find(partitions.begin(), partitions.end(), map::partitionOf(*snapshot_, marks[i].at).id) == partitions.end()) out.push_back(tile->markRect(i));
   return out;
 }
 

@@ -88,6 +88,7 @@ class MapPicture : public QWidget {
   void keyPressEvent(QKeyEvent* event) override;
 
  private:
+  const map::TileBox* findTile(BrokerId broker);
   Selection thingAt(QPointF at);
   void choose(const Selection& selection);
   void step(int across, int down);
