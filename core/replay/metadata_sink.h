@@ -1,9 +1,11 @@
 // Reduces decoded metadata records to MetadataRecord. The reader of segments and the reader of dumps share it. One thread.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "core/protocol/generated/metadata_log.h"
@@ -58,5 +60,34 @@ class MetadataSink {
   bool batch_is_valid_ = true;
   BrokerList scratch_;
 };
+
+/// A type of record that is read. A segment has its number, and a dump has its name.
+template <class Reader>
+struct RecordType {
+  std::uint32_t number;
+  std::string_view name;
+  /// Adds the record to the reader's sink. It is null for a transaction marker.
+  void (Reader::*decode)(std::string_view body);
+  MetadataRecord::Kind marker = MetadataRecord::Kind::gap;
+};
+
+template <class Reader>
+constexpr auto kRecordTypes = std::to_array<RecordType<Reader>>({
+    {0, "REGISTER_BROKER_RECORD", &Reader::template decode<protocol::RegisterBrokerRecord>},
+    {1, "UNREGISTER_BROKER_RECORD", &Reader::template decode<protocol::UnregisterBrokerRecord>},
+    {2, "TOPIC_RECORD", &Reader::template decode<protocol::TopicRecord>},
+    {3, "PARTITION_RECORD", &Reader::template decode<protocol::PartitionRecord>},
+    {4, "CONFIG_RECORD", &Reader::template decode<protocol::ConfigRecord>},
+    {5, "PARTITION_CHANGE_RECORD", &Reader::template decode<protocol::PartitionChangeRecord>},
+    {7, "FENCE_BROKER_RECORD", &Reader::template decode<protocol::FenceBrokerRecord>},
+    {8, "UNFENCE_BROKER_RECORD", &Reader::template decode<protocol::UnfenceBrokerRecord>},
+    {9, "REMOVE_TOPIC_RECORD", &Reader::template decode<protocol::RemoveTopicRecord>},
+    {12, "FEATURE_LEVEL_RECORD", &Reader::template decode<protocol::FeatureLevelRecord>},
+    {17, "BROKER_REGISTRATION_CHANGE_RECORD", &Reader::template decode<protocol::BrokerRegistrationChangeRecord>},
+    {23, "BEGIN_TRANSACTION_RECORD", nullptr, MetadataRecord::Kind::begin_transaction},
+    {24, "END_TRANSACTION_RECORD", nullptr, MetadataRecord::Kind::end_transaction},
+    {25, "ABORT_TRANSACTION_RECORD", nullptr, MetadataRecord::Kind::abort_transaction},
+    {28, "CLEAR_ELR_RECORD", &Reader::template decode<protocol::ClearElrRecord>},
+});
 
 }  // namespace hw::replay

@@ -75,6 +75,16 @@ class DumpReader {
     end_batch();
   }
 
+  /// Throws if the payload is not such a record.
+  template <class Record>
+  void decode(std::string_view payload) {
+    Record record;
+    const nlohmann::json parsed = parse_json_or_throw(payload);
+    JsonFields fields(parsed.at("data"));
+    Record::visit(record, fields);
+    sink_.add(record);
+  }
+
  private:
   struct Batch {
     std::int64_t line = 0;
@@ -162,47 +172,22 @@ class DumpReader {
            in_.line_number());
   }
 
-  template <class Record>
-  bool decode(std::string_view payload) {
+  bool read_payload(std::string_view payload) {
+    const std::string_view type = leading_name(text_after(payload.substr(0, 80), "{\"type\":\""));
+    if (type.empty() || !payload.ends_with('}')) return false;
+    if (std::find(kIgnoredTypes.begin(), kIgnoredTypes.end(), type) != kIgnoredTypes.end()) return true;
+    const auto known = std::ranges::find(kRecordTypes<DumpReader>, type, &RecordType<DumpReader>::name);
+    if (known == kRecordTypes<DumpReader>.end()) {
+      sink_.count_unknown_type(std::string(type));
+      return true;
+    }
     // The library's message is not shown, because it quotes the input, which may hold a secret.
     try {
-      Record record;
-      const nlohmann::json parsed = parse_json_or_throw(payload);
-      JsonFields fields(parsed.at("data"));
-      Record::visit(record, fields);
-      sink_.add(record);
+      known->decode ? (this->*known->decode)(payload) : sink_.add_marker(known->marker);
       return true;
     } catch (const std::exception&) {
       return false;
     }
-  }
-
-  bool add_marker(MetadataRecord::Kind kind) {
-    sink_.add_marker(kind);
-    return true;
-  }
-
-  bool read_payload(std::string_view payload) {
-    const std::string_view type = leading_name(text_after(payload.substr(0, 80), "{\"type\":\""));
-    if (type.empty() || !payload.ends_with('}')) return false;
-    if (type == "PARTITION_CHANGE_RECORD") return decode<protocol::PartitionChangeRecord>(payload);
-    if (std::find(kIgnoredTypes.begin(), kIgnoredTypes.end(), type) != kIgnoredTypes.end()) return true;
-    if (type == "PARTITION_RECORD") return decode<protocol::PartitionRecord>(payload);
-    if (type == "TOPIC_RECORD") return decode<protocol::TopicRecord>(payload);
-    if (type == "REMOVE_TOPIC_RECORD") return decode<protocol::RemoveTopicRecord>(payload);
-    if (type == "CONFIG_RECORD") return decode<protocol::ConfigRecord>(payload);
-    if (type == "REGISTER_BROKER_RECORD") return decode<protocol::RegisterBrokerRecord>(payload);
-    if (type == "UNREGISTER_BROKER_RECORD") return decode<protocol::UnregisterBrokerRecord>(payload);
-    if (type == "BROKER_REGISTRATION_CHANGE_RECORD") return decode<protocol::BrokerRegistrationChangeRecord>(payload);
-    if (type == "FENCE_BROKER_RECORD") return decode<protocol::FenceBrokerRecord>(payload);
-    if (type == "UNFENCE_BROKER_RECORD") return decode<protocol::UnfenceBrokerRecord>(payload);
-    if (type == "FEATURE_LEVEL_RECORD") return decode<protocol::FeatureLevelRecord>(payload);
-    if (type == "CLEAR_ELR_RECORD") return decode<protocol::ClearElrRecord>(payload);
-    if (type == "BEGIN_TRANSACTION_RECORD") return add_marker(MetadataRecord::Kind::begin_transaction);
-    if (type == "END_TRANSACTION_RECORD") return add_marker(MetadataRecord::Kind::end_transaction);
-    if (type == "ABORT_TRANSACTION_RECORD") return add_marker(MetadataRecord::Kind::abort_transaction);
-    sink_.count_unknown_type(std::string(type));
-    return true;
   }
 
   InputStream& in_;

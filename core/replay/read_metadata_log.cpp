@@ -37,6 +37,13 @@ class SegmentReader {
     if (is_snapshot_ && !stopped_ && !has_footer_) report("replay.input.snapshot_incomplete"_msg);
   }
 
+  template <class Record>
+  void decode(std::string_view body) {
+    const Result<Record> record = protocol::decode<Record>(body, record_version_);
+    if (record) return sink_.add(record.value());
+    failure_ = record.error().text;
+  }
+
  private:
   void report(TextId problem, const Text& detail = {}) {
     collected_.add_damage(file_, Text::of(problem, collected_.file_name(file_), in_.position(), detail));
@@ -91,56 +98,18 @@ class SegmentReader {
     has_footer_ = type == kSnapshotFooterControl;
   }
 
-  template <class Record>
-  void decode(std::string_view body, std::uint32_t version) {
-    const Result<Record> record = protocol::decode<Record>(body, static_cast<std::int16_t>(std::min(version, 32767U)));
-    if (record) return sink_.add(record.value());
-    failure_ = record.error().text;
-  }
-
   void read_value(const protocol::RecordView& record) {
     if (stopped_) return;
     protocol::Reader value(record.value.value_or(""));
     const std::uint32_t frame = value.unsigned_varint();
     const std::uint32_t type = value.unsigned_varint();
-    const std::uint32_t version = value.unsigned_varint();
+    record_version_ = static_cast<std::int16_t>(std::min(value.unsigned_varint(), 32767U));
     // The records of a data partition must never be shown, not even in an error.
     if (value.failed() || frame != 1 || record.key) return stop("replay.input.not_metadata"_msg);
-    const std::string_view body = value.take(value.left());
-    switch (type) {
-      case 0:
-        return decode<protocol::RegisterBrokerRecord>(body, version);
-      case 1:
-        return decode<protocol::UnregisterBrokerRecord>(body, version);
-      case 2:
-        return decode<protocol::TopicRecord>(body, version);
-      case 3:
-        return decode<protocol::PartitionRecord>(body, version);
-      case 4:
-        return decode<protocol::ConfigRecord>(body, version);
-      case 5:
-        return decode<protocol::PartitionChangeRecord>(body, version);
-      case 7:
-        return decode<protocol::FenceBrokerRecord>(body, version);
-      case 8:
-        return decode<protocol::UnfenceBrokerRecord>(body, version);
-      case 9:
-        return decode<protocol::RemoveTopicRecord>(body, version);
-      case 12:
-        return decode<protocol::FeatureLevelRecord>(body, version);
-      case 17:
-        return decode<protocol::BrokerRegistrationChangeRecord>(body, version);
-      case 23:
-        return sink_.add_marker(MetadataRecord::Kind::begin_transaction);
-      case 24:
-        return sink_.add_marker(MetadataRecord::Kind::end_transaction);
-      case 25:
-        return sink_.add_marker(MetadataRecord::Kind::abort_transaction);
-      case 28:
-        return decode<protocol::ClearElrRecord>(body, version);
-      default:
-        if (type > kLastRecordType) sink_.count_unknown_type(std::to_string(type));
-    }
+    for (const auto& known : kRecordTypes<SegmentReader>)
+      if (known.number == type)
+        return known.decode ? (this->*known.decode)(value.take(value.left())) : sink_.add_marker(known.marker);
+    if (type > kLastRecordType) sink_.count_unknown_type(std::to_string(type));
   }
 
   InputStream& in_;
@@ -150,6 +119,7 @@ class SegmentReader {
   bool is_snapshot_ = false;
   bool has_footer_ = false;
   bool stopped_ = false;
+  std::int16_t record_version_ = 0;
   Text failure_;
 };
 
