@@ -111,41 +111,18 @@ explain::Transition Timeline::transition_of(const Step& step) const {
           complete ? explain::Evidence::complete_log : explain::Evidence::incomplete_log, after.unclean};
 }
 
-void Timeline::add_changes(Step step) {
-  const explain::Transition transition = transition_of(step);
-  for (const Step::Kind kind : {Step::Kind::leader, Step::Kind::isr, Step::Kind::reassignment}) {
-    const std::optional<explain::ObservedChange> change = explain::change_of(transition, aspect_of(kind));
-    if (!change) continue;
-    step.kind = kind;
-    step.event_kind = change->kind;
-    step.tone = change->tone;
-    steps_.push_back(step);
-  }
+void Timeline::add_broker_step(const BrokerChange& change, std::int32_t index) {
+  const BrokerWording wording = broker_wording(change);
+  steps_.push_back({.ms = change.ms, .index = index, .event_kind = wording.kind, .tone = wording.tone});
 }
 
-std::pair<EventKind, EventTone> Timeline::kind_of(const Step& step) const {
-  switch (step.kind) {
-    case Step::Kind::broker: {
-      const BrokerWording wording = broker_wording(broker_change(step));
-      return {wording.kind, wording.tone};
-    }
-    case Step::Kind::topic_created:
-      return {EventKind::topic_created, EventTone::notice};
-    case Step::Kind::topic_deleted:
-      return {EventKind::topic_deleted, EventTone::notice};
-    case Step::Kind::leader:
-    case Step::Kind::isr:
-    case Step::Kind::reassignment:
-      return {step.event_kind, step.tone};
-    case Step::Kind::truncation:
-      return {EventKind::truncated, EventTone::trouble};
-    case Step::Kind::symptom:
-      // The other two also happen in a healthy cluster, when a leader changes.
-      return {EventKind::warning, symptom(step).kind <= Symptom::Kind::replica_offline ? EventTone::trouble : EventTone::notice};
-    case Step::Kind::loss:
-      break;
+void Timeline::add_partition_steps(const std::vector<PartitionState>& states, std::int32_t topic, std::int32_t partition) {
+  for (std::int32_t i = !states.empty() && states.front().initial ? 1 : 0; i < std::ssize(states); ++i) {
+    const explain::Transition transition = transition_of({.index = i, .topic = topic, .partition = partition});
+    for (const Step::Kind kind : {Step::Kind::leader, Step::Kind::isr, Step::Kind::reassignment})
+      if (const std::optional<explain::ObservedChange> change = explain::change_of(transition, aspect_of(kind)))
+        steps_.push_back({states[static_cast<std::size_t>(i)].ms, i, topic, partition, -1, kind, change->kind, change->tone});
   }
-  return {EventKind::records_lost, EventTone::loss};
 }
 
 Event Timeline::event(std::size_t index) const {

@@ -1,7 +1,5 @@
 #include "core/replay/timeline.h"
 
-#include <tuple>
-
 #include "core/replay/wall_time.h"
 
 namespace hw::replay {
@@ -89,27 +87,21 @@ Timeline::Timeline(Incident incident)
   };
   for (std::int32_t i = 0; const BrokerChange& change : incident_.broker_changes) {
     include(change.ms);
-    if (change.happening != BrokerHappening::initial) steps_.push_back({.ms = change.ms, .index = i});
+    if (change.happening != BrokerHappening::initial) add_broker_step(change, i);
     ++i;
   }
   for (std::int32_t t = 0; t < std::ssize(incident_.topics); ++t) {
     const TopicHistory& history = topic(t);
-    if (history.created) steps_.push_back({.ms = *history.created, .topic = t, .kind = Step::Kind::topic_created});
-    if (history.deleted) steps_.push_back({.ms = *history.deleted, .topic = t, .kind = Step::Kind::topic_deleted});
+    if (history.created)
+      steps_.push_back({*history.created, 0, t, -1, -1, Step::Kind::topic_created, EventKind::topic_created, EventTone::notice});
+    if (history.deleted)
+      steps_.push_back({*history.deleted, 0, t, -1, -1, Step::Kind::topic_deleted, EventKind::topic_deleted, EventTone::notice});
     for (std::int32_t p = 0; const std::vector<PartitionState>& states : history.partitions) {
       if (!states.empty()) include(states.front().ms);
-      add_partition_steps(t, p++);
+      add_partition_steps(states, t, p++);
     }
   }
-  for (std::int32_t i = 0; const Truncation& truncation : incident_.truncations) {
-    steps_.push_back({truncation.ms, i, truncation.topic, truncation.partition, -1, Step::Kind::truncation});
-    if (truncation.committed_end > truncation.first)
-      steps_.push_back({truncation.ms, i, truncation.topic, truncation.partition, -1, Step::Kind::loss});
-    ++i;
-  }
-  for (std::int32_t i = 0; const Symptom& symptom : incident_.symptoms)
-    steps_.push_back({symptom.ms, i++, symptom.topic, symptom.partition, -1, Step::Kind::symptom});
-  for (Step& step : steps_) std::tie(step.event_kind, step.tone) = kind_of(step);
+  add_replica_steps();
   // A record about a broker comes last in its batch, but is the cause of the others, so it is added first and stays there.
   std::stable_sort(steps_.begin(), steps_.end(), [](const Step& a, const Step& b) { return a.ms < b.ms; });
   if (!steps_.empty()) include(steps_.front().ms);
@@ -117,23 +109,23 @@ Timeline::Timeline(Incident incident)
   if (!incident_.is_empty()) end_ = std::max(end_, coverage_.end());
   begin_ = std::min(begin_, end_);
   end_ += kMarginMs;
-  link_causes();
-}
-
-void Timeline::add_partition_steps(std::int32_t topic_index, std::int32_t partition) {
-  const std::size_t count = topic(topic_index).partitions[static_cast<std::size_t>(partition)].size();
-  for (std::int32_t i = 0; i < static_cast<std::int32_t>(count); ++i) {
-    Step step{.index = i, .topic = topic_index, .partition = partition};
-    const PartitionState& state = state_of(step);
-    if (i == 0 && state.initial) continue;
-    step.ms = state.ms;
-    add_changes(step);
-  }
-}
-
-void Timeline::link_causes() {
   CauseLinker linker(*this);
   for (std::int32_t number = 0; Step & step : steps_) step.cause = linker.cause_of(step, number++);
+}
+
+void Timeline::add_replica_steps() {
+  for (std::int32_t i = 0; const Truncation& each : incident_.truncations) {
+    steps_.push_back(
+        {each.ms, i, each.topic, each.partition, -1, Step::Kind::truncation, EventKind::truncated, EventTone::trouble});
+    if (each.committed_end > each.first)
+      steps_.push_back({each.ms, i, each.topic, each.partition, -1, Step::Kind::loss, EventKind::records_lost, EventTone::loss});
+    ++i;
+  }
+  for (std::int32_t i = 0; const Symptom& each : incident_.symptoms) {
+    // The other two also happen in a healthy cluster, when a leader changes.
+    const EventTone tone = each.kind <= Symptom::Kind::replica_offline ? EventTone::trouble : EventTone::notice;
+    steps_.push_back({each.ms, i++, each.topic, each.partition, -1, Step::Kind::symptom, EventKind::warning, tone});
+  }
 }
 
 std::size_t Timeline::steps_until(UnixMs ms) const {

@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <cstdint>
 #include <span>
-#include <utility>
 #include <vector>
 
 #include "core/api/event.h"
@@ -83,12 +82,11 @@ class Timeline {
   Event event(std::size_t index) const;
 
  private:
-  void add_partition_steps(std::int32_t topic, std::int32_t partition);
-  void link_causes();
+  void add_broker_step(const BrokerChange& change, std::int32_t index);
+  /// Adds a step for each aspect in which a state differs from the one before it.
+  void add_partition_steps(const std::vector<PartitionState>& states, std::int32_t topic, std::int32_t partition);
+  void add_replica_steps();
   explain::Transition transition_of(const Step& step) const;
-  /// Adds a step for each aspect in which the state of `step` differs from the one before it.
-  void add_changes(Step step);
-  std::pair<EventKind, EventTone> kind_of(const Step& step) const;
 
   Incident incident_;
   Coverage coverage_;
