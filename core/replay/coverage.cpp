@@ -91,4 +91,9 @@ bool Coverage::is_known_down(std::int32_t broker, UnixMs ms) const {
   return restarts && has(periods(LogKind::server_log, broker), {std::min(change->ms + kCoverageSlackMs, ms), ms});
 }
 
+bool Coverage::is_known_down_throughout(std::int32_t broker, Period period) const {
+  return is_known_down(broker, period.from) && is_known_down(broker, period.to) &&
+         std::ranges::all_of(changes(broker, period), is_down, &BrokerChange::status);
+}
+
 }  // namespace hw::replay

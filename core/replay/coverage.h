@@ -43,6 +43,7 @@ class Coverage {
   BrokerStatus status_at(std::int32_t broker, UnixMs ms) const;
   /// Whether the broker was down, and the inputs would have shown its start.
   bool is_known_down(std::int32_t broker, UnixMs ms) const;
+  bool is_known_down_throughout(std::int32_t broker, Period period) const;
 
  private:
   static bool has(std::span<const Period> periods, Period part);

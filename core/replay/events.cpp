@@ -141,7 +141,7 @@ Event Timeline::event(std::size_t index) const {
     event.args[0] = std::to_string(broker_change(*cause).node);
   }
   if (step.topic >= 0) {
-    event.partition = {TopicIndex{step.topic}, PartitionIndex{step.partition}};
+    event.partition = step.tp();
     event.args.emplace_back(step.partition < 0 ? topic(step.topic).name : partition_name(topic(step.topic), step.partition));
   }
   switch (step.kind) {
@@ -165,7 +165,7 @@ Event Timeline::event(std::size_t index) const {
       break;
     case Step::Kind::truncation:
     case Step::Kind::loss:
-      word_truncation(event, incident_.truncations[static_cast<std::size_t>(step.index)], step.kind == Step::Kind::loss);
+      word_truncation(event, truncation(step), step.kind == Step::Kind::loss);
       break;
   }
   return event;

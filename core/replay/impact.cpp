@@ -57,14 +57,13 @@ class ImpactTeller {
     Discarded accepted;
     std::vector<TopicPartition> at_risk;
     for (const Step& step : timeline_.steps_in(period_)) {
-      const TopicPartition partition{TopicIndex{step.topic}, PartitionIndex{step.partition}};
-      if (step.kind == Step::Kind::leader && timeline_.state_of(step).unclean) at_risk.push_back(partition);
+      if (step.kind == Step::Kind::leader && timeline_.state_of(step).unclean) at_risk.push_back(step.tp());
       if (step.kind != Step::Kind::truncation) continue;
-      const Truncation& truncation = incident_.truncations[static_cast<std::size_t>(step.index)];
+      const Truncation& truncation = timeline_.truncation(step);
       if (truncation.committed_end > truncation.first) {
         committed.add(truncation, truncation.committed_end);
       } else if (truncation.evidence != CommitEvidence::clean_elections) {
-        at_risk.push_back(partition);
+        at_risk.push_back(step.tp());
       } else if (!out_.is_internal(step.topic)) {
         // Kafka writes its own topics with acks=all.
         accepted.add(truncation, truncation.end);

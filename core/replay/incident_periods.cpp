@@ -31,7 +31,7 @@ void add_step(IncidentPeriod& incident, const Timeline& timeline, const Step& st
   incident.has_loss = incident.has_loss || step.kind == Step::Kind::loss;
   if (step.kind == Step::Kind::leader && timeline.state_of(step).unclean) incident.has_unclean_election = true;
   if (step.kind == Step::Kind::truncation) {
-    const CommitEvidence evidence = timeline.incident().truncations[static_cast<std::size_t>(step.index)].evidence;
+    const CommitEvidence evidence = timeline.truncation(step).evidence;
     (evidence == CommitEvidence::clean_elections ? incident.has_uncommitted_loss : incident.may_have_loss) = true;
   }
   if (step.kind != Step::Kind::broker) return;

@@ -61,10 +61,7 @@ std::vector<Period> InputLimits::without_server_log(std::int32_t broker, Period 
   std::vector<Period> holes = uncovered(period, logged);
   std::erase_if(holes, [&](const Period& hole) {
     if (!logged.empty() && (hole.length() <= kCoverageSlackMs || is_calm(hole) || is_idle(broker, hole))) return true;
-    const auto is_up = [](const BrokerChange& change) { return !is_down(change.status); };
-    const Period inner{std::min(hole.from + kCoverageSlackMs, hole.to), hole.to};
-    return coverage_.is_known_down(broker, inner.from) && coverage_.is_known_down(broker, inner.to) &&
-           std::ranges::none_of(coverage_.changes(broker, inner), is_up);
+    return coverage_.is_known_down_throughout(broker, {std::min(hole.from + kCoverageSlackMs, hole.to), hole.to});
   });
   // If a broker stops and later runs without a start, the lines between are missing.
   const std::span<const BrokerChange> changes = coverage_.changes(broker, {-1, kLatestTime});

@@ -52,21 +52,6 @@ void mark_unknown(api::PartitionView& view, const PartitionState* state, bool mi
   for (api::ReplicaView& replica : view.replicas) replica.role_known = false;
 }
 
-void show_status(api::BrokerView& view, BrokerStatus status) {
-  using api::BrokerState;
-  using api::Registration;
-  // In the order of BrokerStatus.
-  constexpr std::array<std::pair<BrokerState, Registration>, 7> kShown{
-      {{BrokerState::unknown, Registration::none},
-       {BrokerState::starting, Registration::fenced},
-       {BrokerState::running, Registration::unfenced},
-       {BrokerState::shutting_down, Registration::in_controlled_shutdown},
-       {BrokerState::stopped, Registration::fenced},
-       {BrokerState::fenced, Registration::fenced},
-       {BrokerState::gone, Registration::none}}};
-  std::tie(view.state, view.registration) = kShown.at(static_cast<std::size_t>(status));
-}
-
 std::vector<api::LostCount> lost_until(const Incident& incident, UnixMs ms) {
   // Several replicas can truncate the same offsets.
   std::map<TopicPartition, std::map<std::int64_t, std::int64_t>> runs;
@@ -135,6 +120,21 @@ std::vector<api::Sample> curves_of(const Replay& replay) {
 }
 
 }  // namespace
+
+std::pair<api::BrokerState, api::Registration> shown_status(BrokerStatus status) {
+  using api::BrokerState;
+  using api::Registration;
+  // In the order of BrokerStatus.
+  constexpr std::array<std::pair<BrokerState, Registration>, 7> kShown{
+      {{BrokerState::unknown, Registration::none},
+       {BrokerState::starting, Registration::fenced},
+       {BrokerState::running, Registration::unfenced},
+       {BrokerState::shutting_down, Registration::in_controlled_shutdown},
+       {BrokerState::stopped, Registration::fenced},
+       {BrokerState::fenced, Registration::fenced},
+       {BrokerState::gone, Registration::none}}};
+  return kShown.at(static_cast<std::size_t>(status));
+}
 
 std::map<std::int32_t, BrokerStatus> broker_statuses(const Incident& incident, UnixMs ms) {
   std::map<std::int32_t, BrokerStatus> statuses;
@@ -208,7 +208,7 @@ std::shared_ptr<api::Snapshot> SnapshotPainter::paint(const Timeline& timeline, 
     auto broker = std::make_shared<api::BrokerView>(*shared);
     // Damaged input can name a leader that is no known broker.
     const auto status = statuses.find(broker->id.v);
-    show_status(*broker, status == statuses.end() ? BrokerStatus::unknown : status->second);
+    std::tie(broker->state, broker->registration) = shown_status(status == statuses.end() ? BrokerStatus::unknown : status->second);
     shared = std::move(broker);
   }
   snapshot->lost = lost_until(incident, ms);

@@ -11,6 +11,7 @@
 
 namespace hw::replay {
 
+std::pair<api::BrokerState, api::Registration> shown_status(BrokerStatus status);
 /// The status of every broker that the inputs name.
 std::map<std::int32_t, BrokerStatus> broker_statuses(const Incident& incident, UnixMs ms);
 /// The node that was the active controller, or -1.

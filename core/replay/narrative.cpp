@@ -17,8 +17,6 @@ constexpr std::int64_t kOneMomentMs = 1000;
 // A broker halts right after its last log directory has failed.
 constexpr std::int64_t kHaltMs = 30000;
 
-TopicPartition partition_of(const Step& step) { return {TopicIndex{step.topic}, PartitionIndex{step.partition}}; }
-
 class Narrator {
  public:
   Narrator(Statements& out, Period period)
@@ -43,6 +41,12 @@ class Narrator {
  private:
   static Text sentence(const Text& text) { return Text::of("replay.summary.sentence"_msg, text); }
 
+  Text names_of(const std::vector<const Step*>& steps) const {
+    std::vector<TopicPartition> partitions(steps.size());
+    std::ranges::transform(steps, partitions.begin(), &Step::tp);
+    return out_.names_of(partitions);
+  }
+
   bool restarts_uncleanly(const BrokerChange& change) const {
     const BrokerChange* next = timeline_.next_start(change);
     return next != nullptr && next->happening == BrokerHappening::unclean_restart;
@@ -52,10 +56,8 @@ class Narrator {
   BrokerList down_during(Period period, std::int32_t except) const {
     BrokerList down;
     for (const auto& [broker, rack] : incident_.brokers) {
-      const auto is_up = [](const BrokerChange& change) { return !is_down(change.status); };
-      if (broker != except && coverage_.is_known_down(broker, period.from) && coverage_.is_known_down(broker, period.to) &&
-          coverage_.status_at(broker, period.to) != BrokerStatus::removed &&
-          std::ranges::none_of(coverage_.changes(broker, period), is_up))
+      if (broker != except && coverage_.is_known_down_throughout(broker, period) &&
+          coverage_.status_at(broker, period.to) != BrokerStatus::removed)
         down.emplace_back(broker);
     }
     return down;
@@ -210,7 +212,7 @@ class Narrator {
     std::set<BrokerId> brokers;
     std::set<std::pair<TopicPartition, BrokerId>> exits;
     for (const Step* step : shrinks) {
-      partitions.push_back(partition_of(*step));
+      partitions.push_back(step->tp());
       for (const BrokerId broker : incident_.lists[timeline_.state_before(*step).isr]) {
         if (incident_.lists.has(timeline_.state_of(*step).isr, broker.v)) continue;
         brokers.insert(broker);
@@ -238,8 +240,6 @@ class Narrator {
     for (const auto& [key, steps] : groups) {
       // Fetchers and high watermarks do this whenever a leader fails.
       if ((key.first > Symptom::Kind::replica_offline && !failed_.empty()) || ++told > kFailuresTold) continue;
-      std::vector<TopicPartition> partitions;
-      for (const Step* step : steps) partitions.push_back(partition_of(*step));
       const Symptom& first = timeline_.symptom(*steps.front());
       const Text broker = key.second < 0 ? Text("replay.story.some_broker"_msg) : Text::of("replay.story.broker"_msg, key.second);
       const std::string name = partition_name(timeline_.topic(first.topic), first.partition);
@@ -251,7 +251,7 @@ class Narrator {
       out_.add_about(
           kStory, steps.front()->tone,
           Text::of(has_too_few_replicas ? "replay.story.too_few_replicas"_msg : kWordings.at(static_cast<std::size_t>(key.first)),
-                   broker, is_drop ? Text(name) : out_.names_of(partitions), first.value, first.earlier_value),
+                   broker, is_drop ? Text(name) : names_of(steps), first.value, first.earlier_value),
           *steps.front());
     }
   }
@@ -296,10 +296,8 @@ class Narrator {
       (group == groups.end() ? groups.emplace_back(key, std::vector<const Step*>()) : *group).second.push_back(&step);
     }
     for (const auto& [key, steps] : groups) {
-      std::vector<TopicPartition> partitions;
-      for (const Step* step : steps) partitions.push_back(partition_of(*step));
-      out_.add_about(kStory, EventTone::loss,
-                     Text::of("replay.story.unclean"_msg, key.first, out_.names_of(partitions), key.second), *steps.front());
+      out_.add_about(kStory, EventTone::loss, Text::of("replay.story.unclean"_msg, key.first, names_of(steps), key.second),
+                     *steps.front());
     }
   }
 

@@ -59,7 +59,7 @@ api::Statement& Statements::add_about(api::SummarySection section, EventTone ton
   set_time(statement, step.ms);
   if (step.kind == Step::Kind::broker && step.event_kind != EventKind::controller)
     statement.broker = BrokerId{timeline.broker_change(step).node};
-  if (step.partition >= 0) statement.partition = {TopicIndex{step.topic}, PartitionIndex{step.partition}};
+  if (step.partition >= 0) statement.partition = step.tp();
   cite(statement, timeline.source_of(step));
   return statement;
 }

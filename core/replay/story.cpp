@@ -1,7 +1,6 @@
 #include "core/replay/story.h"
 
 #include <algorithm>
-#include <array>
 
 #include "core/cluster/model/internal_topics.h"
 #include "core/history/story_writer.h"
@@ -54,11 +53,7 @@ std::vector<StoryChange> story_changes(const Timeline& timeline) {
 }
 
 void write_status(history::StoryWriter& writer, std::int32_t node, BrokerStatus status) {
-  using api::BrokerState;
-  // In the order of BrokerStatus.
-  constexpr std::array kStates{BrokerState::unknown, BrokerState::starting, BrokerState::running, BrokerState::shutting_down,
-                               BrokerState::stopped, BrokerState::fenced,   BrokerState::gone};
-  writer.set_broker(BrokerId{node}, kStates.at(static_cast<std::size_t>(status)), is_down(status));
+  writer.set_broker(BrokerId{node}, shown_status(status).first, is_down(status));
 }
 
 /// Before its first state, a partition is unknown on the brokers that have it next.

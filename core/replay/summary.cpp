@@ -242,14 +242,13 @@ class SummaryWriter {
   }
 
   void add_truncations() {
-    const auto truncation_of = [this](const Step* step) -> const Truncation& {
-      return incident_.truncations[static_cast<std::size_t>(step->index)];
+    const auto loses = [this](const Step* step) {
+      return timeline_.truncation(*step).committed_end > timeline_.truncation(*step).first;
     };
-    const auto loses = [&](const Step* step) { return truncation_of(step).committed_end > truncation_of(step).first; };
     std::vector<const Step*> steps = steps_of(Step::Kind::truncation, [](const Step&) { return true; });
     std::stable_partition(steps.begin(), steps.end(), loses);
     for (const Step* step : std::span(steps).first(std::min(steps.size(), kEntriesListed))) {
-      const Truncation& truncation = truncation_of(step);
+      const Truncation& truncation = timeline_.truncation(*step);
       const Text offsets = truncation.end < 0 ? Text::of("replay.offsets.from"_msg, truncation.first)
                                               : offset_range_text(truncation.first, truncation.end);
       const Text text =

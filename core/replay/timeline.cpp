@@ -27,7 +27,7 @@ class CauseLinker {
         return timeline_.state_of(step).unclean ? -1 : of_isr_change(step);
       case Step::Kind::truncation: {
         const auto election = unclean_steps_.find({step.topic, step.partition});
-        const Truncation& truncation = timeline_.incident().truncations[static_cast<std::size_t>(step.index)];
+        const Truncation& truncation = timeline_.truncation(step);
         last_truncation_ = number;
         return election == unclean_steps_.end() || truncation.committed_end == truncation.first ? -1 : election->second;
       }
@@ -202,11 +202,11 @@ Source Timeline::source_of(const Step& step) const {
     case Step::Kind::topic_deleted:
       return topic(step.topic).deletion_source;
     case Step::Kind::truncation:
-      return incident_.truncations[static_cast<std::size_t>(step.index)].source;
+      return truncation(step).source;
     case Step::Kind::symptom:
       return symptom(step).source;
     case Step::Kind::loss:
-      return incident_.truncations[static_cast<std::size_t>(step.index)].evidence_source;
+      return truncation(step).evidence_source;
     default:
       return state_of(step).source;
   }

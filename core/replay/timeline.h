@@ -29,6 +29,8 @@ struct Step {
   /// Those of its event. They are kept here, because each pass over the steps would otherwise read all states.
   EventKind event_kind = EventKind::warning;
   EventTone tone = EventTone::quiet;
+
+  TopicPartition tp() const { return {TopicIndex{topic}, PartitionIndex{partition}}; }
 };
 
 /// It does not change, so any thread can read it.
@@ -71,6 +73,7 @@ class Timeline {
     return incident_.broker_changes[static_cast<std::size_t>(step.index)];
   }
 
+  const Truncation& truncation(const Step& step) const { return incident_.truncations[static_cast<std::size_t>(step.index)]; }
   const Symptom& symptom(const Step& step) const { return incident_.symptoms[static_cast<std::size_t>(step.index)]; }
   /// The same broker's next change of status, or null.
   const BrokerChange* next_change(const BrokerChange& change) const;
