@@ -49,9 +49,8 @@ class CoverageBuilder {
 
  private:
   void note_start_elsewhere(const BrokerChange& change, bool may_be_repeated) {
-    const bool is_start = change.status == BrokerStatus::starting || change.status == BrokerStatus::running;
-    if (is_start && !may_be_repeated && change.happening == BrokerHappening::status_change)
-      seen_starts_[change.node].push_back(change);
+    if (change.status == BrokerStatus::starting && !may_be_repeated && change.happening == BrokerHappening::status_change)
+      seen_starts_[change.node].push_back(change.ms);
   }
 
   static void find_starts(NodeLines& lines) {
@@ -108,9 +107,8 @@ class CoverageBuilder {
     std::vector<CoveredPeriod>& out = collected_.incident.coverage;
     const std::size_t first = out.size();
     for (const Period& period : merged(std::move(periods))) {
-      const auto is_missed = [&](const BrokerChange& start) {
-        const Period gap{out.back().period.to + kCoverageSlackMs, period.from - kMinuteMs};
-        return gap.has(start.ms) && start.status == BrokerStatus::starting;
+      const auto is_missed = [&](UnixMs start) {
+        return Period{out.back().period.to + kCoverageSlackMs, period.from - kMinuteMs}.has(start);
       };
       if (out.size() == first || (log == LogKind::server_log && std::ranges::any_of(seen_starts_[node], is_missed)))
         out.push_back({log, node, period});
@@ -150,7 +148,7 @@ class CoverageBuilder {
   Collected& collected_;
   std::map<std::int32_t, NodeLines> nodes_;
   std::set<UnixMs> anonymous_starts_;
-  std::map<std::int32_t, std::vector<BrokerChange>> seen_starts_;
+  std::map<std::int32_t, std::vector<UnixMs>> seen_starts_;
 };
 
 }  // namespace

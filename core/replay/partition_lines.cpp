@@ -171,9 +171,9 @@ std::optional<PartitionLine> read_broker_line(std::string_view rest, BrokerLists
 
 std::optional<PartitionLine> read_controller_line(std::string_view rest, BrokerLists& lists) {
   if (skip_prefix(rest, "Replayed PartitionRecord for new partition ") || skip_prefix(rest, "Created partition ")) {
-    std::optional<PartitionLine> line = read_registration(rest, lists);
+    PartitionLine line = read_registration(rest, lists);
     // A partition that is not new comes from a snapshot, which a controller loads long after it was written.
-    if (line) line->observation.state.seen_late = line->observation.state.partition_epoch > 0;
+    line.observation.state.seen_late = line.observation.state.partition_epoch > 0;
     return line;
   }
   // Kafka 4 repeats this line for every change while the leader is recovering.

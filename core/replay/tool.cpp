@@ -9,7 +9,6 @@
 
 #include "core/base/checks_throw.h"
 #include "core/base/printable.h"
-#include "core/base/strings.h"
 #include "core/replay/outputs.h"
 #include "core/replay/read_incident.h"
 #include "core/replay/replay_file.h"
