@@ -32,14 +32,13 @@ inline Place place_of(std::string topic, std::int32_t partition = -1) { return {
 inline Place place_of(BrokerId broker) { return {broker, {}, -1}; }
 
 struct Remark {
-  enum class Kind : std::uint8_t {
-    ignored,  // not understood, or nothing about a cluster
-    warning,  // taken, and probably not what was meant
-    missing,  // the text says that there is more
-    error,    // a tool's own error, or a text that ends in the middle
-    assumption,  // A fact that the input never contained, and what is used in its place.
-    problem,     // Something that is wrong with the cluster already.
-  } kind = Kind::ignored;
+  /// ignored: not understood, or nothing about a cluster. warning: taken, and probably not what was meant.
+  /// missing: the text says that there is more. error: a tool's own error, or a text that ends in the middle.
+  /// assumption: a fact that the input never contained, and what is used in its place.
+  /// problem: something that is wrong with the cluster already. Only look() adds the other kinds.
+  using Kind = api::Imported::Remark::Kind;
+
+  Kind kind = Kind::ignored;
   Line line;
   hw::Text text;
   Place about{};

@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/api/imported.h"
 #include "core/cluster/top/cluster.h"
 
 namespace hw::importer {
@@ -26,9 +27,7 @@ struct Loss {
   std::vector<std::string> blocked;      // Without a quorum the ISR cannot shrink, so acks=all writes time out.
   std::size_t voters = 0, voters_left = 0;  // Both are 0 if the controllers are not known.
   std::vector<Moved> moved;              // leaders
-  struct Counts {
-    std::int64_t leaders = 0, replicas = 0;
-  };
+  using Counts = api::Imported::Count;
   std::vector<std::pair<BrokerId, std::pair<Counts, Counts>>> brokers;  // before, after; by id
   bool settled = false;                  // false: it still changed after 90 virtual seconds
   bool lacks_quorum = false;

@@ -20,19 +20,7 @@
 namespace hw::importer {
 namespace {
 
-using Kind = api::Imported::Remark::Kind;
-
-Kind kind_of(Remark::Kind kind) {
-  switch (kind) {
-    case Remark::Kind::error: return Kind::error;
-    case Remark::Kind::warning: return Kind::warning;
-    case Remark::Kind::missing: return Kind::missing;
-    case Remark::Kind::assumption: return Kind::assumption;
-    case Remark::Kind::problem: return Kind::problem;
-    case Remark::Kind::ignored: break;
-  }
-  return Kind::ignored;
-}
+using Kind = Remark::Kind;
 
 void add_differences(const Found& found, api::Imported& out) {
   std::set<std::size_t> told;
@@ -65,7 +53,7 @@ Looked look(const api::ImportWanted& wanted) {
   told.partitions = out.layout.partition_count();
   add_quorum_assumption(out.layout, false);
   for (const Remark& r : remarks_of(out.found, out.layout)) {
-    told.remarks.push_back({kind_of(r.kind), r.line.number == 0 && r.line.file.empty() ? shown(r.about) : shown(r.line), r.text, r.about});
+    told.remarks.push_back({r.kind, r.line.number == 0 && r.line.file.empty() ? shown(r.about) : shown(r.line), r.text, r.about});
     told.complete = told.complete && !r.is_damage();
   }
   const std::vector<Remark> refusals = plan_refusals(out.found, out.layout);

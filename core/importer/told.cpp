@@ -24,14 +24,13 @@ std::string names(const std::vector<std::string>& list) {
 
 const char* word(Remark::Kind kind) {
   switch (kind) {
-    case Remark::Kind::ignored: return "ignored";
     case Remark::Kind::warning: return "warning";
     case Remark::Kind::missing: return "missing";
     case Remark::Kind::error: return "error";
     case Remark::Kind::assumption: return "assumption";
     case Remark::Kind::problem: return "problem";
+    default: return "ignored";
   }
-  return "";
 }
 
 }  // namespace
