@@ -71,6 +71,10 @@ Account& account_for(Found& found, Format format, const Line& line) {
   return continues ? found.accounts.back() : add_account(found, format, line);
 }
 
+TopicAccount& add_topic(Account& account, std::string name, Line line) {
+  return account.topics.emplace_back(TopicAccount{.name = std::move(name), .line = std::move(line)});
+}
+
 void add_damage(Found& found, const Line& line, hw::Text why, Place about) {
   found.remarks.push_back({Remark::Kind::missing, line, std::move(why), std::move(about)});
 }

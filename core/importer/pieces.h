@@ -41,6 +41,7 @@ std::optional<std::vector<BrokerId>> read_ids(std::string_view text);
 /// The account that a line behind others of its kind belongs to.
 Account& account_for(Found& found, Format format, const Line& line);
 Account& add_account(Found& found, Format format, const Line& line);
+TopicAccount& add_topic(Account& account, std::string name, Line line);
 /// Records that something relevant was not read.
 void add_damage(Found& found, const Line& line, hw::Text why, Place about = {});
 /// The same for something that may hold any broker setting.

@@ -114,12 +114,8 @@ std::optional<std::vector<BrokerId>> read_ids(std::string_view text) {
   std::vector<BrokerId> out;
   std::string words(text);
   std::replace(words.begin(), words.end(), ',', ' ');
-  std::string_view rest = trimmed(words);
-  while (!rest.empty()) {
-    const std::size_t end = rest.find_first_of(" \t");
-    if (!read_id(rest.substr(0, end), out.emplace_back())) return std::nullopt;
-    rest = end == std::string_view::npos ? std::string_view() : trimmed(rest.substr(end));
-  }
+  for (const std::string& word : columns_of(words))
+    if (!read_id(word, out.emplace_back())) return std::nullopt;
   return out;
 }
 

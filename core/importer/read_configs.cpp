@@ -45,10 +45,7 @@ class ConfigsReader {
     lists_dynamic_ = scope == "Dynamic";
     if (type == "topic") {
       entity_ = Entity::topic;
-      TopicAccount& topic = account.topics.emplace_back();
-      topic.name = name;
-      topic.line = text_.at(i);
-      topic.settings_known = scope == "All";
+      add_topic(account, name, text_.at(i)).settings_known = scope == "All";
     } else if (type == "broker" && read_id(name, id)) {
       entity_ = Entity::broker;
       account.brokers.emplace_back().id = id;

@@ -164,11 +164,7 @@ class Describe {
     }
     known_ = &names_[name];
     known_->place = account.topics.size();
-    TopicAccount fresh;
-    fresh.name = name;
-    fresh.line = text_.at(i);
-    account.topics.push_back(std::move(fresh));
-    topic_ = &account.topics.back();
+    topic_ = &add_topic(account, name, text_.at(i));
   }
 
   std::size_t begin_account(std::size_t i) {

@@ -169,9 +169,7 @@ class ChartReader {
     for (const YAML::Node& entry : topics) {
       const std::string name = text_of(child_of(entry, {"name"}));
       if (name.empty() || has_substring(name, "{{")) return refuse("provisioning.topics");
-      TopicAccount& topic = account_.topics.emplace_back();
-      topic.name = name;
-      topic.line = line_;
+      TopicAccount& topic = add_topic(account_, name, line_);
       topic.placement = "any";
       topic.partition_count = count(entry, "partitions", "numPartitions");
       topic.replication = count(entry, "replicationFactor", "replicationFactor");

@@ -65,11 +65,7 @@ void add_row(PartitionAccount row, TopicAccount& topic, Found& found) {
 
 TopicAccount& topic_of(Account& account, std::map<std::string, std::size_t>& places, const std::string& name, const Line& line) {
   const auto [it, fresh] = places.try_emplace(name, account.topics.size());
-  if (fresh) {
-    account.topics.emplace_back().name = name;
-    account.topics.back().line = line;
-  }
-  return account.topics[it->second];
+  return fresh ? add_topic(account, name, line) : account.topics[it->second];
 }
 
 Account metadata(const Json& doc, const Line& line, Found& found) {
@@ -84,9 +80,7 @@ Account metadata(const Json& doc, const Line& line, Found& found) {
     out.brokers.push_back(std::move(broker));
   }
   for (const Json& t : doc.at("topics")) {
-    TopicAccount topic;
-    topic.name = t.at("topic").get<std::string>();
-    topic.line = line;
+    TopicAccount& topic = add_topic(out, t.at("topic").get<std::string>(), line);
     for (const Json& p : t.at("partitions")) {
       PartitionAccount row;
       row.number = int32_of(p.at("partition"));
@@ -96,7 +90,6 @@ Account metadata(const Json& doc, const Line& line, Found& found) {
       row.line = line;
       add_row(std::move(row), topic, found);
     }
-    out.topics.push_back(std::move(topic));
   }
   return out;
 }
@@ -210,7 +203,7 @@ void read_json_documents(Text& text, Found& found) {
         continue;
       }
       found.remarks.push_back({Remark::Kind::error, text.at(i), hw::Text::of("import.json.incomplete"_msg, text.lines.size())});
-      for (std::size_t n = i; n < text.lines.size(); ++n) text.taken[n] = true;
+      text.take(i, text.lines.size() - i);
       return;
     }
     // Several may stand in one line.

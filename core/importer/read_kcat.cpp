@@ -65,13 +65,11 @@ class Kcat {
 
   std::size_t take_topic(std::size_t i) {
     static const RE2 kTopic(R"re(^\s*topic\s*"([^"\s]+)"\s*with\s*(\d+)\s*partitions:)re");
-    TopicAccount t;
+    std::string name;
     std::int64_t count = 0;
-    const Rejoined whole = rejoin(text_, i, {starts_kcat_record, [&](const std::string& text) { return RE2::PartialMatch(text, kTopic, &t.name, &count); }, Wrapping::Choose::shortest});
+    const Rejoined whole = rejoin(text_, i, {starts_kcat_record, [&](const std::string& text) { return RE2::PartialMatch(text, kTopic, &name, &count); }, Wrapping::Choose::shortest});
     if (whole.lines == 0) return 0;
-    t.line = text_.at(i);
-    t.partition_count = count;
-    found_.accounts.back().topics.push_back(std::move(t));
+    add_topic(found_.accounts.back(), name, text_.at(i)).partition_count = count;
     return whole.lines;
   }
 

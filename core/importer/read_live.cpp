@@ -25,9 +25,7 @@ Account account_of(const remote::Seen& seen, const std::string& source) {
     out.brokers.push_back(std::move(broker));
   }
   for (const auto& [name, t] : seen.topics) {
-    TopicAccount topic;
-    topic.name = name;
-    topic.line = out.line;
+    TopicAccount& topic = add_topic(out, name, out.line);
     topic.settings = t->settings;
     topic.settings_known = t->settings_known;
     topic.partition_count = std::ssize(t->partitions);
@@ -36,7 +34,6 @@ Account account_of(const remote::Seen& seen, const std::string& source) {
       if (!p.replicas.empty())
         topic.partitions.push_back({static_cast<std::int32_t>(i), p.replicas, p.leader, p.isr, p.elr, p.last_known_elr, p.adding, p.removing, out.line});
     }
-    out.topics.push_back(std::move(topic));
   }
   return out;
 }

@@ -131,13 +131,9 @@ class RpkReader {
       account_ = found_.accounts.size();
       add_account(found_, Format::rpk, text_.at(i));
     }
-    std::vector<TopicAccount>& topics = found_.accounts[account_].topics;
-    const auto [place, is_new] = places_.try_emplace(name, topics.size());
-    if (is_new) {
-      topics.emplace_back().name = name;
-      topics.back().line = text_.at(i);
-    }
-    return topics[place->second];
+    Account& account = found_.accounts[account_];
+    const auto [place, is_new] = places_.try_emplace(name, account.topics.size());
+    return is_new ? add_topic(account, name, text_.at(i)) : account.topics[place->second];
   }
 
   Text& text_;
