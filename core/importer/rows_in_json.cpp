@@ -1,41 +1,26 @@
 #include "core/importer/rows_in_json.h"
 
 #include <algorithm>
-#include <iterator>
+#include <istream>
 
 #include <nlohmann/json.hpp>
 
 namespace hw::importer {
 namespace {
 
-/// Tells how far the parser has read.
-struct Reading {
-  using iterator_category = std::input_iterator_tag;
-  using value_type = char;
-  using difference_type = std::ptrdiff_t;
-  using pointer = const char*;
-  using reference = const char&;
-  const char* at = nullptr;
-  const char** reached = nullptr;
-
-  reference operator*() const { return *at; }
-  Reading& operator++() {
-    *reached = ++at;
-    return *this;
+/// Lets the parser read a text in place, and tells how far it has read. Nothing is written.
+struct Reading : std::streambuf {
+  Reading(std::string_view text, std::size_t from) {
+    char* const first = const_cast<char*>(text.data());
+    setg(first, first + from, first + text.size());
   }
-  Reading operator++(int) {
-    const Reading old = *this;
-    ++*this;
-    return old;
-  }
-  bool operator==(const Reading& other) const { return at == other.at; }
-  bool operator!=(const Reading& other) const { return at != other.at; }
+  std::size_t reached() const { return static_cast<std::size_t>(gptr() - eback()); }
 };
 
 /// Takes the parser's events; where a value stands it knows from how far was read by then.
 class Rows : public nlohmann::json_sax<nlohmann::json> {
  public:
-  Rows(std::string_view text, const char*& reached, std::vector<RowInJson>& out) : text_(text), reached_(reached), out_(out) {}
+  Rows(std::string_view text, const Reading& reading, std::vector<RowInJson>& out) : text_(text), reading_(reading), out_(out) {}
 
   bool null() override { return true; }
   bool boolean(bool) override { return true; }
@@ -90,7 +75,7 @@ class Rows : public nlohmann::json_sax<nlohmann::json> {
     RowInJson row;
   };
 
-  std::size_t reached() const { return static_cast<std::size_t>(reached_ - text_.data()); }
+  std::size_t reached() const { return reading_.reached(); }
 
   bool start() {
     Open fresh;
@@ -114,7 +99,7 @@ class Rows : public nlohmann::json_sax<nlohmann::json> {
   }
 
   std::string_view text_;
-  const char*& reached_;
+  const Reading& reading_;
   std::vector<RowInJson>& out_;
   std::vector<Open> open_;
 };
@@ -141,11 +126,11 @@ Shape shape_of(std::string_view list) {
 std::vector<RowInJson> rows_in_json(std::string_view text, std::size_t from) {
   std::vector<RowInJson> out;
   for (from = text.find_first_of("{[", from); from != std::string_view::npos && (text[from] == '{' || text[from] == '[');) {
-    const char* reached = text.data() + from;
-    Rows rows(text, reached, out);
-    const Reading begin{text.data() + from, &reached}, end{text.data() + text.size(), nullptr};
-    if (!nlohmann::json::sax_parse(begin, end, &rows, nlohmann::json::input_format_t::json, false)) return {};
-    from = text.find_first_not_of(" \t,", static_cast<std::size_t>(reached - text.data()));
+    Reading reading(text, from);
+    std::istream in(&reading);
+    Rows rows(text, reading, out);
+    if (!nlohmann::json::sax_parse(in, &rows, nlohmann::json::input_format_t::json, false)) return {};
+    from = text.find_first_not_of(" \t,", reading.reached());
   }
   return out;
 }

@@ -33,35 +33,10 @@ bool tells(const PartitionAccount& row, const LayoutPartition& p) {
   return row.replicas == p.replicas && (!row.leader || !p.leader || *row.leader == *p.leader) && (!row.isr || !p.isr || *row.isr == *p.isr);
 }
 
-/// New text for places of an old one.
-class Edits {
- public:
-  explicit Edits(const std::string& text) : text_(text) {}
-
-  void put(Span where, std::string fresh) {
-    if (text_.compare(where.from, where.size(), fresh) != 0) edits_[where.from] = {where, std::move(fresh)};
-  }
-  std::string done() const {
-    std::string out;
-    std::size_t at = 0;
-    for (const auto& [from, edit] : edits_) {
-      if (from < at) continue;
-      out.append(text_, at, from - at).append(edit.second);
-      at = edit.first.to;
-    }
-    return out.append(text_, at, std::string::npos);
-  }
-  std::string_view old(Span where) const { return std::string_view(text_).substr(where.from, where.size()); }
-
- private:
-  const std::string& text_;
-  std::map<std::size_t, std::pair<Span, std::string>> edits_;
-};
-
 /// One text with its accounts.
 class Rewriter {
  public:
-  Rewriter(const std::string& text, const std::map<Name, Change>& changes) : text_(text), changes_(changes), edits_(text) {
+  Rewriter(const std::string& text, const std::map<Name, Change>& changes) : text_(text), changes_(changes) {
     lines_.push_back(0);
     for (std::size_t at = text_.find('\n'); at != std::string::npos; at = text_.find('\n', at + 1)) lines_.push_back(at + 1);
   }
@@ -82,9 +57,24 @@ class Rewriter {
     }
   }
 
-  std::string done() const { return edits_.done(); }
+  std::string done() const {
+    std::string out;
+    std::size_t at = 0;
+    for (const auto& [from, edit] : edits_) {
+      if (from < at) continue;
+      out.append(text_, at, from - at).append(edit.second);
+      at = edit.first.to;
+    }
+    return out.append(text_, at, std::string::npos);
+  }
 
  private:
+  std::string_view text_at(Span where) const { return std::string_view(text_).substr(where.from, where.size()); }
+
+  void replace(Span where, std::string fresh) {
+    if (text_at(where) != fresh) edits_[where.from] = {where, std::move(fresh)};
+  }
+
   const Change* change_of(const std::string& topic, const PartitionAccount& row) {
     const auto it = changes_.find({topic, row.number});
     if (it == changes_.end() || !tells(row, *it->second.before)) return nullptr;
@@ -128,24 +118,21 @@ class Rewriter {
   }
 
   std::string list_like(Span old, const std::vector<BrokerId>& ids) const {
-    return fmt::format("{}", fmt::join(numbers(ids), edits_.old(old).find(", ") != std::string_view::npos ? ", " : ","));
-  }
-  static std::vector<std::int32_t> numbers(const std::vector<BrokerId>& ids) {
-    std::vector<std::int32_t> out;
-    for (const BrokerId id : ids) out.push_back(id.v);
-    return out;
+    std::vector<std::int32_t> numbers;
+    for (const BrokerId id : ids) numbers.push_back(id.v);
+    return fmt::format("{}", fmt::join(numbers, text_at(old).find(", ") != std::string_view::npos ? ", " : ","));
   }
 
   void put(std::string_view label, Span in, const std::vector<BrokerId>& ids) {
     const std::size_t at = find(label, in);
     if (at == text_.size()) return;
     const Span old = value_at(at + label.size(), in.to);
-    if (edits_.old(old) != "N/A") edits_.put(old, list_like(old, ids));
+    if (text_at(old) != "N/A") replace(old, list_like(old, ids));
   }
 
   void put_leader(std::string_view label, Span in, const LayoutPartition& p) {
     const std::size_t at = find(label, in);
-    if (at < text_.size() && p.leader) edits_.put(value_at(at + label.size(), in.to), p.leader->v < 0 ? "none" : std::to_string(p.leader->v));
+    if (at < text_.size() && p.leader) replace(value_at(at + label.size(), in.to), p.leader->v < 0 ? "none" : std::to_string(p.leader->v));
   }
 
   /// The part of a line that speaks of the topic, or of its partition: there are lines with several.
@@ -157,7 +144,7 @@ class Rewriter {
       while (name < next && text_[name] == ' ') ++name;
       const std::size_t behind = name + topic.size(), number = find(kPartition, {at, next});
       const bool named = behind <= next && is_at(topic, name) && (behind == next || std::isspace(static_cast<unsigned char>(text_[behind])) != 0 || text_[behind] == '&');
-      const bool same = partition ? number < next && edits_.old(value_at(number + kPartition.size(), next)) == std::to_string(*partition) : number >= next;
+      const bool same = partition ? number < next && text_at(value_at(number + kPartition.size(), next)) == std::to_string(*partition) : number >= next;
       if (named && same) return {at, next};
       at = next;
     }
@@ -175,7 +162,7 @@ class Rewriter {
     // What was under way is over.
     for (const std::string_view label : {"Adding Replicas:", "Removing Replicas:"})
       if (const std::size_t at = find(label, part); at < text_.size())
-        edits_.put({at > part.from && text_[at - 1] == '\t' ? at - 1 : at, value_at(at + label.size(), part.to).to}, "");
+        replace({at > part.from && text_[at - 1] == '\t' ? at - 1 : at, value_at(at + label.size(), part.to).to}, "");
   }
 
   /// It tells how many replicas the first partition has.
@@ -184,14 +171,14 @@ class Rewriter {
     if (it == changes_.end() || topic.replication != static_cast<std::int64_t>(it->second.before->replicas.size())) return;
     constexpr std::string_view kLabel = "ReplicationFactor:";
     const Span part = part_of(line_at(topic.line), topic.name, std::nullopt);
-    if (const std::size_t at = find(kLabel, part); at < text_.size()) edits_.put(value_at(at + kLabel.size(), part.to), std::to_string(it->second.after->replicas.size()));
+    if (const std::size_t at = find(kLabel, part); at < text_.size()) replace(value_at(at + kLabel.size(), part.to), std::to_string(it->second.after->replicas.size()));
   }
 
   void kcat(const Line& line, const Change& change) {
     const Span part = line_at(line);
     const std::size_t at = find("leader ", part);
     const BrokerId leader = change.after->leader.value_or(kNoBroker);
-    if (at < text_.size()) edits_.put(value_at(at + 7, part.to), std::to_string(leader.v));
+    if (at < text_.size()) replace(value_at(at + 7, part.to), std::to_string(leader.v));
     put("replicas:", part, change.after->replicas);
     put("isrs:", part, change.after->isr.value_or(change.after->replicas));
   }
@@ -205,16 +192,16 @@ class Rewriter {
       const Change* change = change_of(row.topic, same);
       if (change == nullptr) continue;
       const LayoutPartition& p = *change->after;
-      edits_.put(row.replicas, json_list(edits_.old(row.replicas), edits_.old(row.replicas), p.replicas));
-      if (row.isrs.size() > 0) edits_.put(row.isrs, json_list(edits_.old(row.isrs), edits_.old(row.replicas), p.isr.value_or(p.replicas)));
-      if (row.leader.size() > 0) edits_.put(row.leader, std::to_string(p.leader.value_or(p.replicas.front()).v));
-      if (row.log_dirs.size() > 0) edits_.put(row.log_dirs, any_dirs(edits_.old(row.log_dirs), p.replicas.size()));
+      replace(row.replicas, json_list(text_at(row.replicas), text_at(row.replicas), p.replicas));
+      if (row.isrs.size() > 0) replace(row.isrs, json_list(text_at(row.isrs), text_at(row.replicas), p.isr.value_or(p.replicas)));
+      if (row.leader.size() > 0) replace(row.leader, std::to_string(p.leader.value_or(p.replicas.front()).v));
+      if (row.log_dirs.size() > 0) replace(row.log_dirs, any_dirs(text_at(row.log_dirs), p.replicas.size()));
     }
   }
 
   const std::string& text_;
   const std::map<Name, Change>& changes_;
-  Edits edits_;
+  std::map<std::size_t, std::pair<Span, std::string>> edits_;  // new text for places of the old one
   std::vector<std::size_t> lines_;
   std::set<int> documents_;
 };
