@@ -4,9 +4,6 @@
 #include <map>
 #include <set>
 
-#include <fmt/format.h>
-
-#include "core/base/words.h"
 #include "core/cluster/world/world.h"
 #include "core/importer/plan.h"
 

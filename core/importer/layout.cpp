@@ -4,11 +4,8 @@
 #include <array>
 #include <set>
 
-#include <fmt/format.h>
-
 #include "core/api/settings.h"
 #include "core/base/secrets.h"
-#include "core/base/words.h"
 #include "core/cluster/model/metadata.h"
 #include "core/cluster/settings/config.h"
 #include "core/cluster/world/world.h"

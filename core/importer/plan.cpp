@@ -7,7 +7,6 @@
 
 #include "core/api/replica_planner.h"
 #include "core/base/json.h"
-#include "core/base/words.h"
 #include "core/cluster/world/world.h"
 #include "core/importer/pieces.h"
 #include "core/importer/reassign_tool.h"

@@ -12,7 +12,6 @@
 #include <re2/re2.h>
 
 #include "core/base/decode.h"
-#include "core/base/words.h"
 #include "core/importer/large_input.h"
 #include "core/importer/pieces.h"
 

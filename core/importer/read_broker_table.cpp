@@ -6,7 +6,6 @@
 #include <set>
 
 #include "core/base/csv.h"
-#include "core/base/strings.h"
 #include "core/importer/pieces.h"
 
 namespace hw::importer {

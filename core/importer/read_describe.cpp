@@ -5,7 +5,6 @@
 
 #include <re2/re2.h>
 
-#include "core/base/words.h"
 #include "core/importer/describe_fields.h"
 #include "core/importer/pieces.h"
 #include "core/importer/wrapped.h"

@@ -3,11 +3,8 @@
 #include <array>
 #include <map>
 
-#include <fmt/format.h>
-
 #include "core/base/json.h"
 #include "core/base/secrets.h"
-#include "core/base/words.h"
 #include "core/importer/pieces.h"
 
 namespace hw::importer {

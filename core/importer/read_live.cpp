@@ -1,8 +1,5 @@
 #include "core/importer/read_live.h"
 
-#include <fmt/format.h>
-
-#include "core/base/words.h"
 #include "core/importer/pieces.h"
 #include "core/remote/client.h"
 #include "core/remote/survey.h"

@@ -8,7 +8,6 @@
 
 #include "core/base/java_properties.h"
 #include "core/base/secrets.h"
-#include "core/base/words.h"
 #include "core/importer/pieces.h"
 
 namespace hw::importer {

@@ -5,7 +5,6 @@
 #include <yaml-cpp/yaml.h>
 
 #include "core/base/strings.h"
-#include "core/base/words.h"
 #include "core/importer/pieces.h"
 #include "core/importer/yaml_nodes.h"
 

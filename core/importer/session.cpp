@@ -7,7 +7,6 @@
 #include <fmt/format.h>
 
 #include "core/base/sort.h"
-#include "core/base/words.h"
 #include "core/importer/advice.h"
 #include "core/importer/join_parts.h"
 #include "core/importer/plan.h"

@@ -4,9 +4,6 @@
 #include <map>
 #include <tuple>
 
-#include <fmt/format.h>
-
-#include "core/base/words.h"
 #include "core/cluster/world/world.h"
 
 namespace hw::importer {

@@ -3,7 +3,6 @@
 
 #include <algorithm>
 
-#include "core/base/printable.h"
 #include "core/base/words.h"
 #include "core/cluster/world/real_groups.h"
 #include "core/verify/checks.h"

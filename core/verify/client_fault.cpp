@@ -1,8 +1,6 @@
 // Runs a fault of `verify` on a client that is connected to the window's cluster.
 #include "core/api/client_fault.h"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <mutex>
 
