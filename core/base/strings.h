@@ -23,4 +23,13 @@ inline std::string to_lower(std::string_view text) {
 
 constexpr bool has_substring(std::string_view text, std::string_view part) { return text.find(part) != std::string_view::npos; }
 
+/// The word as a POSIX shell reads it back. It is quoted unless it has only letters, digits and `plain_marks`.
+inline std::string shell_word(std::string_view word, std::string_view plain_marks = "_-+=/.,:@%") {
+  const std::string plain = std::string("abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789").append(plain_marks);
+  if (!word.empty() && word.find_first_not_of(plain) == std::string_view::npos) return std::string(word);
+  std::string quoted = "'";
+  for (const char c : word) quoted += c == '\'' ? std::string("'\\''") : std::string(1, c);
+  return quoted + "'";
+}
+
 }  // namespace hw

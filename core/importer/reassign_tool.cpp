@@ -5,24 +5,18 @@
 #include <algorithm>
 #include <set>
 
+#include "core/base/strings.h"
 #include "core/cluster/model/metadata.h"
 #include "core/importer/plan.h"
 
 namespace hw::importer {
 namespace {
 
-std::string shell_word(const std::string& word) {
-  constexpr std::string_view kPlain = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-./:,[]~";
-  if (!word.empty() && word.find_first_not_of(kPlain) == std::string::npos) return word;
-  std::string out = "'";
-  for (const char c : word) out += c == '\'' ? std::string("'\\''") : std::string(1, c);
-  return out + "'";
-}
-
 std::string reassign_line(const ReassignTool& tool, const std::string& file) {
+  const auto word = [](const std::string& text) { return shell_word(text, "_-./:,[]~"); };
   return fmt::format("kafka-reassign-partitions.sh --bootstrap-server {}{} --reassignment-json-file {}",
-                     shell_word(tool.bootstrap.empty() ? "localhost:9092" : tool.bootstrap),
-                     tool.config.empty() ? "" : " --command-config " + shell_word(tool.config), shell_word(file));
+                     word(tool.bootstrap.empty() ? "localhost:9092" : tool.bootstrap),
+                     tool.config.empty() ? "" : " --command-config " + word(tool.config), word(file));
 }
 
 /// Follows ReassignPartitionsCommand.parseExecuteAssignmentArgs and verifyBrokerIds. Returns an empty text for a valid move.

@@ -11,6 +11,7 @@
 #include "core/base/json.h"
 #include "core/base/printable.h"
 #include "core/base/sort.h"
+#include "core/base/strings.h"
 #include "core/scenario/run/junit.h"
 
 namespace hw::verify {
@@ -160,14 +161,6 @@ std::string run_html(const RunResult& run, Guarantee guarantee) {
 }
 
 }  // namespace
-
-std::string shell_word(const std::string& word) {
-  constexpr std::string_view kPlain = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-+=/.,:@%";
-  if (!word.empty() && word.find_first_not_of(kPlain) == std::string::npos) return word;
-  std::string quoted = "'";
-  for (const char c : word) quoted += c == '\'' ? std::string("'\\''") : std::string(1, c);
-  return quoted + "'";
-}
 
 std::string run_text(const RunResult& run, Guarantee guarantee) {
   std::string text = fmt::format("{:<5} {:<30} {}\n", label_of(run), run.fault, headline_of(run, guarantee));

@@ -8,9 +8,6 @@
 
 namespace hw::verify {
 
-/// The word as a POSIX shell reads it back.
-std::string shell_word(const std::string& word);
-
 /// Each text ends with a line feed.
 std::string run_text(const RunResult& run, Guarantee guarantee);
 /// What follows the runs: warnings, the checks that were impossible, and the totals.

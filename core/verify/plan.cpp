@@ -8,7 +8,6 @@
 #include "core/base/text_lines.h"
 #include "core/scenario/run/play.h"
 #include "core/verify/application.h"
-#include "core/verify/outputs.h"
 
 namespace hw::verify {
 namespace {
