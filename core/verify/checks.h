@@ -88,16 +88,18 @@ std::vector<std::string> traffic_warnings(const World& world, const Subject& sub
 
 // The rest is shared by the files of the checks.
 
-/// Offsets by partition.
+/// Records with the same fate, as offsets by partition.
 class Places {
  public:
-  void add(TopicPartition tp, Offset first, std::int64_t count = 1) { ranges_[tp].add({first, first + count}); }
+  void add(TopicPartition tp, Offset first, std::int64_t count = 1);
+  std::int64_t count() const { return count_; }
   bool contains(TopicPartition tp, Offset offset) const;
-  /// " in orders-0 (offsets 51, 75..76)", or nothing without offsets.
-  std::string text(const World& world) const;
+  /// "3 records stored twice in orders-0 (offsets 51, 75..76)". `total` replaces count() where only some offsets are known.
+  std::string evidence(const World& world, std::string_view what, std::optional<std::int64_t> total = std::nullopt) const;
 
  private:
   std::map<TopicPartition, OffsetRanges> ranges_;
+  std::int64_t count_ = 0;
 };
 
 /// The finding, with the fix for the library of the application's producer or consumer.

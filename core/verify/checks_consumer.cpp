@@ -3,7 +3,6 @@
 
 #include <algorithm>
 
-#include "core/base/words.h"
 #include "core/cluster/world/real_groups.h"
 #include "core/verify/checks.h"
 #include "core/verify/fixes.h"
@@ -11,20 +10,6 @@
 
 namespace hw::verify {
 namespace {
-
-/// Fed records with the same fate.
-struct FedRecords {
-  std::int64_t count = 0;
-  Places places;
-
-  void add(const StoredRecord& record) {
-    ++count;
-    places.add(record.tp, record.offset);
-  }
-  std::string evidence(const World& world, std::string_view what) const {
-    return fmt::format("{} {}{}", counted(static_cast<std::uint64_t>(count), "record"), what, places.text(world));
-  }
-};
 
 /// For each fed record, how often the application reported it as processed. Nothing if its reports name no fed records.
 std::optional<std::vector<std::int64_t>> processed_counts(const RunEvidence& evidence) {
@@ -93,26 +78,26 @@ void explain_overrun(const MemberDeparture& departure, Finding& finding) {
 void check_skipped(const RunEvidence& evidence, const std::optional<std::vector<std::int64_t>>& handled, bool by_output,
                    RunResult& result) {
   const World& world = evidence.world;
-  FedRecords passed_over;
-  FedRecords unhandled;
+  Places passed_over;
+  Places unhandled;
   std::int64_t pending = 0;
   for (std::size_t i = 0; i < evidence.fed.size(); ++i) {
     const StoredRecord& record = evidence.fed[i];
     if (record.offset.v < 0 || (handled && (*handled)[i] > 0)) continue;
     if (is_passed_over(world, record, handled.has_value())) {
-      passed_over.add(record);
+      passed_over.add(record.tp, record.offset);
     } else if (handled && record.offset < committed_offset(world, record.tp)) {
-      unhandled.add(record);
+      unhandled.add(record.tp, record.offset);
     } else if (handled) {
       ++pending;
     }
   }
-  if (passed_over.count > 0) {
+  if (passed_over.count() > 0) {
     result.findings.push_back(consumer_finding(
-        world, {Check::skipped, Cause::offset_reset, passed_over.count, passed_over.evidence(world, "skipped"),
+        world, {Check::skipped, Cause::offset_reset, passed_over.count(), passed_over.evidence(world, "skipped"),
                 "The consumer resumed after them, as it does at the latest offset when its group has no committed one."}));
   }
-  if (!handled && passed_over.count == 0) pending = evidence.process.unfetched;
+  if (!handled && passed_over.count() == 0) pending = evidence.process.unfetched;
   if (pending > 0) {
     result.gaps.push_back(
         {.hides_duplicates = false,
@@ -122,8 +107,8 @@ void check_skipped(const RunEvidence& evidence, const std::optional<std::vector<
   }
   // Output that a producer's finding already counts is not skipped as well.
   const std::int64_t explained = records_in_findings(result, {Check::lost, Check::dropped});
-  if (unhandled.count <= (by_output ? explained : 0)) return;
-  Finding finding{Check::skipped, Cause::unknown, unhandled.count,
+  if (unhandled.count() <= (by_output ? explained : 0)) return;
+  Finding finding{Check::skipped, Cause::unknown, unhandled.count(),
                   unhandled.evidence(world, by_output ? "committed without output" : "committed but never processed"),
                   "The cause is unknown, because it happens without an interruption. The consumer may filter records, or print "
                   "something else than their ids."};
@@ -138,12 +123,12 @@ void check_skipped(const RunEvidence& evidence, const std::optional<std::vector<
 
 void check_repeated(const RunEvidence& evidence, const std::vector<std::int64_t>& processed, RunResult& result) {
   const World& world = evidence.world;
-  FedRecords repeated;
+  Places repeated;
   for (std::size_t i = 0; i < processed.size(); ++i) {
-    if (processed[i] > 1) repeated.add(evidence.fed[i]);
+    if (processed[i] > 1) repeated.add(evidence.fed[i].tp, evidence.fed[i].offset);
   }
-  if (repeated.count == 0) return;
-  Finding finding{Check::processed_twice, Cause::unknown, repeated.count, repeated.evidence(world, "processed twice"),
+  if (repeated.count() == 0) return;
+  Finding finding{Check::processed_twice, Cause::unknown, repeated.count(), repeated.evidence(world, "processed twice"),
                   "The cause is unknown, because it happens without an interruption."};
   if (const std::optional<MemberDeparture> overrun = poll_overrun(evidence)) {
     explain_overrun(*overrun, finding);

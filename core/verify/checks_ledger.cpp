@@ -52,10 +52,7 @@ Finding lost_finding(const World& world, const Subject& subject, std::int64_t co
   }
   const int acks = weakest ? weakest->acks : -1;
   const char* what = acks == 0 ? "sent but lost" : "acknowledged but lost";
-  Finding finding{
-      .check = Check::lost,
-      .count = count,
-      .evidence = fmt::format("{} {}{}", counted(static_cast<std::uint64_t>(count), "record"), what, places.text(world))};
+  Finding finding{.check = Check::lost, .count = count, .evidence = places.evidence(world, what, count)};
   if (acks == -1) {
     finding.explanation = "The producer used acks=all, so the cluster lost them. Ask `why lost` in the session.";
     return finding;
@@ -81,8 +78,7 @@ Finding retry_finding(const World& world, const Subject& subject, Check check, s
   const Finding finding{.check = check,
                         .cause = idempotent ? Cause::application_retries : Cause::retries_without_idempotence,
                         .count = count,
-                        .evidence = fmt::format("{} stored {}{}", counted(static_cast<std::uint64_t>(count), "record"),
-                                                twice ? "twice" : "after later ones", places.text(world)),
+                        .evidence = places.evidence(world, twice ? "stored twice" : "stored after later ones", count),
                         .explanation = idempotent ? "The application sent them again itself, which idempotence does not cover."
                                                   : "The producer retried without idempotence."};
   return producer_finding(world, culprit, finding);
@@ -90,12 +86,17 @@ Finding retry_finding(const World& world, const Subject& subject, Check check, s
 
 }  // namespace
 
+void Places::add(TopicPartition tp, Offset first, std::int64_t count) {
+  ranges_[tp].add({first, first + count});
+  count_ += count;
+}
+
 bool Places::contains(TopicPartition tp, Offset offset) const {
   const auto found = ranges_.find(tp);
   return found != ranges_.end() && !found->second.within({offset, offset + 1}).empty();
 }
 
-std::string Places::text(const World& world) const {
+std::string Places::evidence(const World& world, std::string_view what, std::optional<std::int64_t> total) const {
   std::vector<std::string> listed;
   for (const auto& [tp, offsets] : ranges_) {
     if (listed.size() == kEvidencePartitionsListed) {
@@ -104,7 +105,8 @@ std::string Places::text(const World& world) const {
     }
     listed.push_back(fmt::format("{} ({})", world.meta.name_of(tp), offsets_text(offsets)));
   }
-  return listed.empty() ? "" : fmt::format(" in {}", fmt::join(listed, ", "));
+  return fmt::format("{} {}{}{}", counted(static_cast<std::uint64_t>(total.value_or(count_)), "record"), what,
+                     listed.empty() ? "" : " in ", fmt::join(listed, ", "));
 }
 
 Finding producer_finding(const World& world, const Subject& subject, Finding finding) {

@@ -22,12 +22,6 @@ std::string ids_text(const std::vector<std::string>& ids) {
                      ids.size() > listed.size() ? ", ..." : "");
 }
 
-/// Records that are stored more often than they should be.
-struct ExtraCopies {
-  std::int64_t count = 0;
-  Places places;
-};
-
 class OutputCheck {
  public:
   OutputCheck(const RunEvidence& evidence, RunResult& result)
@@ -83,10 +77,8 @@ class OutputCheck {
           "Records that never reached a broker were not checked. "
           "Print `confirmed ID` for each record that the application takes as written.");
     }
-    if (extra_.count > 0) {
-      const std::string what = counted(static_cast<std::uint64_t>(extra_.count), "record") + " stored twice";
-      result_.findings.push_back(repeated_output_finding(evidence_, extra_.count, what + extra_.places.text(world_)));
-    }
+    if (extra_.count() > 0)
+      result_.findings.push_back(repeated_output_finding(evidence_, extra_.count(), extra_.evidence(world_, "stored twice")));
     const auto uncertain = [&](const Producer* producer) {
       return world_.ledger.resends() != nullptr && world_.ledger.resends()->is_uncertain(producer->index);
     };
@@ -159,17 +151,15 @@ class OutputCheck {
 
   /// Counts the copies of each id beyond `allowed`, except for the retries that the ledger has reported.
   template <class Allowed>
-  ExtraCopies extra_copies(const std::vector<std::string>& ids, bool per_topic, Allowed allowed) const {
+  Places extra_copies(const std::vector<std::string>& ids, bool per_topic, Allowed allowed) const {
     const Places retried = retried_copies(world_, {}, 0);
     std::map<std::pair<TopicIndex, std::string>, std::int64_t> copies;
-    ExtraCopies extra;
+    Places extra;
     for (std::size_t i = 0; i < ids.size(); ++i) {
       const StoredRecord& record = stored_[i];
       const std::int64_t most = allowed(ids[i]);
       if (most == 0 || retried.contains(record.tp, record.offset)) continue;
-      if (++copies[{per_topic ? record.tp.topic : TopicIndex{}, ids[i]}] <= most) continue;
-      ++extra.count;
-      extra.places.add(record.tp, record.offset);
+      if (++copies[{per_topic ? record.tp.topic : TopicIndex{}, ids[i]}] > most) extra.add(record.tp, record.offset);
     }
     return extra;
   }
@@ -181,7 +171,7 @@ class OutputCheck {
       if (evidence_.shape != nullptr && evidence_.shape->input_id != way) continue;
       IdCounts inputs;
       for (const std::string& id : ways[way]) ++inputs[id];
-      std::optional<std::vector<std::string>> ids = stored_.empty() ? std::vector<std::string>() : ids_of(stored_, inputs);
+      std::optional<std::vector<std::string>> ids = ids_of(stored_, inputs);
       if (!ids) continue;
       for (std::string& id : *ids) id = inputs.contains(id) ? id : "";
       shape_.input_id = way;
@@ -217,7 +207,7 @@ class OutputCheck {
   }
 
   bool compare_with_confirmed() {
-    const std::optional<std::vector<std::string>> ids = stored_.empty() ? std::vector<std::string>() : ids_of(stored_, confirmed());
+    const std::optional<std::vector<std::string>> ids = ids_of(stored_, confirmed());
     if (!ids) {
       result_.not_checked.insert(
           "The confirmed ids were not found in the records. An id must be the key, the value, a header or a word of the value.");
@@ -225,8 +215,8 @@ class OutputCheck {
           {.reason = "the ids that the application printed were not found in its records. Print the key, or a field of the value"});
       return false;
     }
-    const ExtraCopies extra = extra_copies(*ids, true, [&](const std::string& id) { return confirmed().contains(id) ? 1 : 0; });
-    shape_.unique_ids = extra.count == 0;
+    const Places extra = extra_copies(*ids, true, [&](const std::string& id) { return confirmed().contains(id) ? 1 : 0; });
+    shape_.unique_ids = extra.count() == 0;
     for (std::size_t i = 0; i < ids->size(); ++i) {
       if (confirmed().contains((*ids)[i])) topics_with_ids_.insert(stored_[i].tp.topic);
     }
@@ -270,7 +260,8 @@ class OutputCheck {
   bool has_ids_ = false;
   std::set<TopicIndex> topics_with_ids_;
   OutputCounts outputs_;
-  ExtraCopies extra_;
+  /// The records that are stored more often than they should be.
+  Places extra_;
   RecordShape shape_;
 };
 

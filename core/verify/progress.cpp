@@ -57,8 +57,7 @@ bool has_handled_all(const BedStatus& status, const ApplicationReports& reports,
 bool awaits_confirmed(const World& world, const IdCounts& confirmed) {
   const Result<std::vector<StoredRecord>> stored = application_records(world);
   if (!stored) return false;
-  const std::optional<std::vector<std::string>> ids =
-      stored.value().empty() ? std::vector<std::string>() : ids_of(stored.value(), confirmed);
+  const std::optional<std::vector<std::string>> ids = ids_of(stored.value(), confirmed);
   const LedgerSums records = observe(world, {}).records;
   return ids && std::ssize(ids_missing(confirmed, *ids)) > records.acked_then_lost + records.unconfirmed_lost;
 }

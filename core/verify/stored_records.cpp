@@ -131,6 +131,7 @@ Result<std::vector<StoredRecord>> application_records(const World& world) {
 }
 
 std::optional<std::vector<std::string>> ids_of(const std::vector<StoredRecord>& records, const IdCounts& ids) {
+  if (records.empty()) return std::vector<std::string>();
   const std::size_t stride = records.size() / kRecordsSampled + 1;
   std::map<std::string, std::set<std::string>> matches;
   for (std::size_t i = 0; i < records.size(); i += stride) {
