@@ -66,7 +66,7 @@ class ClientFaultState {
       result_.reason = fault_.error();
     } else if (const std::optional<Need> need = fault_.unmet_need()) {
       result_.verdict = RunResult::Verdict::not_exercised;
-      result_.reason = unmet_need_text(*need);
+      result_.reason = row_of(*need).unmet;
     } else if (missed) {
       result_.reason = *missed;
     } else if (rejected > 0) {

@@ -2,16 +2,10 @@
 
 #include <fmt/format.h>
 
-#include <array>
-
 #include "core/scenario/words/command_text.h"
 
 namespace hw::verify {
 namespace {
-
-/// In the order of Trigger.
-constexpr std::array<std::string_view, 6> kAwaitedEvents{"traffic",  "a write",        "a fetch with records",
-                                                         "a commit", "a failed write", "a request to join the group"};
 
 constexpr Duration kWeakWriteWait = secs(3);
 
@@ -72,7 +66,7 @@ void FaultRun::choose_hold(const FaultStep& step, engine::Engine& engine) {
 bool FaultRun::await(const FaultStep& step, engine::Engine& engine, bool application_ended) {
   const World& world = engine.live_cluster()->world();
   const Traffic traffic = observe(world, subject_);
-  const std::int64_t count = traffic.count_of(step.trigger);
+  const std::int64_t count = row_of(step.trigger).count(traffic);
   if (!awaiting_) {
     choose_hold(step, engine);
     awaiting_ = {world.now(), count};
@@ -89,7 +83,7 @@ bool FaultRun::await(const FaultStep& step, engine::Engine& engine, bool applica
   if (engine.held_request() == nullptr) release(engine);
   holds_on_ = step.hold;
   if (reached || step.optional) return true;
-  const std::string_view awaited = kAwaitedEvents.at(static_cast<std::size_t>(step.trigger));
+  const std::string_view awaited = row_of(step.trigger).awaited;
   missed_ = application_ended ? fmt::format("the command ended while the fault waited for {}", awaited)
                               : fmt::format("the fault waited {} for {}", shown(timeout), awaited);
   return true;
@@ -223,7 +217,7 @@ void FaultRun::restarted(const Traffic& now) {
 std::optional<std::string> FaultRun::why_missed(const Traffic& now) const {
   if (!missed_.empty()) return missed_;
   const auto activity = [](const Traffic& traffic) {
-    return traffic.count_of(Trigger::traffic) + traffic.written() + traffic.commits;
+    return row_of(Trigger::traffic).count(traffic) + traffic.written() + traffic.commits;
   };
   if (began_ && activity(now) == activity(at_begin_)) return "the application had no traffic after the fault began";
   return std::nullopt;

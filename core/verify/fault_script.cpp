@@ -15,6 +15,7 @@
 #include "core/base/text_lines.h"
 #include "core/scenario/run/play.h"
 #include "core/scenario/words/command_text.h"
+#include "core/verify/traffic.h"
 
 namespace hw {
 /// The names and texts of the files in resources/faults. resources/messages/embed.cmake generates it.
@@ -25,9 +26,6 @@ namespace hw::verify {
 namespace {
 
 constexpr std::size_t kFaultLinesMax = 10000;
-constexpr std::array<std::string_view, 8> kNeedWords{"produce", "group",     "transactions", "acks",
-                                                     "commits", "followers", "min-isr",      "members"};
-constexpr std::array<std::string_view, 6> kTriggerWords{"traffic", "produce", "fetch", "commit", "failure", "join"};
 
 Error invalid_fault(std::string text) { return {ErrorCode::INVALID_REQUEST, std::move(text)}; }
 
@@ -40,8 +38,10 @@ const Variables& example_variables() {
   return examples;
 }
 
-template <class Enum, std::size_t N>
-Result<Enum> read_choice(const std::array<std::string_view, N>& words, const std::string& word) {
+template <class Enum, class Row, std::size_t N>
+Result<Enum> read_choice(const std::array<Row, N>& rows, const std::string& word) {
+  std::array<std::string_view, N> words;
+  std::ranges::transform(rows, words.begin(), &Row::word);
   const auto found = std::ranges::find(words, word);
   if (found != words.end()) return static_cast<Enum>(found - words.begin());
   return invalid_fault(fmt::format("expected one of {}, but found '{}'", fmt::join(words, ", "), printable(word)));
@@ -71,7 +71,7 @@ Status read_await_option(const std::string& word, FaultStep& step) {
 }
 
 Status read_await(std::string word, std::istringstream& words, FaultStep step, FaultScript& script) {
-  const Result<Trigger> trigger = read_choice<Trigger>(kTriggerWords, word);
+  const Result<Trigger> trigger = read_choice<Trigger>(kTriggers, word);
   if (!trigger) return trigger.error();
   step.kind = FaultStep::Kind::await;
   step.trigger = trigger.value();
@@ -91,7 +91,7 @@ Status read_directive(const std::string& line, FaultStep step, FaultScript& scri
   std::string word;
   words >> directive >> word;
   if (directive == "@needs") {
-    const Result<Need> need = read_choice<Need>(kNeedWords, word);
+    const Result<Need> need = read_choice<Need>(kNeeds, word);
     if (!need) return need.error();
     script.needs.insert(need.value());
     return words >> word ? Status(invalid_fault("@needs takes one word. Use a line for each")) : Done{};

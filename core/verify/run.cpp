@@ -251,7 +251,7 @@ class Run {
       give_up(fault_.error());
     } else if (const std::optional<Need> need = fault_.unmet_need()) {
       result.verdict = RunResult::Verdict::not_exercised;
-      result.reason = unmet_need_text(*need);
+      result.reason = row_of(*need).unmet;
     } else if (const std::optional<std::string> why = fault_.why_missed(status_.traffic); why && doubt_.empty()) {
       outcome_.may_work_alone = true;
       give_up(*why + ", so it did not hit. Let the application run longer, or raise --timeout");

@@ -124,7 +124,7 @@ class Verification {
   std::optional<std::string> why_not_to_run(const FaultScript& fault) const {
     if (!baseline_is_sound()) return "the application does not work in the baseline";
     for (const Need need : fault.needs) {
-      if (!baseline_.traffic.meets(need)) return std::string(unmet_need_text(need));
+      if (const NeedRow& row = row_of(need); row.is_met != nullptr && !row.is_met(baseline_.traffic)) return std::string(row.unmet);
     }
     return std::nullopt;
   }

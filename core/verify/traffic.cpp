@@ -156,43 +156,6 @@ std::vector<std::pair<std::string, const GroupTraffic*>> Subject::groups(const W
   return out;
 }
 
-std::int64_t Traffic::count_of(Trigger trigger) const {
-  switch (trigger) {
-    case Trigger::traffic:
-      return records.sent + failed_attempts + fetched;
-    case Trigger::produce:
-      return records.sent;
-    case Trigger::fetch:
-      return fetched;
-    case Trigger::commit:
-      return commits;
-    case Trigger::failure:
-      return failed_attempts;
-    case Trigger::join:
-      return joins;
-  }
-  return 0;
-}
-
-bool Traffic::meets(Need need) const {
-  switch (need) {
-    case Need::produce:
-      return records.sent > 0;
-    case Need::group:
-      return joins > 0 || commits > 0;
-    case Need::transactions:
-      return has_transactions;
-    case Need::acks:
-      return expects_acks;
-    case Need::members:
-      return joins > 0;
-    case Need::commits:
-      return commits > 0;
-    default:
-      return true;
-  }
-}
-
 bool partition_meets(const World& world, TopicPartition tp, Need need) {
   const std::size_t replicas = world.meta.state(tp).replicas.size();
   if (need == Need::followers) return replicas > 1;
@@ -206,14 +169,6 @@ std::int16_t weakest_acks(const World& world, const Subject& subject) {
     if (producer.real && subject.includes(producer.name) && fate.acks != -1 && weakest != 0) weakest = fate.acks == 0 ? 0 : 1;
   });
   return weakest;
-}
-
-std::string_view unmet_need_text(Need need) {
-  constexpr auto kTexts = std::to_array<std::string_view>(
-      {"the application wrote no records", "the application uses no consumer group", "the application uses no transactions",
-       "the application uses acks=0, so it gets no responses", "the application commits no offsets",
-       "the partition has only one replica", "the partition's min ISR is 1", "the application assigns its own partitions"});
-  return kTexts.at(static_cast<std::size_t>(need));
 }
 
 Traffic observe(const World& world, const Subject& subject) {

@@ -2,6 +2,7 @@
 // the world.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -46,16 +47,51 @@ struct Traffic {
 
   /// The records that the application takes as written.
   std::int64_t written() const { return records.acked + records.unconfirmed; }
-  std::int64_t count_of(Trigger trigger) const;
-  /// The needs that concern the fault's partition are always met here.
-  bool meets(Need need) const;
 };
+
+struct TriggerRow {
+  /// As `@await` takes it.
+  std::string_view word;
+  std::string_view awaited;
+  std::int64_t (*count)(const Traffic&);
+};
+
+/// In the order of Trigger.
+inline constexpr auto kTriggers = std::to_array<TriggerRow>({
+    {"traffic", "traffic", [](const Traffic& seen) { return seen.records.sent + seen.failed_attempts + seen.fetched; }},
+    {"produce", "a write", [](const Traffic& seen) { return seen.records.sent; }},
+    {"fetch", "a fetch with records", [](const Traffic& seen) { return seen.fetched; }},
+    {"commit", "a commit", [](const Traffic& seen) { return seen.commits; }},
+    {"failure", "a failed write", [](const Traffic& seen) { return seen.failed_attempts; }},
+    {"join", "a request to join the group", [](const Traffic& seen) { return seen.joins; }},
+});
+constexpr const TriggerRow& row_of(Trigger trigger) { return kTriggers.at(static_cast<std::size_t>(trigger)); }
+
+struct NeedRow {
+  /// As `@needs` takes it.
+  std::string_view word;
+  /// Why a fault with this need does not concern the application, if the need is not met.
+  std::string_view unmet;
+  /// It is null for the needs that partition_meets() decides.
+  bool (*is_met)(const Traffic&) = nullptr;
+};
+
+/// In the order of Need.
+inline constexpr auto kNeeds = std::to_array<NeedRow>({
+    {"produce", "the application wrote no records", [](const Traffic& seen) { return seen.records.sent > 0; }},
+    {"group", "the application uses no consumer group", [](const Traffic& seen) { return seen.joins > 0 || seen.commits > 0; }},
+    {"transactions", "the application uses no transactions", [](const Traffic& seen) { return seen.has_transactions; }},
+    {"acks", "the application uses acks=0, so it gets no responses", [](const Traffic& seen) { return seen.expects_acks; }},
+    {"commits", "the application commits no offsets", [](const Traffic& seen) { return seen.commits > 0; }},
+    {"followers", "the partition has only one replica"},
+    {"min-isr", "the partition's min ISR is 1"},
+    {"members", "the application assigns its own partitions", [](const Traffic& seen) { return seen.joins > 0; }},
+});
+constexpr const NeedRow& row_of(Need need) { return kNeeds.at(static_cast<std::size_t>(need)); }
 
 Traffic observe(const World& world, const Subject& subject);
 /// Of the recent writes: 0, or else 1, or else -1 for acks=all. Several producers may share a client id.
 std::int16_t weakest_acks(const World& world, const Subject& subject);
-/// Why a fault with this need does not concern the application, if the need is not met.
-std::string_view unmet_need_text(Need need);
 
 /// A partition that a client uses.
 struct Target {
