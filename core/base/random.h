@@ -27,8 +27,6 @@ class Random {
   void shuffle(std::vector<T>& items) {
     for (std::size_t i = items.size(); i > 1; --i) std::swap(items[i - 1], items[below(i)]);
   }
-  /// A generator of its own, for a part that must not disturb the others' chances.
-  Random fork() { return Random{next()}; }
 
  private:
   std::uint64_t state_;
