@@ -144,11 +144,7 @@ ConsolePanel::ConsolePanel(HostBridge& bridge, QWidget* parent) : LivePanel(1000
   connect(bar, &QScrollBar::actionTriggered, this, [this, bar] { follows_end_ = bar->sliderPosition() >= bar->maximum(); });
   view_->setTabStopDistance(QFontMetricsF(view_->font()).horizontalAdvance(QLatin1Char(' ')) * 4);
   edit_ = new ConsoleEdit(this);
-  edit_->setLanguage([](const QString& line) {
-    QStringList words;
-    for (const std::string& word : api::Host::next_words(line.toStdString())) words << text::qs(word);
-    return words;
-  });
+  edit_->setLanguage([](const QString& line) { return text::qsList(api::Host::next_words(line.toStdString())); });
   auto* line = new QHBoxLayout;
   auto* prompt = new QLabel(QStringLiteral("›"), this);
   prompt->setFont(Theme::instance().mono());

@@ -158,11 +158,7 @@ void DescribePanel::refresh(const api::Snapshot& snapshot) {
   if (lines == lines_) return;
   lines_ = std::move(lines);
   QStringList texts;
-  for (const DescriptionLine& line : lines_) {
-    QStringList cells;
-    for (const std::string& cell : line.cells) cells << text::qs(cell);
-    texts << cells.join(QLatin1Char('\t'));
-  }
+  for (const DescriptionLine& line : lines_) texts << text::qsList(line.cells).join(QLatin1Char('\t'));
   const int down = view_->verticalScrollBar()->value(), right = view_->horizontalScrollBar()->value();
   realign();
   view_->setPlainText(texts.join(QLatin1Char('\n')));

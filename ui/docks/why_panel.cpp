@@ -23,7 +23,7 @@ namespace {
 /// The sign of a step, with a line down to the next.
 class Knot : public QWidget {
  public:
-  Knot(const api::WhyStep& step, bool last, QWidget* parent) : QWidget(parent), step_(step.kind), tone_(toneOf(step)), last_(last) {
+  Knot(const api::WhyStep& step, bool last, QWidget* parent) : QWidget(parent), step_(step.kind), tone_(WhyPanel::toneOf(step)), last_(last) {
     setFixedWidth(scaled(16));
     setMinimumHeight(scaled(18));
   }
@@ -41,13 +41,6 @@ class Knot : public QWidget {
   }
 
  private:
-  static EventTone toneOf(const api::WhyStep& step) {
-    switch (step.role) {
-      case api::WhyRole::remedy: return EventTone::good;
-      case api::WhyRole::rule: return EventTone::notice;
-      default: return step.tone;
-    }
-  }
   EventKind step_;
   EventTone tone_;
   bool last_;
@@ -98,19 +91,28 @@ void WhyPanel::ask(HostBridge& bridge, const cmd::Why& question) {
   });
 }
 
+QString WhyPanel::roleOf(const api::WhyStep& step) {
+  switch (step.role) {
+    case api::WhyRole::event: break;
+    case api::WhyRole::told: return tr("response");
+    case api::WhyRole::rule: return tr("rule");
+    case api::WhyRole::copy: return tr("replica");
+    case api::WhyRole::remedy: return tr("fix");
+  }
+  return {};
+}
+
+EventTone WhyPanel::toneOf(const api::WhyStep& step) {
+  if (step.role == api::WhyRole::remedy) return EventTone::good;
+  return step.role == api::WhyRole::rule ? EventTone::notice : step.tone;
+}
+
 QWidget* WhyPanel::rowOf(const api::WhyStep& step, QWidget* body) {
   auto* row = new QWidget(body);
   auto* words = new QVBoxLayout(row);
   words->setContentsMargins(0, 0, 0, scaled(5));
   words->setSpacing(0);
-  QString role;
-  switch (step.role) {
-    case api::WhyRole::event: break;
-    case api::WhyRole::told: role = tr("response"); break;
-    case api::WhyRole::rule: role = tr("rule"); break;
-    case api::WhyRole::copy: role = tr("replica"); break;
-    case api::WhyRole::remedy: role = tr("fix"); break;
-  }
+  const QString role = roleOf(step);
   const QString sentence = coreFilled(step.text, step.args);
   QString when = text::clock(step.at);
   if (step.event.v > 0) when += QStringLiteral("  ·  ") + tr("event %1").arg(step.event.v);

@@ -29,6 +29,9 @@ class WhyPanel : public QWidget {
   void offerBranches(bool offers) { offers_branches_ = offers; }
   /// Shows *Back to the original run* while the window shows another branch than the one that is explained.
   void offerReturn(bool offers);
+  /// "rule" or "fix", for example. It is empty for an event.
+  static QString roleOf(const api::WhyStep& step);
+  static EventTone toneOf(const api::WhyStep& step);
   /// How many steps it shows.
   int shown() const { return static_cast<int>(steps_.size()); }
 

@@ -19,11 +19,7 @@ class Page {
 
   static Html whatWasRun(const api::CompareTable& t) {
     QStringList settings;
-    for (const api::Vary& v : t.settings) {
-      QStringList values;
-      for (const std::string& value : v.values) values << text::qs(value);
-      settings << text::qs(v.name) + QLatin1Char('=') + values.join(QLatin1Char(','));
-    }
+    for (const api::Vary& v : t.settings) settings << text::qs(v.name) + QLatin1Char('=') + text::qsList(v.values).join(QLatin1Char(','));
     return element("p", tr("The same commands were run for each combination of %1. Runs per combination: %2.").arg(settings.join(QStringLiteral(", ")), QString::number(t.seeds)));
   }
 

@@ -47,14 +47,7 @@ QString toneClass(Tone tone) {
 
 QString symbolOf(EventKind kind, EventTone tone) {
   if (row_of(kind).election) return QStringLiteral("g-crown");
-  switch (tone) {
-    case EventTone::quiet: return QStringLiteral("g-quiet");
-    case EventTone::good: return QStringLiteral("g-good");
-    case EventTone::notice: return QStringLiteral("g-notice");
-    case EventTone::trouble: return QStringLiteral("g-trouble");
-    case EventTone::loss: return QStringLiteral("g-loss");
-  }
-  return QStringLiteral("g-quiet");
+  return QStringLiteral("g-") + toneClass(text::tone(tone)).mid(2);
 }
 
 Html glyph(EventKind kind, EventTone tone) {

@@ -11,6 +11,7 @@
 
 #include "core/base/html_writer.h"
 #include "core/base/sort.h"
+#include "ui/docks/why_panel.h"
 #include "ui/export/film_page.h"
 #include "ui/export/html.h"
 #include "ui/export/without_window.h"
@@ -250,18 +251,10 @@ std::vector<std::pair<QString, cmd::Why>> Report::questions(const api::Snapshot&
 Html Report::detailHtml(const ReportWhy& detail) const {
   Html out;
   for (const api::WhyStep& step : detail.steps) {
-    QString role;
-    EventTone tone = step.tone;
-    switch (step.role) {
-      case api::WhyRole::event: break;
-      case api::WhyRole::told: role = tr("response"); break;
-      case api::WhyRole::rule: role = tr("rule"); tone = EventTone::notice; break;
-      case api::WhyRole::copy: role = tr("replica"); break;
-      case api::WhyRole::remedy: role = tr("fix"); tone = EventTone::good; break;
-    }
+    const QString role = WhyPanel::roleOf(step);
     const bool remedy = step.role == api::WhyRole::remedy;
     Html line = remedy ? Html() : element("time", text::clock(step.at));
-    line += html::glyph(step.kind, tone);
+    line += html::glyph(step.kind, WhyPanel::toneOf(step));
     if (!role.isEmpty()) line += element("span", role, QStringLiteral("role"));
     line += eventLink(step.event, element("span", coreFilled(step.text, step.args), remedy ? QStringLiteral("t-good") : QString()));
     if (const QString why = coreFilled(step.because, step.args); !why.isEmpty()) line += element("div", why, QStringLiteral("why"));

@@ -42,8 +42,8 @@ QVariant BrokerModel::cell(int at, int column, int role) const {
       return role == Qt::DisplayRole || role == SortRole ? QVariant(b.id.v) : QVariant();
     case rack: return textCell(role, b.rack);
     case state:
-      if (role == Qt::DisplayRole) return text::state(b);
-      return role == ToneRole ? tone(text::stateTone(b)) : QVariant();
+      if (role == Qt::DisplayRole) return canvas::brokerStateWord(b);
+      return role == ToneRole ? tone(canvas::brokerStateTone(b)) : QVariant();
     case registration:
       if (role == Qt::DisplayRole) return text::registration(b.registration);
       return role == ToneRole && b.registration != api::Registration::unfenced ? tone(Tone::notice) : QVariant();

@@ -6,6 +6,8 @@
 #include <QToolButton>
 #include <utility>
 
+#include "ui/shared/text.h"
+
 namespace hw::ui {
 
 namespace {
@@ -145,15 +147,7 @@ QToolButton* signButton(Sign which, QWidget* parent, Tone tone) {
 }
 
 void paintEventGlyph(QPainter& painter, const QRectF& rect, EventKind kind, EventTone tone) {
-  Tone role = Tone::quiet;
-  switch (tone) {
-    case EventTone::quiet: role = Tone::quiet; break;
-    case EventTone::good: role = Tone::good; break;
-    case EventTone::notice: role = Tone::notice; break;
-    case EventTone::trouble: role = Tone::trouble; break;
-    case EventTone::loss: role = Tone::loss; break;
-  }
-  const QColor color = Theme::instance().color(role);
+  const QColor color = Theme::instance().color(text::tone(tone));
   painter.save();
   painter.setRenderHint(QPainter::Antialiasing);
   painter.translate(rect.center());

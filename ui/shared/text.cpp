@@ -6,7 +6,6 @@
 
 #include "ui/language/core_text.h"
 #include "ui/shared/broker_words.h"
-#include "ui/shared/why_not.h"
 #include "ui/shared/words.h"
 
 namespace hw::ui::text {
@@ -22,8 +21,6 @@ class Text {
 }  // namespace
 
 QString clock(Time time) { return clockText(time.us < 0 ? Time{} : time); }
-
-QString plusSpan(Duration value) { return QLatin1Char('+') + canvas::durationText(value); }
 
 QString broker(BrokerId id) { return id == kNoBroker ? Text::tr("none") : id == api::kUnknownBroker ? Text::tr("unknown") : brokersPhrase({id}); }
 
@@ -43,10 +40,6 @@ QString speed(double factor) {
   }
   return value + QChar(0x00D7);
 }
-
-QString state(const api::BrokerView& b) { return brokerStateWord(b); }
-
-Tone stateTone(const api::BrokerView& b) { return brokerStateTone(b); }
 
 QString registration(api::Registration value) {
   switch (value) {
@@ -72,9 +65,11 @@ QString acks(api::Acks value) { return acksWord(value); }
 
 QString nodeName(const NodeId& id, const api::Snapshot& snapshot) { return nodeWord(id, snapshot); }
 
-QString packetKind(api::PacketKind kind) { return packetWord(kind); }
-
-QString reason(api::WhyNot why) { return whyNotText(why); }
+QStringList qsList(const std::vector<std::string>& all) {
+  QStringList out;
+  for (const std::string& one : all) out << qs(one);
+  return out;
+}
 
 QString title(const Event& event) { return coreFilled(event.title, event.args); }
 QString because(const Event& event) { return coreFilled(event.because, event.args); }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <QString>
+#include <QStringList>
 #include <vector>
 
 #include "core/api/event.h"
@@ -13,8 +14,6 @@ namespace hw::ui::text {
 
 /// "00:47.400", hours in front when there are any.
 QString clock(Time time);
-/// As span, but "+800 ms" or "+0".
-QString plusSpan(Duration span);
 /// "0", or "none" for -1.
 QString broker(BrokerId id);
 /// "1,234,567" in the desktop's way.
@@ -26,16 +25,11 @@ int plural(std::int64_t n);
 /// "0.25×".
 QString speed(double factor);
 
-QString state(const api::BrokerView& broker);
-Tone stateTone(const api::BrokerView& broker);
 QString registration(api::Registration registration);
 QString trouble(const api::PartitionView& partition);
 Tone troubleTone(const api::PartitionView& partition);
 QString acks(api::Acks acks);
 QString nodeName(const NodeId& node, const api::Snapshot& snapshot);
-QString packetKind(api::PacketKind kind);
-/// The sentence shown under a control that would do nothing; empty for WhyNot::possible.
-QString reason(api::WhyNot why);
 
 QString title(const Event& event);
 QString because(const Event& event);
@@ -45,6 +39,7 @@ QString kindLabel(EventKind kind);
 Tone tone(EventTone tone);
 
 inline QString qs(const std::string& s) { return QString::fromStdString(s); }
+QStringList qsList(const std::vector<std::string>& all);
 
 }  // namespace hw::ui::text
 

@@ -25,6 +25,7 @@
 #include "ui/language/language.h"
 #include "ui/lessons/lessons_panel.h"
 #include "ui/shared/text.h"
+#include "ui/shared/why_not.h"
 #include "ui/shared/words.h"
 #include "ui/shell/actions.h"
 #include "ui/shell/files.h"
@@ -285,7 +286,7 @@ void Actions::addCluster() {
   operation("cluster.rolling_restart_without_wait", tr("Rolling restart &without waiting for ISRs"), cmd::RollingRestart{.waits_for_isr = false}, &api::Snapshot::rolling_restart);
   const auto reason = [this](api::WhyNot api::PartitionView::*why) {
     const auto partition = findPartition(*parts_.bridge.current(), parts_.focus.targetPartition());
-    return partition ? text::reason((*partition).*why) : tr("There is no topic yet.");
+    return partition ? whyNotText((*partition).*why) : tr("There is no topic yet.");
   };
   add({.id = "cluster.below_min_isr", .menu = menu, .text = tr("Drop below min &ISR"),
        .keys = QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_M),
@@ -300,7 +301,7 @@ void Actions::addCluster() {
        .does = [this] { parts_.bridge.submit(cmd::BringBack{}); },
        .why_not = [this] {
          const QString why = whyNot(Command{cmd::BringBack{}});
-         return why.isEmpty() ? text::reason(parts_.bridge.current()->can_bring_back) : why;
+         return why.isEmpty() ? whyNotText(parts_.bridge.current()->can_bring_back) : why;
        }, .says_why = true,
        .help = tr("Bring all back")});
   addDemos();
@@ -432,11 +433,11 @@ QString Actions::whyNot(cmd::BrokerVerb verb) const {
   const auto broker = selected.kind == Selection::Kind::broker ? findBroker(*parts_.bridge.current(), selected.broker) : nullptr;
   if (!broker) return tr("Select a broker first: click it, or press its number.");
   switch (verb) {
-    case cmd::BrokerVerb::stop: return text::reason(broker->can_stop);
-    case cmd::BrokerVerb::kill: return text::reason(broker->can_kill);
-    case cmd::BrokerVerb::pause: return text::reason(broker->can_pause);
-    case cmd::BrokerVerb::resume: return text::reason(broker->can_resume);
-    case cmd::BrokerVerb::start: return text::reason(broker->can_start);
+    case cmd::BrokerVerb::stop: return whyNotText(broker->can_stop);
+    case cmd::BrokerVerb::kill: return whyNotText(broker->can_kill);
+    case cmd::BrokerVerb::pause: return whyNotText(broker->can_pause);
+    case cmd::BrokerVerb::resume: return whyNotText(broker->can_resume);
+    case cmd::BrokerVerb::start: return whyNotText(broker->can_start);
   }
   return {};
 }

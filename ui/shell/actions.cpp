@@ -22,6 +22,7 @@
 #include "ui/dialogs/preferences_dialog.h"
 #include "ui/lessons/lessons_panel.h"
 #include "ui/shared/text.h"
+#include "ui/shared/why_not.h"
 #include "ui/shell/focus.h"
 #include "ui/shell/locator.h"
 #include "ui/shell/panel_bar.h"
@@ -203,10 +204,10 @@ void Actions::run(const Action& row) {
   update();
 }
 
-QString Actions::whyNot(const Command& command) const { return text::reason(api::can_do(parts_.bridge.current()->source.get(), command)); }
+QString Actions::whyNot(const Command& command) const { return whyNotText(api::can_do(parts_.bridge.current()->source.get(), command)); }
 
 QString Actions::whyNot(const Action& row) const {
-  if (row.needs != nullptr && !row.needs(parts_.bridge.host().parts())) return text::reason(api::WhyNot::simulation_only);
+  if (row.needs != nullptr && !row.needs(parts_.bridge.host().parts())) return whyNotText(api::WhyNot::simulation_only);
   return row.why_not ? row.why_not() : QString();
 }
 

@@ -22,7 +22,8 @@
 #include "ui/language/language.h"
 #include "ui/shared/signs.h"
 #include "ui/shared/style.h"
-#include "ui/shared/text.h"
+#include "ui/shared/why_not.h"
+#include "ui/shared/words.h"
 #include "ui/widgets/builders.h"
 
 namespace hw::ui {
@@ -215,7 +216,7 @@ void ReasonButton::foldReasons(std::initializer_list<ReasonButton*> neighbours) 
   }
 }
 
-void ReasonButton::setWhy(api::WhyNot why) { setReason(text::reason(why)); }
+void ReasonButton::setWhy(api::WhyNot why) { setReason(whyNotText(why)); }
 
 // --- KeyValueForm -----------------------------------------------------------------------------------------------------
 
@@ -367,7 +368,7 @@ SpanSlider::SpanSlider(const QString& label, Duration max, QWidget* parent) : QW
 }
 
 void SpanSlider::display(Duration span) {
-  const QString text = text::plusSpan(span);
+  const QString text = QLatin1Char('+') + canvas::durationText(span);
   if (value_->text() != text) value_->setText(text);
   slider_->setAccessibleDescription(text);
 }

@@ -114,7 +114,7 @@ class BrokerPage : public InspectorPage {
   void refresh(const api::Snapshot& s) override {
     const auto b = findBroker(s, id_);
     if (!present(b != nullptr, tr("Broker %1 is not in the cluster.").arg(id_.v))) return;
-    form_->set(tr("process"), text::state(*b), text::stateTone(*b));
+    form_->set(tr("process"), canvas::brokerStateWord(*b), canvas::brokerStateTone(*b));
     form_->set(tr("since"), text::clock(b->state_since));
     form_->setOrHide(tr("rack"), text::qs(b->rack));
     form_->set(tr("leader of"), tr("%n partition(s)", nullptr, b->leads));

@@ -277,8 +277,7 @@ class GroupPage : public InspectorPage {
     for (const api::StreamsMemberView& m : g->streams)
       members_->set(text::qs(m.client), tasksOf(m), m.awaited.empty() && !(m.active.empty() && m.standby.empty()) ? Tone::text : Tone::notice);
     for (const auto& [name, owned] : g->streams.empty() ? g->members : decltype(g->members)()) {
-      QStringList parts;
-      for (const auto& p : owned) parts << text::qs(p);
+      const QStringList parts = text::qsList(owned);
       members_->set(text::qs(name), parts.isEmpty() ? tr("none: idle") : parts.join(QStringLiteral(", ")),
                     parts.isEmpty() ? Tone::notice : Tone::text);
     }
@@ -301,11 +300,7 @@ class GroupPage : public InspectorPage {
   }
   /// "tasks 0_0, 1_0; copies of 1_1; waits for 0_1", of a member of a streams group.
   static QString tasksOf(const api::StreamsMemberView& m) {
-    const auto named = [](const std::vector<std::string>& tasks) {
-      QStringList out;
-      for (const auto& task : tasks) out << text::qs(task);
-      return out.join(QStringLiteral(", "));
-    };
+    const auto named = [](const std::vector<std::string>& tasks) { return text::qsList(tasks).join(QStringLiteral(", ")); };
     QStringList out;
     if (!m.active.empty()) out << tr("active %1").arg(named(m.active));
     if (!m.standby.empty()) out << tr("standby %1").arg(named(m.standby));

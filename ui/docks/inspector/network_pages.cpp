@@ -146,7 +146,7 @@ class PacketPage : public InspectorPage {
       for (auto* b : {hold_, drop_}) b->setReason(tr("The packet is no longer in flight."));
       return;
     }
-    setTitle(text::packetKind(p->kind));
+    setTitle(canvas::packetWord(p->kind));
     form_->set(tr("state"), p->held ? tr("blocked: link cut") : p->delivered ? tr("delivered") : tr("in flight"),
                p->held ? Tone::trouble : Tone::text);
     form_->set(tr("from"), text::nodeName(p->from, s));
