@@ -46,12 +46,8 @@ Event event_without_cause(Time at) {
 }  // namespace
 
 Result<std::int64_t> Course::keep_in(const std::string& path) {
-  const auto not_saved = [this](const Error& error) {
-    say(event_without_cause(last()), EventKind::warning, EventTone::trouble, "attach.history.not_saved"_msg, {error.text});
-    return error;
-  };
   Result<StoredHistory> stored = read_history(path);
-  if (!stored) return not_saved(stored.error());
+  if (!stored) return not_saved(last(), stored.error());
   std::vector<Line>& lines = stored.value().lines;
   if (!lines.empty()) began_unix_ms_ = std::min(began_unix_ms_, lines.front().unix_ms);
   std::vector<Change> together;
@@ -61,7 +57,7 @@ Result<std::int64_t> Course::keep_in(const std::string& path) {
     take(time_of(lines[i].unix_ms), millis(lines[i].between_ms), std::exchange(together, {}));
   }
   story_.interrupt(last());
-  if (const Status opened = open_history(path, file_); !opened) return not_saved(opened.error());
+  if (const Status opened = open_history(path, file_); !opened) return not_saved(last(), opened.error());
   return stored.value().unreadable_lines;
 }
 
@@ -88,8 +84,7 @@ void Course::write(Time at, Duration between, const Change& change) {
 }
 
 void Course::take(Time at, Duration between, std::vector<Change> changes) {
-  if (const Status flushed = flush_history(file_); !flushed)
-    say(event_without_cause(at), EventKind::warning, EventTone::trouble, "attach.history.not_saved"_msg, {flushed.error().text});
+  if (const Status flushed = flush_history(file_); !flushed) not_saved(at, flushed.error());
   fresh_topics_.clear();
   for (const Change& change : changes) tell(at, between, change);
   if (forgotten_ + past_.size() >= (keys_.empty() ? 0 : keys_.back().entry + kBetweenKeys)) keys_.push_back({forgotten_ + past_.size(), seen_});
@@ -154,14 +149,16 @@ void Course::say(Event event, EventKind kind, EventTone tone, TextId title, Text
   if (events_.size() > kEventsMost) events_.pop_front();
 }
 
+Error Course::not_saved(Time at, Error error) {
+  say(event_without_cause(at), EventKind::warning, EventTone::trouble, "attach.history.not_saved"_msg, {error.text});
+  return error;
+}
+
 void Course::tell(Time at, Duration between, const Change& change) {
-  Event e;
-  e.time = at;
+  Event e = event_without_cause(at);
   if (between > Duration{}) {
     e.because = "attach.cause.between_polls"_msg;
-    e.args = {duration_text(between, Precision::measured), "", ""};
-  } else {
-    e.args = {"", "", ""};
+    e.args[0] = duration_text(between, Precision::measured);
   }
   const bool first = seen_.brokers.empty();
   if (const auto* partition = get_if<PartitionIs>(&change)) {

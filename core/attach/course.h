@@ -61,6 +61,8 @@ class Course {
   };
   void take(Time at, Duration between, std::vector<Change> changes);
   void write(Time at, Duration between, const Change& change);
+  /// Reports `error` as an event, and returns it.
+  Error not_saved(Time at, Error error);
   void tell(Time at, Duration between, const Change& change);
   void tell_partition(Event base, const PartitionIs& now, const remote::SeenPartition& old);
   /// `event` has the rest: when, of what, why. Its arguments stand before `args`.

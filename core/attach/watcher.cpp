@@ -320,7 +320,7 @@ awaitable<void> Watcher::follow(BrokerId id) {
       else fine = found.error();
     }
     if (fine.ok() && listed) fine = co_await ask_once(*own);
-    if (fine.ok() && !listed) fine = co_await ask_unlisted(*own);
+    if (fine.ok() && !listed) fine = co_await poll_view(*own);
     if (listed) untold(Text::of("attach.unavailable.broker_data"_msg, id.v), fine);
     if (!listed && !fine.ok()) forget_view(id);
     lag_outdated_ |= own->failing == fine.ok();
@@ -334,8 +334,8 @@ awaitable<void> Watcher::follow(BrokerId id) {
   }
 }
 
-/// The cluster does not list it, but it may run, and tell its clients of leaders that are none any more.
-awaitable<Status> Watcher::ask_unlisted(Follower& f) {
+/// Also of a broker that the cluster does not list: it may run, and tell its clients of leaders that are none any more.
+awaitable<Status> Watcher::poll_view(Follower& f) {
   std::vector<std::string> names = names_in(wanted());
   if (names.empty()) co_return Done{};
   co_return co_await ask_view(*f.broker, f.id, next_, std::move(names), numbers_);
@@ -372,12 +372,8 @@ awaitable<Status> Watcher::ask_once(Follower& f) {
   }
   if (!fine.ok()) co_return fine;
   f.told = Clock::now();
-  if (due(f.view, kViewMs)) {
-    std::vector<std::string> names = names_in(wanted());
-    if (!names.empty()) fine = co_await ask_view(*f.broker, f.id, next_, std::move(names), numbers_);
-    if (!fine.ok()) co_return fine;
-  }
-  fine = co_await poll_groups(f);
+  if (due(f.view, kViewMs)) fine = co_await poll_view(f);
+  if (fine.ok()) fine = co_await poll_groups(f);
   if (fine.ok()) fine = co_await poll_lag(f);
   if (!fine.ok()) co_return fine;
   if (due(f.sizes, kSizesMs)) {

@@ -68,7 +68,7 @@ class Watcher {
   boost::asio::awaitable<Status> pulse(bool* changed);
   boost::asio::awaitable<void> follow(BrokerId id);
   boost::asio::awaitable<Status> ask_once(Follower& follower);
-  boost::asio::awaitable<Status> ask_unlisted(Follower& follower);
+  boost::asio::awaitable<Status> poll_view(Follower& follower);
   boost::asio::awaitable<Status> poll_groups(Follower& follower);
   boost::asio::awaitable<Status> poll_lag(Follower& follower);
   boost::asio::awaitable<void> keep_lag_updated();
