@@ -122,11 +122,8 @@ Result<std::unique_ptr<LabCluster>> LabCluster::start(ClusterOptions options) {
     if (!done.ok()) return done.error();
   }
   for (auto* all : {&out->controllers_, &out->nodes_})
-    for (auto& [id, node] : *all) {
-      const Result<int> pid = out->run(std::to_string(id.v));
-      if (!pid.ok()) return pid.error();
-      node.pid = pid.value();
-    }
+    for (const auto& [id, node] : *all)
+      if (const Status begun = out->run(id); !begun.ok()) return begun.error();
   const Status up = out->wait_until_up();
   if (!up.ok()) return up.error();
   return out;
@@ -203,7 +200,7 @@ std::string LabCluster::properties_of(BrokerId id, const Node& node, const std::
       {"controller.listener.names", "CONTROLLER"},
       {"inter.broker.listener.name", "INTERNAL"},
       {"listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,INTERNAL:PLAINTEXT,CONTROLLER:PLAINTEXT,LOGIN:SASL_SSL"},
-      {"log.dirs", path(std::to_string(id.v), "data")},
+      {"log.dirs", path(id, "data")},
       {"offsets.topic.replication.factor", std::to_string(copies)},
       {"transaction.state.log.replication.factor", std::to_string(copies)},
       {"transaction.state.log.min.isr", std::to_string(in_sync)},
@@ -236,11 +233,11 @@ std::string LabCluster::listeners_of(const Node& node, std::uint16_t internal) c
 
 Status LabCluster::write_files() {
   std::error_code error;
-  const auto put = [&](const std::string& name, const std::string& text) -> Status {
+  const auto put = [&](BrokerId id, const std::string& text) -> Status {
     // Kafka writes the SCRAM credentials of --login into its metadata log with the default file mode.
-    if (const Status made = os::make_folder_private(path(name, "")); !made) return refuse(fmt::format("{}: {}", path(name, ""), made.error().text));
-    fs::create_directories(path(name, "data"), error);
-    return write_file(path(name, "server.properties"), text);
+    if (const Status made = os::make_folder_private(path(id, "")); !made) return refuse(fmt::format("{}: {}", path(id, ""), made.error().text));
+    fs::create_directories(path(id, "data"), error);
+    return write_file(path(id, "server.properties"), text);
   };
   Status done = write_file(folder_.path() + "/log4j2.properties", kLog4j2);
   if (done.ok()) done = write_file(folder_.path() + "/log4j.properties", kLog4j1);
@@ -251,18 +248,17 @@ Status LabCluster::write_files() {
     const Result<std::uint16_t> way = links_.open(std::nullopt, node(id), its.internal.port());
     if (!voters.ok()) return voters.error();
     if (!way.ok()) return way.error();
-    done = put(std::to_string(id.v), properties_of(id, its, voters.value()) + fmt::format("advertised.listeners={}\n", listeners_of(its, way.value())));
+    done = put(id, properties_of(id, its, voters.value()) + fmt::format("advertised.listeners={}\n", listeners_of(its, way.value())));
   }
   // Some settings that people take for a broker's are the controller's: broker.session.timeout.ms.
   std::string text;
   for (const auto& [key, value] : options_.settings) text += fmt::format("{}={}\n", key, value);
   for (const auto& [id, its] : controllers_) {
     if (!done.ok()) return done;
-    const std::string name = std::to_string(id.v);
     const Result<std::string> voters = voters_for(id);
     if (!voters.ok()) return voters.error();
-    done = put(name, text + fmt::format("process.roles=controller\nnode.id={}\ncontroller.quorum.voters={}\nlisteners=CONTROLLER://127.0.0.1:{}\n"
-                                        "controller.listener.names=CONTROLLER\nlog.dirs={}\n", name, voters.value(), its.controller.port(), path(name, "data")));
+    done = put(id, text + fmt::format("process.roles=controller\nnode.id={}\ncontroller.quorum.voters={}\nlisteners=CONTROLLER://127.0.0.1:{}\n"
+                                        "controller.listener.names=CONTROLLER\nlog.dirs={}\n", id.v, voters.value(), its.controller.port(), path(id, "data")));
   }
   return done;
 }
@@ -277,7 +273,7 @@ std::vector<std::string> LabCluster::java_line(const std::vector<std::string>& o
 }
 
 Status LabCluster::format() {
-  const std::string first = std::to_string((options_.combined ? nodes_ : controllers_).begin()->first.v);
+  const BrokerId first = (options_.combined ? nodes_ : controllers_).begin()->first;
   std::vector<std::string> words{"kafka.tools.StorageTool", "format", "-t", new_id(), "-c", path(first, "server.properties")};
   if (const std::size_t colon = options_.login.find(':'); colon != std::string::npos)
     words.insert(words.end(), {"--add-scram", fmt::format("{}=[name={},password={}]", kLoginBy, options_.login.substr(0, colon), options_.login.substr(colon + 1))});
@@ -287,19 +283,23 @@ Status LabCluster::format() {
   const std::string meta = read_file(path(first, "data/meta.properties"));
   for (const auto* all : {&controllers_, &nodes_})
     for (const auto& [id, its] : *all) {
-      const std::string name = std::to_string(id.v);
-      if (name == first) continue;
+      if (id == first) continue;
       // Controllers begin with the same records, which each version of Kafka keeps in another file.
       std::error_code error;
-      if (options_.combined || all == &controllers_) fs::copy(path(first, "data"), path(name, "data"), fs::copy_options::recursive, error);
-      if (error) return refuse(fmt::format("{}: {}", path(name, "data"), error.message()));
-      if (const Status done = write_file(path(name, "data/meta.properties"), meta_of(meta, id.v)); !done.ok()) return done;
+      if (options_.combined || all == &controllers_) fs::copy(path(first, "data"), path(id, "data"), fs::copy_options::recursive, error);
+      if (error) return refuse(fmt::format("{}: {}", path(id, "data"), error.message()));
+      if (const Status done = write_file(path(id, "data/meta.properties"), meta_of(meta, id.v)); !done.ok()) return done;
     }
   return Done{};
 }
 
-Result<int> LabCluster::run(const std::string& name) {
-  return processes_.start(java_line({"kafka.Kafka", path(name, "server.properties")}), folder_.path(), path(name, "log.txt"));
+Status LabCluster::run(BrokerId id) {
+  const Result<int> pid = processes_.start(java_line({"kafka.Kafka", path(id, "server.properties")}), folder_.path(), path(id, "log.txt"));
+  if (!pid.ok()) return pid.error();
+  Node& node = node_of(id);
+  node.pid = pid.value();
+  node.paused = node.stopping = node.killed = node.up = false;
+  return Done{};
 }
 
 Status LabCluster::wait_until_up() {
@@ -386,15 +386,11 @@ Status LabCluster::act(BrokerVerb verb, BrokerId id) {
     case BrokerVerb::resume: return signal(os::Signal::resume, node.paused, false);
     case BrokerVerb::start: break;
   }
-  const Result<int> pid = run(std::to_string(id.v));
-  if (!pid.ok()) return pid.error();
-  node.pid = pid.value();
-  node.paused = node.stopping = node.killed = node.up = false;
-  return Done{};
+  return run(id);
 }
 
-std::string LabCluster::end_of_log(const std::string& name) const {
-  std::string all = read_file(path(name, "log.txt"));
+std::string LabCluster::end_of_log(BrokerId id) const {
+  std::string all = read_file(path(id, "log.txt"));
   // The password of --login may contain blanks, where redact_secrets() would take it to end.
   const std::string password = "password=" + options_.login.substr(options_.login.find(':') + 1) + "]";
   for (std::size_t at = all.find(password); at != std::string::npos; at = all.find(password, at + 1))

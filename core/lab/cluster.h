@@ -70,7 +70,7 @@ class LabCluster {
   /// Sends the signal, or begins the process, and does not wait for what comes of it. Only what can() allows. Errors: the process cannot be begun.
   Status act(cmd::BrokerVerb verb, BrokerId id);
   /// The last lines that it has logged.
-  std::string end_of_log(BrokerId id) const { return end_of_log(std::to_string(id.v)); }
+  std::string end_of_log(BrokerId id) const;
 
  private:
   struct Node {
@@ -85,14 +85,13 @@ class LabCluster {
   Status write_login();
   Status write_files();
   Status format();
-  Result<int> run(const std::string& name);
+  Status run(BrokerId id);
   Status wait_until_up();
   std::string properties_of(BrokerId id, const Node& node, const std::string& voters) const;
   std::string listeners_of(const Node& node, std::uint16_t internal) const;
   Result<std::string> voters_for(BrokerId id);
   std::vector<std::string> java_line(const std::vector<std::string>& options) const;
-  std::string end_of_log(const std::string& name) const;
-  std::string path(const std::string& name, const std::string& file) const { return folder_.path() + "/" + name + "/" + file; }
+  std::string path(BrokerId id, const std::string& file) const { return folder_.path() + "/" + std::to_string(id.v) + "/" + file; }
 
   ClusterOptions options_;
   Release release_;

@@ -32,7 +32,7 @@ constexpr Duration kSoon = millis(50), kSettled = secs(2);
 constexpr Duration kFaultMost = secs(3600);
 
 /// The sentences of the simulation, for the same.
-Text sentence_of(WhyNot why, BrokerId id, bool of_controller = false) {
+Text sentence_of(WhyNot why, BrokerId id, bool of_controller) {
   const auto told = [&](TextId broker, TextId controller) { return Text::of(of_controller ? controller : broker, id.v); };
   switch (why) {
     case WhyNot::already_running: return told("broker.error.already_running"_msg, "quorum.error.already_running"_msg);
@@ -156,27 +156,26 @@ class LabHands final : public attach::Hands {
     return out;
   }
 
+  /// `id` is a broker or a dedicated controller of this lab.
   Said do_to(BrokerVerb verb, BrokerId id) {
-    if (const Status there = known(node(id)); !there.ok()) return there.error();
-    if (const WhyNot why = cluster_->can(verb, id); why != WhyNot::possible) return refuse(sentence_of(why, id));
+    if (const WhyNot why = cluster_->can(verb, id); why != WhyNot::possible) return refuse(sentence_of(why, id, !has(id)));
     const Status done = cluster_->act(verb, id);
     return done.ok() ? Said(std::string()) : Said(done.error());
   }
 
   /// One that is shutting down is started once it is gone, as a service manager does it.
-  awaitable<Said> start(BrokerId id) {
-    if (const Status there = known(node(id)); !there.ok()) co_return there.error();
-    while (cluster_->state(id) == BrokerState::shutting_down) co_await pause(kSoon);
-    co_return do_to(BrokerVerb::start, id);
+  awaitable<Said> act(BrokerVerb verb, BrokerId id) {
+    while (verb == BrokerVerb::start && cluster_->state(id) == BrokerState::shutting_down) co_await pause(kSoon);
+    co_return do_to(verb, id);
   }
 
   awaitable<Said> act(cmd::BrokerAction c) {
     if (c.lose_records != 0) co_return refuse("lab.error.lose_unsupported"_msg);
-    if (c.broker && c.verb == BrokerVerb::start) co_return co_await start(*c.broker);
-    if (c.broker) co_return do_to(c.verb, *c.broker);
-    for (const BrokerId id : cluster_->brokers())
-      if (c.verb == BrokerVerb::start) (void)co_await start(id);
-      else (void)do_to(c.verb, id);
+    if (c.broker) {
+      if (const Status there = known(node(*c.broker)); !there.ok()) co_return there.error();
+      co_return co_await act(c.verb, *c.broker);
+    }
+    for (const BrokerId id : cluster_->brokers()) (void)co_await act(c.verb, id);
     co_return std::string();
   }
 
@@ -186,7 +185,7 @@ class LabHands final : public attach::Hands {
     const cmd::BrokerAction its_broker{c.verb, id, 0};
     if (cluster_->combined()) co_return co_await act(its_broker);
     if (!contains(cluster_->controllers(), id)) co_return refuse(Text::of("quorum.error.unknown_controller_with_ids"_msg, id.v, join(cluster_->controllers())));
-    co_return co_await to_controller(c.verb, id);
+    co_return co_await act(c.verb, id);
   }
 
   awaitable<Said> act(cmd::RackAction c) {
@@ -201,13 +200,6 @@ class LabHands final : public attach::Hands {
     }
     if (any) co_return std::string();
     co_return refuse(Text::of(c.verb == BrokerVerb::start ? "rack.error.all_running"_msg : "rack.error.none_running"_msg, c.rack));
-  }
-
-  awaitable<Said> to_controller(BrokerVerb verb, BrokerId id) {
-    while (verb == BrokerVerb::start && cluster_->state(id) == BrokerState::shutting_down) co_await pause(kSoon);
-    if (const WhyNot why = cluster_->can(verb, id); why != WhyNot::possible) co_return refuse(sentence_of(why, id, true));
-    const Status done = cluster_->act(verb, id);
-    co_return done.ok() ? Said(std::string()) : Said(done.error());
   }
 
   bool controllers_run() {
@@ -252,14 +244,14 @@ class LabHands final : public attach::Hands {
   awaitable<Said> bring_back(cmd::BringBack) {
     racks_.heal_all(true);
     for (const BrokerId id : cluster_->controllers()) {
-      (void)co_await to_controller(BrokerVerb::resume, id);
-      (void)co_await to_controller(BrokerVerb::start, id);
+      (void)co_await act(BrokerVerb::resume, id);
+      (void)co_await act(BrokerVerb::start, id);
     }
     for (const BrokerId id : cluster_->brokers()) {
       cluster_->links().set_lag(id, {});
       (void)do_to(BrokerVerb::resume, id);
     }
-    for (const BrokerId id : cluster_->brokers()) (void)co_await start(id);
+    for (const BrokerId id : cluster_->brokers()) (void)co_await act(BrokerVerb::start, id);
     co_return std::string();
   }
 
@@ -318,6 +310,7 @@ class LabHands final : public attach::Hands {
     const Result<remote::SeenPartition> p = find(c.partition, seen);
     if (!p.ok()) return p.error();
     if (p.value().leader.v < 0) return refuse(Text::of("partition.error.no_leader"_msg, c.partition.topic, c.partition.partition));
+    if (const Status there = known(node(p.value().leader)); !there.ok()) return there.error();
     const Said killed = do_to(BrokerVerb::kill, p.value().leader);
     return killed.ok() ? Said(fmt::format("killed broker {}", p.value().leader.v)) : killed;
   }
