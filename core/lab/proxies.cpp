@@ -14,6 +14,7 @@
 #include <fmt/format.h>
 
 #include "core/base/random.h"
+#include "core/protocol/reader.h"
 #include "core/remote/coroutines.h"
 
 namespace hw::lab {
@@ -33,12 +34,6 @@ constexpr std::size_t kRequestHeader = 10;        // API, version, correlation i
 constexpr int kSentAgainMost = 8;
 
 constexpr NodeId kStranger{NodeKind::external, -1};
-
-std::uint32_t big_endian(const std::string& bytes, std::size_t at, std::size_t size) {
-  std::uint32_t out = 0;
-  for (std::size_t i = 0; i < size; ++i) out = out << 8 | static_cast<unsigned char>(bytes[at + i]);
-  return out;
-}
 
 }  // namespace
 
@@ -123,7 +118,7 @@ struct Proxies::Impl {
     if (!from) {
       first = co_await first_request(accepted);
       if (first.size() >= 4 + kRequestHeader)
-        if (const std::size_t size = big_endian(first, 12, 2); 4 + kRequestHeader + size <= first.size()) caller = caller_of(first.substr(4 + kRequestHeader, size));
+        if (const std::size_t size = protocol::Reader(std::string_view(first).substr(12)).uint16(); 4 + kRequestHeader + size <= first.size()) caller = caller_of(first.substr(4 + kRequestHeader, size));
       from = caller.broker == kNoBroker ? kStranger : node(caller.broker);
     }
     tcp::socket upstream(loop);
@@ -148,7 +143,7 @@ struct Proxies::Impl {
     auto [error, count] = co_await asio::async_read(from, asio::buffer(out), kAwait);
     out.resize(count);
     if (error) co_return out;
-    const std::size_t size = big_endian(out, 0, 4);
+    const std::size_t size = protocol::Reader(out).uint32();
     if (size > kFirstRequestMost) co_return out;  // not Kafka's; whoever is there may judge it
     out.resize(4 + size);
     std::tie(error, count) = co_await asio::async_read(from, asio::buffer(out.data() + 4, size), kAwait);

@@ -80,13 +80,9 @@ Result<KeyStore> read_pkcs12(const std::string& key, const std::string& bytes, c
     return invalid_config(Text::of("attach.config.wrong_store_password"_msg, key));
   }
   KeyStore out;
-  const auto add = [&out](const X509* certificate) {
-    out.certificates += write_pem([&](BIO* bio) { PEM_write_bio_X509(bio, certificate); });
-  };
-  if (own != nullptr) add(own);
-  for (int i = 0; i < sk_X509_num(others); ++i) add(sk_X509_value(others, i));
-  if (private_key != nullptr)
-    out.key = write_pem([&](BIO* bio) { PEM_write_bio_PKCS8PrivateKey(bio, private_key, nullptr, nullptr, 0, nullptr, nullptr); });
+  if (own != nullptr) out.certificates = pem_of(own);
+  for (int i = 0; i < sk_X509_num(others); ++i) out.certificates += pem_of(sk_X509_value(others, i));
+  if (private_key != nullptr) out.key = pem_of(private_key);
   EVP_PKEY_free(private_key);
   X509_free(own);
   sk_X509_pop_free(others, X509_free);
@@ -94,6 +90,14 @@ Result<KeyStore> read_pkcs12(const std::string& key, const std::string& bytes, c
 }
 
 }  // namespace
+
+std::string pem_of(const X509* certificate) {
+  return write_pem([&](BIO* bio) { PEM_write_bio_X509(bio, certificate); });
+}
+
+std::string pem_of(const EVP_PKEY* key) {
+  return write_pem([&](BIO* bio) { PEM_write_bio_PKCS8PrivateKey(bio, key, nullptr, nullptr, 0, nullptr, nullptr); });
+}
 
 Result<KeyStore> read_pem(const ClientSetting& setting) {
   const std::string_view text = setting.value;

@@ -1,6 +1,8 @@
 // Reads certificates and private keys from PEM text and from PEM or PKCS12 files. Any thread.
 #pragma once
 
+#include <openssl/types.h>
+
 #include <string>
 
 #include "core/base/result.h"
@@ -14,6 +16,10 @@ struct KeyStore {
   std::string certificates;
   std::string key;
 };
+
+std::string pem_of(const X509* certificate);
+/// The key is not encrypted.
+std::string pem_of(const EVP_PKEY* key);
 
 /// Reads PEM from the value of a setting. Line breaks may be missing or replaced by spaces, as after continued lines.
 Result<KeyStore> read_pem(const ClientSetting& setting);

@@ -9,12 +9,13 @@
 #include <fmt/format.h>
 #include <openssl/err.h>
 #include <openssl/evp.h>
-#include <openssl/pem.h>
 #include <openssl/rand.h>
 #include <openssl/x509v3.h>
 
 #include "core/base/words.h"
 #include "core/protocol/frame_splitter.h"
+#include "core/protocol/reader.h"
+#include "core/remote/key_store.h"
 
 namespace hw::server {
 namespace {
@@ -35,22 +36,6 @@ Error failed(std::string_view what) {
   const char* why = ERR_reason_error_string(ERR_get_error());
   ERR_clear_error();
   return {ErrorCode::INVALID_CONFIG, fmt::format("{}: {}", what, why == nullptr ? wording_of("console.tls.error.no_reason"_msg) : why)};
-}
-
-template <class Write>
-std::string pem_text(Write write) {
-  const std::unique_ptr<BIO, Freed<BIO_free_all>> memory(BIO_new(BIO_s_mem()));
-  write(memory.get());
-  char* bytes = nullptr;
-  const long size = BIO_get_mem_data(memory.get(), &bytes);
-  return {bytes, static_cast<std::size_t>(size)};
-}
-
-std::string pem_text(X509* certificate) {
-  return pem_text([&](BIO* out) { PEM_write_bio_X509(out, certificate); });
-}
-std::string pem_text(EVP_PKEY* key) {
-  return pem_text([&](BIO* out) { PEM_write_bio_PKCS8PrivateKey(out, key, nullptr, nullptr, 0, nullptr, nullptr); });
 }
 
 bool extend(X509* certificate, X509* issuer, int what, const std::string& value) {
@@ -95,7 +80,7 @@ struct CertificateMaker::Keys {
                        extend(made.get(), certificate.get(), NID_ext_key_usage, purpose) &&
                        extend(made.get(), certificate.get(), NID_authority_key_identifier, "keyid") && X509_sign(made.get(), key.get(), EVP_sha256()) > 0;
     if (!whole) return failed(wording_of("console.tls.error.generate_certificate"_msg));
-    return Certificate{pem_text(made.get()), pem_text(own.get())};
+    return Certificate{remote::pem_of(made.get()), remote::pem_of(own.get())};
   }
 };
 
@@ -110,7 +95,7 @@ Result<CertificateMaker> CertificateMaker::make() {
                      extend(made, made, NID_subject_key_identifier, "hash") && X509_sign(made, keys->key.get(), EVP_sha256()) > 0;
   if (!whole) return failed(wording_of("console.tls.error.generate_ca"_msg));
   CertificateMaker out;
-  out.ca_ = pem_text(made);
+  out.ca_ = remote::pem_of(made);
   out.keys_ = std::move(keys);
   return out;
 }
@@ -168,9 +153,7 @@ Text why_no_tls(const boost::system::error_code& error, long unverified) {
 }
 
 Text why_no_tls(std::string_view first_bytes) {
-  std::uint32_t size = 0;
-  for (const char c : first_bytes.substr(0, 4)) size = size << 8 | static_cast<unsigned char>(c);
-  const TextId known = first_bytes.size() < 4 ? TextId() : protocol::explain_size(static_cast<std::int32_t>(size));
+  const TextId known = first_bytes.size() < 4 ? TextId() : protocol::explain_size(protocol::Reader(first_bytes).int32());
   if (!known.empty()) return Text::of("tls.server.other_protocol"_msg, known);
   return "tls.server.plaintext_client"_msg;
 }
