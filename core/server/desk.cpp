@@ -39,16 +39,13 @@ Desk::~Desk() { core_.set_wakeup({}); }
 void Desk::ask(std::string line, Answered answered) {
   line = clean_command(line);
   // An error may quote the line, and the output of `serve` and `ctl` often ends up in a CI log.
-  if (redact_secrets(line) != line)
-    answered = [then = std::move(answered)](api::CommandResult result) {
-      if (!result.ok) result.output = redact_secrets(result.output);
-      result.error = redact_secrets(result.error.english());
-      then(result);
-    };
-  waiting_.emplace(core_.submit_line(std::move(line)), [then = std::move(answered)](api::CommandResult result) {
+  const bool has_secret = redact_secrets(line) != line;
+  waiting_.emplace(core_.submit_line(std::move(line)), [has_secret, then = std::move(answered)](api::CommandResult result) {
     // An error may also quote a client's id.
     result.output = printable_lines(result.output);
     result.error = printable_lines(result.error.english());
+    if (has_secret && !result.ok) result.output = redact_secrets(result.output);
+    if (has_secret) result.error = redact_secrets(result.error.english());
     then(result);
   });
 }

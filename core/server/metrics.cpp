@@ -216,38 +216,19 @@ class Visit : public std::enable_shared_from_this<Visit> {
 
 }  // namespace
 
-struct MetricsPort::Impl {
-  explicit Impl(Text given) : acceptor(context), again(context), text(std::move(given)) {}
-  void accept() {
-    accept_all(acceptor, again, [this](tcp::socket socket) { std::make_shared<Visit>(std::move(socket), text)->begin(); });
-  }
-
-  boost::asio::io_context context;
-  tcp::acceptor acceptor;
-  boost::asio::steady_timer again;
-  Text text;
-  std::thread thread;
-};
-
-MetricsPort::MetricsPort(std::unique_ptr<Impl> impl) : impl_(std::move(impl)) {
-  impl_->accept();
-  impl_->thread = std::thread([context = &impl_->context] { context->run(); });
-}
-
 MetricsPort::~MetricsPort() {
-  impl_->context.stop();
-  impl_->thread.join();
-}
-
-std::int32_t MetricsPort::port() const {
-  boost::system::error_code ignored;
-  return impl_->acceptor.local_endpoint(ignored).port();
+  loop_.stop();
+  if (thread_.joinable()) thread_.join();
 }
 
 Result<std::unique_ptr<MetricsPort>> MetricsPort::open(const std::string& bind, std::int32_t port, Text text) {
-  auto impl = std::make_unique<Impl>(std::move(text));
-  if (const Result<std::int32_t> opened = open_port(impl->acceptor, "--metrics", bind, port); !opened) return opened.error();
-  return std::unique_ptr<MetricsPort>(new MetricsPort(std::move(impl)));
+  std::unique_ptr<MetricsPort> out(new MetricsPort(std::move(text)));
+  const Result<std::int32_t> opened = open_port(out->acceptor_, "--metrics", bind, port);
+  if (!opened) return opened.error();
+  out->port_ = opened.value();
+  accept_all(out->acceptor_, out->again_, [&page = out->text_](tcp::socket socket) { std::make_shared<Visit>(std::move(socket), page)->begin(); });
+  out->thread_ = std::thread([&loop = out->loop_] { loop.run(); });
+  return out;
 }
 
 }  // namespace hw::server

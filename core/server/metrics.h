@@ -6,7 +6,12 @@
 #include <map>
 #include <memory>
 #include <string>
+#include <thread>
 #include <vector>
+
+#include <boost/asio/io_context.hpp>
+#include <boost/asio/ip/tcp.hpp>
+#include <boost/asio/steady_timer.hpp>
 
 #include "core/api/event.h"
 #include "core/api/snapshot.h"
@@ -42,12 +47,17 @@ class MetricsPort {
   ~MetricsPort();
   MetricsPort(const MetricsPort&) = delete;
   MetricsPort& operator=(const MetricsPort&) = delete;
-  std::int32_t port() const;
+  std::int32_t port() const { return port_; }
 
  private:
-  struct Impl;
-  explicit MetricsPort(std::unique_ptr<Impl> impl);
-  std::unique_ptr<Impl> impl_;
+  explicit MetricsPort(Text text) : text_(std::move(text)) {}
+
+  boost::asio::io_context loop_;
+  boost::asio::ip::tcp::acceptor acceptor_{loop_};
+  boost::asio::steady_timer again_{loop_};
+  Text text_;
+  std::int32_t port_ = 0;
+  std::thread thread_;
 };
 
 }  // namespace hw::server
