@@ -212,7 +212,9 @@ class SummaryWriter {
     std::vector<const Step*> steps;
     for (const Step& step : timeline_.steps_in(period_))
       if (step.kind == kind && is_wanted(step)) steps.push_back(&step);
-    std::stable_partition(steps.begin(), steps.end(), [this](const Step* step) { return !out_.is_internal(step->topic); });
+    // A step of a broker has no topic.
+    const auto comes_first = [this](const Step* step) { return step->topic < 0 || !out_.is_internal(step->topic); };
+    std::stable_partition(steps.begin(), steps.end(), comes_first);
     return steps;
   }
 

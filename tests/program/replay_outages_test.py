@@ -153,6 +153,18 @@ class WrittenIncidents(ReplayCase):
     def test_a_stalled_reassignment_is_named(self):
         self.assertIn("The reassignment of parcels-0 had to wait for broker 3.", texts(self.replay(LOGS / "reassignment"), "story"))
 
+    def test_a_time_without_a_controller_needs_no_topic(self):
+        change = {"type": "broker_change", "status": "unknown", "source": None}
+        rows = [
+            {"format": "highwater-replay", "version": 3},
+            *({"type": "broker", "id": node, "rack": ""} for node in (1, 2)),
+            change | {"ms": 1700000000000, "node": 1, "happening": "no_controller"},
+            change | {"ms": 1700000030000, "node": 2, "happening": "became_controller"},
+            {"type": "end"},
+        ]
+        saved = self.write("gap.hwreplay", "".join(json.dumps(row) + "\n" for row in rows))
+        self.assertIn("controller", said(self.replay(saved), "availability"))
+
     def test_a_new_leader_epoch_is_no_error_of_the_fetcher(self):
         self.assertNotIn("error", json.dumps(self.replay(LOGS / "routine-epoch.log")))
 
