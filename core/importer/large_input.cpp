@@ -7,6 +7,7 @@
 #include <cstring>
 
 #include "core/base/decode.h"
+#include "core/base/encoding.h"
 
 namespace hw::importer {
 namespace {
@@ -25,13 +26,9 @@ constexpr std::string_view kBigEndianMark = "\xFE\xFF";
 
 /// Every block is decoded behind the same mark, so that none is mistaken for another encoding.
 std::string_view byte_order_mark_for(std::string_view head) {
-  if (head.starts_with(kLittleEndianMark)) return kLittleEndianMark;
-  if (head.starts_with(kBigEndianMark)) return kBigEndianMark;
-  // Only UTF-16 may contain a zero byte. Whatever else does is refused when it is decoded as UTF-8.
-  const std::string_view sample = head.substr(0, 128);
-  const std::size_t zero = sample.find('\0');
-  if (zero == std::string_view::npos || !decode_text(sample).ok()) return kUtf8Mark;
-  return zero % 2 == 1 ? kLittleEndianMark : kBigEndianMark;
+  const TextEncoding encoding = encoding_of(head);
+  if (encoding == TextEncoding::utf8) return kUtf8Mark;
+  return encoding == TextEncoding::utf16_little_endian ? kLittleEndianMark : kBigEndianMark;
 }
 
 /// Most logs are ASCII that decoding would not change, and this test is many times faster than decoding.

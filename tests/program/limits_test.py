@@ -197,6 +197,13 @@ class Import(InAFolder):
                 self.assertEqual(status, 1)
                 self.assertIn(f"input:{lines + 1}: kafka-topics --describe", output)
 
+    def test_the_first_character_does_not_decide_the_byte_order(self):
+        # The zero byte of U+4E00 is where ASCII has it in the other byte order.
+        text = "\u4e00\n" + LOG_LINE * (self.WHOLE // len(LOG_LINE) // 2 + 1) + DESCRIBE
+        status, output = self.import_log(self.write(text.encode("utf-16-le")))
+        self.assertEqual(status, 1)
+        self.assertRegex(output, r"Offline +1 +orders-1")
+
     def test_damage_inside_a_large_log_names_its_line(self):
         lines = self.WHOLE // len(LOG_LINE) + 1
         status, output = self.import_log(self.write(DESCRIBE + LOG_LINE * lines + "Leader: 101\tReplicas: 101\n" + LOG_LINE * 3))
