@@ -18,7 +18,7 @@ HostBridge::HostBridge(api::Host& host, QObject* parent, int frame_ms)
     : QObject(parent), own_host_(host), frame_ms_(frame_ms) {
   frame_.setSingleShot(true);
   frame_.setTimerType(Qt::PreciseTimer);
-  connect(&frame_, &QTimer::timeout, this, &HostBridge::apply);
+  connect(&frame_, &QTimer::timeout, this, &HostBridge::poll);
   since_.start();
   listenTo(host);
   current_ = latest_ = host.latest();
@@ -61,7 +61,7 @@ void HostBridge::leaveSandbox() {
   latest_.reset();
   if (takeSnapshot()) emit snapshot(current_);
   emit sandboxLeft();
-  apply();
+  poll();
 }
 
 bool HostBridge::takeSnapshot() {
@@ -84,7 +84,7 @@ void HostBridge::wake() {
   if (frame_.isActive()) return;
   const qint64 passed = since_.elapsed();
   if (passed >= frame_ms_)
-    apply();
+    poll();
   else
     frame_.start(static_cast<int>(frame_ms_ - passed));
 }
@@ -96,19 +96,15 @@ std::string HostBridge::bootstrap() const {
   return current_->source ? current_->source->bootstrap : std::string();
 }
 
-QString HostBridge::toolLine(const Command& command) const { return QString::fromStdString(host().tool_lines({command}, bootstrap())); }
-
 QString HostBridge::toolLines(const std::vector<Command>& line) const { return QString::fromStdString(host().tool_lines(line, bootstrap())); }
-
-void HostBridge::poll() { apply(); }
 
 void HostBridge::hideFuture(bool hidden) {
   if (std::exchange(future_hidden_, hidden) == hidden) return;
   latest_.reset();  // is shown anew
-  QMetaObject::invokeMethod(this, [this] { apply(); }, Qt::QueuedConnection);
+  QMetaObject::invokeMethod(this, [this] { poll(); }, Qt::QueuedConnection);
 }
 
-void HostBridge::apply() {
+void HostBridge::poll() {
   since_.restart();
   const bool changed = takeSnapshot();
   const std::uint64_t switches = host_switches_;
@@ -144,8 +140,9 @@ void HostBridge::deliver(const api::CommandResult& answer) {
     waiting.answer(answer);
 }
 
-void HostBridge::remember(api::CommandId id, QObject* context, Answer answer) {
+api::CommandId HostBridge::await(api::CommandId id, QObject* context, Answer answer) {
   waiting_.insert(id, Waiting{context, context != nullptr, std::move(answer)});
+  return id;
 }
 
 Status HostBridge::passGate(const std::vector<Command>& line) {
@@ -166,15 +163,14 @@ api::CommandId HostBridge::refuse(std::string command, Text error, QObject* cont
   refused.ok = false;
   refused.command = std::move(command);
   refused.error = std::move(error);
-  remember(refused.id, context, std::move(answer));
+  await(refused.id, context, std::move(answer));
   QMetaObject::invokeMethod(this, [this, refused] { deliver(refused); }, Qt::QueuedConnection);
   return refused.id;
 }
 
 api::CommandId HostBridge::submit(const Command& command, QObject* context, Answer answer) {
   if (const Status passed = passGate({command}); !passed.ok()) return refuse(host().text_of(command), passed.error().text, context, std::move(answer));
-  const auto id = host().submit(command);
-  remember(id, context, std::move(answer));
+  const auto id = await(host().submit(command), context, std::move(answer));
   emit submitted(command, id);
   return id;
 }
@@ -185,8 +181,7 @@ void HostBridge::submitAll(const std::vector<Command>& commands) {
     for (const Command& command : commands) submit(command);
     return;
   }
-  const auto id = request(&api::Branches::submit_all, commands);
-  remember(id, nullptr, {});
+  const auto id = await(request(&api::Branches::submit_all, commands), nullptr, {});
   for (const Command& command : commands) emit submitted(command, id);
 }
 
@@ -195,47 +190,33 @@ api::CommandId HostBridge::submitLine(const QString& line, QObject* context, Ans
   const Result<std::vector<Command>> commands = host().read_line(typed);
   const Status passed = commands.ok() ? passGate(commands.value()) : Status(commands.error());
   if (!passed.ok()) return refuse(redact_line(typed), passed.error().text, context, std::move(answer));
-  const auto id = host().submit_line(typed);
-  remember(id, context, std::move(answer));
-  return id;
+  return await(host().submit_line(typed), context, std::move(answer));
 }
 
 api::CommandId HostBridge::run(std::vector<Command> line, bool watched, QObject* context, Answer answer) {
   if (const Status passed = passGate(line); !passed.ok()) return refuse(host().text_of(line.front()), passed.error().text, context, std::move(answer));
-  const auto id = request(&api::Scenarios::run, std::move(line), watched);
-  remember(id, context, std::move(answer));
-  return id;
+  return await(request(&api::Scenarios::run, std::move(line), watched), context, std::move(answer));
 }
 
 api::CommandId HostBridge::ask(const Command& command, QObject* context, Answer answer) {
   if (const Status passed = passGate({command}); !passed.ok()) return refuse(host().text_of(command), passed.error().text, context, std::move(answer));
-  const auto id = host().submit(command);
-  remember(id, context, std::move(answer));
-  return id;
+  return await(host().submit(command), context, std::move(answer));
 }
 
 void HostBridge::replayWith(const QString& key, const QString& value, QObject* context, Answer answer) {
-  remember(request(&api::Branches::replay_with, std::vector{std::pair(key.toStdString(), value.toStdString())}, std::string()), context, std::move(answer));
+  await(request(&api::Branches::replay_with, std::vector{std::pair(key.toStdString(), value.toStdString())}, std::string()), context, std::move(answer));
 }
 
 api::CommandId HostBridge::saveSession(const QString& path, QObject* context, Answer answer) {
-  const api::CommandId id = request(&api::Sessions::save_session, path.toStdString());
-  remember(id, context, std::move(answer));
-  return id;
+  return await(request(&api::Sessions::save_session, path.toStdString()), context, std::move(answer));
 }
 
 api::CommandId HostBridge::openSession(const QString& path, bool rerun, QObject* context, Answer answer) {
-  const api::CommandId id = request(rerun ? &api::Sessions::rerun_session : &api::Sessions::open_session, path.toStdString());
-  remember(id, context, std::move(answer));
-  return id;
-}
-
-void HostBridge::import(api::ImportWanted wanted, QObject* context, Answer answer) {
-  remember(request(&api::Sessions::import, std::move(wanted)), context, std::move(answer));
+  return await(request(rerun ? &api::Sessions::rerun_session : &api::Sessions::open_session, path.toStdString()), context, std::move(answer));
 }
 
 void HostBridge::saveScenario(const QString& path, QObject* context, Answer answer) {
-  remember(host().save_scenario(path.toStdString()), context, std::move(answer));
+  await(host().save_scenario(path.toStdString()), context, std::move(answer));
 }
 
 void HostBridge::setPaused(bool paused) {

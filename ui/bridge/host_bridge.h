@@ -74,15 +74,13 @@ class HostBridge : public QObject {
   api::CommandId saveSession(const QString& path, QObject* context, Answer answer);
   /// `rerun`: see Sessions::rerun_session.
   api::CommandId openSession(const QString& path, bool rerun, QObject* context, Answer answer);
-  /// Texts about a real cluster; see Sessions::import.
-  void import(api::ImportWanted wanted, QObject* context, Answer answer);
   void saveScenario(const QString& path, QObject* context, Answer answer);
   /// The command line of Kafka's tools that does the same, with the address of a port that is open; empty where there is none.
-  QString toolLine(const Command& command) const;
+  QString toolLine(const Command& command) const { return toolLines({command}); }
   /// The same for all commands of a line.
   QString toolLines(const std::vector<Command>& line) const;
   /// The answer to something that was asked of the host itself (a session saved or opened).
-  void await(api::CommandId id, QObject* context, Answer answer) { remember(id, context, std::move(answer)); }
+  api::CommandId await(api::CommandId id, QObject* context, Answer answer);
 
   /// Asked once for each line that would change a real cluster, whichever function hands it over. If the gate returns false, the line
   /// is answered as cancelled.
@@ -97,7 +95,7 @@ class HostBridge : public QObject {
   void limitFuture(Time until) { future_limit_ = until; }
   bool futureHidden() const { return future_hidden_; }
 
-  /// Takes over what the host has now, without waiting for its wake-up. For tests and pictures.
+  /// Takes over what the host has now. A wake-up does that too; tests and pictures do not wait for one.
   void poll();
 
  public slots:
@@ -141,8 +139,6 @@ class HostBridge : public QObject {
   /// Answers with `error` later, as the host would.
   api::CommandId refuse(std::string command, Text error, QObject* context, Answer answer);
   void wake();
-  void apply();
-  void remember(api::CommandId id, QObject* context, Answer answer);
   void deliver(const api::CommandResult& result);
 
   api::Host& own_host_;

@@ -171,7 +171,7 @@ void ImportDialog::look() {
   const quint64 number = ++asked_;
   if (text_->document()->isEmpty() && files_.isEmpty() && from_.isEmpty()) return tell({});
   if (!from_.isEmpty()) sum_->setText(tr("Querying %1…").arg(from_));
-  bridge_.import(wanted(), this, [this, number](const api::CommandResult& answer) {
+  bridge_.await(bridge_.request(&api::Sessions::import, wanted()), this, [this, number](const api::CommandResult& answer) {
     if (number == asked_ && answer.imported) tell(*answer.imported);
   });
 }
@@ -237,7 +237,7 @@ void ImportDialog::openIt(bool under_way, const api::Imported::Place& place) {
     api::ImportWanted how = wanted();
     how.open = true;
     how.under_way = under_way;
-    bridge_.import(std::move(how), this, [this, place](const api::CommandResult& answer) {
+    bridge_.await(bridge_.request(&api::Sessions::import, std::move(how)), this, [this, place](const api::CommandResult& answer) {
       if (!answer.ok) {
         sum_->setText(coreSaid(answer.error));
         return;

@@ -268,8 +268,7 @@ void LessonsPanel::keepBefore() {
     not_kept_ = kept_.errorString();
     return;
   }
-  const auto id = bridge_.request(&api::Sessions::save_session, kept_.filePath(QStringLiteral("before.hwsession")).toStdString());
-  bridge_.await(id, this, [this](const api::CommandResult& result) {
+  bridge_.saveSession(kept_.filePath(QStringLiteral("before.hwsession")), this, [this](const api::CommandResult& result) {
     if (!result.ok) not_kept_ = coreSaid(result.error);
   });
 }
@@ -282,8 +281,7 @@ void LessonsPanel::bringBack() {
     emit returned();
     return;
   }
-  const auto id = bridge_.request(&api::Sessions::open_session, kept_.filePath(QStringLiteral("before.hwsession")).toStdString());
-  bridge_.await(id, this, [this, lesson = player_->opened()](const api::CommandResult& result) {
+  bridge_.openSession(kept_.filePath(QStringLiteral("before.hwsession")), false, this, [this, lesson = player_->opened()](const api::CommandResult& result) {
     if (lesson != player_->opened()) return;  // the next lesson has begun
     away_ = false;
     if (result.ok) {

@@ -69,14 +69,15 @@ void Files::openScenario(const QString& path) {
     QString error;
     panels_.raise(panels_.console());
     if (runner_->start(path, &error)) return emit scenarioStarted(path);
-    panels_.console().note(error, Tone::trouble);
-    emit messageRequested(error.section(QLatin1Char('\n'), 0, 0));  // one for each line that cannot be read
+    reportUnreadable(error);
   });
 }
 
 void Files::openLesson(const QString& path) {
-  QString error;
-  if (panels_.lessons().openFile(path, &error)) return;
+  if (QString error; !panels_.lessons().openFile(path, &error)) reportUnreadable(error);
+}
+
+void Files::reportUnreadable(const QString& error) {
   panels_.raise(panels_.console());
   panels_.console().note(error, Tone::trouble);
   emit messageRequested(error.section(QLatin1Char('\n'), 0, 0));
@@ -223,8 +224,11 @@ void Files::tellFailure(const api::Failure& failure) {
 
 void Files::saveAsScenario() {
   const QString path = askSavePath(&window_, tr("Save as scenario"), QStringLiteral("highwater.hw"), tr("Scenarios (*.hw)"));
-  if (path.isEmpty()) return;
-  bridge_.saveScenario(path, this, [this, path](const api::CommandResult& r) {
+  if (!path.isEmpty()) reportSaving(bridge_.host().save_scenario(path.toStdString()), path);
+}
+
+void Files::reportSaving(api::CommandId id, const QString& path) {
+  bridge_.await(id, this, [this, path](const api::CommandResult& r) {
     if (r.ok) emit messageRequested(tr("Saved %1").arg(path));
     else showFileError(window_, coreSaid(r.error));
   });

@@ -62,6 +62,8 @@ class Files : public QObject {
   /// Starts the program once more, and reports a failure.
   void openWindow(const QStringList& arguments);
   void saveAsScenario();
+  /// Waits for a command that writes `path`, and reports its result.
+  void reportSaving(api::CommandId id, const QString& path);
   /// Without a format, the dialog chooses one for the source.
   void askExport(ExportSource source, std::optional<ExportOptions::Format> format);
   void setExportHostFactory(HostFactory factory) { make_export_host_ = std::move(factory); }
@@ -77,6 +79,8 @@ class Files : public QObject {
  private:
   /// Once the cluster of that number is shown.
   void select(const api::Imported::Place& place, std::uint64_t cluster);
+  /// Shows why a file cannot be run: all of it in the console, and its first line in the status bar.
+  void reportUnreadable(const QString& error);
   enum class Loading : std::uint8_t { own_file, copy, rerun };
   /// `folder` holds a temporary file until it has been read.
   void loadSession(const QString& path, Loading how, std::shared_ptr<QTemporaryDir> folder = nullptr);

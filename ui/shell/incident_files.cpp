@@ -7,8 +7,6 @@
 #include <QTimer>
 
 #include "ui/bridge/host_bridge.h"
-#include "ui/language/core_text.h"
-#include "ui/shared/file_error.h"
 #include "ui/shared/save_path.h"
 #include "ui/shell/files.h"
 
@@ -35,19 +33,12 @@ void IncidentFiles::askFolder() {
 
 void IncidentFiles::save() {
   const QString path = askSavePath(&window_, tr("Save replay"), QStringLiteral("incident.hwreplay"), tr("Replays (*.hwreplay)"));
-  if (!path.isEmpty()) reportSaving(bridge_.request(&api::IncidentFiles::save_replay, path.toStdString()), path);
+  if (!path.isEmpty()) files_.reportSaving(bridge_.request(&api::IncidentFiles::save_replay, path.toStdString()), path);
 }
 
 void IncidentFiles::exportReport() {
   const QString path = askSavePath(&window_, tr("Export report"), QStringLiteral("incident.html"), tr("HTML files (*.html)"));
-  if (!path.isEmpty()) reportSaving(bridge_.request(&api::IncidentFiles::save_incident_report, path.toStdString()), path);
-}
-
-void IncidentFiles::reportSaving(api::CommandId id, const QString& path) {
-  bridge_.await(id, this, [this, path](const api::CommandResult& result) {
-    if (!result.ok) return showFileError(window_, coreSaid(result.error));
-    emit files_.messageRequested(tr("Saved %1").arg(path));
-  });
+  if (!path.isEmpty()) files_.reportSaving(bridge_.request(&api::IncidentFiles::save_incident_report, path.toStdString()), path);
 }
 
 bool IncidentFiles::eventFilter(QObject* /*object*/, QEvent* event) {

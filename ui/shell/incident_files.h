@@ -32,8 +32,6 @@ class IncidentFiles : public QObject {
   bool eventFilter(QObject* object, QEvent* event) override;
 
  private:
-  void reportSaving(api::CommandId id, const QString& path);
-
   Files& files_;
   QMainWindow& window_;
   HostBridge& bridge_;

@@ -21,6 +21,13 @@ const QRegularExpression& runName() {
   return name;
 }
 
+/// Null while another window holds the lock. It can be taken where the one who held it is gone.
+std::unique_ptr<QLockFile> lockOf(const QString& path) {
+  auto lock = std::make_unique<QLockFile>(path + QStringLiteral(".lock"));
+  lock->setStaleLockTime(0);
+  return lock->tryLock(0) ? std::move(lock) : nullptr;
+}
+
 }  // namespace
 
 SessionKeeper::SessionKeeper(HostBridge& bridge, const QString& folder, QObject* parent) : QObject(parent), bridge_(bridge), folder_(folder) {
@@ -30,9 +37,8 @@ SessionKeeper::SessionKeeper(HostBridge& bridge, const QString& folder, QObject*
   for (int i = 0; i < 1000; ++i) {
     path_ = QDir(folder_).filePath(i == 0 ? name + kEnding : name + QLatin1Char('-') + QString::number(i) + kEnding);
     if (QFile::exists(path_)) continue;
-    lock_ = std::make_unique<QLockFile>(path_ + QStringLiteral(".lock"));
-    lock_->setStaleLockTime(0);
-    if (lock_->tryLock(0)) break;
+    lock_ = lockOf(path_);
+    if (lock_) break;
   }
   left_path_ = path_ + kLeftEnding;
   adoptLeft();
@@ -66,10 +72,7 @@ QStringList SessionKeeper::leftBehind() const {
   const QFileInfoList files = QDir(folder_).entryInfoList({QLatin1Char('*') + kEnding}, QDir::Files, QDir::Time);
   for (const QFileInfo& file : files) {
     if (file.filePath() == path_) continue;
-    // A lock can be taken where the one who held it is gone.
-    QLockFile lock(file.filePath() + QStringLiteral(".lock"));
-    lock.setStaleLockTime(0);
-    if (lock.tryLock(0)) out << file.filePath();
+    if (lockOf(file.filePath())) out << file.filePath();
   }
   return out;
 }
@@ -130,9 +133,7 @@ void SessionKeeper::follow(const api::Snapshot& s) {
 /// Of programs that ended before they had seen it.
 void SessionKeeper::adoptLeft() {
   for (const QFileInfo& file : QDir(folder_).entryInfoList({QLatin1Char('*') + kEnding + kLeftEnding}, QDir::Files)) {
-    QLockFile lock(file.filePath().chopped(kLeftEnding.size()) + QStringLiteral(".lock"));
-    lock.setStaleLockTime(0);
-    if (lock.tryLock(0)) QFile::rename(file.filePath(), runPath(file.lastModified(), 0, {}));
+    if (const auto lock = lockOf(file.filePath().chopped(kLeftEnding.size()))) QFile::rename(file.filePath(), runPath(file.lastModified(), 0, {}));
   }
 }
 
