@@ -5,80 +5,14 @@ namespace hw::api {
 namespace {
 
 /// What real clusters are asked for through Kafka's own administration.
-template <class C>
-constexpr bool kAdministration = false;
-template <>
-constexpr bool kAdministration<cmd::TopicCreate> = true;
-template <>
-constexpr bool kAdministration<cmd::TopicAlter> = true;
-template <>
-constexpr bool kAdministration<cmd::TopicDelete> = true;
-template <>
-constexpr bool kAdministration<cmd::SetTopic> = true;
-template <>
-constexpr bool kAdministration<cmd::SetBroker> = true;
-template <>
-constexpr bool kAdministration<cmd::SetGroup> = true;
-template <>
-constexpr bool kAdministration<cmd::Elect> = true;
-template <>
-constexpr bool kAdministration<cmd::Reassign> = true;
-template <>
-constexpr bool kAdministration<cmd::DeleteRecords> = true;
-template <>
-constexpr bool kAdministration<cmd::ResetOffsets> = true;
+using Administration = Types<cmd::TopicCreate, cmd::TopicAlter, cmd::TopicDelete, cmd::SetTopic, cmd::SetBroker, cmd::SetGroup, cmd::Elect,
+                             cmd::Reassign, cmd::DeleteRecords, cmd::ResetOffsets>;
 
 /// What it takes the brokers' processes for, and the ways between them.
-template <class C>
-constexpr bool kByHand = false;
-template <>
-constexpr bool kByHand<cmd::CreateCluster> = true;
-template <>
-constexpr bool kByHand<cmd::BrokerAction> = true;
-template <>
-constexpr bool kByHand<cmd::ControllerAction> = true;
-template <>
-constexpr bool kByHand<cmd::RackAction> = true;
-template <>
-constexpr bool kByHand<cmd::RackLink> = true;
-template <>
-constexpr bool kByHand<cmd::KillLeader> = true;
-template <>
-constexpr bool kByHand<cmd::DropBelowMinIsr> = true;
-template <>
-constexpr bool kByHand<cmd::BringBack> = true;
-template <>
-constexpr bool kByHand<cmd::LagBroker> = true;
-template <>
-constexpr bool kByHand<cmd::LinkDelay> = true;
-template <>
-constexpr bool kByHand<cmd::LinkJitter> = true;
-template <>
-constexpr bool kByHand<cmd::LinkLoss> = true;
-template <>
-constexpr bool kByHand<cmd::LinkCut> = true;
-template <>
-constexpr bool kByHand<cmd::Heal> = true;
-template <>
-constexpr bool kByHand<cmd::Produce> = true;
-template <>
-constexpr bool kByHand<cmd::ProducerStart> = true;
-template <>
-constexpr bool kByHand<cmd::ProducerSet> = true;
-template <>
-constexpr bool kByHand<cmd::ProducerSend> = true;
-template <>
-constexpr bool kByHand<cmd::ProducerStop> = true;
-template <>
-constexpr bool kByHand<cmd::ConsumerStart> = true;
-template <>
-constexpr bool kByHand<cmd::ConsumerStop> = true;
-template <>
-constexpr bool kByHand<cmd::Ledger> = true;
-template <>
-constexpr bool kByHand<cmd::Advance> = true;
-template <>
-constexpr bool kByHand<cmd::Settle> = true;
+using ByHand = Types<cmd::CreateCluster, cmd::BrokerAction, cmd::ControllerAction, cmd::RackAction, cmd::RackLink, cmd::KillLeader,
+                     cmd::DropBelowMinIsr, cmd::BringBack, cmd::LagBroker, cmd::LinkDelay, cmd::LinkJitter, cmd::LinkLoss, cmd::LinkCut,
+                     cmd::Heal, cmd::Produce, cmd::ProducerStart, cmd::ProducerSet, cmd::ProducerSend, cmd::ProducerStop,
+                     cmd::ConsumerStart, cmd::ConsumerStop, cmd::Ledger, cmd::Advance, cmd::Settle>;
 
 }  // namespace
 
@@ -93,7 +27,7 @@ bool has(const Snapshot& snapshot, Capability capability) {
 }
 
 bool is_by_hand(const Command& command) {
-  return visit([]<class C>(const C&) { return kByHand<C>; }, command);
+  return visit([]<class C>(const C&) { return choice::Listed<ByHand, C>; }, command);
 }
 
 WhyNot can_do(const SourceView* source, const Command& command) {
@@ -101,10 +35,10 @@ WhyNot can_do(const SourceView* source, const Command& command) {
   return visit([&]<class C>(const C&) {
     if constexpr (C::sort == cmd::Sort::question) return WhyNot::possible;
     if (source->kind == EngineKind::replay) return WhyNot::simulation_only;
-    if constexpr (kByHand<C>)
+    if constexpr (choice::Listed<ByHand, C>)
       if (source->kind == EngineKind::lab) return WhyNot::possible;
-    if constexpr (kAdministration<C>) return source->unlocked ? WhyNot::possible : WhyNot::read_only;
-    return C::sort == cmd::Sort::session && !kByHand<C> ? WhyNot::possible : WhyNot::simulation_only;
+    if constexpr (choice::Listed<Administration, C>) return source->unlocked ? WhyNot::possible : WhyNot::read_only;
+    return C::sort == cmd::Sort::session && !choice::Listed<ByHand, C> ? WhyNot::possible : WhyNot::simulation_only;
   }, command);
 }
 
