@@ -22,7 +22,7 @@ void Beside::follow(history::Timeline& timeline, Time now, bool packets, bool ma
 bool Beside::bring(history::Timeline& timeline, Time now, bool packets, bool may_go_on, const std::function<bool()>& in_time) {
   const BranchId branch = replay_->branch();
   const bool back = replay_->cluster().now() > now;
-  if (back || (replay_->cluster().now() < now && replay_->place() < timeline.nearest(branch, now))) look_anew(timeline, now);
+  if (back || (replay_->cluster().now() < now && replay_->place() < timeline.nearest(branch, history::end_of_moment(now)))) look_anew(timeline, now);
   replay_->cluster_to_draw().draw_packets(packets);
   while (!replay_->run_to(now, kStepsBetweenLooks))
     if (!in_time()) return false;

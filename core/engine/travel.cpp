@@ -119,13 +119,14 @@ void Travel::keep_in_reach() {
 
 // --- time -----------------------------------------------------------------------------------------------------------------
 
+history::Place Travel::place_of(const Goal& goal) {
+  return holds_alternative<Time>(goal) ? history::end_of_moment(get<Time>(goal)) : get<history::Place>(goal);
+}
+
 void Travel::anchor() {
   const auto moment = [&]() -> Time {
     if (!has_cluster()) return {};
-    if (!seeking()) return shown().now();
-    const Goal& goal = past_->next ? *past_->next : *past_->goal;
-    const auto* place = get_if<history::Place>(&goal);
-    return place != nullptr ? place->at : get<Time>(goal);
+    return seeking() ? place_of(past_->next ? *past_->next : *past_->goal).at : shown().now();
   };
   pace_.anchor(wall(), moment());
 }
@@ -236,21 +237,11 @@ void Travel::move_to(Goal goal) {
 void Travel::aim() {
   past_->aimed = true;
   const BranchId branch = past_->replay.branch();
-  const history::Place here = past_->replay.place();
-  visit(
-      [&](const auto& target) {
-        const bool before = [&] {
-          if constexpr (std::is_same_v<std::decay_t<decltype(target)>, Time>)
-            return here.at <= target;
-          else
-            return here <= target;
-        }();
-        // What stands before it already, and is not far, is run on instead.
-        if (before && here >= timeline_->nearest(branch, target)) return;
-        past_->replay = timeline_->replay(branch, target);
-        show_anew();
-      },
-      *past_->goal);
+  const history::Place here = past_->replay.place(), target = place_of(*past_->goal);
+  // What stands before it already, and is not far, is run on instead.
+  if (here <= target && here >= timeline_->nearest(branch, target)) return;
+  past_->replay = timeline_->replay(branch, target);
+  show_anew();
 }
 
 void Travel::run_goal(Clock::time_point deadline) {
@@ -278,7 +269,7 @@ bool Travel::can_travel() {
 
 /// Shows a moment of the branch shown, paused.
 void Travel::go_to(Goal goal) {
-  if (!enter_past(holds_alternative<Time>(goal) ? get<Time>(goal) : get<history::Place>(goal).at)) return;
+  if (!enter_past(place_of(goal).at)) return;
   turned("timeline.cancelled.other_time_selected"_msg);
   pace_.stop_at.reset();
   pace_.pause();

@@ -140,6 +140,7 @@ class Travel {
     Pace live;                   // of the cluster that goes on, as it was paced when the past was entered
   };
 
+  static history::Place place_of(const Goal& goal);
   bool run_live(Time target, Clock::time_point deadline);
   bool run_until(Time target, Clock::time_point deadline, bool before_inputs);
   bool can_travel();

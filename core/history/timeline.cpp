@@ -47,9 +47,6 @@ std::shared_ptr<const Cluster> shared(const Cluster& cluster) {
   return copy;
 }
 
-/// Whether what the clock shows is past for it: everything up to and including `when` is to be run.
-bool ahead_of(const Place& place, Time when) { return place.at > when; }
-
 }  // namespace
 
 Place place_of(const World& world) { return {world.now(), world.steps, world.inputs}; }
@@ -232,42 +229,22 @@ Place Timeline::begin_of(BranchId id) const {
   return b->checkpoints.front().place;
 }
 
-const Checkpoint* Timeline::best(BranchId id, const std::function<bool(const Place&)>& fits, BranchId* whose) const {
-  const Checkpoint* found = nullptr;
-  for (const Branch* b = &branches_.at(id);;) {
-    *whose = b->id;
-    auto after = std::partition_point(b->checkpoints.begin(), b->checkpoints.end(), [&](const Checkpoint& c) { return fits(c.place); });
-    if (after != b->checkpoints.begin()) found = &*std::prev(after);
-    auto parent = branches_.find(b->parent);
-    if (found != nullptr || parent == branches_.end() || parent->second.checkpoints.front().place > b->fork) break;
+const Checkpoint& Timeline::best(BranchId id, Place target) const {
+  const Branch* b = &branches_.at(id);
+  for (auto parent = branches_.find(b->parent); parent != branches_.end(); parent = branches_.find(b->parent)) {
+    if (b->checkpoints.front().place <= target || parent->second.checkpoints.front().place > b->fork) break;
     b = &parent->second;
   }
+  const auto after = std::partition_point(b->checkpoints.begin(), b->checkpoints.end(), [&](const Checkpoint& c) { return c.place <= target; });
   // Nothing fits: the earliest there is.
-  if (found == nullptr) found = &branches_.at(*whose).checkpoints.front();
+  const Checkpoint* found = after == b->checkpoints.begin() ? &*after : &*std::prev(after);
   for (const Passed& p : passed_)
-    if (p.branch == id && fits(p.checkpoint.place) && p.checkpoint.place > found->place) found = &p.checkpoint;
-  return found;
+    if (p.branch == id && p.checkpoint.place <= target && p.checkpoint.place > found->place) found = &p.checkpoint;
+  return *found;
 }
 
-Place Timeline::nearest(BranchId id, Place target) const {
-  BranchId whose;
-  return best(id, [&](const Place& p) { return p <= target; }, &whose)->place;
-}
-
-Place Timeline::nearest(BranchId id, Time when) const {
-  BranchId whose;
-  return best(id, [&](const Place& p) { return !ahead_of(p, when); }, &whose)->place;
-}
-
-Replay Timeline::replay(BranchId id, Place target) const {
-  BranchId whose;
-  return Replay(*this, id, *best(id, [&](const Place& p) { return p <= target; }, &whose)->cluster);
-}
-
-Replay Timeline::replay(BranchId id, Time when) const {
-  BranchId whose;
-  return Replay(*this, id, *best(id, [&](const Place& p) { return !ahead_of(p, when); }, &whose)->cluster);
-}
+Replay Timeline::replay(BranchId id, Place target) const { return Replay(*this, id, *best(id, target).cluster); }
+Replay Timeline::replay(BranchId id, Time when) const { return replay(id, end_of_moment(when)); }
 
 void Timeline::leave_mark(BranchId id, const Cluster& passed) {
   const Place place = place_of(passed.world());

@@ -30,6 +30,8 @@ struct Place {
   constexpr std::strong_ordering operator<=>(const Place& other) const { return at != other.at ? at <=> other.at : inputs <=> other.inputs; }
 };
 Place place_of(const World& world);
+/// The place after everything up to and including `when`.
+constexpr Place end_of_moment(Time when) { return {when, 0, INT64_MAX}; }
 
 /// Anything that comes from outside: a command, or what real clients do.
 struct Inputs : Types<Command, external::Input> {};
@@ -131,9 +133,8 @@ class Timeline {
   Replay replay(BranchId id, Place target) const;
   /// The best for a moment: everything up to and including `when` is to be run.
   Replay replay(BranchId id, Time when) const;
-  /// Where these would stand.
-  Place nearest(BranchId id, Place target) const;
-  Place nearest(BranchId id, Time when) const;
+  /// Where it would stand.
+  Place nearest(BranchId id, Place target) const { return best(id, target).place; }
   /// The way to `to`, on the line of `id` and not past its end. `after`: a state on the same line that the asker has already; it is where
   /// the way begins unless a copied checkpoint is much nearer. Nothing where the past of `to` is forgotten.
   std::optional<Way> way(BranchId id, Place to, std::optional<Place> after) const;
@@ -159,7 +160,7 @@ class Timeline {
   };
   std::vector<Stretch> line_of(BranchId id) const;
   std::vector<Entry> inputs_between(BranchId id, Place from, Place to) const;
-  const Checkpoint* best(BranchId id, const std::function<bool(const Place&)>& fits, BranchId* whose) const;
+  const Checkpoint& best(BranchId id, Place target) const;
   void thin(Branch& branch);
   void park(Branch& branch, const Cluster& tip);
   void forget_oldest(Branch& branch, const Cluster& tip);
