@@ -6,18 +6,10 @@
 
 namespace hw::engine {
 
-void Ahead::begin(history::Way way) {
-  renew(std::move(way));
-  const std::lock_guard lock(mutex_);
-  known_ = nullptr;
-}
-
-void Ahead::renew(history::Way way) {
-  const std::lock_guard lock(mutex_);
-  ++asked_;
-  now_ = way.to.at;
-  again_ = kNever;
-  way_ = std::move(way);
+void Ahead::begin(history::Way way, Before known) {
+  // The moment comes first, so that a new way never meets that of an older one.
+  reached(way.to.at);
+  Desk::begin(std::move(way), known);
 }
 
 bool Ahead::reached(Time now) {
@@ -26,37 +18,12 @@ bool Ahead::reached(Time now) {
   return now >= again_;
 }
 
-void Ahead::forget(TextId why) {
-  history::FutureRef known;
-  if (!why.empty()) known = std::make_shared<const history::Future>(history::Future{{}, {}, why});
-  const std::lock_guard lock(mutex_);
-  ++asked_;
-  again_ = kNever;
-  way_.reset();
-  known_ = std::move(known);
-}
-
-history::FutureRef Ahead::known() const {
-  const std::lock_guard lock(mutex_);
-  return known_;
-}
-
-bool Ahead::is_current() const {
-  const std::lock_guard lock(mutex_);
-  return asked_ == mine_;
-}
-
-/// Takes over what was asked.
-void Ahead::take() {
+void Ahead::take_job() {
   std::optional<history::Way> way;
+  if (next(way)) foresight_.reset();
   Time now;
   {
     const std::lock_guard lock(mutex_);
-    if (mine_ != asked_) {
-      mine_ = asked_;
-      foresight_.reset();
-      way = std::exchange(way_, std::nullopt);
-    }
     now = now_;
     again_ = kNever;
   }
@@ -70,7 +37,7 @@ void Ahead::take() {
 }
 
 std::optional<Clock::time_point> Ahead::work() {
-  take();
+  take_job();
   if (!is_current()) return Clock::time_point::min();
   if (!foresight_) return std::nullopt;
   if (!foresight_->wants_more()) {
@@ -82,17 +49,10 @@ std::optional<Clock::time_point> Ahead::work() {
   foresight_->work(kSlice);
   if (foresight_->until() > before) {
     auto known = std::make_shared<const history::Future>(foresight_->known());
-    {
-      const std::lock_guard lock(mutex_);
-      if (asked_ != mine_) return Clock::time_point::min();
-      if (known_ && known->until < known_->until) return Clock::time_point::min();  // a fresh copy is not there yet
-      known_ = std::move(known);
-    }
-    news_();
+    // A fresh copy may not be as far as the last one yet.
+    if (const history::FutureRef last = told(); !last || known->until >= last->until) tell(std::move(known));
   }
   return Clock::time_point::min();
 }
-
-void Ahead::fail(const std::string&) { foresight_.reset(); }
 
 }  // namespace hw::engine

@@ -21,15 +21,15 @@ history::Way way_to(const Travel& travel) {
 
 Aside::Aside(Options options)
     : options_(std::move(options)),
-      ahead_(options_.poke ? options_.poke : [] {}),
-      rerunner_(options_.poke ? options_.poke : [] {}),
-      comparing_(options_.poke ? options_.poke : [] {}),
-      remedier_(options_.poke ? options_.poke : [] {}),
-      deaths_(options_.poke ? options_.poke : [] {}),
-      surveyor_(options_.poke ? options_.poke : [] {}),
+      ahead_(options_.poke),
+      rerunner_(options_.poke),
+      comparing_(options_.poke),
+      remedier_(options_.poke),
+      deaths_(options_.poke),
+      surveyor_(options_.poke),
       background_({&ahead_, &rerunner_, &comparing_, &remedier_, &deaths_, &surveyor_}, options_.poke ? Background::On::its_thread : Background::On::callers_thread) {}
 
-void Aside::compare(Comparing::Asked asked) {
+void Aside::compare(ComparisonJob asked) {
   comparing_.begin(std::move(asked));
   background_.wake();
 }
@@ -47,7 +47,7 @@ void Aside::look_first(BrokerId broker, std::string rack) {
 bool Aside::survey(Travel& travel) {
   if (!options_.future || !travel.timeline()) return false;
   const bool found = travel.gauges().put(surveyor_.take());
-  if (std::optional<Surveyor::Job> job = travel.gauges().unseen(*travel.timeline())) {
+  if (std::optional<SurveyJob> job = travel.gauges().unseen(*travel.timeline())) {
     surveyor_.begin(std::move(*job));
     background_.wake();
   }
@@ -71,7 +71,7 @@ void Aside::follow(const Travel& travel, bool stands, Clock::time_point now) {
 void Aside::follow_future(const Travel& travel, const Course& course) {
   const Time now = travel.shown().now();
   if (travel.clients()) {
-    if (!std::exchange(clients_, true)) ahead_.forget(history::kClientsDecide);
+    if (!std::exchange(clients_, true)) ahead_.drop(std::make_shared<const history::Future>(history::Future{{}, {}, history::kClientsDecide}));
     ahead_of_.reset();
     return;
   }
@@ -81,7 +81,7 @@ void Aside::follow_future(const Travel& travel, const Course& course) {
     const bool stale = now - ahead_copied_ > kCopyAgain;
     if (stale) {
       ahead_copied_ = now;
-      ahead_.renew(way_to(travel));
+      ahead_.begin(way_to(travel), Ahead::Before::stands);
     }
     if (ahead_.reached(now) || stale) background_.wake();
     return;
@@ -89,28 +89,29 @@ void Aside::follow_future(const Travel& travel, const Course& course) {
   ahead_copied_ = now;
   ahead_of_ = course;
   ahead_from_ = now;
-  ahead_.begin(way_to(travel));
+  ahead_.begin(way_to(travel), Ahead::Before::is_void);
   background_.wake();
 }
 
 /// Trouble that lasts is looked at again now and then: what helped may help no more.
 void Aside::follow_remedies(const Travel& travel, const Course& course, Clock::time_point now) {
   if (travel.clients() || travel.shown().world().meta.partitions().size() > kCopiedHere) {
-    if (remedies_of_) remedier_.forget();
+    if (remedies_of_) remedier_.drop();
     remedies_of_.reset();
     return;
   }
   const Time at = travel.shown().now();
-  const bool same = remedies_of_ == course && at >= remedies_from_;
-  if (same && (at - remedies_from_ < (remedier_.wrong() ? kWrongAgain : kWellAgain) || now - remedies_given_ < kRemediesAgain)) return;
+  const bool same = remedies_of_ == course && at >= remedies_from_, wrong = remedier_.told() != nullptr;
+  if (same && (at - remedies_from_ < (wrong ? kWrongAgain : kWellAgain) || now - remedies_given_ < kRemediesAgain)) return;
   // A healthy cluster without events needs a new look only when the last one no longer reaches this far.
   const auto& events = travel.shown().world().events;
-  const bool quiet = !remedier_.wrong() && (events.empty() || events.back()->time <= remedies_from_);
+  const bool quiet = !wrong && (events.empty() || events.back()->time <= remedies_from_);
   if (same && quiet && at - remedies_from_ < scenario::RemedySearch::kAhead) return;
   remedies_of_ = course;
   remedies_from_ = at;
   remedies_given_ = now;
-  remedier_.begin(way_to(travel), same);
+  // Where nobody has acted since, the last answer stands until the next one is there.
+  remedier_.begin(way_to(travel), same ? Remedier::Before::stands : Remedier::Before::is_void);
   background_.wake();
 }
 

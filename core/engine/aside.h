@@ -32,18 +32,17 @@ class Aside {
   bool survey(Travel& travel);
   void look_first(BrokerId broker, std::string rack);
   /// Null: nobody looks, or it is not found out yet.
-  history::FutureRef future() const { return options_.future ? ahead_.known() : nullptr; }
+  history::FutureRef future() const { return options_.future ? ahead_.told() : nullptr; }
   /// The same, where it is surely that of what is shown: nobody was told of the newest command yet.
   history::FutureRef future_of(const Travel& travel) const;
   bool looks_ahead() const { return options_.future; }
-  history::WhatIfTableRef deaths() const { return options_.deaths ? deaths_.table() : nullptr; }
+  history::WhatIfTableRef deaths() const { return options_.deaths ? deaths_.told() : nullptr; }
 
   /// Null: nothing is wrong, nobody looks, or it is not found out yet.
-  history::RemediesRef remedies() const { return options_.future ? remedier_.known() : nullptr; }
+  history::RemediesRef remedies() const { return options_.future ? remedier_.told() : nullptr; }
 
-  void compare(Comparing::Asked asked);
-  Comparing& comparing() { return comparing_; }
-  const Comparing& comparing() const { return comparing_; }
+  void compare(ComparisonJob asked);
+  ComparisonProgress comparison() const { return comparing_.told(); }
   void rerun(Rerun run);
   Rerunner& reruns() { return rerunner_; }
 

@@ -112,7 +112,7 @@ void Engine::begin_rerun(api::CommandId id, std::string text, const std::functio
   aside_.rerun(std::move(run.value()));
 }
 
-void Engine::end_rerun(Rerunner::Ended ended) {
+void Engine::end_rerun(EndedRerun ended) {
   if (!ended.run) return drop_rerun(ended.fault);
   Rerun run = std::move(*ended.run);
   rerun_.reset();
@@ -157,7 +157,7 @@ void Engine::compare(api::CommandId id, api::CompareWanted wanted) {
 
 void Engine::end_comparison() {
   if (!comparison_) return;
-  if (const std::optional<Status> ended = aside_.comparing().ended()) say(*std::exchange(comparison_, std::nullopt), "compare", *ended);
+  if (const std::optional<Status> ended = aside_.comparison().ended) say(*std::exchange(comparison_, std::nullopt), "compare", *ended);
 }
 
 // --- files ----------------------------------------------------------------------------------------------------------------

@@ -4,15 +4,15 @@
 
 namespace hw::engine {
 
-void Comparing::start(Asked asked) {
+void Comparing::start(ComparisonJob asked) {
   Result<scenario::Comparison> begun = scenario::Comparison::begin(std::move(asked.scenario), std::move(asked.settings), asked.seeds, asked.produce);
   if (begun) run_ = std::move(begun.value());
-  else desk_.tell({nullptr, begun.error()});
+  else tell({nullptr, begun.error()});
 }
 
 std::optional<Clock::time_point> Comparing::work() {
-  std::optional<Asked> asked;
-  if (desk_.next(asked)) {
+  std::optional<ComparisonJob> asked;
+  if (next(asked)) {
     run_.reset();
     shown_ = nullptr;
     if (asked) start(std::move(*asked));
@@ -21,17 +21,17 @@ std::optional<Clock::time_point> Comparing::work() {
   const bool more = run_->step();
   if (run_->table().rows.size() != (shown_ ? shown_->rows.size() : 0)) {
     shown_ = std::make_shared<const api::CompareTable>(run_->table());
-    desk_.tell({shown_, std::nullopt});
+    tell({shown_, std::nullopt});
   }
   if (more) return Clock::time_point::min();
   run_.reset();
-  desk_.tell({shown_, Done{}});
+  tell({shown_, Done{}});
   return std::nullopt;
 }
 
 void Comparing::fail(const std::string& what) {
   run_.reset();
-  desk_.tell({shown_, Error{ErrorCode::UNKNOWN_SERVER_ERROR, what}});
+  tell({shown_, Error{ErrorCode::UNKNOWN_SERVER_ERROR, what}});
 }
 
 }  // namespace hw::engine

@@ -13,13 +13,13 @@ constexpr std::int64_t kEventsBetweenLooks = 2000;  // at what is more urgent
 
 std::optional<history::Place> Deaths::withdraw() {
   const std::lock_guard lock(mutex_);
-  way_.reset();
+  job_.reset();
   return at_;
 }
 
 void Deaths::give(history::Way way) {
   const std::lock_guard lock(mutex_);
-  way_ = std::move(way);
+  job_ = std::move(way);
 }
 
 void Deaths::forget() {
@@ -27,8 +27,8 @@ void Deaths::forget() {
   ++asked_;
   failed_ = false;
   at_.reset();
-  way_.reset();
-  table_ = std::make_shared<const history::WhatIfTable>();
+  job_.reset();
+  told_ = std::make_shared<const history::WhatIfTable>();
 }
 
 void Deaths::look_first(BrokerId broker, std::string rack) {
@@ -36,19 +36,9 @@ void Deaths::look_first(BrokerId broker, std::string rack) {
   first_.emplace(broker, std::move(rack));
 }
 
-history::WhatIfTableRef Deaths::table() const {
-  const std::lock_guard lock(mutex_);
-  return table_;
-}
-
 // --- the other thread's ---------------------------------------------------------------------------------------------------
 
-bool Deaths::is_current() const {
-  const std::lock_guard lock(mutex_);
-  return asked_ == mine_;
-}
-
-std::optional<history::Way> Deaths::take() {
+std::optional<history::Way> Deaths::take_way() {
   const std::lock_guard lock(mutex_);
   if (mine_ != asked_) {
     mine_ = asked_;
@@ -58,9 +48,9 @@ std::optional<history::Way> Deaths::take() {
   }
   if (first_) search_.look_first(first_->first, first_->second);
   first_.reset();
-  if (failed_ || !way_ || !search_.between_rows()) return std::nullopt;
-  at_ = way_->to;
-  return std::exchange(way_, std::nullopt);
+  if (failed_ || !job_ || !search_.between_rows()) return std::nullopt;
+  at_ = job_->to;
+  return std::exchange(job_, std::nullopt);
 }
 
 void Deaths::bring_up(const history::Way& way) {
@@ -73,21 +63,12 @@ void Deaths::bring_up(const history::Way& way) {
   HW_CHECK(there == way.to || !is_current(), "a copy follows to the very state");
 }
 
-void Deaths::show() {
-  {
-    const std::lock_guard lock(mutex_);
-    if (asked_ != mine_) return;  // nobody wants to know any more
-    table_ = search_.table();
-  }
-  news_();
-}
-
 std::optional<Clock::time_point> Deaths::work() {
   const Clock::time_point begun = Clock::now();
   if (begun < rested_ && is_current()) return rested_;
-  if (const std::optional<history::Way> way = take()) bring_up(*way);
+  if (const std::optional<history::Way> way = take_way()) bring_up(*way);
   if (!base_ || search_.up_to_date(*base_)) return std::nullopt;
-  if (search_.work(*base_, kEventsBetweenLooks)) show();
+  if (search_.work(*base_, kEventsBetweenLooks)) tell(search_.table());
   const Clock::time_point end = Clock::now();
   return rested_ = end + (end - begun) / kWorked;
 }
@@ -98,7 +79,7 @@ void Deaths::fail(const std::string&) {
   const std::lock_guard lock(mutex_);
   if (asked_ != mine_) return;
   failed_ = true;
-  table_ = std::make_shared<const history::WhatIfTable>(history::WhatIfTable{{}, true});
+  told_ = std::make_shared<const history::WhatIfTable>(history::WhatIfTable{{}, true});
 }
 
 }  // namespace hw::engine

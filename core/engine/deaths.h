@@ -4,20 +4,20 @@
 #pragma once
 
 #include <functional>
-#include <mutex>
 #include <optional>
 #include <string>
 #include <utility>
 
-#include "core/engine/background.h"
+#include "core/engine/desk.h"
 #include "core/history/what_if.h"
 
 namespace hw::engine {
 
-class Deaths final : public Errand {
+/// Its job is the next way, which continues the work on the table. Only forget() ends that work. told() is never null.
+class Deaths final : public Desk<history::Way, history::WhatIfTableRef> {
  public:
   /// `news`: any thread; there is a new table.
-  explicit Deaths(std::function<void()> news) : news_(std::move(news)) {}
+  explicit Deaths(std::function<void()> news) : Desk(std::move(news)) { forget(); }
 
   // Core thread; then Background::wake().
   /// Takes back the way that was given last, if it was not gone yet. Where the copy stands then, or will; nothing: the next way begins with
@@ -28,8 +28,6 @@ class Deaths final : public Errand {
   /// Another cluster, branch or moment is shown.
   void forget();
   void look_first(BrokerId broker, std::string rack);
-  /// Never null.
-  history::WhatIfTableRef table() const;
 
  private:
   /// Of three parts of time two are worked.
@@ -37,22 +35,15 @@ class Deaths final : public Errand {
 
   std::optional<Clock::time_point> work() override;
   void fail(const std::string& what) override;
-  std::optional<history::Way> take();
+  std::optional<history::Way> take_way();
   void bring_up(const history::Way& way);
-  bool is_current() const;
-  void show();
 
-  std::function<void()> news_;
-  mutable std::mutex mutex_;
-  std::uint64_t asked_ = 1;             // grows when all is forgotten
+  // Behind the lock.
   bool failed_ = false;
   std::optional<history::Place> at_;    // where the copy stands, or is on its way to
-  std::optional<history::Way> way_;
   std::optional<std::pair<BrokerId, std::string>> first_;
-  history::WhatIfTableRef table_ = std::make_shared<const history::WhatIfTable>();
 
   // Of the thread that works.
-  std::uint64_t mine_ = 0;
   std::optional<Cluster> base_;
   history::WhatIf search_;
   Clock::time_point rested_;

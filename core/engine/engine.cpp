@@ -338,7 +338,7 @@ void Engine::run_what_is_due(Clock::time_point now) {
   travel_.follow_live(now);
   if (rerun_) {
     // It begins where time stands now.
-    if (std::optional<Rerunner::Ended> ended = aside_.reruns().take()) end_rerun(std::move(*ended));
+    if (std::optional<EndedRerun> ended = aside_.reruns().take()) end_rerun(std::move(*ended));
   } else if (travel_.seeking()) {
     if (travel_.go_on_seeking(now, publisher_.last_built())) publisher_.touch();
   } else if (runs_ahead()) {

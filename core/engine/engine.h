@@ -152,7 +152,7 @@ class Engine {
   void end_watched(const Text& because);
   scenario::Answer act(const std::function<scenario::Answer()>& do_it);
   void begin_rerun(api::CommandId id, std::string text, const std::function<Result<Rerun>()>& plan);
-  void end_rerun(Rerunner::Ended ended);
+  void end_rerun(EndedRerun ended);
   void drop_rerun(const Text& because);
   void end_comparison();
   void answer(api::CommandId id, std::string text, const scenario::Answer& given);

@@ -121,12 +121,11 @@ void Meter::put_before(const std::vector<Sample>& earlier) {
 // --- what nobody looked at ------------------------------------------------------------------------------------------------
 
 std::optional<Clock::time_point> Surveyor::work() {
-  if (std::optional<Job> job; desk_.next(job)) {
+  if (next(begun_)) {
     course_.reset();
-    job_ = std::move(job);
-    if (job_) {
-      course_.emplace(history::unwatched(*job_->from), std::move(job_->inputs), job_->until);
-      meter_ = Meter(job_->since);
+    if (begun_) {
+      course_.emplace(history::unwatched(*begun_->from), std::move(begun_->inputs), begun_->until);
+      meter_ = Meter(begun_->since);
       meter_.look(course_->cluster().world());
       lanes_ = {};
       lanes_.look(course_->cluster().world());
@@ -146,7 +145,7 @@ std::optional<Clock::time_point> Surveyor::work() {
 void Surveyor::finish() {
   lanes_.writer().interrupt(course_->cluster().now());
   course_.reset();
-  desk_.tell({job_->cluster, job_->branch, meter_.samples(), lanes_.writer().chapters()});
+  tell({begun_->cluster, begun_->branch, meter_.samples(), lanes_.writer().chapters()});
 }
 
 /// What was measured so far is better than nothing, and others have their turn.
@@ -174,14 +173,14 @@ Samples Gauges::of(BranchId branch) const {
   return found == runs_.end() ? Meter().samples() : found->second.meter.samples();
 }
 
-std::optional<Surveyor::Job> Gauges::unseen(const history::Timeline& timeline) {
+std::optional<SurveyJob> Gauges::unseen(const history::Timeline& timeline) {
   if (surveyed_) return std::nullopt;
   for (const auto& [id, branch] : timeline.branches()) {
     if ((run_of(branch, branch.end.at).whole && !chronicle_.has_gap(branch)) || branch.checkpoints.empty()) continue;
     surveyed_ = true;
     chronicle_.begin_survey(id);
     const history::Checkpoint& first = branch.checkpoints.front();
-    Surveyor::Job job{cluster_, id, first.cluster, {}, branch.fork.at, branch.end.at};
+    SurveyJob job{cluster_, id, first.cluster, {}, branch.fork.at, branch.end.at};
     for (const history::Entry& e : branch.journal)
       if (e.before >= first.place) job.inputs.push_back(e);
     return job;
@@ -189,7 +188,7 @@ std::optional<Surveyor::Job> Gauges::unseen(const history::Timeline& timeline) {
   return std::nullopt;
 }
 
-bool Gauges::put(const Surveyor::Found& found) {
+bool Gauges::put(const Survey& found) {
   if (found.samples == nullptr || found.cluster != cluster_) return false;
   surveyed_ = false;
   Run& run = runs_[found.branch];

@@ -7,7 +7,6 @@
 #include <vector>
 
 #include "core/api/metrics.h"
-#include "core/engine/background.h"
 #include "core/engine/chronicle.h"
 #include "core/engine/desk.h"
 #include "core/history/course.h"
@@ -45,27 +44,25 @@ class Meter {
   Time last_, next_;
 };
 
-/// Measures what ran before anybody looked: a session that was opened, or played without a window.
-class Surveyor final : public Errand {
- public:
-  struct Job {
-    std::uint64_t cluster = 0;
-    BranchId branch{-1};
-    std::shared_ptr<const Cluster> from;
-    std::vector<history::Entry> inputs;
-    Time since, until;
-  };
-  struct Found {
-    std::uint64_t cluster = 0;
-    BranchId branch{-1};
-    Samples samples;  // null: nothing is found yet
-    std::vector<history::Chapter> chapters;
-  };
-  explicit Surveyor(std::function<void()> news) : desk_(std::move(news)) {}
+struct SurveyJob {
+  std::uint64_t cluster = 0;
+  BranchId branch{-1};
+  std::shared_ptr<const Cluster> from;
+  std::vector<history::Entry> inputs;
+  Time since, until;
+};
 
-  // Core thread; then Background::wake().
-  void begin(Job job) { desk_.ask(std::move(job)); }
-  Found take() { return desk_.take(); }
+struct Survey {
+  std::uint64_t cluster = 0;
+  BranchId branch{-1};
+  Samples samples;  // null: nothing is found yet
+  std::vector<history::Chapter> chapters;
+};
+
+/// Measures what ran before anybody looked: a session that was opened, or played without a window.
+class Surveyor final : public Desk<SurveyJob, Survey> {
+ public:
+  using Desk::Desk;
 
  private:
   static constexpr std::int64_t kSlice = 20000;  // events
@@ -73,9 +70,8 @@ class Surveyor final : public Errand {
   void fail(const std::string& what) override;
   void finish();
 
-  Desk<Job, Found> desk_;
   // Of the thread that works.
-  std::optional<Job> job_;
+  std::optional<SurveyJob> begun_;
   std::optional<history::Course> course_;
   Meter meter_;
   history::LaneRecorder lanes_;
@@ -94,9 +90,9 @@ class Gauges {
   Chronicle& chronicle() { return chronicle_; }
 
   /// A branch that ran before anybody looked; nothing: there is none, or one is looked at already.
-  std::optional<Surveyor::Job> unseen(const history::Timeline& timeline);
+  std::optional<SurveyJob> unseen(const history::Timeline& timeline);
   /// False: it is of another run, or nothing was found yet.
-  bool put(const Surveyor::Found& found);
+  bool put(const Survey& found);
 
  private:
   struct Run {

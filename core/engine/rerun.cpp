@@ -67,16 +67,16 @@ Result<Rerun> rerun_without(const history::Timeline& timeline, BranchId branch, 
 }
 
 std::optional<Clock::time_point> Rerunner::work() {
-  desk_.next(run_);
+  next(run_);
   if (!run_) return std::nullopt;
   std::int64_t events = kSlice;
-  if (run_->course.work(events)) desk_.tell(Ended{std::exchange(run_, std::nullopt), {}});
+  if (run_->course.work(events)) tell(EndedRerun{std::exchange(run_, std::nullopt), {}});
   return Clock::time_point::min();
 }
 
 void Rerunner::fail(const std::string& what) {
   run_.reset();
-  desk_.tell(Ended{std::nullopt, what});
+  tell(EndedRerun{std::nullopt, what});
 }
 
 }  // namespace hw::engine

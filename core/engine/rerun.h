@@ -1,12 +1,10 @@
 // The same commands at the same moments as on a branch, with other settings. It is run aside, and then becomes a branch of its own.
 #pragma once
 
-#include <functional>
 #include <optional>
 #include <string>
 
 #include "core/api/host.h"
-#include "core/engine/background.h"
 #include "core/engine/desk.h"
 #include "core/history/course.h"
 #include "core/scenario/run/other_settings.h"
@@ -32,30 +30,22 @@ Result<Rerun> rerun_with(const history::Timeline& timeline, BranchId branch, con
 /// it is no longer kept.
 Result<Rerun> rerun_without(const history::Timeline& timeline, BranchId branch, const World& end, EventSeq action);
 
-/// Runs one at a time.
-class Rerunner final : public Errand {
- public:
-  /// `news`: any thread; take() has something.
-  explicit Rerunner(std::function<void()> news) : desk_(std::move(news)) {}
+/// It has come to its end, or a fault of the program has ended it.
+struct EndedRerun {
+  std::optional<Rerun> run;
+  std::string fault;
+};
 
-  // Core thread.
-  /// Then Background::wake().
-  void begin(Rerun run) { desk_.ask(std::move(run)); }
-  /// Nobody waits for it any more.
-  void drop() { desk_.ask(std::nullopt); }
-  /// It has come to its end, or a fault of the program has ended it.
-  struct Ended {
-    std::optional<Rerun> run;
-    std::string fault;
-  };
-  std::optional<Ended> take() { return desk_.take(); }
+/// Runs one at a time.
+class Rerunner final : public Desk<Rerun, std::optional<EndedRerun>> {
+ public:
+  using Desk::Desk;
 
  private:
   static constexpr std::int64_t kSlice = 10000;  // events
   std::optional<Clock::time_point> work() override;
   void fail(const std::string& what) override;
 
-  Desk<Rerun, std::optional<Ended>> desk_;
   std::optional<Rerun> run_;  // of the thread that works
 };
 

@@ -72,7 +72,7 @@ class Live {
       acted_ = false;
       given_ = c;
     }
-    table_ = deaths_.table();
+    table_ = deaths_.told();
     const Clock::time_point d = Clock::now();
     run_ = std::max(run_, ms_of(b - a));
     record_ = std::max(record_, ms_of(c - b));

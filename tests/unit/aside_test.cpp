@@ -66,14 +66,14 @@ TEST(Background, AFaultInARunWithOtherSettingsEndsThatRunAlone) {
   const Cluster start = broken();
   rerunner.begin(Rerun{BranchId{0}, start, std::nullopt, history::Course(start, {}, start.now() + secs(5)), 7, "x"});
   background.work_here(kAlways);
-  const std::optional<Rerunner::Ended> ended = rerunner.take();
+  const std::optional<EndedRerun> ended = rerunner.take();
   ASSERT_TRUE(ended.has_value());
   EXPECT_FALSE(ended->run.has_value());
   EXPECT_THAT(ended->fault, HasSubstr("twice"));
   const Cluster sound = tests::session({"cluster brokers=3", "advance 1s"}).cluster();
   rerunner.begin(Rerun{BranchId{0}, sound, std::nullopt, history::Course(sound, {}, sound.now() + secs(5)), 8, "y"});
   background.work_here(kAlways);
-  const std::optional<Rerunner::Ended> next = rerunner.take();
+  const std::optional<EndedRerun> next = rerunner.take();
   ASSERT_TRUE(next && next->run);
   EXPECT_EQ(next->run->course.cluster().now(), Time{6000000});
 }
