@@ -4,16 +4,11 @@
 #include <array>
 #include <bit>
 #include <cstdint>
-#include <deque>
-#include <list>
-#include <map>
 #include <memory>
 #include <optional>
-#include <set>
 #include <string>
 #include <type_traits>
 #include <utility>
-#include <vector>
 
 #include "core/base/catalog.h"
 #include "core/cluster/world/world.h"
@@ -58,40 +53,22 @@ class ValueHash {
       add(x.v);
     else if constexpr (requires { x.us; } && sizeof(U) == 8)  // times and spans
       add(x.us);
+    else if constexpr (requires { typename U::allocator_type; })  // the standard library's containers
+      elements(x);
     else
       static_cast<Self*>(this)->struct_(x);
   }
   /// A session file keeps only the English of a text that came in.
   void add(const Text& text) { bytes(text.english()); }
   void add(TextId id) { bytes(wording_of(id)); }
-  template <class T>
-  void add(const std::vector<T>& list) {
-    number(list.size());
-    for (const auto& x : list) add(static_cast<const T&>(x));
-  }
-  template <class T>
-  void add(const std::deque<T>& list) {
-    number(list.size());
-    for (const T& x : list) add(x);
-  }
-  template <class T>
-  void add(const std::list<T>& list) {
-    number(list.size());
-    for (const T& x : list) add(x);
+  template <class Container>
+  void elements(const Container& container) {
+    number(container.size());
+    for (const auto& x : container) add(static_cast<const typename Container::value_type&>(x));
   }
   template <class T, std::size_t N>
   void add(const std::array<T, N>& list) {
     for (const T& x : list) add(x);
-  }
-  template <class K, class V>
-  void add(const std::map<K, V>& map) {
-    number(map.size());
-    for (const auto& [k, v] : map) add(k), add(v);
-  }
-  template <class K>
-  void add(const std::set<K>& set) {
-    number(set.size());
-    for (const K& k : set) add(k);
   }
   template <class A, class B>
   void add(const std::pair<A, B>& p) {
