@@ -172,17 +172,20 @@ bool WhatIf::begin(Cluster& base) {
                              [&](const Broker& b) { return is_victim(found_, b) && b.process_alive(); }) ||
                  !controllers_in(found_, base.world()).empty();
   if (found_.alive) return start_run(base, row, Rule::clean);
-  found_.known = true;
   found_.as_of = found_.until = base.now();
   found_.as_set = found_.clean = found_.unclean = IfDied{};
   found_.heirs = {};
-  rows_[row] = found_;
-  found_at_[row] = place_of(base.world());
-  publish();
+  complete_row(row, base.world());
   return true;
 }
 
-void WhatIf::publish() { table_ = std::make_shared<const WhatIfTable>(WhatIfTable{rows_}); }
+void WhatIf::complete_row(std::size_t row, const World& base) {
+  found_.known = true;
+  rows_[row] = found_;
+  found_at_[row] = place_of(base);
+  run_.reset();
+  table_ = std::make_shared<const WhatIfTable>(WhatIfTable{rows_});
+}
 
 bool WhatIf::start_run(Cluster& base, std::size_t row, Rule rule) {
   std::vector<BrokerId> victims;
@@ -261,11 +264,7 @@ bool WhatIf::finish(Cluster& base) {
   } else {
     set_as_set();
   }
-  found_.known = true;
-  rows_[r.row] = found_;
-  found_at_[r.row] = place_of(world);
-  run_.reset();
-  publish();
+  complete_row(r.row, world);
   return true;
 }
 

@@ -57,7 +57,7 @@ class WhatIf {
   void count(const World& base, std::int64_t& events);
   void count_partition(const World& base, std::size_t i, std::int64_t& events);
   bool finish(Cluster& base);
-  void publish();
+  void complete_row(std::size_t row, const World& base);
   friend Result<WhatIfTable> what_if(const Cluster& cluster, const cmd::WhatIf& question);
 
   std::vector<IfDiedRow> rows_;

@@ -40,6 +40,15 @@ WhySteps chain_of(const World& world, const causes::Causes& events) {
   return out;
 }
 
+Result<Slot> slot_named(const World& world, const cmd::PartitionName& name) {
+  const Topic* topic = world.meta.find(name.topic);
+  const Slot slot = topic == nullptr ? Slot{-1} : world.meta.slot_of({topic->index, PartitionIndex{name.partition}});
+  if (slot.v < 0) return Error{ErrorCode::UNKNOWN_TOPIC_OR_PARTITION, Text::of("partition.error.not_found"_msg, name.topic, name.partition)};
+  return slot;
+}
+
+Text brokers_or_none(const std::vector<BrokerId>& ids) { return ids.empty() ? Text("broker.list.none"_msg) : Text(join(ids)); }
+
 void merge(WhySteps& into, WhySteps more) {
   for (WhyStep& step : more) {
     const bool known = step.event.v > 0 && std::any_of(into.begin(), into.end(), [&](const WhyStep& x) { return x.event == step.event; });

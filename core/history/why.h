@@ -40,6 +40,10 @@ Result<WhySteps> why(const World& world, const cmd::Why& question);
 using hw::explain::step_of;
 /// The events and all that led to them, oldest first. Where the log begins later, the first step says so.
 WhySteps chain_of(const World& world, const causes::Causes& events);
+/// Errors: no such partition.
+Result<Slot> slot_named(const World& world, const cmd::PartitionName& name);
+/// "1,2,3", or the word for none.
+Text brokers_or_none(const std::vector<BrokerId>& ids);
 /// Merges by moment; a step stands once.
 void merge(WhySteps& into, WhySteps more);
 /// The ISR of a partition at a moment: as the newest event before it says, or the oldest after it, or as it is.
@@ -57,5 +61,7 @@ struct ToldError {
 WhySteps explain(const World& world, const ToldError& told);
 /// What a producer waits for that has heard nothing for longer than a healthy answer takes, and what it will be told when; else nothing.
 WhySteps why_waits(const World& world, const Producer& producer);
+/// Why a simulated consumer makes no progress: it exceeds its poll interval, or a poison record blocks it. Empty if neither applies.
+WhySteps why_processing(const World& world, const Consumer& c);
 
 }  // namespace hw::history

@@ -14,7 +14,6 @@
 #include "core/cluster/world/causes.h"
 #include "core/history/repairs.h"
 #include "core/history/why.h"
-#include "core/history/why_processing.h"
 
 namespace hw::history {
 namespace {
@@ -43,27 +42,20 @@ const PartitionState* state_of(const World& world, const ToldError& told) {
   const Slot slot = told.partition.topic.v < 0 ? Slot{-1} : world.meta.slot_of(told.partition);
   return slot.v < 0 ? nullptr : &world.meta.partition(slot).now();
 }
-/// Replicas that were not in the ISR when the client was told.
-std::vector<BrokerId> missing_then(const World& world, const ToldError& told) {
-  std::vector<BrokerId> out;
-  const PartitionState* state = state_of(world, told);
-  if (state == nullptr) return out;
-  const std::vector<BrokerId> isr = isr_at(world, told.partition, told.at);
-  for (BrokerId id : state->replicas)
-    if (!contains(isr, id)) out.push_back(id);
-  return out;
-}
 bool has_too_few_replicas(const World& world, const ToldError& told) {
   const PartitionState* state = state_of(world, told);
   return state == nullptr || std::ssize(state->replicas) < min_isr_of(world, world.meta.topic(told.partition.topic));
 }
 enum class Absence : std::uint8_t { down, being_added, behind };
-/// The missing replicas that are missing for this reason. Only a broker that is down can be restored.
+/// The replicas that were not in the ISR when the client was told, for this reason. Only a broker that is down can be restored.
 std::vector<BrokerId> missing_because(const World& world, const ToldError& told, Absence reason) {
-  std::vector<BrokerId> out = missing_then(world, told);
+  if (state_of(world, told) == nullptr) return {};
+  const PartitionState& now = *state_of(world, told);
+  const std::vector<BrokerId> isr_then = isr_at(world, told.partition, told.at);
+  std::vector<BrokerId> out = now.replicas;
   std::erase_if(out, [&](BrokerId id) {
+    if (contains(isr_then, id)) return true;
     if (!world.broker(id)->working()) return reason != Absence::down;
-    const PartitionState& now = *state_of(world, told);
     return contains(now.isr, id) || reason != (contains(now.adding, id) ? Absence::being_added : Absence::behind);
   });
   return out;
@@ -274,15 +266,9 @@ constexpr Explanation kConsumer[] = {
 };
 
 WhyStep sentence(const ToldError& told, WhyRole role, TextId text, Texts args) {
-  WhyStep step;
-  step.role = role;
-  step.at = told.at;
-  step.partition = told.partition;
-  step.broker = told.broker;
+  WhyStep step{.role = role, .at = told.at, .broker = told.broker, .partition = told.partition, .text = text, .args = std::move(args)};
   if (told.producer != nullptr) step.client = told.producer->index;
   if (told.consumer != nullptr) step.client = told.consumer->index;
-  step.text = text;
-  step.args = std::move(args);
   return step;
 }
 
@@ -318,8 +304,7 @@ Texts producer_values(const World& world, const ToldError& told) {
     topic = &world.meta.topic(told.partition.topic);
     const PartitionState& now = world.meta.partition(slot).now();
     v[1] = world.meta.name_of(told.partition);
-    const std::vector<BrokerId> isr = isr_at(world, told.partition, told.at);
-    v[2] = isr.empty() ? Text("broker.list.none"_msg) : Text(join(isr));
+    v[2] = brokers_or_none(isr_at(world, told.partition, told.at));
     v[3] = std::to_string(min_isr_of(world, *topic));
     v[5] = now.leader.v < 0 ? "why.value.no_leader"_msg : Text::of("why.value.leader_broker"_msg, now.leader.v);
     v[8] = join(missing_because(world, told, Absence::down));

@@ -88,15 +88,14 @@ class LeaderQuestion {
   }
 
   void say(WhyRole role, TextId text) {
-    const auto list = [](const std::vector<BrokerId>& ids) { return ids.empty() ? Text("broker.list.none"_msg) : Text(join(ids)); };
     steps_.push_back({.role = role,
                       .at = world_.now(),
                       .broker = broker_.id,
                       .partition = partition_.tp,
                       .text = text,
-                      .args = {std::to_string(broker_.id.v), world_.meta.name_of(partition_.tp), list(state_.replicas),
-                               list(state_.isr), list(state_.elr), state_word(broker_.state),
-                               repairs_of_replica(world_, slot_, broker_), list(brokers_to_elect(world_, state_))}});
+                      .args = {std::to_string(broker_.id.v), world_.meta.name_of(partition_.tp), brokers_or_none(state_.replicas),
+                               brokers_or_none(state_.isr), brokers_or_none(state_.elr), state_word(broker_.state),
+                               repairs_of_replica(world_, slot_, broker_), brokers_or_none(brokers_to_elect(world_, state_))}});
   }
 
   const World& world_;
@@ -110,13 +109,11 @@ class LeaderQuestion {
 }  // namespace
 
 Result<WhySteps> why_leader(const World& world, const cmd::PartitionName& partition, BrokerId broker) {
-  const Topic* topic = world.meta.find(partition.topic);
-  if (topic == nullptr || partition.partition < 0 || partition.partition >= std::ssize(topic->slots))
-    return Error{ErrorCode::UNKNOWN_TOPIC_OR_PARTITION,
-                 Text::of("partition.error.not_found"_msg, partition.topic, partition.partition)};
+  const Result<Slot> slot = slot_named(world, partition);
+  if (!slot) return slot.error();
   if (world.broker(broker) == nullptr)
     return Error{ErrorCode::BROKER_ID_NOT_REGISTERED, Text::of("broker.error.no_such_broker"_msg, broker.v)};
-  return LeaderQuestion(world, topic->slots[static_cast<std::size_t>(partition.partition)], *world.broker(broker)).answer();
+  return LeaderQuestion(world, slot.value(), *world.broker(broker)).answer();
 }
 
 }  // namespace hw::history

@@ -21,10 +21,9 @@ std::string name_of(const World& world, ProducerIndex producer) {
 }
 
 Result<const LostRun*> find_run(const World& world, const cmd::PartitionName& name, std::optional<Offset> offset) {
-  const Topic* topic = world.meta.find(name.topic);
-  if (topic == nullptr || name.partition < 0 || name.partition >= static_cast<std::int32_t>(topic->slots.size()))
-    return Error{ErrorCode::UNKNOWN_TOPIC_OR_PARTITION, Text::of("partition.error.not_found"_msg, name.topic, name.partition)};
-  const TopicPartition tp{topic->index, PartitionIndex{name.partition}};
+  const Result<Slot> slot = slot_named(world, name);
+  if (!slot) return slot.error();
+  const TopicPartition tp = world.meta.partition(slot.value()).tp;
   const auto& runs = world.ledger.lost_runs();
   bool any = false;
   for (auto run = runs.rbegin(); run != runs.rend(); ++run) {
@@ -53,20 +52,11 @@ struct Loss {
   /// An administrator's request elects uncleanly whatever unclean.leader.election.enable says.
   bool requested() const { return unclean() && cut->reason == EventReason::unclean_election_requested; }
   bool last_known_leader() const { return election() != nullptr && election()->last_known_leader; }
-  Text isr_shown() const { return shown_or_none(isr); }
-  static Text shown_or_none(const std::vector<BrokerId>& ids) { return ids.empty() ? Text("broker.list.none"_msg) : Text(join(ids)); }
   const Topic& topic() const { return world.meta.topic(run.tp.topic); }
 };
 
 WhyStep sentence(const Loss& loss, WhyRole role, Time at, TextId text, TextId because, Texts args) {
-  WhyStep step;
-  step.role = role;
-  step.at = at;
-  step.partition = loss.run.tp;
-  step.text = text;
-  step.because = because;
-  step.args = std::move(args);
-  return step;
+  return {.role = role, .at = at, .partition = loss.run.tp, .text = text, .because = because, .args = std::move(args)};
 }
 
 // {0} broker, {1} partition, {2} epoch, {3} records, {4} producer, {5} offsets, {6} ISR, {7} min.insync.replicas
@@ -81,7 +71,7 @@ WhyStep acknowledged(const Loss& loss) {
   }
   WhyStep step = sentence(loss, WhyRole::told, run.acked_first, text, because,
                           {std::to_string(run.acked_by.v), loss.name, std::to_string(run.epoch.v), std::to_string(run.count),
-                           name_of(loss.world, run.producer), span_of(run), loss.isr_shown(),
+                           name_of(loss.world, run.producer), span_of(run), brokers_or_none(loss.isr),
                            std::to_string(min_isr_of(loss.world, loss.topic()))});
   step.client = run.producer;
   step.broker = run.acked_by;
@@ -107,7 +97,7 @@ const Event* cut_of_heir(const Loss& loss) {
 
 // Why just that replica leads now.
 WhyStep chosen(const Loss& loss, const fact::Election& election) {
-  const Texts args{std::to_string(election.to.v), join(election.replicas), Loss::shown_or_none(election.isr), Loss::shown_or_none(election.elr),
+  const Texts args{std::to_string(election.to.v), join(election.replicas), brokers_or_none(election.isr), brokers_or_none(election.elr),
                                       std::to_string(loss.run.first.v), loss.topic().name,
                                       loss.world.preset.has(Rule::lag_by_messages) ? Text::of("why.value.lag_messages"_msg, loss.world.config.lag_messages_max)
                                                                         : Text(shown(loss.world.config.lag_time_max))};
@@ -247,7 +237,7 @@ void add_remedies(const Loss& loss, WhySteps& out) {
   const std::int32_t min_isr = min_isr_of(loss.world, loss.topic());
   const bool rejects = !too_small.empty() && (needed > min_isr || loss.isr.size() <= 1);
   if (run.acks != -1 && !rejects && !only_copy)
-    remedy("why.lost.fix.acks_all"_msg, {std::to_string(run.acks), loss.isr_shown()});
+    remedy("why.lost.fix.acks_all"_msg, {std::to_string(run.acks), brokers_or_none(loss.isr)});
   if (rejects && needed <= replicas)
     remedy(run.acks == -1 ? "why.lost.fix.min_isr"_msg : "why.lost.fix.acks_all_and_min_isr"_msg,
            {std::to_string(run.acks == -1 ? min_isr : run.acks), join(too_small), std::to_string(needed)});
@@ -295,9 +285,7 @@ Result<WhySteps> why_lost(const World& world, const cmd::PartitionName& partitio
     if (const Event* cut = cut_of_copy(loss, broker.id, true)) merge(out, chain_of(world, cut->seq));
   merge(out, {acknowledged(loss)});
   if (loss.election() != nullptr) merge(out, {chosen(loss, *loss.election())});
-  WhySteps copies;
-  add_copies(loss, copies);
-  for (WhyStep& step : copies) out.push_back(std::move(step));
+  add_copies(loss, out);
   add_remedies(loss, out);
   return out;
 }

@@ -1,19 +1,15 @@
-#include "core/history/why_processing.h"
-
+// Why a simulated consumer makes no progress: it exceeds its poll interval, or a poison record blocks it.
 #include <utility>
+
+#include "core/history/why.h"
 
 namespace hw::history {
 namespace {
 
 void add_processing_step(WhySteps& out, const Consumer& c, WhyRole role, TextId text, Texts args) {
-  WhyStep step;
-  step.role = role;
-  step.at = out.back().at;
-  step.partition = out.back().partition;
-  step.client = c.index;
-  step.text = text;
-  step.args = std::move(args);
-  out.push_back(std::move(step));
+  const WhyStep& last = out.back();
+  out.push_back(
+      {.role = role, .at = last.at, .partition = last.partition, .client = c.index, .text = text, .args = std::move(args)});
 }
 
 WhySteps explain_overrun(const World& world, const Consumer& c) {

@@ -155,15 +155,7 @@ WhySteps why_waits(const World& world, const Producer& p) {
   const Sentences say = sentences_of(world, *held, args);
   WhySteps out = chain_of(world, causes::produce_error(world, p, held->tp, held->broker, ErrorCode::REQUEST_TIMED_OUT));
   const auto add = [&](WhyRole role, Time at, TextId text) {
-    WhyStep step;
-    step.role = role;
-    step.at = at;
-    step.partition = held->tp;
-    step.broker = held->broker;
-    step.client = p.index;
-    step.text = text;
-    step.args = args;
-    out.push_back(std::move(step));
+    out.push_back({.role = role, .at = at, .broker = held->broker, .partition = held->tp, .client = p.index, .text = text, .args = args});
   };
   add(WhyRole::told, held->since,
       held->broker.v < 0 ? "why.wait.cannot_send"_msg

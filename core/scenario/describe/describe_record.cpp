@@ -9,6 +9,7 @@
 #include "core/base/words.h"
 #include "core/cluster/txn/transactions.h"
 #include "core/cluster/world/batch_bytes.h"
+#include "core/history/why.h"
 #include "core/scenario/describe/describe.h"
 
 namespace hw::scenario {
@@ -50,10 +51,9 @@ std::string show_record(const protocol::RecordView& record, LeaderEpoch epoch) {
 }
 
 Result<std::string> show_record(const World& world, const cmd::Record& what) {
-  const Topic* topic = world.meta.find(what.partition.topic);
-  if (topic == nullptr || what.partition.partition < 0 || static_cast<std::size_t>(what.partition.partition) >= topic->slots.size())
-    return Error{ErrorCode::UNKNOWN_TOPIC_OR_PARTITION, Text::of("partition.error.not_found"_msg, what.partition.topic, what.partition.partition)};
-  const Slot slot = topic->slots[static_cast<std::size_t>(what.partition.partition)];
+  const Result<Slot> named = history::slot_named(world, what.partition);
+  if (!named) return named.error();
+  const Slot slot = named.value();
   const Broker* leader = world.broker(world.meta.partition(slot).now().leader);
   const Replica* replica = leader == nullptr ? nullptr : leader->replica(slot);
   if (replica == nullptr) return Error{ErrorCode::LEADER_NOT_AVAILABLE, Text::of("partition.error.no_leader"_msg, what.partition.topic, what.partition.partition)};
