@@ -9,6 +9,7 @@
 #include "core/base/command_input.h"
 #include "core/base/parse_double.h"
 #include "core/base/strings.h"
+#include "core/base/text_lines.h"
 #include "core/base/words.h"
 #include "core/scenario/run/play.h"
 #include "core/scenario/words/command_text.h"
@@ -37,19 +38,17 @@ bool names_partition(std::string_view word) {
   return dash != std::string_view::npos && dash > 0 && dash + 1 < word.size() && word.find_first_not_of("0123456789", dash + 1) == std::string_view::npos;
 }
 
-/// The last code point of a text, and the first; 0 where there is none. The text is UTF-8.
-char32_t decode(std::string_view text) {
-  const auto byte = [&](std::size_t i) { return static_cast<unsigned char>(text[i]); };
-  if (text.empty()) return 0;
-  if (byte(0) < 0x80) return byte(0);
-  if (byte(0) < 0xE0 || text.size() < 3) return 0x80;
-  if (byte(0) < 0xF0) return static_cast<char32_t>((byte(0) & 0x0F) << 12 | (byte(1) & 0x3F) << 6 | (byte(2) & 0x3F));
-  return 0x20000;
+/// The first word in lowercase, and the rest.
+std::pair<std::string, std::string_view> word_and_rest(std::string_view text) {
+  const std::size_t split = std::min(text.find_first_of(kBlanks), text.size());
+  return {to_lower(text.substr(0, split)), trimmed(text.substr(split))};
 }
+
+/// The last code point of a text; 0 where there is none. The text is UTF-8.
 char32_t last_of(std::string_view text) {
   std::size_t at = text.size();
   while (at > 0 && (static_cast<unsigned char>(text[at - 1]) & 0xC0) == 0x80) --at;
-  return at == 0 ? 0 : decode(text.substr(at - 1));
+  return at == 0 ? 0 : first_character(text.substr(at - 1)).code_point;
 }
 
 /// Chinese punctuation of full width: no blank stands beside it.
@@ -60,7 +59,7 @@ bool is_chinese(char32_t c) { return c >= 0x2E80 || (c >= 0x2018 && c <= 0x201D)
 /// Lines of Chinese join without a blank, all others with one.
 void join_line(std::string& text, std::string_view line) {
   if (!text.empty() && !text.ends_with("\n\n")) {
-    const char32_t before = last_of(text), after = decode(line);
+    const char32_t before = last_of(text), after = first_character(line).code_point;
     const bool tight = (is_chinese(before) && is_chinese(after)) || is_wide_mark(before) || is_wide_mark(after);
     if (!tight) text += ' ';
   }
@@ -87,9 +86,7 @@ std::string_view language_tag(std::string_view line) {
 
 Result<api::GoalCondition> parse_goal(std::string_view text) {
   using Argument = api::GoalSyntax::Argument;
-  const std::size_t split = std::min(text.find_first_of(kBlanks), text.size());
-  const std::string word = to_lower(text.substr(0, split));
-  const std::string_view rest = trimmed(text.substr(split));
+  const auto [word, rest] = word_and_rest(text);
   const auto invalid = [](std::string why) { return Error{ErrorCode::INVALID_REQUEST, std::move(why)}; };
   const auto syntax = std::ranges::find(api::kGoalSyntax, word, &api::GoalSyntax::word);
   if (syntax == api::kGoalSyntax.end()) {
@@ -109,6 +106,10 @@ Result<api::GoalCondition> parse_goal(std::string_view text) {
       return invalid(fmt::format("'@goal {}' needs a whole number", word));
   }
   return condition;
+}
+
+std::string suggestion_or_all(const std::string& text, const std::vector<std::string>& names) {
+  return suggestion(text, names, fmt::format(" (expected: {})", fmt::join(names, ", ")));
 }
 
 std::string language_list() { return fmt::format("{}", fmt::join(kLessonLanguages, ", ")); }
@@ -132,15 +133,9 @@ std::size_t LessonReader::directive(std::size_t line) {
   for (std::size_t i = end; i < lines.size() && (is_blank(lines[i]) || indentation_of(lines[i]) > indentation_of(lines[line])); ++i)
     if (!is_blank(lines[i])) end = i + 1;
   const std::string cleaned = clean_command(lines[line]);
-  const std::string_view text = trimmed(without_comment(cleaned));
-  const std::size_t split = std::min(text.find_first_of(kBlanks), text.size());
-  const std::string word = to_lower(text.substr(0, split));
-  const std::string_view rest = trimmed(text.substr(split));
+  const auto [word, rest] = word_and_rest(trimmed(without_comment(cleaned)));
   if (std::find(kDirectives.begin(), kDirectives.end(), word) == kDirectives.end()) {
-    std::string sentence = fmt::format("unknown directive '{}'", word);
-    const std::string guess = nearest(word, kDirectives);
-    sentence += guess.empty() ? fmt::format(" (expected: {})", fmt::join(kDirectives, ", ")) : fmt::format("; did you mean '{}'?", guess);
-    say_(line, std::move(sentence));
+    say_(line, fmt::format("unknown directive '{}'", word) + suggestion_or_all(word, kDirectives));
     return end;
   }
   if (word == "@lesson") {
@@ -231,9 +226,7 @@ void LessonReader::read_show(std::size_t line, std::string_view rest) {
     const std::size_t comma = std::min(rest.find(','), rest.size());
     const std::string_view item = trimmed(rest.substr(0, comma));
     rest = trimmed(rest.substr(std::min(comma + 1, rest.size())));
-    const std::size_t split = std::min(item.find_first_of(kBlanks), item.size());
-    const std::string_view first = item.substr(0, split), name = trimmed(item.substr(split));
-    const std::string kind = to_lower(first);
+    const auto [kind, name] = word_and_rest(item);
     LessonTarget target;
     target.name = std::string(name);
     int broker = -1;
@@ -253,7 +246,7 @@ void LessonReader::read_show(std::size_t line, std::string_view rest) {
       target.records = true;
     } else if ((name.empty() || number) && names_partition(kind)) {
       target.kind = LessonTarget::Kind::partition;
-      target.name = std::string(first);
+      target.name = std::string(item.substr(0, kind.size()));
       target.broker = broker;
     } else {
       say_(line, fmt::format("'@show' cannot show '{}' ({})", item, kShowable));
@@ -320,16 +313,9 @@ void LessonReader::read_reveal(std::size_t line, std::size_t end) {
 void LessonReader::read_pause(std::size_t line, std::string_view rest, std::size_t end) {
   LessonStep& step = scenario_.lesson->steps.back();
   LessonPause pause{line + 1, scenario_.steps.size(), std::nullopt, read_text(line, "@pause", end)};
-  std::vector<std::string> names;
-  for (const EventKindRow& row : kEventKinds) {
-    names.emplace_back(row.name);
+  for (const EventKindRow& row : kEventKinds)
     if (row.name == to_lower(rest)) pause.event = row.kind;
-  }
-  if (!rest.empty() && !pause.event) {
-    const std::string guess = nearest(to_lower(rest), names);
-    say_(line, fmt::format("'{}' is not a kind of event{}", rest,
-                           guess.empty() ? fmt::format(" (expected: {})", fmt::join(names, ", ")) : fmt::format("; did you mean '{}'?", guess)));
-  }
+  if (!rest.empty() && !pause.event) say_(line, fmt::format("'{}' is not a kind of event", rest) + suggestion_or_all(to_lower(rest), event_kind_names()));
   const std::size_t previous = std::max(step.pauses.empty() ? step.begin : step.pauses.back().after, step.reveal);
   if (pause.after <= previous) return say_(line, "'@pause' must directly follow the command whose result it shows");
   step.pauses.push_back(std::move(pause));

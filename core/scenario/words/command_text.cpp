@@ -16,8 +16,6 @@ namespace hw::scenario {
 
 namespace {
 
-constexpr std::string_view first_word(const cmd::Row& row) { return row.forms.substr(0, row.forms.find_first_of(" \n")); }
-
 template <class T>
 void read_command(Reader& reader, Commands& out) {
   if constexpr (requires { by_hand::read(reader, out, As<T>{}); }) by_hand::read(reader, out, As<T>{});
@@ -81,19 +79,8 @@ const Syntax* find_syntax(std::string_view word) {
   return nullptr;
 }
 
-std::string_view verb_word(cmd::BrokerVerb verb) {
-  switch (verb) {
-    case cmd::BrokerVerb::stop: return "stop";
-    case cmd::BrokerVerb::kill: return "kill";
-    case cmd::BrokerVerb::pause: return "pause";
-    case cmd::BrokerVerb::resume: return "resume";
-    case cmd::BrokerVerb::start: return "start";
-  }
-  return "?";
-}
-
 /// Reads the characters of the line as they are.
-static Result<std::vector<Command>> parse_exact_line(std::string_view line) {
+static Result<std::vector<Command>> parse_exact_line(std::string_view line, PastedOptions& options) {
   constexpr std::size_t kLongest = 1 << 20;
   // An imported topic lists the replicas of all its partitions in one line, and its export must read back.
   constexpr std::size_t kLongestTopicCreate = 16 << 20;
@@ -103,7 +90,7 @@ static Result<std::vector<Command>> parse_exact_line(std::string_view line) {
   if (!words.ok()) return words.error();
   if (words.value().empty()) return Error{ErrorCode::INVALID_REQUEST, wording_of("console.error.empty_line"_msg)};
   try {
-    if (is_tool_line(words.value())) return parse_tool_line(std::move(words.value()));
+    if (is_tool_line(words.value())) return parse_tool_line(std::move(words.value()), options);
     Reader reader(with_canonical_settings(std::move(words.value())));
     const Word& first = *reader.peek();
     const Syntax* syntax = first.quoted ? nullptr : find_syntax(first.text);
@@ -111,9 +98,7 @@ static Result<std::vector<Command>> parse_exact_line(std::string_view line) {
       std::string text = fmt::format("unknown command '{}'", first.text.substr(0, 80));
       if (first.text == "----") text += wording_of("console.error.expected_output_pasted"_msg);
       else if (has_substring(line, " kafka-") || has_substring(line, "/kafka-")) text += wording_of("console.error.text_before_tool"_msg);
-      else if (const std::string guess = nearest(to_lower(first.text), command_words()); !guess.empty())
-        text += fmt::format("; did you mean '{}'?", guess);
-      else text += " (`help` lists the commands)";
+      else text += suggestion(to_lower(first.text), command_words(), " (`help` lists the commands)");
       return Error{ErrorCode::INVALID_REQUEST, std::move(text)};
     }
     reader.next("a command");
@@ -125,16 +110,26 @@ static Result<std::vector<Command>> parse_exact_line(std::string_view line) {
   }
 }
 
-Result<std::vector<Command>> parse_line(std::string_view line) {
+Result<ToolCall> parse_tool_call(std::string_view line) {
   const std::string command = clean_command(line);
   if (is_continued(command))
     return Error{ErrorCode::INVALID_REQUEST, english("console.error.unfinished_command"_msg, command.substr(command.size() - 1))};
-  return parse_exact_line(command);
+  PastedOptions options;
+  Result<Commands> commands = parse_exact_line(command, options);
+  if (!commands.ok()) return commands.error();
+  return ToolCall{std::move(commands.value()), std::move(options)};
+}
+
+Result<std::vector<Command>> parse_line(std::string_view line) {
+  Result<ToolCall> call = parse_tool_call(line);
+  if (!call.ok()) return call.error();
+  return std::move(call.value().commands);
 }
 
 Result<Command> parse_command(std::string_view line) {
   // Sessions that release 0.1.0 saved have no quotes around names with characters that parse_line() replaces.
-  Result<std::vector<Command>> commands = parse_exact_line(line);
+  PastedOptions unused;
+  Result<std::vector<Command>> commands = parse_exact_line(line, unused);
   if (!commands.ok()) commands = parse_line(line);
   if (!commands.ok()) return commands.error();
   if (commands.value().size() != 1)
@@ -161,11 +156,7 @@ std::string help_text(std::string_view word) {
     return out + wording_of("console.help.footer"_msg);
   }
   const Syntax* syntax = find_syntax(word);
-  if (syntax == nullptr) {
-    out = english("console.help.unknown_command"_msg, word);
-    if (const std::string guess = nearest(word, command_words()); !guess.empty()) out += fmt::format("; did you mean '{}'?", guess);
-    return out;
-  }
+  if (syntax == nullptr) return english("console.help.unknown_command"_msg, word) + suggestion(word, command_words());
   return fmt::format("{}\n{}", syntax->usage, meaning_of(*syntax));
 }
 

@@ -28,6 +28,8 @@ std::string tool_line(const Command& command, const std::string& bootstrap = {})
 std::vector<std::string> command_words();
 std::string_view usage_of(std::string_view word);
 std::string help_text(std::string_view word);
+/// The names of all kinds of events, in the order of EventKind.
+const std::vector<std::string>& event_kind_names();
 /// Kafka's tools whose lines are read: "topics" for kafka-topics.sh, ...
 const std::vector<std::string>& tool_names();
 

@@ -7,6 +7,7 @@
 
 #include "core/api/command.h"
 #include "core/scenario/words/reader.h"
+#include "core/scenario/words/tool_call.h"
 
 namespace hw::scenario {
 
@@ -87,12 +88,21 @@ void read_rack_link(Reader& reader, Commands& out, cmd::RackLink::Change change)
 
 /// The words of `describe`'s filters, in the order of cmd::DescribeFilter; the first is empty.
 const std::vector<std::string_view>& filter_words();
-/// "stop", "kill", ...
-std::string_view verb_word(cmd::BrokerVerb verb);
+constexpr std::string_view first_word(const cmd::Row& row) { return row.forms.substr(0, row.forms.find_first_of(" \n")); }
+/// The rows of these commands are in the order of their enums.
+inline std::string_view verb_word(cmd::BrokerVerb verb) { return first_word(cmd::BrokerAction::rows[static_cast<std::size_t>(verb)]); }
+inline std::string_view verb_word(cmd::ClientLink::Change change) { return first_word(cmd::ClientLink::rows[static_cast<std::size_t>(change)]); }
+/// The line must begin with one of the verbs.
+template <class Verb>
+Verb read_verb(const Reader& reader) {
+  int place = 0;
+  while (!reader.first().is_in_any_case(verb_word(static_cast<Verb>(place)))) ++place;
+  return static_cast<Verb>(place);
+}
 
 /// Whether the line is one of Kafka's own tools: `kafka-topics.sh ...`, `kt topics ...`, `topics --list`.
 bool is_tool_line(const std::vector<Word>& words);
 /// Reads it.
-Commands parse_tool_line(std::vector<Word> words);
+Commands parse_tool_line(std::vector<Word> words, PastedOptions& call);
 
 }  // namespace hw::scenario

@@ -6,7 +6,6 @@
 
 #include <fmt/format.h>
 
-#include "core/base/command_input.h"
 #include "core/base/json.h"
 #include "core/base/strings.h"
 #include "core/scenario/words/command_text.h"
@@ -37,24 +36,20 @@ std::string tool_name(std::string_view typed, bool* prefixed) {
 /// The options of a line: name without -- to its values, in order.
 class Options {
  public:
-  Options(std::string tool, const std::vector<Word>& words, const std::vector<std::string>& flags,
-          const std::vector<std::string>& valued, PastedOptions& call)
-      : tool_(std::move(tool)) {
+  Options(std::string_view tool, const std::vector<Word>& words, const std::vector<std::string>& flags,
+          const std::vector<std::string>& valued, PastedOptions& call) {
     std::vector<std::string> known = flags;
     known.insert(known.end(), valued.begin(), valued.end());
     for (std::size_t i = 0; i < words.size(); ++i) {
       const Word& word = words[i];
       if (!word.text.starts_with("--"))
-        throw ParseFault{fmt::format("unexpected argument '{}' for {} (expected: an option that begins with --)", word.text, tool_)};
+        throw ParseFault{fmt::format("unexpected argument '{}' for {} (expected: an option that begins with --)", word.text, tool)};
       std::string name = to_lower(word.key().substr(2));
       const bool is_flag = std::find(flags.begin(), flags.end(), name) != flags.end();
       // The file holds connection settings. It is not read, because the connection exists already.
-      if (!is_flag && name != "command-config" && std::find(valued.begin(), valued.end(), name) == valued.end()) {
-        std::string text = fmt::format("{} is not a recognized option of {} in Highwater (supported: --{})", name, tool_,
-                                       fmt::join(known, ", --"));
-        if (const std::string guess = nearest(name, known); !guess.empty()) text += fmt::format("; did you mean '--{}'?", guess);
-        throw ParseFault{std::move(text)};
-      }
+      if (name != "command-config" && std::find(known.begin(), known.end(), name) == known.end())
+        throw ParseFault{fmt::format("{} is not a recognized option of {} in Highwater (supported: --{})", name, tool, fmt::join(known, ", --")) +
+                         suggestion(name, known, "", "--")};
       if (is_flag) {
         values_[name];
       } else if (word.equals != std::string::npos) {
@@ -126,7 +121,6 @@ class Options {
   }
 
  private:
-  std::string tool_;
   std::map<std::string, std::vector<std::string>> values_;
 };
 
@@ -173,13 +167,8 @@ Commands topics(const std::vector<Word>& words, PastedOptions& call) {
   if (action == "describe") {
     cmd::Describe describe;
     if (options.has("topic")) describe.topic = options.single_topic();
-    const std::pair<const char*, cmd::DescribeFilter> filters[] = {{"under-replicated-partitions",
-                                                                    cmd::DescribeFilter::under_replicated},
-                                                                   {"under-min-isr-partitions", cmd::DescribeFilter::under_min_isr},
-                                                                   {"at-min-isr-partitions", cmd::DescribeFilter::at_min_isr},
-                                                                   {"unavailable-partitions", cmd::DescribeFilter::unavailable}};
-    for (const auto& [name, filter] : filters)
-      if (options.has(name)) describe.filters.insert(filter);
+    for (std::size_t i = 1; i < filter_words().size(); ++i)
+      if (options.has(fmt::format("{}-partitions", filter_words()[i]))) describe.filters.insert(static_cast<cmd::DescribeFilter>(i));
     return {std::move(describe)};
   }
   cmd::TopicCreate create;
@@ -242,9 +231,7 @@ Commands leader_election(const std::vector<Word>& words, PastedOptions& call) {
                         {"election-type", "topic", "partition", "bootstrap-server"}, call);
   options.exclude("all-topic-partitions", {"partition"});
   cmd::Elect elect;
-  std::string kind = options.required("election-type");
-  std::transform(kind.begin(), kind.end(), kind.begin(), [](char c) { return c >= 'A' &&
-                                                                     c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c; });
+  const std::string kind = to_lower(options.required("election-type"));
   if (kind != "preferred" && kind != "unclean")
     throw ParseFault{fmt::format("Cannot parse argument '{}' of option election-type", kind)};
   elect.kind = kind == "preferred" ? cmd::ElectionKind::preferred : cmd::ElectionKind::unclean;
@@ -252,7 +239,6 @@ Commands leader_election(const std::vector<Word>& words, PastedOptions& call) {
     throw ParseFault{"exactly one of --topic (with --partition) and --all-topic-partitions must be given"};
   if (options.has("topic")) {
     elect.topic = options.required("topic");
-    if (!options.has("partition")) options.required("partition");
     elect.partition = static_cast<std::int32_t>(read_integer(options.required("partition"), "partition", 0,
                                                              std::numeric_limits<std::int32_t>::max()));
   }
@@ -395,7 +381,7 @@ bool is_tool_line(const std::vector<Word>& words) {
   return known && std::any_of(words.begin() + 1, words.end(), [](const Word& word) { return word.is_option(); });
 }
 
-static Commands parse_tool_words(std::vector<Word> words, PastedOptions& call) {
+Commands parse_tool_line(std::vector<Word> words, PastedOptions& call) {
   if (words.front().is_in_any_case("kt")) {
     words.erase(words.begin());
     if (words.empty()) throw ParseFault{"the line ends after 'kt' (expected: a tool name, such as topics)"};
@@ -409,24 +395,8 @@ static Commands parse_tool_words(std::vector<Word> words, PastedOptions& call) {
   if (tool == "reassign-partitions") return reassign(words, call);
   if (tool == "get-offsets") return get_offsets(words, call);
   if (tool == "consumer-groups") return consumer_groups(words, call);
-  std::string text = fmt::format("the tool kafka-{} is not supported (supported: {})", tool, fmt::join(tool_names(), ", "));
-  if (const std::string guess = nearest(tool, tool_names()); !guess.empty())
-    text += fmt::format("; did you mean 'kafka-{}'?", guess);
-  throw ParseFault{std::move(text)};
-}
-
-Commands parse_tool_line(std::vector<Word> words) {
-  PastedOptions unused;
-  return parse_tool_words(std::move(words), unused);
-}
-
-Result<ToolCall> parse_tool_call(std::string_view line) {
-  Result<Commands> commands = parse_line(line);
-  if (!commands.ok()) return commands.error();
-  ToolCall call{std::move(commands.value()), {}};
-  // parse_line() has accepted these words, so reading them again throws nothing.
-  if (std::vector<Word> words = split_words(clean_command(line)).value(); is_tool_line(words)) parse_tool_words(std::move(words), call.options);
-  return call;
+  throw ParseFault{fmt::format("the tool kafka-{} is not supported (supported: {})", tool, fmt::join(tool_names(), ", ")) +
+                   suggestion(tool, tool_names(), "", "kafka-")};
 }
 
 }  // namespace hw::scenario

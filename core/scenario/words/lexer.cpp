@@ -195,4 +195,9 @@ std::string nearest(std::string_view text, const std::vector<std::string>& candi
   return best;
 }
 
+std::string suggestion(std::string_view text, const std::vector<std::string>& candidates, std::string otherwise, std::string_view prefix) {
+  const std::string guess = nearest(text, candidates);
+  return guess.empty() ? std::move(otherwise) : fmt::format("; did you mean '{}{}'?", prefix, guess);
+}
+
 }  // namespace hw::scenario

@@ -45,5 +45,7 @@ std::string quoted_settings(const std::map<std::string, std::string>& settings);
 
 /// The one of `candidates` that `text` is most likely a slip of the finger for, or nothing.
 std::string nearest(std::string_view text, const std::vector<std::string>& candidates);
+/// The end of an error about `text`: "; did you mean 'broker'?", with `prefix` before the name, or else `otherwise`.
+std::string suggestion(std::string_view text, const std::vector<std::string>& candidates, std::string otherwise = {}, std::string_view prefix = {});
 
 }  // namespace hw::scenario

@@ -15,24 +15,14 @@ namespace {
 
 constexpr std::int64_t kMostBrokers = 1000;
 
-// The rest of the line, each with its own value or none.
-template <class Add>
-void each_setting(Reader& reader, Add add) {
+/// The rest of the line: one command for each setting of that topic, broker or group, with its value or none.
+template <class Set, class Entity>
+void read_settings_of(const Entity& entity, Reader& reader, Commands& out) {
   if (reader.at_end()) reader.next("key=value");
-  std::set<std::string> seen;
-  while (!reader.at_end()) {
-    if (!reader.peek()->is_setting()) reader.unexpected(*reader.peek(), "key=value", {});
-    const Word& word = reader.next("key=value");
-    once(seen, word.key());
-    add(word.key(), word.bare_end ? std::nullopt : std::optional(word.value()));
-  }
-}
-
-cmd::BrokerVerb read_verb(const Reader& reader) {
-  using enum cmd::BrokerVerb;
-  for (const cmd::BrokerVerb one : {kill, pause, resume, start})
-    if (reader.first().is_in_any_case(verb_word(one))) return one;
-  return stop;
+  reader.settings([&](const Word& word) {
+    out.emplace_back(Set{entity, word.key(), word.bare_end ? std::nullopt : std::optional(word.value())});
+    return true;
+  }, "key=value");
 }
 
 }  // namespace
@@ -79,7 +69,7 @@ void by_hand::read(Reader& reader, Commands& out, As<cmd::TopicCreate>) {
 }
 
 void by_hand::read(Reader& reader, Commands& out, As<cmd::ControllerAction>) {
-  const cmd::BrokerVerb verb = read_verb(reader);
+  const cmd::BrokerVerb verb = read_verb<cmd::BrokerVerb>(reader);
   reader.keyword({"controller N"});
   cmd::ControllerAction action{verb, std::nullopt};
   const bool named = verb == cmd::BrokerVerb::resume || verb == cmd::BrokerVerb::start;  // one that leads runs
@@ -91,7 +81,7 @@ void by_hand::read(Reader& reader, Commands& out, As<cmd::ControllerAction>) {
 
 void by_hand::read(Reader& reader, Commands& out, As<cmd::BrokerAction>) {
   using enum cmd::BrokerVerb;
-  const cmd::BrokerVerb verb = read_verb(reader);
+  const cmd::BrokerVerb verb = read_verb<cmd::BrokerVerb>(reader);
   std::vector<BrokerId> ids;
   if (reader.keyword({"broker N", "all"}) == 0) {
     ids = read_brokers(reader.next("a broker id").text);
@@ -166,27 +156,19 @@ void by_hand::read(Reader& reader, Commands& out, As<cmd::TopicAlter>) {
 
 void by_hand::read(Reader& reader, Commands& out, As<cmd::SetTopic>) {
   reader.keyword({"topic NAME"});
-  const std::string name = reader.name("the topic's name");
-  each_setting(reader, [&](std::string key, std::optional<std::string> value) {
-    out.emplace_back(cmd::SetTopic{name, std::move(key), std::move(value)});
-  });
+  read_settings_of<cmd::SetTopic>(reader.name("the topic's name"), reader, out);
 }
 
 void by_hand::read(Reader& reader, Commands& out, As<cmd::SetBroker>) {
   reader.keyword({"broker N"});
   std::optional<BrokerId> broker;
   if (!reader.take_in_any_case("default")) broker = read_broker(reader.next("a broker id, or default").text);
-  each_setting(reader, [&](std::string key, std::optional<std::string> value) {
-    out.emplace_back(cmd::SetBroker{broker, std::move(key), std::move(value)});
-  });
+  read_settings_of<cmd::SetBroker>(broker, reader, out);
 }
 
 void by_hand::read(Reader& reader, Commands& out, As<cmd::SetGroup>) {
   reader.keyword({"group G"});
-  const std::string name = reader.name("the group's name");
-  each_setting(reader, [&](std::string key, std::optional<std::string> value) {
-    out.emplace_back(cmd::SetGroup{name, std::move(key), std::move(value)});
-  });
+  read_settings_of<cmd::SetGroup>(reader.name("the group's name"), reader, out);
 }
 
 void by_hand::read(Reader& reader, Commands& out, As<cmd::Elect>) {

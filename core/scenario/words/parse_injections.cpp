@@ -23,9 +23,8 @@ constexpr std::int64_t kLargestIndex = std::numeric_limits<std::int32_t>::max();
 
 [[noreturn]] void unknown_name(std::string_view what, const std::string& name, const std::vector<std::string>& known,
                                std::string_view example) {
-  const std::string guess = nearest(name, known);
-  throw ParseFault{guess.empty() ? fmt::format("unknown {} '{}' (for example, {})", what, name, example)
-                                 : fmt::format("unknown {} '{}'; did you mean '{}'?", what, name, guess)};
+  throw ParseFault{fmt::format("unknown {} '{}'", what, name) +
+                   suggestion(name, known, fmt::format(" (for example, {})", example))};
 }
 
 std::string read_api_name(const std::string& typed) {
@@ -106,11 +105,6 @@ void read_link_between_nodes(Reader& reader, Commands& out, LinkChange change) {
   }
 }
 
-std::string_view link_change_word(LinkChange change) {
-  const std::string_view form = cmd::ClientLink::rows[static_cast<std::size_t>(change)].forms;
-  return form.substr(0, form.find(' '));
-}
-
 /// Returns false for a key that this kind of wait does not have.
 bool read_wait_option(const std::string& key, const std::string& value, cmd::WaitFor& wait) {
   if (key == "timeout")
@@ -189,9 +183,7 @@ std::string by_hand::write(const cmd::Uninject& command) {
 
 // The forms of ClientLink are the last ones of their words, so every link command comes here first.
 void by_hand::read(Reader& reader, Commands& out, As<cmd::ClientLink> /*type*/) {
-  cmd::ClientLink link;
-  while (!reader.first().is_in_any_case(link_change_word(link.change)))
-    link.change = static_cast<LinkChange>(static_cast<int>(link.change) + 1);
+  cmd::ClientLink link{.change = read_verb<LinkChange>(reader)};
   const std::string text = reader.at_end() ? "" : reader.peek()->text;
   const std::size_t first = text.find("->");
   const bool ends_at_rack = first != std::string::npos && is_rack_end(text.substr(first + 2)) && !text.starts_with(kClientPrefix);
@@ -216,7 +208,7 @@ void by_hand::read(Reader& reader, Commands& out, As<cmd::ClientLink> /*type*/) 
   link.broker = read_broker(broker);
   reader.next("a link");
   if (link.change == LinkChange::delay || link.change == LinkChange::jitter)
-    link.span = reader.duration("a duration, such as 500ms", link_change_word(link.change));
+    link.span = reader.duration("a duration, such as 500ms", verb_word(link.change));
   if (link.change == LinkChange::loss) link.fraction = read_percent(reader.next("a percentage, such as 10%").text);
   reader.finish();
   out.emplace_back(link);
@@ -229,7 +221,7 @@ std::string by_hand::write(const cmd::ClientLink& command) {
   const std::string client = fmt::format("{}{}", is_plain ? "" : kClientPrefix, command.client);
   const std::string link =
       command.from_client ? fmt::format("{}->{}", client, command.broker.v) : fmt::format("{}->{}", command.broker.v, client);
-  std::string out = fmt::format("{} {}", link_change_word(command.change), in_quotes(link));
+  std::string out = fmt::format("{} {}", verb_word(command.change), in_quotes(link));
   if (command.change == LinkChange::delay || command.change == LinkChange::jitter) out += ' ' + format_duration(command.span);
   if (command.change == LinkChange::loss) out += ' ' + plain::field_text(command.fraction);
   return out;
@@ -247,10 +239,8 @@ void by_hand::read(Reader& reader, Commands& out, As<cmd::WaitFor> /*type*/) {
   else
     wait.partition = reader.partition();
   if (wait.state == WaitState::offset) wait.offset = Offset{read_integer(reader.next("an offset").text, "offset", 0, kAnyMost)};
-  const std::string known = fmt::format("{}, timeout=30s", kOptions[state]);
-  const cmd::Settings others =
-      reader.settings([&](const Word& word) { return read_wait_option(to_lower(word.key()), word.value(), wait); }, known);
-  if (!others.empty()) throw ParseFault{fmt::format("unknown option '{}' (expected: {})", others.begin()->first, known)};
+  reader.options(fmt::format("{}, timeout=30s", kOptions[state]),
+                 [&wait](const std::string& key, const Word& word) { return read_wait_option(key, word.value(), wait); });
   out.emplace_back(std::move(wait));
 }
 

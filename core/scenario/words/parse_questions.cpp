@@ -17,10 +17,7 @@ const std::vector<std::string_view>& filter_words() {
   return words;
 }
 
-namespace {
-
-/// The names of all kinds of events, by their order.
-const std::vector<std::string>& kind_names() {
+const std::vector<std::string>& event_kind_names() {
   static const std::vector<std::string> names = [] {
     std::vector<std::string> out;
     for (const EventKindRow& row : kEventKinds) out.emplace_back(row.name);
@@ -28,6 +25,8 @@ const std::vector<std::string>& kind_names() {
   }();
   return names;
 }
+
+namespace {
 
 void check_range(std::int64_t value, std::string_view what, std::int64_t least, std::int64_t most) {
   read_integer(std::to_string(value), what, least, most);
@@ -49,11 +48,9 @@ void check(const cmd::ResetOffsets& command) {
 void check(const cmd::PreviewOffsets& command) { check(cmd::ResetOffsets{command.group, command.topic, command.to}); }
 void check(const cmd::Events& command) {
   for (const std::string& kind : command.kinds) {
-    if (std::find(kind_names().begin(), kind_names().end(), kind) != kind_names().end()) continue;
-    std::string text = fmt::format("kind: '{}' is not an event kind", kind);
-    if (const std::string guess = nearest(kind, kind_names()); !guess.empty()) text += fmt::format("; did you mean '{}'?", guess);
-    else text += fmt::format(" (expected: {})", fmt::join(kind_names(), ", "));
-    throw ParseFault{std::move(text)};
+    if (std::find(event_kind_names().begin(), event_kind_names().end(), kind) != event_kind_names().end()) continue;
+    throw ParseFault{fmt::format("kind: '{}' is not an event kind", kind) +
+                     suggestion(kind, event_kind_names(), fmt::format(" (expected: {})", fmt::join(event_kind_names(), ", ")))};
   }
 }
 

@@ -28,13 +28,6 @@ std::string read_rack_name(Reader& reader) {
   return rack;
 }
 
-/// Reads the rest of the line. `read` returns false for a key that the command does not have.
-template <class Read>
-void read_known_options(Reader& reader, std::string_view known, Read read) {
-  const cmd::Settings others = reader.settings([&read](const Word& word) { return read(to_lower(word.key()), word); }, known);
-  if (!others.empty()) throw ParseFault{fmt::format("unknown option '{}' (expected: {})", others.begin()->first, known)};
-}
-
 }  // namespace
 
 bool is_rack_end(std::string_view text) { return to_lower(text.substr(0, kRackPrefix.size())) == kRackPrefix; }
@@ -52,7 +45,7 @@ void read_rack_link(Reader& reader, Commands& out, cmd::RackLink::Change change)
     link.span = reader.duration("a duration, such as 40ms", to_lower(reader.first().text));
   if (change == RackChange::loss) link.fraction = read_percent(reader.next("a percentage, such as 10%").text);
   if (change == RackChange::heal)
-    read_known_options(reader, "only=cut", [&link](const std::string& key, const Word& word) {
+    reader.options("only=cut", [&link](const std::string& key, const Word& word) {
       if (key == "only" && to_lower(word.value()) != "cut") throw ParseFault{"only= takes one value: only=cut"};
       link.only_cut = true;
       return key == "only";
@@ -83,8 +76,7 @@ std::string by_hand::write(const cmd::RackLink& command) {
         command.from.node ? "broker " + format_node(*command.from.node) : "rack " + in_quotes(command.from.rack);
     return (command.change == RackChange::cut ? "isolate " : "heal ") + end;
   }
-  const std::string_view form = cmd::RackLink::rows[static_cast<std::size_t>(command.change)].forms;
-  std::string out(form.substr(0, form.find(' ') + 1));
+  std::string out = std::string(verb_word(command.change)) + ' ';
   out += in_quotes(link_end_text(command.from) + (command.both ? "<->" : "->") + link_end_text(command.to));
   if (command.change == RackChange::delay || command.change == RackChange::jitter) out += ' ' + format_duration(command.span);
   if (command.change == RackChange::loss) out += ' ' + plain::field_text(command.fraction);
@@ -92,9 +84,7 @@ std::string by_hand::write(const cmd::RackLink& command) {
 }
 
 void by_hand::read(Reader& reader, Commands& out, As<cmd::RackAction> /*type*/) {
-  cmd::RackAction action;
-  while (!reader.first().is_in_any_case(verb_word(action.verb)))
-    action.verb = static_cast<cmd::BrokerVerb>(static_cast<int>(action.verb) + 1);
+  cmd::RackAction action{.verb = read_verb<cmd::BrokerVerb>(reader)};
   reader.keyword({"rack NAME"});
   action.rack = read_rack_name(reader);
   reader.finish();
@@ -108,7 +98,7 @@ std::string by_hand::write(const cmd::RackAction& command) {
 void by_hand::read(Reader& reader, Commands& out, As<cmd::RollingRestart> /*type*/) {
   cmd::RollingRestart restart{.cancel = reader.take_in_any_case("cancel")};
   if (restart.cancel) reader.finish();
-  read_known_options(reader, "wait=isr, wait=none, cancel", [&restart](const std::string& key, const Word& word) {
+  reader.options("wait=isr, wait=none, cancel", [&restart](const std::string& key, const Word& word) {
     const std::string value = to_lower(word.value());
     if (key == "wait" && value != "isr" && value != "none") throw ParseFault{"wait= must be isr or none"};
     restart.waits_for_isr = value == "isr";
@@ -124,7 +114,7 @@ std::string by_hand::write(const cmd::RollingRestart& command) {
 void by_hand::read(Reader& reader, Commands& out, As<cmd::Balance> /*type*/) {
   cmd::Balance balance{.cancel = reader.take_in_any_case("cancel")};
   if (balance.cancel) reader.finish();
-  read_known_options(reader, "throttle=BYTES, cancel", [&balance](const std::string& key, const Word& word) {
+  reader.options("throttle=BYTES, cancel", [&balance](const std::string& key, const Word& word) {
     if (key == "throttle") balance.throttle_bytes_per_s = read_integer(word.value(), key, 1, kAnyMost);
     return key == "throttle";
   });
@@ -139,7 +129,7 @@ std::string by_hand::write(const cmd::Balance& command) {
 void by_hand::read(Reader& reader, Commands& out, As<cmd::ReassignPlan> /*type*/) {
   cmd::ReassignPlan plan;
   reader.keyword({"plan"});
-  read_known_options(reader, "brokers=1,2,3, topics=NAME[,NAME]", [&plan](const std::string& key, const Word& word) {
+  reader.options("brokers=1,2,3, topics=NAME[,NAME]", [&plan](const std::string& key, const Word& word) {
     if (key == "brokers") plan.brokers = read_brokers(word.value());
     if (key == "topics") plan.topics = word.list();
     return key == "brokers" || key == "topics";

@@ -297,11 +297,21 @@ std::string Reader::name(std::string_view needed) {
 
 cmd::PartitionName Reader::partition() { return read_partition(name("a partition, TOPIC-NUMBER")); }
 
-const Word& Reader::next_setting(std::string_view known) {
-  const Word& word = words_[at_];
-  if (!word.is_setting()) unexpected(word, known.empty() ? "key=value" : std::string(known), {});
-  ++at_;
-  return word;
+cmd::Settings Reader::settings(const std::function<bool(const Word&)>& first, std::string_view known) {
+  cmd::Settings out;
+  std::set<std::string> seen;
+  while (!at_end()) {
+    if (!peek()->is_setting()) unexpected(*peek(), known, {});
+    const Word& word = next(known);
+    once(seen, word.key());
+    if (!first(word)) out[word.key()] = word.value();
+  }
+  return out;
+}
+
+void Reader::options(std::string_view known, const std::function<bool(const std::string& key, const Word&)>& read) {
+  const cmd::Settings others = settings([&read](const Word& word) { return read(to_lower(word.key()), word); }, known);
+  if (!others.empty()) throw ParseFault{fmt::format("unknown option '{}' (expected: {})", others.begin()->first, known)};
 }
 
 bool Reader::has_setting(std::string_view key) const {
@@ -315,8 +325,7 @@ void Reader::finish() {
 void Reader::unexpected(const Word& word, std::string_view expected, const std::vector<std::string>& candidates) const {
   std::string text = at_ == 0 ? fmt::format("unknown word '{}' (expected: {})", word.text, expected)
                               : fmt::format("unknown word '{}' after '{}' (expected: {})", word.text, so_far(), expected);
-  if (const std::string guess = nearest(word.text, candidates); !guess.empty()) text += fmt::format("; did you mean '{}'?", guess);
-  throw ParseFault{std::move(text)};
+  throw ParseFault{text + suggestion(word.text, candidates)};
 }
 
 std::string Reader::so_far() const {

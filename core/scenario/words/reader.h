@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <set>
 #include <string>
@@ -80,11 +81,9 @@ class Reader {
   /// `NAME-0`
   cmd::PartitionName partition();
   /// The rest of the line as settings. `first` reads those it knows and says so; the others are collected. A key twice is a fault.
-  template <class First>
-  cmd::Settings settings(First first, std::string_view known = {});
-  cmd::Settings settings() {
-    return settings([](const Word&) { return false; });
-  }
+  cmd::Settings settings(const std::function<bool(const Word&)>& first, std::string_view known);
+  /// The same where no others are allowed. `read` gets the key in lowercase.
+  void options(std::string_view known, const std::function<bool(const std::string& key, const Word&)>& read);
   /// Nothing may follow.
   void finish();
   /// "unknown word 'broke' after 'stop' (expected: broker N, all); did you mean 'broker'?"
@@ -93,23 +92,8 @@ class Reader {
   std::string so_far() const;
 
  private:
-  const Word& next_setting(std::string_view known);
-
   std::vector<Word> words_;
   std::size_t at_ = 0;
 };
-
-template <class First>
-cmd::Settings Reader::settings(First first, std::string_view known) {
-  cmd::Settings out;
-  std::set<std::string> seen;
-  while (!at_end()) {
-    const Word& word = next_setting(known);
-    const std::string key = word.key();
-    once(seen, key);
-    if (!first(word)) out[key] = word.value();
-  }
-  return out;
-}
 
 }  // namespace hw::scenario

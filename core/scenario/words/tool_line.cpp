@@ -60,8 +60,10 @@ std::string reset_offsets_line(const auto& c, const char* mode) {
          target.value().tool_option + mode;
 }
 
-std::string process_of(std::optional<BrokerId> broker) {
-  return broker ? fmt::format("<pid of broker {}>", broker->v) : "<pids of the brokers>";
+/// `verb` is not `start`.
+std::string signal_line(cmd::BrokerVerb verb, const std::string& process) {
+  constexpr std::string_view kSignals[] = {"TERM", "KILL", "STOP", "CONT"};
+  return fmt::format("kill -s {} <{}>", kSignals[static_cast<std::size_t>(verb)], process);
 }
 
 std::string host(NodeId id) {
@@ -75,6 +77,11 @@ std::string host(NodeId id) {
 
 std::string on(NodeId id) { return fmt::format("  # on {}", host(id)); }
 
+/// Sets the fault on all that `from` sends, with a remark on what it is meant for, or removes it.
+std::string netem_line(NodeId from, bool removes, const std::string& fault, const std::string& remark) {
+  return removes ? "tc qdisc del dev eth0 root" + on(from) : "tc qdisc replace dev eth0 root netem " + fault + on(from) + remark;
+}
+
 std::string tool_text(const cmd::TopicCreate& c) {
   std::string out = tool("topics") + " --create --topic " + shell(c.name);
   if (c.partitions) out += fmt::format(" --partitions {}", *c.partitions);
@@ -86,28 +93,16 @@ std::string tool_text(const cmd::TopicCreate& c) {
 }
 
 std::string tool_text(const cmd::BrokerAction& c) {
-  switch (c.verb) {
-    case cmd::BrokerVerb::stop:
-      return c.broker ? fmt::format("kafka-server-stop.sh --node-id={}", c.broker->v) : "kafka-server-stop.sh";
-    case cmd::BrokerVerb::kill: return "kill -s KILL " + process_of(c.broker);
-    case cmd::BrokerVerb::pause: return "kill -s STOP " + process_of(c.broker);
-    case cmd::BrokerVerb::resume: return "kill -s CONT " + process_of(c.broker);
-    case cmd::BrokerVerb::start:
-      return c.broker ? fmt::format("kafka-server-start.sh -daemon <server.properties of broker {}>", c.broker->v) : "";
-  }
-  return {};
+  if (c.verb == cmd::BrokerVerb::stop) return c.broker ? fmt::format("kafka-server-stop.sh --node-id={}", c.broker->v) : "kafka-server-stop.sh";
+  if (c.verb == cmd::BrokerVerb::start) return c.broker ? fmt::format("kafka-server-start.sh -daemon <server.properties of broker {}>", c.broker->v) : "";
+  return signal_line(c.verb, c.broker ? fmt::format("pid of broker {}", c.broker->v) : "pids of the brokers");
 }
 
 std::string tool_text(const cmd::ControllerAction& c) {
   const std::string who = c.controller ? fmt::format("controller {}", *c.controller) : "the controller that leads";
-  switch (c.verb) {
-    case cmd::BrokerVerb::stop: return c.controller ? fmt::format("kafka-server-stop.sh --node-id={}", *c.controller) : fmt::format("kill -s TERM <pid of {}>", who);
-    case cmd::BrokerVerb::kill: return fmt::format("kill -s KILL <pid of {}>", who);
-    case cmd::BrokerVerb::pause: return fmt::format("kill -s STOP <pid of {}>", who);
-    case cmd::BrokerVerb::resume: return fmt::format("kill -s CONT <pid of {}>", who);
-    case cmd::BrokerVerb::start: return fmt::format("kafka-server-start.sh -daemon <server.properties of {}>", who);
-  }
-  return {};
+  if (c.verb == cmd::BrokerVerb::stop && c.controller) return fmt::format("kafka-server-stop.sh --node-id={}", *c.controller);
+  if (c.verb == cmd::BrokerVerb::start) return fmt::format("kafka-server-start.sh -daemon <server.properties of {}>", who);
+  return signal_line(c.verb, "pid of " + who);
 }
 
 std::string tool_text(const cmd::DropBelowMinIsr& c) {
@@ -237,26 +232,13 @@ std::string line_of(const Command& command) {
           [](const cmd::SetTopic& c) { return configs_alter(std::vector{c}); },
           [](const cmd::SetBroker& c) { return configs_alter(std::vector{c}); },
           [](const cmd::SetGroup& c) { return configs_alter(std::vector{c}); },
-          [](const cmd::LagBroker& c) {
-            return c.lag.us == 0 ? fmt::format("tc qdisc del dev eth0 root{}", on(node(c.broker)))
-                                 : fmt::format("tc qdisc replace dev eth0 root netem delay {}ms{}; delays all it sends", c.lag.ms(),
-                                               on(node(c.broker)));
-          },
-          [](const cmd::LinkDelay& c) {
-            return c.delay.us == 0 ? fmt::format("tc qdisc del dev eth0 root{}", on(c.from))
-                                   : fmt::format("tc qdisc replace dev eth0 root netem delay {}ms{}, filtered to {}", c.delay.ms(),
-                                                 on(c.from), host(c.to));
-          },
+          [](const cmd::LagBroker& c) { return netem_line(node(c.broker), c.lag.us == 0, fmt::format("delay {}ms", c.lag.ms()), "; delays all it sends"); },
+          [](const cmd::LinkDelay& c) { return netem_line(c.from, c.delay.us == 0, fmt::format("delay {}ms", c.delay.ms()), ", filtered to " + host(c.to)); },
           [](const cmd::LinkJitter& c) {
-            return c.jitter.us == 0
-                       ? fmt::format("tc qdisc del dev eth0 root{}", on(c.from))
-                       : fmt::format("tc qdisc replace dev eth0 root netem delay {}ms {}ms{}, filtered to {}", c.jitter.ms() / 2,
-                                     c.jitter.ms() / 2, on(c.from), host(c.to));
+            return netem_line(c.from, c.jitter.us == 0, fmt::format("delay {0}ms {0}ms", c.jitter.ms() / 2), ", filtered to " + host(c.to));
           },
           [](const cmd::LinkLoss& c) {
-            return c.fraction == 0 ? fmt::format("tc qdisc del dev eth0 root{}", on(c.from))
-                                   : fmt::format("tc qdisc replace dev eth0 root netem loss {:.10g}%{}, filtered to {}",
-                                                 c.fraction * 100, on(c.from), host(c.to));
+            return netem_line(c.from, c.fraction == 0, fmt::format("loss {:.10g}%", c.fraction * 100), ", filtered to " + host(c.to));
           },
           [](const cmd::LinkCut& c) { return fmt::format("iptables -A OUTPUT -d {} -j DROP{}", host(c.to), on(c.from)); },
           [](const cmd::Heal& c) {
@@ -275,20 +257,12 @@ std::string line_of(const Command& command) {
           [](const cmd::Offsets& c) { return by_row(cmd::Offsets{topic_pattern(c.topic)}); },
           [](const cmd::ResetOffsets& c) { return reset_offsets_line(c, " --execute"); },
           [](const cmd::PreviewOffsets& c) { return reset_offsets_line(c, " --dry-run"); },
-          [](const cmd::TopicCreate& c) { return tool_text(c); },
-          [](const cmd::BrokerAction& c) { return tool_text(c); },
-          [](const cmd::ControllerAction& c) { return tool_text(c); },
-          [](const cmd::DropBelowMinIsr& c) { return tool_text(c); },
-          [](const cmd::Produce& c) { return tool_text(c); },
-          [](const cmd::ConsumerStart& c) { return tool_text(c); },
-          [](const cmd::Elect& c) { return tool_text(c); },
           [](const cmd::Reassign& c) { return reassign_line({c}); },
-          [](const cmd::ReassignPlan& c) { return tool_text(c); },
-          [](const cmd::Describe& c) { return tool_text(c); },
-          [](const cmd::Groups& c) { return tool_text(c); },
-          [](const cmd::Configs& c) { return tool_text(c); },
           // One replica's fetcher, a disk, a packet, virtual time, our own questions: no tool reaches those, and their rows say none.
-          [](const auto& c) { return by_row(c); },
+          [](const auto& c) {
+            if constexpr (requires { tool_text(c); }) return tool_text(c);
+            else return by_row(c);
+          },
       },
       command);
 }
