@@ -4,6 +4,7 @@
 
 #include "core/api/settings.h"
 #include "core/scenario/words/command_text.h"
+#include "core/scenario/words/reader.h"
 
 namespace hw::scenario {
 namespace {
@@ -11,12 +12,8 @@ namespace {
 using Strings = std::vector<std::string>;
 
 Strings split_at(std::string_view text, char separator) {
-  Strings out;
-  while (!text.empty()) {
-    const std::size_t end = text.find(separator);
-    if (end != 0) out.emplace_back(text.substr(0, end));
-    text.remove_prefix(end == std::string_view::npos ? text.size() : end + 1);
-  }
+  Strings out = split_list(text, separator);
+  std::erase(out, "");
   return out;
 }
 

@@ -3,7 +3,6 @@
 #include <re2/re2.h>
 
 #include <filesystem>
-#include <fstream>
 #include <map>
 #include <optional>
 #include <sstream>
@@ -20,12 +19,7 @@ namespace {
 constexpr std::size_t kInspectedOutputBytes = std::size_t{64} * 1024;
 
 std::string beginning_of_output(const std::string& path) {
-  if (!has_content(path)) return {};
-  std::ifstream file(path, std::ios::binary);
-  std::string bytes(kInspectedOutputBytes, '\0');
-  file.read(bytes.data(), static_cast<std::streamsize>(bytes.size()));
-  bytes.resize(static_cast<std::size_t>(file.gcount()));
-  return bytes;
+  return has_content(path) ? first_bytes_of(path, kInspectedOutputBytes) : std::string();
 }
 
 bool exists_with_extension(const std::string& path, const char* extension) {

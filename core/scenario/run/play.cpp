@@ -19,22 +19,14 @@
 #include "core/scenario/run/former_output.h"
 #include "core/scenario/run/older_rules.h"
 #include "core/scenario/words/command_text.h"
+#include "core/scenario/words/reader.h"
 
 namespace hw::scenario {
 namespace {
 
 enum ExitCode { kAsExpected = 0, kDiffers = 1, kFaulty = 2 };
 
-std::vector<std::string_view> split_lines(std::string_view text) {
-  std::vector<std::string_view> out;
-  if (text.empty()) return out;
-  for (;;) {
-    const std::size_t end = text.find('\n');
-    out.push_back(text.substr(0, end));
-    if (end == std::string_view::npos) return out;
-    text.remove_prefix(end + 1);
-  }
-}
+std::vector<std::string> split_lines(std::string_view text) { return text.empty() ? std::vector<std::string>() : split_list(text, '\n'); }
 
 std::string without_blanks(std::string_view line) {
   std::string out;
@@ -57,8 +49,8 @@ std::string with_marks(std::string_view line) {
 }
 
 /// Lengths of longest common subsequences of the lines' tails. Only for the part that differs, which is short.
-std::vector<std::vector<std::uint32_t>> common_lengths(const std::vector<std::string_view>& a,
-                                                       const std::vector<std::string_view>& b) {
+std::vector<std::vector<std::uint32_t>> common_lengths(const std::vector<std::string>& a,
+                                                       const std::vector<std::string>& b) {
   std::vector<std::vector<std::uint32_t>> n(a.size() + 1, std::vector<std::uint32_t>(b.size() + 1));
   for (std::size_t i = a.size(); i-- > 0;)
     for (std::size_t j = b.size(); j-- > 0;) n[i][j] = a[i] == b[j] ? n[i + 1][j + 1] + 1 : std::max(n[i + 1][j], n[i][j + 1]);
@@ -201,14 +193,14 @@ class Player {
 }  // namespace
 
 std::string diff_lines(std::string_view expected, std::string_view given) {
-  std::vector<std::string_view> a = split_lines(expected), b = split_lines(given);
+  std::vector<std::string> a = split_lines(expected), b = split_lines(given);
   std::size_t head = 0;
   while (head < a.size() && head < b.size() && a[head] == b[head]) ++head;
   std::size_t tail = 0;
   while (tail < a.size() - head && tail < b.size() - head && a[a.size() - 1 - tail] == b[b.size() - 1 - tail]) ++tail;
   std::string out;
   for (std::size_t i = 0; i < head; ++i) out += fmt::format("  {}\n", a[i]);
-  const std::vector<std::string_view> end(a.end() - static_cast<std::ptrdiff_t>(tail), a.end());
+  const std::vector<std::string> end(a.end() - static_cast<std::ptrdiff_t>(tail), a.end());
   a = {a.begin() + static_cast<std::ptrdiff_t>(head), a.end() - static_cast<std::ptrdiff_t>(tail)};
   b = {b.begin() + static_cast<std::ptrdiff_t>(head), b.end() - static_cast<std::ptrdiff_t>(tail)};
   const bool blanks_only = without_blanks(expected) == without_blanks(given);

@@ -143,6 +143,16 @@ Result<std::string> read_text_file(const std::string& path) {
   return text;
 }
 
+std::string first_bytes_of(const std::string& path, std::size_t most) {
+  std::error_code error;
+  if (!std::filesystem::is_regular_file(path, error)) return {};
+  std::string bytes(most, '\0');
+  std::ifstream file(path, std::ios::binary);
+  file.read(bytes.data(), std::ssize(bytes));
+  bytes.resize(static_cast<std::size_t>(file.gcount()));
+  return bytes;
+}
+
 Status write_text_file(const std::string& path, const std::string& text) { return os::replace_file(path, text); }
 
 Result<Scenario> parse_scenario(std::string name, std::string_view text, bool continues_a_cluster) {

@@ -1,6 +1,5 @@
 #include "core/scenario/run/session_file.h"
 
-#include <filesystem>
 #include <fstream>
 #include <map>
 #include <sstream>
@@ -422,24 +421,13 @@ Result<OpenedSession> replay_session(const std::string& path, std::istream& in, 
   }
 }
 
-/// Empty for a pipe, whose bytes can be read only once.
-std::string first_bytes_of(const std::string& path) {
-  std::error_code error;
-  if (!std::filesystem::is_regular_file(path, error)) return {};
-  std::string bytes(api::kSessionPeekBytes, '\0');
-  std::ifstream file(path, std::ios::binary);
-  file.read(bytes.data(), std::ssize(bytes));
-  bytes.resize(static_cast<std::size_t>(file.gcount()));
-  return bytes;
-}
-
 }  // namespace
 
-bool is_session_file(const std::string& path) { return api::holds_session(first_bytes_of(path)); }
+bool is_session_file(const std::string& path) { return api::holds_session(first_bytes_of(path, api::kSessionPeekBytes)); }
 
 Result<std::shared_ptr<std::istream>> open_session_stream(const std::string& path) {
   using Stream = std::shared_ptr<std::istream>;
-  if (first_bytes_of(path).starts_with("{\"")) return Stream(std::make_shared<std::ifstream>(path, std::ios::binary));
+  if (first_bytes_of(path, api::kSessionPeekBytes).starts_with("{\"")) return Stream(std::make_shared<std::ifstream>(path, std::ios::binary));
   Result<std::string> text = read_text_file(path);
   if (!text) return text.error();
   if (!text.value().starts_with("{\"")) text = decode_text(text.value());
