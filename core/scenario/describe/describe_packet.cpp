@@ -15,10 +15,6 @@
 namespace hw::scenario {
 namespace {
 
-std::string partition_name(const World& world, TopicPartition tp) {
-  return world.meta.slot_of(tp).v < 0 ? std::string("a deleted partition") : world.meta.name_of(tp);
-}
-
 std::string error_field(ErrorCode error) {
   return error == ErrorCode::NONE ? std::string() : fmt::format(", error {}", error_name(error));
 }
@@ -186,16 +182,12 @@ class Body {
   std::string operator()(const msg::LeaveGroup& b) const { return "LeaveGroup " + printable(b.group); }
   std::string operator()(const msg::LeaveAnswer& b) const { return wording_of("console.packet.leave_group_response"_msg) + error_field(b.error); }
   std::string operator()(const msg::OffsetCommit& b) const {
-    std::string out = "OffsetCommit of group " + printable(b.group);
-    for (const msg::ReadUpTo& at : b.offsets) out += fmt::format("\n  {} offset {}, leader epoch {}", name(at.tp), at.offset.v, at.epoch.v);
-    return out;
+    return "OffsetCommit of group " + printable(b.group) + lines_of(b.offsets);
   }
   std::string operator()(const msg::OffsetCommitAnswer& b) const { return wording_of("console.packet.offset_commit_response"_msg) + error_field(b.error); }
   std::string operator()(const msg::OffsetFetch& b) const { return "OffsetFetch of group " + printable(b.group); }
   std::string operator()(const msg::OffsetFetchAnswer& b) const {
-    std::string out = wording_of("console.packet.offset_fetch_response"_msg) + error_field(b.error);
-    for (const msg::ReadUpTo& at : b.offsets) out += fmt::format("\n  {} offset {}, leader epoch {}", name(at.tp), at.offset.v, at.epoch.v);
-    return out;
+    return wording_of("console.packet.offset_fetch_response"_msg) + error_field(b.error) + lines_of(b.offsets);
   }
   std::string operator()(const msg::WireRequest& b) const {
     const std::string who = printable(wire::client_name(*b.request));
@@ -207,46 +199,29 @@ class Body {
     return english("console.packet.response"_msg, protocol::api_name(static_cast<std::int16_t>(b.answer->request->api)));
   }
   std::string operator()(const msg::WriteMarkers& b) const {
-    std::string out = fmt::format("WriteTxnMarkers, {} of producer id {}, epoch {}", b.commit ? "commit" : "abort", b.producer_id,
-                                  b.producer_epoch);
-    for (TopicPartition tp : b.partitions) out += "\n  " + name(tp);
-    return out;
+    return fmt::format("WriteTxnMarkers, {} of producer id {}, epoch {}", b.commit ? "commit" : "abort", b.producer_id, b.producer_epoch) + lines_of(b.partitions);
   }
   std::string operator()(const msg::MarkersAnswer& b) const {
-    std::string out = wording_of("console.packet.write_txn_markers_response"_msg);
-    for (const auto& [tp, error] : b.parts) out += fmt::format("\n  {}{}", name(tp), error_field(error));
-    return out;
+    return wording_of("console.packet.write_txn_markers_response"_msg) + lines_of(b.parts);
   }
   std::string operator()(const msg::AddToTransaction& b) const {
-    std::string out = fmt::format("AddPartitionsToTxn of {}, producer id {}, epoch {}{}", printable(b.transactional_id), b.producer_id,
-                                  b.producer_epoch, b.verify_only ? wording_of("console.packet.verify_only"_msg) : "");
-    for (TopicPartition tp : b.partitions) out += "\n  " + name(tp);
-    return out;
+    return fmt::format("AddPartitionsToTxn of {}, producer id {}, epoch {}{}", printable(b.transactional_id), b.producer_id,
+                       b.producer_epoch, b.verify_only ? wording_of("console.packet.verify_only"_msg) : "") + lines_of(b.partitions);
   }
   std::string operator()(const msg::AddedToTransaction& b) const {
-    std::string out = wording_of("console.packet.add_partitions_to_txn_response"_msg);
-    for (const auto& [tp, error] : b.parts) out += fmt::format("\n  {}{}", name(tp), error_field(error));
-    return out;
+    return wording_of("console.packet.add_partitions_to_txn_response"_msg) + lines_of(b.parts);
   }
   std::string operator()(const msg::ConsumerHeartbeat& b) const {
-    std::string out = fmt::format("ConsumerGroupHeartbeat of group {}, member epoch {}", printable(b.group), b.epoch);
-    for (TopicPartition tp : b.owned) out += "\n  " + name(tp);
-    return out;
+    return fmt::format("ConsumerGroupHeartbeat of group {}, member epoch {}", printable(b.group), b.epoch) + lines_of(b.owned);
   }
   std::string operator()(const msg::ConsumerHeartbeatAnswer& b) const {
-    std::string out = english("console.packet.consumer_heartbeat_response"_msg, b.epoch, error_field(b.error));
-    if (b.assignment)
-      for (TopicPartition tp : *b.assignment) out += "\n  " + name(tp);
-    return out;
+    return english("console.packet.consumer_heartbeat_response"_msg, b.epoch, error_field(b.error)) + (b.assignment ? lines_of(*b.assignment) : "");
   }
   std::string operator()(const msg::ShareHeartbeat& b) const {
     return fmt::format("ShareGroupHeartbeat of group {}, member epoch {}", printable(b.group), b.epoch);
   }
   std::string operator()(const msg::ShareHeartbeatAnswer& b) const {
-    std::string out = english("console.packet.share_heartbeat_response"_msg, b.epoch, error_field(b.error));
-    if (b.assignment)
-      for (TopicPartition tp : *b.assignment) out += "\n  " + name(tp);
-    return out;
+    return english("console.packet.share_heartbeat_response"_msg, b.epoch, error_field(b.error)) + (b.assignment ? lines_of(*b.assignment) : "");
   }
   std::string operator()(const msg::ShareFetch& b) const {
     std::string out = fmt::format("{} of group {}, member '{}'{}", b.reads ? "ShareFetch" : "ShareAcknowledge", printable(b.group), printable(b.member),
@@ -298,7 +273,16 @@ class Body {
       out += fmt::format("\n  offsets {}-{}: {}, delivered {} time(s)", b.first.v, b.last.v, state_word(b.state), b.deliveries);
     return out;
   }
-  std::string name(TopicPartition tp) const { return partition_name(world_, tp); }
+  std::string name(TopicPartition tp) const { return world_.meta.slot_of(tp).v < 0 ? std::string("a deleted partition") : world_.meta.name_of(tp); }
+  std::string line_of(TopicPartition tp) const { return name(tp); }
+  std::string line_of(const std::pair<TopicPartition, ErrorCode>& part) const { return name(part.first) + error_field(part.second); }
+  std::string line_of(const msg::ReadUpTo& at) const { return fmt::format("{} offset {}, leader epoch {}", name(at.tp), at.offset.v, at.epoch.v); }
+  template <class Parts>
+  std::string lines_of(const Parts& parts) const {
+    std::string out;
+    for (const auto& part : parts) out += "\n  " + line_of(part);
+    return out;
+  }
   const World& world_;
 };
 

@@ -54,8 +54,6 @@ std::string config_arguments(const Command& command) {
   return at == std::string::npos ? line : line.substr(at + 1);
 }
 
-std::string topic_command(const Error& error) { return "Error while executing topic command : " + error.text; }
-
 std::string config_command(const Command& command, const Error& error) {
   // Taking away what is not set is refused by the tool itself, not by the cluster.
   if (error.text.english().starts_with("Invalid config(s): ")) return error.text;
@@ -65,35 +63,25 @@ std::string config_command(const Command& command, const Error& error) {
                      exception_class(error.code), text);
 }
 
-struct Printer {
-  const Command& command;
-  const Error& error;
+template <class... T>
+bool holds_any_of(const Command& command) {
+  return (holds_alternative<T>(command) || ...);
+}
 
-  std::string operator()(const cmd::TopicCreate&) const { return topic_command(error); }
-  std::string operator()(const cmd::TopicDelete&) const { return topic_command(error); }
-  std::string operator()(const cmd::TopicAlter&) const { return topic_command(error); }
-  std::string operator()(const cmd::Describe&) const { return topic_command(error); }
-  std::string operator()(const cmd::SetTopic&) const { return config_command(command, error); }
-  std::string operator()(const cmd::SetBroker&) const { return config_command(command, error); }
-  std::string operator()(const cmd::SetGroup&) const { return config_command(command, error); }
-  std::string operator()(const cmd::Offsets&) const { return "Error occurred: " + error.text; }
-  std::string operator()(const cmd::Reassign&) const {
-    // What the tool finds itself it prints bare; what the cluster answers, with its class.
-    const bool from_cluster = error.code == ErrorCode::UNKNOWN_TOPIC_OR_PARTITION;
-    return "Error: " + (from_cluster ? exception_class(error.code) + ": " : "") + error.text;
-  }
-  std::string operator()(const cmd::Groups& c) const {
-    if (!c.group) return error.text;
+std::string tool_error(const Command& command, const Error& error) {
+  if (holds_any_of<cmd::TopicCreate, cmd::TopicDelete, cmd::TopicAlter, cmd::Describe>(command)) return "Error while executing topic command : " + error.text;
+  if (holds_any_of<cmd::SetTopic, cmd::SetBroker, cmd::SetGroup>(command)) return config_command(command, error);
+  if (holds_alternative<cmd::Offsets>(command)) return "Error occurred: " + error.text;
+  // What the tool finds itself it prints bare; what the cluster answers, with its class.
+  if (holds_alternative<cmd::Reassign>(command))
+    return "Error: " + (error.code == ErrorCode::UNKNOWN_TOPIC_OR_PARTITION ? exception_class(error.code) + ": " : "") + error.text;
+  if (const auto* groups = get_if<cmd::Groups>(&command); groups != nullptr && groups->group)
     return fmt::format("Error: Executing consumer group command failed due to {}: {}", exception_class(error.code), error.text);
-  }
-  template <class Other>
-  std::string operator()(const Other&) const {
-    return error.text;
-  }
-};
+  return error.text;
+}
 
 }  // namespace
 
-std::string error_line(const Command& command, const Error& error) { return printable_lines(visit(Printer{command, error}, command)); }
+std::string error_line(const Command& command, const Error& error) { return printable_lines(tool_error(command, error)); }
 
 }  // namespace hw::scenario
