@@ -31,17 +31,19 @@ using hw::app::fail;
 using hw::scenario::OutputKind;
 using hw::scenario::Session;
 
+// The parser writes directly to `options` where a value needs no conversion.
 struct WindowArguments {
-  std::string file, theme = "desktop", language;
+  std::string file, theme = "desktop";
   double speed = 1;
-  bool paused = false, full_screen = false, large_text = false, fresh = false;
+  bool paused = false, fresh = false;
   int port = 9092;
   bool no_ports = false, from_desktop = false;
+  hw::ui::WindowOptions options;
 };
 
 struct ShotArguments {
-  std::string file, at, size = "1440x900", theme = "light", language, out, select, view, partition;
-  bool large_text = false, curves = false;
+  std::string file, at, size = "1440x900", theme = "light";
+  hw::ui::ShotOptions options;
 };
 
 struct ExportArguments {
@@ -49,8 +51,8 @@ struct ExportArguments {
 };
 
 struct ReportArguments {
-  std::string file, at, language, out, title;
-  bool every_event = false, rerun = false;
+  std::string file, at, out;
+  hw::ui::ReportRunOptions options;
 };
 
 /// An export waits for several snapshots in each frame, so they come quickly.
@@ -69,12 +71,9 @@ int ended(hw::api::Host& host, int code) {
 }
 
 hw::ui::WindowOptions options_of(const WindowArguments& arguments, bool theme_given) {
-  hw::ui::WindowOptions options;
+  hw::ui::WindowOptions options = arguments.options;
   options.theme = theme_of(arguments.theme);
   options.theme_given = theme_given;
-  options.language = arguments.language;
-  options.full_screen = arguments.full_screen;
-  options.large_text = arguments.large_text;
   options.keep_settings = !arguments.fresh;
   options.scenario = arguments.file;
   options.make_sandbox = [] { return std::make_unique<hw::server::CoreThread>(Session{}, hw::server::CoreThread::Options{.paused = true}); };
@@ -154,30 +153,24 @@ hw::Result<std::unique_ptr<hw::api::Host>> host_for_shot(const std::string& file
 }
 
 int run_shot(const ShotArguments& arguments, int& argc, char** argv) {
+  hw::ui::ShotOptions options = arguments.options;
   const auto size = read_size(arguments.size);
   if (!size) return fail(fmt::format("--size {}: expected WIDTHxHEIGHT from 320x240 to 7680x4320", arguments.size));
-  if (!arguments.out.ends_with(".png") && !arguments.out.ends_with(".svg"))
-    return fail(fmt::format("--out {}: the name must end in .png or .svg", arguments.out));
-  const OutputKind kind = arguments.out.ends_with(".png") ? OutputKind::png : OutputKind::svg;
-  if (const hw::Status allowed = hw::scenario::check_outputs({{"--out", arguments.out, kind}}, {arguments.file}); !allowed) return fail(allowed.error().text);
+  if (!options.path.ends_with(".png") && !options.path.ends_with(".svg"))
+    return fail(fmt::format("--out {}: the name must end in .png or .svg", options.path));
+  const OutputKind kind = options.path.ends_with(".png") ? OutputKind::png : OutputKind::svg;
+  if (const hw::Status allowed = hw::scenario::check_outputs({{"--out", options.path, kind}}, {arguments.file}); !allowed) return fail(allowed.error().text);
   const hw::Result<std::optional<hw::Time>> at = read_moment(arguments.at);
   if (!at.ok()) return fail(at.error().text);
   const bool is_session = names_session(arguments.file);
   const hw::Result<std::unique_ptr<hw::api::Host>> made = is_session ? host_for_shot({}, std::nullopt) : host_for_shot(arguments.file, at.value());
   if (!made.ok()) return fail(made.error().text);
   hw::api::Host& host = *made.value();
-  hw::ui::ShotOptions options;
-  options.path = arguments.out;
   if (is_session) options.session = arguments.file;
   if (at.value()) options.at_us = at.value()->us;
   std::tie(options.width, options.height) = *size;
   options.theme = theme_of(arguments.theme);
-  options.large_text = arguments.large_text;
-  options.language = arguments.language;
-  options.select = arguments.select.empty() ? arguments.partition : arguments.select;
-  options.view = arguments.view;
-  options.curves = arguments.curves;
-  options.partition = arguments.partition;
+  if (options.select.empty()) options.select = options.partition;
   options.version = HIGHWATER_VERSION;
   std::string error;
   const int code = ended(host, hw::ui::runShot(host, argc, argv, options, &error));
@@ -238,7 +231,7 @@ std::string report_path(const ReportArguments& arguments) {
 }
 
 int run_report(const ReportArguments& arguments, int& argc, char** argv) {
-  if (hw::replay::is_incident_path(arguments.file)) return hw::app::report_incident(arguments.file, arguments.out, arguments.title);
+  if (hw::replay::is_incident_path(arguments.file)) return hw::app::report_incident(arguments.file, arguments.out, arguments.options.title);
   if (const hw::Status allowed = hw::scenario::check_outputs({{"--out", report_path(arguments), OutputKind::html}}, {arguments.file}); !allowed) return fail(allowed.error().text);
   const hw::Result<std::optional<hw::Time>> at = read_moment(arguments.at);
   if (!at.ok()) return fail(at.error().text);
@@ -248,23 +241,19 @@ int run_report(const ReportArguments& arguments, int& argc, char** argv) {
   if (!session.ok()) return fail(session.error().text);
   session.value().show_topic_ids(true);
   hw::server::CoreThread host(std::move(session.value()), kExportHost);
-  hw::ui::ReportRunOptions options;
+  hw::ui::ReportRunOptions options = arguments.options;
   options.path = report_path(arguments);
-  options.title = arguments.title;
-  options.every_event = arguments.every_event;
   if (is_session) {
     options.session = arguments.file;
     if (at.value()) options.at_us = at.value()->us;
   }
-  options.rerun = arguments.rerun;
   std::optional<bool> damaged;  // Set if there is a warning.
   options.warn = [&](const hw::api::SessionWarning& warning) {
     damaged = warning.damaged;
     std::cerr << "highwater: warning: " << hw::printable(warning.text.english()) << '\n';
-    if (warning.saved && warning.can_rerun && !arguments.rerun)
+    if (warning.saved && warning.can_rerun && !arguments.options.rerun)
       std::cerr << "highwater: the report shows the whole run as it was saved. Use --rerun to report the replay instead\n";
   };
-  options.language = arguments.language;
   options.version = HIGHWATER_VERSION;
   std::string sentence;
   const int code = ended(host, hw::ui::runReport(host, argc, argv, options, &sentence));
@@ -283,33 +272,33 @@ CLI::Option* add_window_options(CLI::App& app, WindowArguments& window) {
   app.add_flag("--from-desktop", window.from_desktop, "Accepts a file: URL as FILE, and shows file errors in the window");
   app.add_option("--speed", window.speed, "Simulation speed, in virtual seconds per real second")->check(CLI::Range(0.01, 1000.0));
   app.add_flag("--paused", window.paused, "Starts with the simulation paused");
-  app.add_flag("--full-screen", window.full_screen, "Starts in full-screen mode");
-  app.add_flag("--large-text", window.large_text, "Uses larger text, for presentations");
+  app.add_flag("--full-screen", window.options.full_screen, "Starts in full-screen mode");
+  app.add_flag("--large-text", window.options.large_text, "Uses larger text, for presentations");
   app.add_option("--port", window.port, "Port of the first broker for real clients. Other brokers use the next free ports. 0 "
                                         "picks any free ports")
       ->check(CLI::Range(0, 65535))->capture_default_str();
   app.add_flag("--no-ports", window.no_ports, "Opens no ports, so real clients cannot connect");
   app.add_flag("--fresh", window.fresh, "Ignores the saved layout, theme and language, and does not save them");
-  app.add_option("--language", window.language, kLanguages)->check(CLI::IsMember({"en", "zh_TW", "zh_CN"}));
+  app.add_option("--language", window.options.language, kLanguages)->check(CLI::IsMember({"en", "zh_TW", "zh_CN"}));
   return app.add_option("--theme", window.theme, "desktop, light or dark")->check(CLI::IsMember({"desktop", "light", "dark"}));
 }
 
 void add_shot_options(CLI::App& shot, ShotArguments& arguments) {
   shot.add_option("FILE", arguments.file, "Scenario file (.hw), session (.hwsession), saved replay (.hwreplay) or folder of logs. If omitted, the default cluster is used");
-  shot.add_option("--out", arguments.out, "Output file (.png or .svg)")->required();
+  shot.add_option("--out", arguments.options.path, "Output file (.png or .svg)")->required();
   shot.add_option("--at", arguments.at, "Virtual time of the screenshot, such as 12s (default: the end of the scenario, or where the session opens)");
   shot.add_option("--size", arguments.size, "WIDTHxHEIGHT")->capture_default_str();
   shot.add_option("--theme", arguments.theme, "light or dark")->check(CLI::IsMember({"light", "dark"}))->capture_default_str();
-  shot.add_option("--language", arguments.language, kLanguages)->check(CLI::IsMember({"en", "zh_TW", "zh_CN"}));
-  shot.add_option("--select", arguments.select, "Item to select, such as test_repli-2 or \"broker 2\"");
-  shot.add_option("--view", arguments.view, "View to show: map (all brokers), matrix (partitions by broker), records (the "
-                                            "records of one partition) or tables. The default is map or matrix, depending on "
-                                            "the cluster size")
+  shot.add_option("--language", arguments.options.language, kLanguages)->check(CLI::IsMember({"en", "zh_TW", "zh_CN"}));
+  shot.add_option("--select", arguments.options.select, "Item to select, such as test_repli-2 or \"broker 2\"");
+  shot.add_option("--view", arguments.options.view, "View to show: map (all brokers), matrix (partitions by broker), records (the "
+                                                    "records of one partition) or tables. The default is map or matrix, depending on "
+                                                    "the cluster size")
       ->check(CLI::IsMember({"map", "matrix", "records", "tables"}));
-  shot.add_option("--partition", arguments.partition, "Partition for the records view, such as test_repli-2 (default: the selected "
-                                                      "partition, or the first one)");
-  shot.add_flag("--curves", arguments.curves, "Shows charts of Kafka metrics above the timeline");
-  shot.add_flag("--large-text", arguments.large_text, "Uses larger text");
+  shot.add_option("--partition", arguments.options.partition, "Partition for the records view, such as test_repli-2 (default: the selected "
+                                                              "partition, or the first one)");
+  shot.add_flag("--curves", arguments.options.curves, "Shows charts of Kafka metrics above the timeline");
+  shot.add_flag("--large-text", arguments.options.large_text, "Uses larger text");
 }
 
 void add_export_options(CLI::App& command, ExportArguments& arguments) {
@@ -327,10 +316,10 @@ void add_report_options(CLI::App& report, ReportArguments& arguments) {
   report.add_option("FILE", arguments.file, "A scenario file (.hw), a session file (.hwsession), or an incident: a saved replay (.hwreplay), a log or a folder of logs")->required();
   report.add_option("-o,--out", arguments.out, "Output HTML file (default: FILE with the extension .html)");
   report.add_option("--at", arguments.at, "Virtual time of the report, such as 12s (default: the end of the run)");
-  report.add_option("--title", arguments.title, "Title of the report");
-  report.add_flag("--rerun", arguments.rerun, "Reports the replay of a session under today's rules, even if it differs from the saved run");
-  report.add_flag("--every-event", arguments.every_event, "Includes minor events");
-  report.add_option("--language", arguments.language, kLanguages)->check(CLI::IsMember({"en", "zh_TW", "zh_CN"}));
+  report.add_option("--title", arguments.options.title, "Title of the report");
+  report.add_flag("--rerun", arguments.options.rerun, "Reports the replay of a session under today's rules, even if it differs from the saved run");
+  report.add_flag("--every-event", arguments.options.every_event, "Includes minor events");
+  report.add_option("--language", arguments.options.language, kLanguages)->check(CLI::IsMember({"en", "zh_TW", "zh_CN"}));
 }
 
 class QtWindow final : public hw::app::Window {
