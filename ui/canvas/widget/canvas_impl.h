@@ -129,6 +129,8 @@ struct CanvasImpl {
   void zoomAt(double zoom, QPointF anchor);
   void scrollBy(double dx, double dy);
   void tellDetail();
+  /// Lays the scene out for a changed view, and asks the core for the details that it shows.
+  void showView(bool picture = false);
   /// What a control is called and says, with what differs on the other side.
   QString nameOf(const canvas::Control& c) const;
   Html tipOf(const canvas::Control& c) const;

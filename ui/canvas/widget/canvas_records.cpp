@@ -37,9 +37,7 @@ void CanvasImpl::setRecords(TopicPartition partition) {
   pressed.clear();
   hovered.clear();
   drag = {};
-  invalidate(true);
-  ensure();
-  tellDetail();
+  showView(true);
   emit q->viewChanged();
 }
 

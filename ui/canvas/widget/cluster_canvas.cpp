@@ -132,20 +132,21 @@ void CanvasImpl::zoomAt(double zoom, QPointF anchor) {
   remake();
   view.scroll_y = fy * scene.layout.content_h - (anchor.y() - scene.layout.rows_area.top());
   view.scroll_x = fx * scene.layout.content_w - (anchor.x() - scene.layout.headers.left() - 6);
-  invalidate(true);
-  ensure();
-  tellDetail();
-  emit q->zoomChanged(zoom);
+  showView(true);
   emit q->viewChanged();
 }
 
 void CanvasImpl::scrollBy(double dx, double dy) {
   view.scroll_x += dx;
   view.scroll_y += dy;
-  invalidate();
+  showView();
+  emit q->viewChanged();
+}
+
+void CanvasImpl::showView(bool picture) {
+  invalidate(picture);
   ensure();
   tellDetail();
-  emit q->viewChanged();
 }
 
 void CanvasImpl::tellDetail() {
@@ -187,10 +188,7 @@ void ClusterCanvas::apply(std::shared_ptr<const api::Snapshot> s) {
     d_->view.records = {};
     d_->motion.finish();
     d_->view.scroll_x = d_->view.scroll_y = 0;
-    if (std::exchange(d_->view.zoom, 1) != 1) {
-      d_->refont();
-      emit zoomChanged(1);
-    }
+    if (std::exchange(d_->view.zoom, 1) != 1) d_->refont();
     d_->invalidate(true);
   }
   if (!d_->reduced_motion) d_->assignments.start(d_->scene, *s, d_->fonts, d_->now());
@@ -276,9 +274,7 @@ void ClusterCanvas::lookAs(const ClusterCanvas& other) {
   if (std::abs(y - mine.view.scroll_y) < 1 && std::abs(x - mine.view.scroll_x) < 1) return;
   d_->view.scroll_y = y;
   d_->view.scroll_x = x;
-  d_->invalidate();
-  d_->ensure();
-  d_->tellDetail();
+  d_->showView();
 }
 
 void ClusterCanvas::setZoom(double zoom) { d_->zoomAt(zoom, QRectF(rect()).center()); }
@@ -346,9 +342,7 @@ QString ClusterCanvas::focusedControl() const { return d_->focused; }
 void ClusterCanvas::resizeEvent(QResizeEvent* e) {
   QWidget::resizeEvent(e);
   d_->refont();
-  d_->invalidate(true);
-  d_->ensure();
-  d_->tellDetail();
+  d_->showView(true);
 }
 
 void ClusterCanvas::changeEvent(QEvent* e) {

@@ -145,7 +145,6 @@ class ClusterCanvas : public QWidget {
   void faultRequested(const QString& fault, const std::string& client);
   /// A sentence for the person, such as why a greyed control does nothing.
   void messageRequested(QString text);
-  void zoomChanged(double zoom);
   /// A person has read it, or done something.
   void hintClosed();
 
