@@ -64,30 +64,20 @@ class Page {
 
 }  // namespace
 
-QString comparePage(const api::CompareTable& table) {
+QString writeComparePage(const api::CompareTable& table, const QString& path) {
   CompareModel model;
   model.show(&table);
-  int left_out = 0;
-  const Html rows = html::table(model, {}, &left_out);
   const QString title = Page::title(table);
-  const Html body = element("main", element("h1", title) + Page::whatWasRun(table) + rows + Page::chart(model));
-  return html::page(title, body);
-}
-
-bool writeComparePage(const api::CompareTable& table, const QString& path, QString* error) {
-  const QString failure = writeOutput(path, comparePage(table).toUtf8());
-  if (!failure.isEmpty()) *error = failure;
-  return failure.isEmpty();
+  const Html body = element("main", element("h1", title) + Page::whatWasRun(table) + html::table(model) + Page::chart(model));
+  return writeOutput(path, html::page(title, body).toUtf8());
 }
 
 int runComparePage(const api::CompareTable& table, int& argc, char** argv, const std::string& path, std::string* error) {
   if (!qEnvironmentVariableIsSet("QT_QPA_PLATFORM")) qputenv("QT_QPA_PLATFORM", "offscreen");
   QApplication app(argc, argv);
   Theme::instance().setMode(ThemeMode::light);
-  QString why;
-  if (writeComparePage(table, QString::fromStdString(path), &why)) return 0;
-  *error = why.toStdString();
-  return 1;
+  *error = writeComparePage(table, QString::fromStdString(path)).toStdString();
+  return error->empty() ? 0 : 1;
 }
 
 }  // namespace hw::ui

@@ -8,9 +8,8 @@
 
 namespace hw::ui {
 
-QString comparePage(const api::CompareTable& table);
-/// Writes it. Errors: one sentence in `error`, and false.
-bool writeComparePage(const api::CompareTable& table, const QString& path, QString* error);
+/// Returns why the file was not written, or an empty string.
+QString writeComparePage(const api::CompareTable& table, const QString& path);
 /// The same without a window, for app/. Non-zero on failure, with the sentence in `error`.
 int runComparePage(const api::CompareTable& table, int& argc, char** argv, const std::string& path, std::string* error);
 

@@ -91,4 +91,9 @@ QString exportRun(api::Host& host, const ExportOptions& options, const WindowExp
   return file.write(path);
 }
 
+std::string runExport(api::Host& host, int& argc, char** argv, const ExportOptions& options) {
+  const auto app = startWithoutWindow(argc, argv, options.dark, options.language);
+  return exportRun(host, options).toStdString();
+}
+
 }  // namespace hw::ui

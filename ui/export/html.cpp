@@ -79,19 +79,16 @@ QString page(const QString& title, const Html& body) {
   return QString::fromStdString(html_page(Html::made(title).toString().toStdString(), (symbols() + body).toString().toStdString(), tongue.toStdString()));
 }
 
-Html table(const TableModel& model, const TableOptions& options, int* left_out) {
+Html table(const TableModel& model, const TableOptions& options) {
   if (model.rowCount() == 0) return {};
   std::vector<int> rows(static_cast<std::size_t>(model.rowCount()));
   std::iota(rows.begin(), rows.end(), 0);
-  *left_out = std::max(0, model.rowCount() - options.most);
-  if (*left_out > 0) {
+  if (model.rowCount() > options.most) {
     const auto weight = [&](int row) { return model.index(row, options.first_by).data(SortRole).toLongLong(); };
     if (options.first_by >= 0) stable_sort(rows, [&](int a, int b) { return weight(a) > weight(b); });
     rows.resize(static_cast<std::size_t>(options.most));
   }
-  Html head, body;
-  for (const Column& c : model.columns())
-    head += tag("th", {{"scope", QStringLiteral("col")}, {"class", c.numeric ? QStringLiteral("n") : QString()}, {"title", c.tip}}, c.title);
+  Html body;
   for (const int row : rows) {
     Html cells;
     for (int column = 0; column < model.columnCount(); ++column) {
@@ -106,7 +103,14 @@ Html table(const TableModel& model, const TableOptions& options, int* left_out) 
     }
     body += element("tr", cells);
   }
-  return wideTable(element("thead", element("tr", head)) + element("tbody", body));
+  return wideTable(model.columns(), body);
+}
+
+Html wideTable(const std::vector<Column>& columns, const Html& rows) {
+  Html head;
+  for (const Column& c : columns)
+    head += tag("th", {{"scope", QStringLiteral("col")}, {"class", c.numeric ? QStringLiteral("n") : QString()}, {"title", c.tip}}, c.title);
+  return wideTable(element("thead", element("tr", head)) + element("tbody", rows));
 }
 
 Html wideTable(const Html& rows) { return Html::made(QString::fromStdString(html_table({}, rows.toString().toStdString()))); }

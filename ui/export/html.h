@@ -28,7 +28,9 @@ struct TableOptions {
 QString page(const QString& title, const Html& body);
 /// A table that may be wider than the page.
 Html wideTable(const Html& rows);
-/// A table of what a model shows. Nothing for a model without rows. `left_out` counts the rows that found no place.
-Html table(const TableModel& model, const TableOptions& options, int* left_out);
+/// The same with a row of headings above `rows`.
+Html wideTable(const std::vector<Column>& columns, const Html& rows);
+/// A table of what a model shows. Nothing for a model without rows.
+Html table(const TableModel& model, const TableOptions& options = {});
 
 }  // namespace hw::ui::html

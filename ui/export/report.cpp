@@ -35,8 +35,6 @@ Html section(const char* id, const QString& title, const Html& inner) {
 
 Html paragraph(const QString& text, const QString& css_class = {}) { return element("p", text, css_class); }
 
-Html headOf(const QString& words) { return tag("th", {{"scope", QStringLiteral("col")}}, words); }
-
 }  // namespace
 
 std::vector<ReportCommand> commandsWithTimes(const QString& scenario) {
@@ -286,8 +284,7 @@ Html Report::eventTable() const {
                 element("td", text::clock(e->time), QStringLiteral("time")) + element("td", html::glyph(e->kind, e->tone) + rowTitle(*e)) +
                     element("td", e->cause.v > 0 ? eventLink(e->cause, because) : because, kDim));
   }
-  const Html heads = headOf(tr("Time")) + headOf(tr("Event")) + headOf(tr("Cause"));
-  return out + html::wideTable(element("thead", element("tr", heads)) + element("tbody", rows));
+  return out + html::wideTable({{tr("Time")}, {tr("Event")}, {tr("Cause")}}, rows);
 }
 
 QString Report::html(const Html& player) const {

@@ -197,9 +197,6 @@ Html Report::picture() const {
 // --- tables -------------------------------------------------------------------------------------------------------------------
 
 Html Report::replicas() const {
-  const auto th = [](const QString& words, bool number) {
-    return tag("th", {{"scope", QStringLiteral("col")}, {"class", number ? QStringLiteral("n") : QString()}}, words);
-  };
   const auto td = [](const QString& words, const QString& css_class = {}) { return element("td", words, css_class); };
   const QString num = QStringLiteral("n");
   Html rows;
@@ -225,54 +222,37 @@ Html Report::replicas() const {
                                                   td(epochs.join(QStringLiteral(", "))));
       }
   if (rows.isEmpty()) return {};
-  const Html heads = th(tr("Partition"), false) + th(tr("Broker"), true) + th(tr("State"), false) + th(tr("Log end"), true) +
-                     th(tr("High watermark"), true) + th(tr("Lag"), true) + th(tr("Diverges at offset"), true) +
-                     th(tr("Leader epochs"), false);
-  Html out = html::wideTable(element("thead", element("tr", heads)) + element("tbody", rows));
+  Html out = html::wideTable({{tr("Partition")}, {tr("Broker"), {}, true}, {tr("State")}, {tr("Log end"), {}, true}, {tr("High watermark"), {}, true},
+                              {tr("Lag"), {}, true}, {tr("Diverges at offset"), {}, true}, {tr("Leader epochs")}}, rows);
   if (left > 0) out += element("p", tr("%n more replica(s) omitted.", nullptr, left), QStringLiteral("dim"));
   return out;
 }
 
 Html Report::tables() const {
-  PartitionModel partitions;
-  BrokerModel brokers;
-  TopicModel topics;
-  LedgerModel ledger;
-  LostModel lost;
-  GroupModel groups;
-  MemberModel members;
-  partitions.apply(*s_);
-  brokers.apply(*s_);
-  topics.apply(*s_);
-  ledger.apply(*s_);
-  lost.apply(*s_);
-  groups.apply(*s_);
-  members.apply(*s_);
   Html out;
   const auto addHtml = [&out](const QString& name, const Html& table) {
     if (!table.isEmpty()) out += element("h3", name) + table;
   };
-  const auto add = [&](const QString& name, const TableModel& model, const html::TableOptions& options = {}) {
-    int left = 0;
-    addHtml(name, html::table(model, options, &left));
-    if (left > 0) out += element("p", tr("%n more row(s) omitted.", nullptr, left), QStringLiteral("dim"));
+  const auto add = [&](const QString& name, auto&& model, const html::TableOptions& options = {}) {
+    model.apply(*s_);
+    addHtml(name, html::table(model, options));
+    if (const int left = model.rowCount() - options.most; left > 0) out += element("p", tr("%n more row(s) omitted.", nullptr, left), QStringLiteral("dim"));
   };
-  add(tr("Delivery report by producer"), ledger, {.first_by = LedgerModel::lost});
+  add(tr("Delivery report by producer"), LedgerModel(), {.first_by = LedgerModel::lost});
+  LostModel lost;
   html::TableOptions elections;
   elections.link = [&](int row) {
     const std::int64_t seq = lost.row(row).election;
     return eventLink(EventSeq{seq}, {}).isEmpty() ? QString() : QStringLiteral("#e%1").arg(seq);
   };
   add(tr("Records acked but lost"), lost, elections);
-  ProcessingModel processing;
-  processing.apply(*s_);
-  add(tr("Delivery report by consumer group"), processing);
-  add(tr("Partitions"), partitions, {.first_by = PartitionModel::state});
+  add(tr("Delivery report by consumer group"), ProcessingModel());
+  add(tr("Partitions"), PartitionModel(), {.first_by = PartitionModel::state});
   addHtml(tr("Replicas"), replicas());
-  add(tr("Brokers"), brokers);
-  add(tr("Topics"), topics);
-  add(tr("Consumer groups"), groups);
-  add(tr("Consumers"), members);
+  add(tr("Brokers"), BrokerModel());
+  add(tr("Topics"), TopicModel());
+  add(tr("Consumer groups"), GroupModel());
+  add(tr("Consumers"), MemberModel());
   return out;
 }
 

@@ -1,31 +1,29 @@
 #include "ui/export/run_report.h"
 
-#include <QApplication>
-
 #include "ui/export/report.h"
 #include "ui/export/saved_run_page.h"
 #include "ui/export/without_window.h"
 #include "ui/language/core_text.h"
-#include "ui/language/language.h"
-#include "ui/shared/style.h"
 #include "ui/shared/write_output.h"
 
 namespace hw::ui {
 
 int runReport(api::Host& host, int& argc, char** argv, const ReportRunOptions& options, std::string* error) {
-  if (!qEnvironmentVariableIsSet("QT_QPA_PLATFORM")) qputenv("QT_QPA_PLATFORM", "offscreen");
-  QApplication app(argc, argv);
+  const auto app = startWithoutWindow(argc, argv, false, options.language);
   QApplication::setApplicationName(QStringLiteral("Highwater"));
   QApplication::setApplicationVersion(QString::fromStdString(options.version));
-  Theme::instance().setMode(ThemeMode::light);
-  Language::instance().choose(QString::fromStdString(options.language));
-  applyStyle(app, {});
   HostBridge bridge(host);
   EventModel events(200000);
   QObject::connect(&bridge, &HostBridge::events, &events, &EventModel::append);
   const auto fail = [error](const std::string& sentence) {
     *error = sentence;
     return 1;
+  };
+  const QString path = QString::fromStdString(options.path), title = QString::fromStdString(options.title);
+  const auto written = [&](const QString& failure) {
+    if (!failure.isEmpty()) return fail(failure.toStdString());
+    *error = Report::tr("Saved %1").arg(path).toStdString();
+    return 0;
   };
   std::shared_ptr<const api::SessionWarning> warning;
   if (!options.session.empty()) {
@@ -34,13 +32,7 @@ int runReport(api::Host& host, int& argc, char** argv, const ReportRunOptions& o
     const std::string wrong = opened->ok ? "" : opened->error.english();
     warning = opened->session_warning;
     if (warning && options.warn) options.warn(*warning);
-    if (!wrong.empty() && warning) {
-      const QString path = QString::fromStdString(options.path);
-      if (const QString failure = writeOutput(path, savedRunPage(*warning, QString::fromStdString(options.title)).toUtf8()); !failure.isEmpty())
-        return fail(failure.toStdString());
-      *error = Report::tr("Saved %1").arg(path).toStdString();
-      return 0;
-    }
+    if (!wrong.empty() && warning) return written(writeOutput(path, savedRunPage(*warning, title).toUtf8()));
     if (!wrong.empty()) return fail(wrong);
     // A session of `verify` opens before its fault, but the report covers the whole run.
     host.go_live();
@@ -52,14 +44,7 @@ int runReport(api::Host& host, int& argc, char** argv, const ReportRunOptions& o
   const auto shown = [&] { return !bridge.current()->brokers.empty() && bridge.current()->time.recorded; };
   if (!waitForCore(bridge, shown)) return fail("the cluster could not be shown in time");
   if (options.at_us >= 0 && !seekAndWait(bridge, Time{options.at_us})) return fail("the moment could not be shown in time");
-  ReportOptions how;
-  how.title = QString::fromStdString(options.title);
-  how.every_event = options.every_event;
-  if (warning) how.note = coreSaid(warning->text);
-  const QString path = QString::fromStdString(options.path);
-  if (const QString failure = writeReport(bridge, events, how, path); !failure.isEmpty()) return fail(failure.toStdString());
-  *error = Report::tr("Saved %1").arg(path).toStdString();
-  return 0;
+  return written(writeReport(bridge, events, {title, warning ? coreSaid(warning->text) : QString(), options.every_event}, path));
 }
 
 }  // namespace hw::ui

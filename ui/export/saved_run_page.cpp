@@ -20,9 +20,8 @@ QString savedRunPage(const api::SessionWarning& warning, const QString& title) {
     for (const SavedRunModel::Table table : SavedRunModel::kTables) {
       SavedRunModel model(run, table);
       model.showBranch(index);
-      int left_out = 0;
       // No other report of this run can be made, so it leaves out nothing.
-      if (model.rowCount() > 0) tables += element("h3", model.title()) + html::table(model, {.most = model.rowCount()}, &left_out);
+      if (model.rowCount() > 0) tables += element("h3", model.title()) + html::table(model, {.most = model.rowCount()});
     }
     body += element("section", tables);
   }

@@ -1,12 +1,24 @@
 #include "ui/export/without_window.h"
 #include "core/api/saved_run.h"
 
-#include <QCoreApplication>
 #include <QDeadlineTimer>
 #include <algorithm>
 #include <chrono>
 
+#include "ui/language/language.h"
+#include "ui/shared/style.h"
+#include "ui/theme/theme.h"
+
 namespace hw::ui {
+
+std::unique_ptr<QApplication> startWithoutWindow(int& argc, char** argv, bool dark, const std::string& language) {
+  if (!qEnvironmentVariableIsSet("QT_QPA_PLATFORM")) qputenv("QT_QPA_PLATFORM", "offscreen");
+  auto app = std::make_unique<QApplication>(argc, argv);
+  Theme::instance().setMode(dark ? ThemeMode::dark : ThemeMode::light);
+  Language::instance().choose(QString::fromStdString(language));
+  applyStyle(*app, {});
+  return app;
+}
 
 bool waitForCore(HostBridge& bridge, const std::function<bool()>& holds) {
   for (const QDeadlineTimer deadline(std::chrono::minutes(2)); !holds(); bridge.poll()) {

@@ -1,12 +1,17 @@
 // Waits for the core in a program that has no event loop of its own. GUI thread.
 #pragma once
 
+#include <QApplication>
 #include <functional>
+#include <memory>
 #include <optional>
 
 #include "ui/bridge/host_bridge.h"
 
 namespace hw::ui {
+
+/// The application of a command that needs no display. An empty language is the desktop's.
+std::unique_ptr<QApplication> startWithoutWindow(int& argc, char** argv, bool dark, const std::string& language);
 
 /// Returns false if it does not hold within two minutes.
 bool waitForCore(HostBridge& bridge, const std::function<bool()>& holds);

@@ -125,12 +125,8 @@ int runWindow(api::Host& host, int& argc, char** argv, const WindowOptions& opti
 }
 
 int runShot(api::Host& host, int& argc, char** argv, const ShotOptions& options, std::string* error) {
-  if (!qEnvironmentVariableIsSet("QT_QPA_PLATFORM")) qputenv("QT_QPA_PLATFORM", "offscreen");
-  QApplication app(argc, argv);
+  const auto app = startWithoutWindow(argc, argv, options.theme == WindowTheme::dark, options.language);
   nameProgram(options.version);
-  Theme::instance().setMode(options.theme == WindowTheme::desktop ? ThemeMode::light : modeOf(options.theme));
-  Language::instance().choose(QString::fromStdString(options.language));
-  applyStyle(app, {});
   MainWindow window(host);
   if (options.large_text) window.presenter().setLargeText(true);
   window.resize(options.width, options.height);

@@ -246,9 +246,8 @@ void Files::saveComparison() {
   const auto table = bridge_.current()->compared;
   if (!table) return;
   const QString path = askSavePath(&window_, tr("Save comparison"), QStringLiteral("compared.html"), tr("HTML files (*.html)"));
-  QString error;
   if (path.isEmpty()) return;
-  if (writeComparePage(*table, path, &error)) emit messageRequested(tr("Saved %1").arg(path));
+  if (const QString error = writeComparePage(*table, path); error.isEmpty()) emit messageRequested(tr("Saved %1").arg(path));
   else showFileError(window_, error);
 }
 
