@@ -27,7 +27,7 @@ TablesView::TablesView(QWidget* parent) : QWidget(parent) {
   split->setStretchFactor(1, 7);
   box->addWidget(split);
   connect(all_, &QPushButton::clicked, this, [this] { only(BrokerId{-1}); });
-  inEveryLanguage(this, [this] { only(only_); });
+  inEveryLanguage(this, [this] { only(partitions_->model()->only()); });
 }
 
 void TablesView::apply(const std::shared_ptr<const api::Snapshot>& snapshot) {
@@ -47,7 +47,6 @@ void TablesView::share(Selected& selected) {
 void TablesView::setShowInternal(bool on) { partitions_->setShowInternal(on); }
 
 void TablesView::only(BrokerId broker) {
-  only_ = broker;
   all_->setVisible(broker.v >= 0);
   setButtonText(all_, tr("Partitions on broker %1: show all").arg(broker.v));
   partitions_->showThoseOn(broker);

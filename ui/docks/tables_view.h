@@ -31,7 +31,6 @@ class TablesView : public QWidget {
   BrokersPanel* brokers_;
   PartitionsPanel* partitions_;
   QPushButton* all_;
-  BrokerId only_{-1};
 };
 
 }  // namespace hw::ui

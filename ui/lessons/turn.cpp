@@ -72,9 +72,7 @@ std::optional<bool> seen(const Command& wanted, BrokerId leader, const api::Snap
             },
             [&](const cmd::ReplicaFreeze& c) {
               const auto p = partitionOf(now, c.partition);
-              if (p)
-                for (const api::ReplicaView& r : p->replicas)
-                  if (r.broker == c.broker) out = r.frozen == c.frozen;
+              if (const api::ReplicaView* r = p ? findReplica(*p, c.broker) : nullptr) out = r->frozen == c.frozen;
             },
             [&](const cmd::TopicCreate& c) {
               for (const auto& t : now.topics)

@@ -9,6 +9,7 @@
 #include <algorithm>
 
 #include "core/api/replay.h"
+#include "core/api/snapshot_lookup.h"
 #include "core/api/source.h"
 #include "core/api/story.h"
 #include "ui/export/shot.h"
@@ -50,9 +51,7 @@ void nameProgram(const std::string& version) {
 Selection selectionOf(const std::string& words, const api::Snapshot& s) {
   const QString text = QString::fromStdString(words).trimmed();
   if (text.startsWith(QLatin1String("broker "))) return Selection::ofBroker(BrokerId{text.mid(7).toInt()});
-  for (const auto& t : s.topics)
-    for (const auto& p : t->partitions)
-      if (p->name == words) return Selection::ofPartition(p->id);
+  if (const auto* p = api::partition_named(s, words)) return Selection::ofPartition(p->id);
   for (const auto& p : s.producers)
     if (p.name == words) return Selection::ofProducer(p.index);
   for (const auto& c : s.consumers)

@@ -244,6 +244,7 @@ KeyValueForm::Row& KeyValueForm::row(const QString& key) {
   fresh.line = 2 * lines_++;
   grid_->addWidget(fresh.key, fresh.line, 0);
   grid_->addWidget(fresh.value, fresh.line, 1);
+  paint(fresh);
   return *rows_.insert(key, fresh);
 }
 
@@ -272,12 +273,10 @@ void KeyValueForm::resizeEvent(QResizeEvent* event) {
 }
 
 void KeyValueForm::set(const QString& key, const QString& value, Tone tone) {
-  const bool fresh = !rows_.contains(key);
   Row& r = row(key);
-  if (fresh) paint(r);
   if (const QString shown = breakable(value); r.value->text() != shown) r.value->setText(shown);
   place(r);
-  if (fresh || r.tone != tone) {
+  if (r.tone != tone) {
     r.tone = tone;
     paint(r);
   }
@@ -290,9 +289,7 @@ void KeyValueForm::set(const QString& key, const QString& value, Tone tone) {
 void KeyValueForm::setOrHide(const QString& key, const QString& value, Tone tone) {
   if (!value.isEmpty()) return set(key, value, tone);
   // Not shown first: that would lay out and paint the whole page anew, each time.
-  const bool fresh = !rows_.contains(key);
   Row& r = row(key);
-  if (fresh) paint(r);
   if (!r.value->text().isEmpty()) r.value->clear();
   r.key->hide();
   r.value->hide();

@@ -43,9 +43,7 @@ ProducerForm::ProducerForm(QWidget* parent) : QWidget(parent) {
   const auto number = [&](const QString& name, int max, int value, const QString& tip) {
     auto* spin = makeSpinBox(0, max, value, this);
     add(name, spin, tip);
-    connect(spin, &QSpinBox::valueChanged, this, [this] {
-      if (!filling_) emit changed();
-    });
+    connect(spin, &QSpinBox::valueChanged, this, &ProducerForm::changed);
     return spin;
   };
   batch_ = number(QStringLiteral("batch.size"), INT_MAX, 16384, tr("Maximum batch size in bytes"));
@@ -63,14 +61,9 @@ ProducerForm::ProducerForm(QWidget* parent) : QWidget(parent) {
   serializer_ = new QComboBox(this);
   serializer_->addItems({QStringLiteral("string"), QStringLiteral("integer"), QStringLiteral("bytes")});
   add(tr("serializer"), serializer_, tr("How keys and values are serialized to bytes"));
-  const auto tell = [this] {
-    if (!filling_) emit changed();
-  };
-  connect(acks_, &QComboBox::currentTextChanged, this, tell);
-  connect(key_, &QComboBox::currentTextChanged, this, tell);
-  connect(serializer_, &QComboBox::currentTextChanged, this, tell);
-  connect(rate_, &QDoubleSpinBox::valueChanged, this, tell);
-  connect(idempotent_, &QCheckBox::toggled, this, tell);
+  for (QComboBox* box : {acks_, key_, serializer_}) connect(box, &QComboBox::currentTextChanged, this, &ProducerForm::changed);
+  connect(rate_, &QDoubleSpinBox::valueChanged, this, &ProducerForm::changed);
+  connect(idempotent_, &QCheckBox::toggled, this, &ProducerForm::changed);
 }
 
 cmd::Settings ProducerForm::values() const {
@@ -96,7 +89,11 @@ cmd::Settings ProducerForm::changes() const {
   return out;
 }
 
-void ProducerForm::fill(const api::ProducerView& p) {
+void ProducerForm::display(const api::ProducerView& p) {
+  // While the person's own values stand in the fields, nothing is put over them.
+  if (!shown_.empty() && !changes().empty()) return;
+  const QSignalBlocker quiet(this);
+  setEnabled(!p.real);
   acks_->setCurrentText(text::acks(p.acks));
   rate_->setValue(p.rate_per_s);
   const auto fit = [](std::int64_t n) { return static_cast<int>(std::clamp<std::int64_t>(n, 0, INT_MAX)); };
@@ -107,15 +104,6 @@ void ProducerForm::fill(const api::ProducerView& p) {
   idempotent_->setChecked(p.idempotent);
   key_->setCurrentText(text::qs(p.key_mode));
   serializer_->setCurrentText(text::qs(p.serializer));
-}
-
-void ProducerForm::display(const api::ProducerView& p) {
-  // While the person's own values stand in the fields, nothing is put over them.
-  if (!shown_.empty() && !changes().empty()) return;
-  filling_ = true;
-  setEnabled(!p.real);
-  fill(p);
-  filling_ = false;
   shown_ = values();
 }
 

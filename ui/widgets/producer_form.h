@@ -30,13 +30,11 @@ class ProducerForm : public QWidget {
 
  private:
   cmd::Settings values() const;
-  void fill(const api::ProducerView& producer);
   QComboBox *acks_, *key_, *serializer_;
   QDoubleSpinBox* rate_;
   QSpinBox *batch_, *linger_, *retries_, *in_flight_;
   QCheckBox* idempotent_;
   cmd::Settings shown_;
-  bool filling_ = false;
 };
 
 }  // namespace hw::ui
