@@ -256,10 +256,7 @@ protocol::OffsetFetchRequest Consumer::committed_request(const std::vector<PartR
 
 awaitable<Error> Consumer::take_share(Partitions share) {
   // Its next owner is to go on where this one ended.
-  if (cooperative() && options_.settings.auto_commit) {
-    const Error committed = co_await commit();
-    note(committed);
-  }
+  if (cooperative()) co_await auto_commit();
   const std::vector<PartRef> fresh = exchange(share);
   if (fresh.empty()) co_return kWell;
   protocol::OffsetFetchRequest request = committed_request(fresh);
@@ -291,10 +288,7 @@ awaitable<Error> Consumer::stay() {
       error = co_await beat();
       beat_at = Clock::now() + milliseconds(s.heartbeat_interval.ms());
     }
-    if (error.code == ErrorCode::REBALANCE_IN_PROGRESS && s.auto_commit) {
-      const Error committed = co_await commit();
-      note(committed);
-    }
+    if (error.code == ErrorCode::REBALANCE_IN_PROGRESS) co_await auto_commit();
     if (!is_well(error)) co_return error;
     // Who shared out sees to it that new partitions are read, too.
     if (!shared_out_.empty() && sizes() != shared_out_) break;
@@ -336,11 +330,14 @@ awaitable<Error> Consumer::commit() {
   co_return kWell;
 }
 
+awaitable<void> Consumer::auto_commit() {
+  if (!options_.settings.auto_commit) co_return;
+  const Error committed = co_await commit();
+  note(committed);
+}
+
 awaitable<void> Consumer::leave() {
-  if (options_.settings.auto_commit) {
-    const Error committed = co_await commit();
-    note(committed);
-  }
+  co_await auto_commit();
   protocol::LeaveGroupRequest request;
   request.group_id = options_.group;
   request.members.emplace_back().member_id = member_;

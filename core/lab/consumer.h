@@ -59,6 +59,8 @@ class Consumer : public std::enable_shared_from_this<Consumer> {
   boost::asio::awaitable<Error> stay();
   boost::asio::awaitable<Error> beat();
   boost::asio::awaitable<Error> commit();
+  /// Commits if enable.auto.commit is on. A failure is only noted.
+  boost::asio::awaitable<void> auto_commit();
   boost::asio::awaitable<void> leave();
 
   boost::asio::awaitable<void> read(PartRef part);

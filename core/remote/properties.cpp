@@ -51,27 +51,6 @@ Result<std::string> read_security_protocol(ClientConfig& config, const std::stri
   return protocol;
 }
 
-Result<ClientProperties> read_client_properties(const std::map<std::string, std::string>& values, const std::string& token_command) {
-  Result<ClientConfig> config = ClientConfig::from(values);
-  if (!config.ok()) return config.error();
-  const std::string bootstrap = config.value().take({"bootstrap.servers", "metadata.broker.list"}).value;
-  const Result<std::string> protocol = read_security_protocol(config.value(), bootstrap, !token_command.empty());
-  if (!protocol.ok()) return protocol.error();
-  auto security = std::make_shared<Security>();
-  if (protocol.value().ends_with("ssl")) {
-    Result<Tls> tls = read_tls_config(config.value());
-    if (!tls.ok()) return tls.error();
-    security->tls = std::move(tls.value());
-  }
-  if (protocol.value().starts_with("sasl")) {
-    Result<Login> login = read_sasl_config(config.value(), token_command);
-    if (!login.ok()) return login.error();
-    security->login = std::move(login.value());
-  }
-  security->warnings = std::move(config.value().warnings);
-  return ClientProperties{bootstrap, std::move(security)};
-}
-
 /// librdkafka's tools know no escapes, so a backslash in one of their settings is doubled before Java's rules apply. PEM values keep
 /// Java's rules, because they need its line breaks.
 std::string with_literal_backslashes(const std::string& text) {
@@ -113,15 +92,34 @@ Text Security::shown() const {
   return tls->check_certificate ? out : Text::of("tls.certificate_not_verified"_msg, out);
 }
 
-Result<ClientProperties> client_properties(const std::map<std::string, std::string>& values) { return read_client_properties(values, {}); }
+Result<ClientProperties> client_properties(const std::map<std::string, std::string>& values, const std::string& token_command) {
+  Result<ClientConfig> config = ClientConfig::from(values);
+  if (!config.ok()) return config.error();
+  const std::string bootstrap = config.value().take({"bootstrap.servers", "metadata.broker.list"}).value;
+  const Result<std::string> protocol = read_security_protocol(config.value(), bootstrap, !token_command.empty());
+  if (!protocol.ok()) return protocol.error();
+  auto security = std::make_shared<Security>();
+  if (protocol.value().ends_with("ssl")) {
+    Result<Tls> tls = read_tls_config(config.value());
+    if (!tls.ok()) return tls.error();
+    security->tls = std::move(tls.value());
+  }
+  if (protocol.value().starts_with("sasl")) {
+    Result<Login> login = read_sasl_config(config.value(), token_command);
+    if (!login.ok()) return login.error();
+    security->login = std::move(login.value());
+  }
+  security->warnings = std::move(config.value().warnings);
+  return ClientProperties{bootstrap, std::move(security)};
+}
 
 Result<ClientProperties> load_client_properties(const std::string& path, const std::string& token_command) {
-  if (path.empty()) return token_command.empty() ? ClientProperties{} : read_client_properties({}, token_command);
+  if (path.empty()) return token_command.empty() ? ClientProperties{} : client_properties({}, token_command);
   const Result<std::string> bytes = read_setting_file({"--config", path});
   if (!bytes.ok()) return bytes.error();
   const Result<std::string> text = decode_text(bytes.value());
   if (!text.ok()) return invalid_config(Text::of("attach.config.file_unreadable"_msg, "--config", path, text.error().text));
-  return read_client_properties(read_properties(text.value()), token_command);
+  return client_properties(read_properties(text.value()), token_command);
 }
 
 }  // namespace hw::remote

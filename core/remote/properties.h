@@ -54,7 +54,7 @@ struct ClientProperties {
 
 /// security.protocol, ssl.* and sasl.* by Kafka's or librdkafka's names. Files that it names are read: PEM and PKCS12, as trust stores and key stores are.
 /// Errors: a sentence that names the setting, also for a security setting that is unknown or not supported (GSSAPI, JKS).
-Result<ClientProperties> client_properties(const std::map<std::string, std::string>& values);
+Result<ClientProperties> client_properties(const std::map<std::string, std::string>& values, const std::string& token_command = {});
 /// `path` may be empty. `token_command` is a shell command that prints an OAUTHBEARER token. It is an argument because a file must never
 /// be able to run a command.
 Result<ClientProperties> load_client_properties(const std::string& path, const std::string& token_command = {});
