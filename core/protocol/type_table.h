@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <memory>
 #include <span>
+#include <string>
 #include <vector>
 
 #include "core/protocol/schema_types.h"
@@ -117,6 +118,35 @@ const T& value_as(const void* value) {
 template <class T>
 T& value_as(void* value) {
   return *static_cast<T*>(value);
+}
+
+/// Calls `f` with the value as its C++ type. Does nothing for a structure, an array or a nullable field.
+template <class F>
+void with_primitive(const TypeInfo& type, void* value, const F& f) {
+  switch (type.kind) {
+    case TypeKind::boolean:
+      return f(value_as<bool>(value));
+    case TypeKind::int8:
+      return f(value_as<std::int8_t>(value));
+    case TypeKind::int16:
+      return f(value_as<std::int16_t>(value));
+    case TypeKind::uint16:
+      return f(value_as<std::uint16_t>(value));
+    case TypeKind::int32:
+      return f(value_as<std::int32_t>(value));
+    case TypeKind::int64:
+      return f(value_as<std::int64_t>(value));
+    case TypeKind::uuid:
+      return f(value_as<Uuid>(value));
+    case TypeKind::string:
+      return f(value_as<std::string>(value));
+    case TypeKind::bytes:
+      return f(value_as<Bytes>(value));
+    case TypeKind::records:
+      return f(value_as<Records>(value));
+    default:
+      return;
+  }
 }
 
 }  // namespace hw::protocol

@@ -6,6 +6,7 @@
 #include "core/base/json.h"
 #include "core/base/strings.h"
 #include "core/protocol/batch_build.h"
+#include "core/protocol/type_table.h"
 #include "core/replay/metadata_sink.h"
 #include "core/replay/readers.h"
 #include "core/replay/text_scan.h"
@@ -22,48 +23,32 @@ constexpr auto kIgnoredTypes = std::to_array<std::string_view>(
      "REMOVE_USER_SCRAM_CREDENTIAL_RECORD", "ZK_MIGRATION_STATE_RECORD", "REGISTER_CONTROLLER_RECORD",
      "UNREGISTER_CONTROLLER_RECORD"});
 
-/// Fills a generated message from Kafka's JSON form of it. Lists of structures, such as endpoints, are not needed and stay empty.
-class JsonFields {
- public:
-  explicit JsonFields(const nlohmann::json& data) : data_(data) {}
-
-  template <class Value>
-  void field(const protocol::FieldSpec& spec, Value& value) {
-    std::string key(spec.name);
-    key[0] = static_cast<char>(key[0] - 'A' + 'a');
-    if (const auto found = data_.find(key); found != data_.end()) read(*found, value);
-  }
-  template <class Value, class Default>
-  void tagged(const protocol::FieldSpec& spec, Value& value, const Default& /*default_value*/) {
-    field(spec, value);
-  }
-
- private:
-  template <class Value>
-  static void read(const nlohmann::json& node, std::optional<Value>& value) {
-    value.reset();
-    if (!node.is_null()) read(node, value.emplace());
-  }
-
-  static void read(const nlohmann::json& node, protocol::Uuid& value) {
+template <class Value>
+void read_primitive(const nlohmann::json& node, Value& value) {
+  // A conversion from a huge floating-point number would be undefined.
+  if (node.is_number_float()) throw std::bad_optional_access();
+  if constexpr (std::is_same_v<Value, protocol::Uuid>)
     value = protocol::Uuid::parse(node.get_ref<const std::string&>()).value();
-  }
-
-  template <class Value>
-  static void read(const nlohmann::json& node, std::vector<Value>& values) {
-    if constexpr (!requires { Value::kType; })
-      for (const nlohmann::json& element : node.get_ref<const nlohmann::json::array_t&>()) read(element, values.emplace_back());
-  }
-
-  template <class Value>
-  static void read(const nlohmann::json& node, Value& value) {
-    // A conversion from a huge floating-point number would be undefined.
-    if (node.is_number_float()) throw std::bad_optional_access();
+  else if constexpr (std::is_integral_v<Value> || std::is_same_v<Value, std::string>)
     node.get_to(value);
-  }
+}
 
-  const nlohmann::json& data_;
-};
+/// Fills a generated message from Kafka's JSON form of it. Lists of structures, such as endpoints, are not needed and stay empty.
+void read_json(const nlohmann::json& node, const protocol::TypeInfo& type, void* value) {
+  for (const protocol::FieldInfo& field : type.fields) {
+    std::string key(field.spec.name);
+    key[0] = static_cast<char>(key[0] - 'A' + 'a');
+    if (const auto found = node.find(key); found != node.end()) read_json(*found, *field.type, field.in(value));
+  }
+  if (type.kind == protocol::TypeKind::nullable) {
+    type.container.clear(value, 0);
+    if (!node.is_null()) read_json(node, *type.element, type.container.append(value));
+  } else if (type.kind == protocol::TypeKind::array && type.element->kind != protocol::TypeKind::structure) {
+    for (const nlohmann::json& element : node.get_ref<const nlohmann::json::array_t&>())
+      read_json(element, *type.element, type.container.append(value));
+  }
+  protocol::with_primitive(type, value, [&node](auto& primitive) { read_primitive(node, primitive); });
+}
 
 class DumpReader {
  public:
@@ -80,8 +65,7 @@ class DumpReader {
   void decode(std::string_view payload) {
     Record record;
     const nlohmann::json parsed = parse_json_or_throw(payload);
-    JsonFields fields(parsed.at("data"));
-    Record::visit(record, fields);
+    read_json(parsed.at("data"), Record::kType, &record);
     sink_.add(record);
   }
 

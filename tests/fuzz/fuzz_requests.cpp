@@ -18,13 +18,12 @@ void send_one(Cluster& cluster, Choices& choices, const protocol::Uuid& topic_id
   request->version = static_cast<std::int16_t>(api.versions.from + choices.byte() % span);
   request->client_id = "fuzz";
   request->connection = 1 + choices.byte() % 3;
-  protocol::with_api(static_cast<std::int16_t>(api.key), [&]<class Request, class Response>() {
-    auto body = std::make_shared<Request>();
-    Plausible(choices, request->version, topic_id).structure(*body);
-    // What cannot be written cannot arrive.
-    protocol::Writer out;
-    if (protocol::encode(*body, request->version, out)) request->body = std::move(body);
-  });
+  const protocol::MessageType& message = protocol::find_api_messages(static_cast<std::int16_t>(api.key))->request;
+  const std::shared_ptr<void> body = message.make();
+  Plausible(choices, request->version, topic_id).structure(*message.type, body.get());
+  // What cannot be written cannot arrive.
+  protocol::Writer out;
+  if (protocol::encode(*message.info, *message.type, body.get(), request->version, out)) request->body = body;
   if (request->body) external::received(cluster.world(), std::move(request));
 }
 

@@ -12,7 +12,6 @@
 #include <vector>
 
 #include "core/protocol/batch_build.h"
-#include "core/protocol/generated/dispatch.h"
 #include "core/protocol/message.h"
 
 namespace hw::fuzz {
@@ -35,25 +34,15 @@ class Choices {
 /// further than one that guesses.
 class Learned {
  public:
-  template <class Response>
-  void take(const Response& response, std::int16_t version) {
-    Reader reader{*this, version};
-    Response::visit(response, reader);
+  void take(const protocol::TypeInfo& type, const void* response, std::int16_t version) {
+    for (const protocol::FieldInfo& field : type.fields) {
+      if (field.spec.versions.has(version)) note(field.spec.name, *field.type, field.in(response), version);
+    }
   }
   const std::string* text(const char* field) const { return find(texts_, field); }
   const std::int64_t* number(const char* field) const { return find(numbers_, field); }
 
  private:
-  struct Reader {
-    Learned& to;
-    std::int16_t version;
-    template <class T>
-    void field(const protocol::FieldSpec& spec, const T& value) {
-      if (spec.versions.has(version)) to.note(spec.name, value, *this);
-    }
-    template <class T, class D>
-    void tagged(const protocol::FieldSpec& spec, const T& value, const D&) { field(spec, value); }
-  };
   // The same thing has more than one name.
   static std::string_view plain(std::string_view field) {
     if (field == "GenerationIdOrMemberEpoch") return "GenerationId";
@@ -64,31 +53,27 @@ class Learned {
     auto it = all.find(plain(field));
     return it == all.end() ? nullptr : &it->second;
   }
-  void note(std::string_view field, const std::string& value, Reader&) {
+  void note(std::string_view field, const std::string& value) {
     if (field == "MemberId" && !value.empty()) texts_[std::string(field)] = value;
   }
   template <std::integral I>
-  void note(std::string_view field, I value, Reader&) {
+  void note(std::string_view field, I value) {
     static const std::set<std::string_view> kWanted = {"GenerationId", "MemberEpoch", "ProducerId", "ProducerEpoch", "SessionId"};
     const auto number = static_cast<std::int64_t>(value);
     if (!kWanted.contains(field) || number < 0) return;
     numbers_[std::string(field)] = number;
     if (field == "MemberEpoch") numbers_["GenerationId"] = number;
   }
-  template <class T>
-    requires requires { T::kType; }
-  void note(std::string_view, const T& value, Reader& reader) { T::visit(value, reader); }
-  template <class T>
-  void note(std::string_view field, const std::vector<T>& values, Reader& reader) {
-    if (!values.empty()) note(field, values.back(), reader);
+  void note(std::string_view field, const protocol::TypeInfo& type, const void* value, std::int16_t version) {
+    if (type.kind == protocol::TypeKind::structure) return take(type, value, version);
+    if (type.element != nullptr) {
+      if (const protocol::Elements all = type.container.elements(value); all.count > 0) note(field, *type.element, all[all.count - 1], version);
+      return;
+    }
+    protocol::with_primitive(type, const_cast<void*>(value), [&]<class T>(const T& primitive) {
+      if constexpr (std::integral<T> || std::same_as<T, std::string>) note(field, primitive);
+    });
   }
-  template <class T>
-  void note(std::string_view field, const std::optional<T>& value, Reader& reader) {
-    if (value) note(field, *value, reader);
-  }
-  template <class T>
-    requires(!requires { T::kType; } && !std::integral<T>)
-  void note(std::string_view, const T&, Reader&) {}
 
   std::map<std::string, std::string, std::less<>> texts_;
   std::map<std::string, std::int64_t, std::less<>> numbers_;
@@ -99,16 +84,12 @@ class Plausible {
   Plausible(Choices& choices, std::int16_t version, const protocol::Uuid& topic_id, const Learned* learned = nullptr)
       : choices_(choices), version_(version), topic_id_(topic_id), learned_(learned) {}
 
-  template <class T>
-  void field(const protocol::FieldSpec& spec, T& value) {
-    if (spec.versions.has(version_)) fill(spec, value);
+  void structure(const protocol::TypeInfo& type, void* value) {
+    for (const protocol::FieldInfo& field : type.fields) {
+      if (field.is_tagged() && choices_.byte() % 4 != 0) continue;
+      if (field.spec.versions.has(version_)) fill(field.spec, *field.type, field.in(value));
+    }
   }
-  template <class T, class D>
-  void tagged(const protocol::FieldSpec& spec, T& value, const D&) {
-    if (choices_.byte() % 4 == 0) field(spec, value);
-  }
-  template <class S>
-  void structure(S& value) { S::visit(value, *this); }
 
  private:
   template <std::integral I>
@@ -154,20 +135,13 @@ class Plausible {
     value = choices_.byte() % 3 == 0 ? protocol::Uuid{} : topic_id_;
     if (choices_.byte() % 5 == 0) value.bytes[0] ^= 1;
   }
-  template <class T>
-  void fill(const protocol::FieldSpec& spec, std::vector<T>& value) {
-    value.clear();
-    for (std::size_t n = choices_.byte() % 4; n > 0; --n) fill(spec, value.emplace_back());
-  }
-  template <class T>
-    requires requires { T::kType; }
-  void fill(const protocol::FieldSpec&, T& value) { structure(value); }
-  template <class T>
-  void fill(const protocol::FieldSpec& spec, std::optional<T>& value) {
-    value.reset();
-    if (choices_.byte() % 4 == 0 && spec.null.has(version_)) return;
-    value = T{};  // not emplace(): see Decoder::read
-    fill(spec, *value);
+  void fill(const protocol::FieldSpec& spec, const protocol::TypeInfo& type, void* value) {
+    if (type.kind == protocol::TypeKind::structure) return structure(type, value);
+    if (type.element == nullptr) return protocol::with_primitive(type, value, [&](auto& primitive) { fill(spec, primitive); });
+    std::size_t count = choices_.byte() % 4;
+    if (type.kind == protocol::TypeKind::nullable) count = count == 0 && spec.null.has(version_) ? 0 : 1;
+    type.container.clear(value, count);
+    for (; count > 0; --count) fill(spec, *type.element, type.container.append(value));
   }
 
   Choices& choices_;

@@ -24,21 +24,12 @@ class Filler {
   Filler(Kind kind, std::int16_t version, bool tags, Random& random)
       : kind_(kind), version_(version), tags_(tags), random_(random) {}
 
-  template <class T>
-  void field(const FieldSpec& spec, T& value) {
-    if (spec.versions.has(version_)) fill(spec, value);
-  }
-  template <class T, class D>
-  void tagged(const FieldSpec& spec, T& value, const D&) {
-    field(spec, value);
-  }
-  template <class S>
-  void structure(S& value) {
-    S::visit(value, *this);
-    if constexpr (requires { value.unknown_tags; }) {
-      // Numbers that no schema uses, one of them with a tag of two bytes.
-      if (tags_) value.unknown_tags = {{98, "unknown"}, {7000, std::string("\0\xff", 2)}};
+  void structure(const TypeInfo& type, void* value) {
+    for (const FieldInfo& field : type.fields) {
+      if (field.spec.versions.has(version_)) fill(field.spec, *field.type, field.in(value));
     }
+    // Numbers that no schema uses, one of them with a tag of two bytes.
+    if (auto* unknown = type.unknown_tags_in(value); unknown != nullptr && tags_) *unknown = {{98, "unknown"}, {7000, std::string("\0\xff", 2)}};
   }
 
  private:
@@ -83,30 +74,23 @@ class Filler {
   void fill(const FieldSpec& spec, Uuid& value) {
     for (std::uint8_t& byte : value.bytes) fill(spec, byte);
   }
-  template <class T>
-  void fill(const FieldSpec& spec, std::vector<T>& value) {
-    value.clear();
+  void fill_array(const FieldSpec& spec, const TypeInfo& type, void* value) {
     std::size_t size = 2;
     if (kind_ == Kind::empty || kind_ == Kind::least) size = 0;
-    if (kind_ == Kind::most) size = std::is_arithmetic_v<T> ? 300 : depth_ == 0 ? 3 : 2;
+    if (kind_ == Kind::most) size = type.element->kind < TypeKind::uuid ? 300 : depth_ == 0 ? 3 : 2;
     if (kind_ == Kind::random) size = random_.below(4);
+    type.container.clear(value, size);
     ++depth_;
-    for (std::size_t i = 0; i < size; ++i) fill(spec, value.emplace_back());
+    for (std::size_t i = 0; i < size; ++i) fill(spec, *type.element, type.container.append(value));
     --depth_;
   }
-  template <class T>
-    requires requires { T::kType; }
-  void fill(const FieldSpec&, T& value) {
-    structure(value);
-  }
-  template <class T>
-  void fill(const FieldSpec& spec, std::optional<T>& value) {
+  void fill(const FieldSpec& spec, const TypeInfo& type, void* value) {
+    if (type.kind == TypeKind::structure) return structure(type, value);
+    if (type.kind == TypeKind::array) return fill_array(spec, type, value);
+    if (type.kind != TypeKind::nullable) return with_primitive(type, value, [&](auto& primitive) { fill(spec, primitive); });
     const bool null = kind_ == Kind::null || (kind_ == Kind::random && random_.chance(0.3));
-    if (null && spec.null.has(version_)) {
-      value.reset();
-    } else {
-      fill(spec, value.emplace(std::decay_t<decltype(*value)>{}));
-    }
+    type.container.clear(value, 0);
+    if (!null || !spec.null.has(version_)) fill(spec, *type.element, type.container.append(value));
   }
 
   Kind kind_;
@@ -121,7 +105,7 @@ class Filler {
 template <class M>
 M sample(Kind kind, std::int16_t version, bool tags, Random& random) {
   auto message = std::make_unique<M>();
-  Filler{kind, version, tags && M::kMessage.is_flexible(version), random}.structure(*message);
+  Filler{kind, version, tags && M::kMessage.is_flexible(version), random}.structure(M::kType, message.get());
   return std::move(*message);
 }
 
@@ -131,20 +115,17 @@ struct AnyMessage {
   const TypeInfo* type;
   void* (*create)();
   void (*destroy)(void* message);
-  void (*fill)(void* message, Filler& filler);
   bool (*equal)(const void* a, const void* b);
 
   template <class M>
   static AnyMessage of() {
     return {&M::kMessage, &M::kType, []() -> void* { return new M; }, [](void* message) { delete static_cast<M*>(message); },
-            [](void* message, Filler& filler) { filler.structure(value_as<M>(message)); },
             [](const void* a, const void* b) { return value_as<M>(a) == value_as<M>(b); }};
   }
 
   std::shared_ptr<void> sample(Kind kind, std::int16_t version, bool tags, Random& random) const {
     std::shared_ptr<void> message(create(), destroy);
-    Filler filler{kind, version, tags && info->is_flexible(version), random};
-    fill(message.get(), filler);
+    Filler{kind, version, tags && info->is_flexible(version), random}.structure(*type, message.get());
     return message;
   }
   Result<std::shared_ptr<void>> decode(std::string_view bytes, std::int16_t version) const {

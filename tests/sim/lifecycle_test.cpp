@@ -143,9 +143,8 @@ class Life {
     if (answer.body == nullptr) return;
     const auto frame = wire::write_frame(answer);
     HW_CHECK(frame.ok(), "every answer can be written in the version asked: " + frame.error().text);
-    protocol::with_api(static_cast<std::int16_t>(answer.request->api), [&]<class Request, class Response>() {
-      it->second.learned.take(answer.as<Response>(), answer.request->version);
-    });
+    const protocol::MessageType& response = protocol::find_api_messages(static_cast<std::int16_t>(answer.request->api))->response;
+    it->second.learned.take(*response.type, answer.body.get(), answer.request->version);
   }
 
   void open() {
@@ -187,11 +186,10 @@ class Life {
     request.correlation_id = static_cast<std::int32_t>(++requests_);
     const Topic* topic = world().meta.find("t");
     const protocol::Uuid topic_id = topic == nullptr ? protocol::Uuid{} : protocol::Uuid::parse(topic->id).value_or(protocol::Uuid{});
-    protocol::with_api(static_cast<std::int16_t>(api.key), [&, &learned = client.learned]<class Request, class Response>() {
-      auto body = std::make_shared<Request>();
-      Plausible(choices, request.version, topic_id, &learned).structure(*body);
-      request.body = std::move(body);
-    });
+    const protocol::MessageType& message = protocol::find_api_messages(static_cast<std::int16_t>(api.key))->request;
+    const std::shared_ptr<void> body = message.make();
+    Plausible(choices, request.version, topic_id, &client.learned).structure(*message.type, body.get());
+    request.body = body;
     // As bytes and back: what cannot be written cannot arrive.
     const auto written = wire::write_frame(request);
     if (!written) return;

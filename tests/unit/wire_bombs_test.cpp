@@ -25,12 +25,11 @@ class Long {
   Long(std::int16_t version, int depth, std::size_t size, Names names, const Uuid& topic_id)
       : version_(version), depth_(depth), size_(size), names_(names), topic_id_(topic_id) {}
 
-  template <class T>
-  void field(const FieldSpec& spec, T& value) {
-    if (spec.versions.has(version_)) fill(spec, value);
+  void structure(const TypeInfo& type, void* value) {
+    for (const FieldInfo& field : type.fields) {
+      if (!field.is_tagged() && field.spec.versions.has(version_)) fill(field.spec, *field.type, field.in(value));
+    }
   }
-  template <class T, class D>
-  void tagged(const FieldSpec&, T&, const D&) {}
   bool reached() const { return reached_; }
 
  private:
@@ -56,35 +55,27 @@ class Long {
     if (names_ == Names::same) return;
     for (std::size_t i = 0; i < 4; ++i) value.bytes[i] = static_cast<std::uint8_t>(at_ >> (8 * i));
   }
-  template <class T>
-  void fill(const FieldSpec& spec, std::vector<T>& value) {
+  void fill_array(const FieldSpec& spec, const TypeInfo& type, void* value) {
     const bool is_long = level_ == depth_;
     reached_ = reached_ || is_long;
     ++level_;
-    value.clear();
-    value.reserve(is_long ? size_ : 1);
+    type.container.clear(value, is_long ? size_ : 1);
     for (std::size_t i = 0; i < (is_long ? size_ : 1); ++i) {
       if (is_long) at_ = i;
-      if constexpr (requires { T::kType; })
-        T::visit(value.emplace_back(), *this);
-      else
-        fill(spec, value.emplace_back());
+      fill(spec, *type.element, type.container.append(value));
     }
     --level_;
   }
-  template <class T>
-    requires requires { T::kType; }
-  void fill(const FieldSpec&, T& value) {
-    T::visit(value, *this);
-  }
-  template <class T>
-  void fill(const FieldSpec& spec, std::optional<T>& value) {
+  void fill(const FieldSpec& spec, const TypeInfo& type, void* value) {
+    if (type.kind == TypeKind::structure) return structure(type, value);
+    if (type.kind == TypeKind::array) return fill_array(spec, type, value);
+    if (type.kind != TypeKind::nullable) return with_primitive(type, value, [&](auto& primitive) { fill(spec, primitive); });
     // An instance's or a cursor's name would change what the request is.
-    const bool is_list = requires(T& it) { it.emplace_back(); } || std::same_as<T, Records>;
-    value.reset();
+    const bool is_list = type.element->kind == TypeKind::array || type.element->kind == TypeKind::records;
+    type.container.clear(value, 0);
     if (!is_list && spec.null.has(version_)) return;
-    value = T{};
-    if (is_list) fill(spec, *value);
+    void* present = type.container.append(value);
+    if (is_list) fill(spec, *type.element, present);
   }
 
   std::int16_t version_;
@@ -179,7 +170,7 @@ void send_all(int depth, Long::Names names, std::size_t partitions = 10) {
       for (const std::size_t tenth : {10, 1}) {
         Long fill(api.versions.to, depth, kMany / tenth, names, topic_id);
         Request body;
-        Request::visit(body, fill);
+        fill.structure(Request::kType, &body);
         if (!fill.reached()) return;
         costs[tenth == 1] = cost_of(cluster, std::move(body), api.versions.to);
       }

@@ -24,15 +24,6 @@ struct DescribeAclsRequest {
   static constexpr MessageInfo kMessage{"DescribeAcls request", 29, {1, 3}, 2};
   static const TypeInfo kType;
   bool operator==(const DescribeAclsRequest&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"ResourceTypeFilter", {0}}, s.resource_type_filter);
-    v.field({"ResourceNameFilter", {0}, {0}}, s.resource_name_filter);
-    v.field({"PatternTypeFilter", {1}}, s.pattern_type_filter);
-    v.field({"PrincipalFilter", {0}, {0}}, s.principal_filter);
-    v.field({"HostFilter", {0}, {0}}, s.host_filter);
-    v.field({"Operation", {0}}, s.operation);
-    v.field({"PermissionType", {0}}, s.permission_type);
-  }
 };
 
 struct DescribeAclsResponse {
@@ -45,12 +36,6 @@ struct DescribeAclsResponse {
       std::vector<UnknownTag> unknown_tags;
       static const TypeInfo kType;
       bool operator==(const Acl&) const = default;
-      template <class S, class V> static void visit(S& s, V& v) {
-        v.field({"Principal", {0}}, s.principal);
-        v.field({"Host", {0}}, s.host);
-        v.field({"Operation", {0}}, s.operation);
-        v.field({"PermissionType", {0}}, s.permission_type);
-      }
     };
     std::int8_t resource_type = 0;
     std::string resource_name;
@@ -59,12 +44,6 @@ struct DescribeAclsResponse {
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const Resource&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"ResourceType", {0}}, s.resource_type);
-      v.field({"ResourceName", {0}}, s.resource_name);
-      v.field({"PatternType", {1}}, s.pattern_type);
-      v.field({"Acls", {0}}, s.acls);
-    }
   };
   std::int32_t throttle_time_ms = 0;
   std::int16_t error_code = 0;
@@ -74,12 +53,6 @@ struct DescribeAclsResponse {
   static constexpr MessageInfo kMessage{"DescribeAcls response", 29, {1, 3}, 2};
   static const TypeInfo kType;
   bool operator==(const DescribeAclsResponse&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"ThrottleTimeMs", {0}}, s.throttle_time_ms);
-    v.field({"ErrorCode", {0}}, s.error_code);
-    v.field({"ErrorMessage", {0}, {0}}, s.error_message);
-    v.field({"Resources", {0}}, s.resources);
-  }
 };
 
 struct CreateAclsRequest {
@@ -94,24 +67,12 @@ struct CreateAclsRequest {
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const Creation&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"ResourceType", {0}}, s.resource_type);
-      v.field({"ResourceName", {0}}, s.resource_name);
-      v.field({"ResourcePatternType", {1}}, s.resource_pattern_type);
-      v.field({"Principal", {0}}, s.principal);
-      v.field({"Host", {0}}, s.host);
-      v.field({"Operation", {0}}, s.operation);
-      v.field({"PermissionType", {0}}, s.permission_type);
-    }
   };
   std::vector<Creation> creations;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"CreateAcls request", 30, {1, 3}, 2};
   static const TypeInfo kType;
   bool operator==(const CreateAclsRequest&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"Creations", {0}}, s.creations);
-  }
 };
 
 struct CreateAclsResponse {
@@ -121,10 +82,6 @@ struct CreateAclsResponse {
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const Result&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"ErrorCode", {0}}, s.error_code);
-      v.field({"ErrorMessage", {0}, {0}}, s.error_message);
-    }
   };
   std::int32_t throttle_time_ms = 0;
   std::vector<Result> results;
@@ -132,10 +89,6 @@ struct CreateAclsResponse {
   static constexpr MessageInfo kMessage{"CreateAcls response", 30, {1, 3}, 2};
   static const TypeInfo kType;
   bool operator==(const CreateAclsResponse&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"ThrottleTimeMs", {0}}, s.throttle_time_ms);
-    v.field({"Results", {0}}, s.results);
-  }
 };
 
 struct DeleteAclsRequest {
@@ -150,24 +103,12 @@ struct DeleteAclsRequest {
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const Filter&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"ResourceTypeFilter", {0}}, s.resource_type_filter);
-      v.field({"ResourceNameFilter", {0}, {0}}, s.resource_name_filter);
-      v.field({"PatternTypeFilter", {1}}, s.pattern_type_filter);
-      v.field({"PrincipalFilter", {0}, {0}}, s.principal_filter);
-      v.field({"HostFilter", {0}, {0}}, s.host_filter);
-      v.field({"Operation", {0}}, s.operation);
-      v.field({"PermissionType", {0}}, s.permission_type);
-    }
   };
   std::vector<Filter> filters;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"DeleteAcls request", 31, {1, 3}, 2};
   static const TypeInfo kType;
   bool operator==(const DeleteAclsRequest&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"Filters", {0}}, s.filters);
-  }
 };
 
 struct DeleteAclsResponse {
@@ -185,17 +126,6 @@ struct DeleteAclsResponse {
       std::vector<UnknownTag> unknown_tags;
       static const TypeInfo kType;
       bool operator==(const MatchingAcl&) const = default;
-      template <class S, class V> static void visit(S& s, V& v) {
-        v.field({"ErrorCode", {0}}, s.error_code);
-        v.field({"ErrorMessage", {0}, {0}}, s.error_message);
-        v.field({"ResourceType", {0}}, s.resource_type);
-        v.field({"ResourceName", {0}}, s.resource_name);
-        v.field({"PatternType", {1}}, s.pattern_type);
-        v.field({"Principal", {0}}, s.principal);
-        v.field({"Host", {0}}, s.host);
-        v.field({"Operation", {0}}, s.operation);
-        v.field({"PermissionType", {0}}, s.permission_type);
-      }
     };
     std::int16_t error_code = 0;
     std::optional<std::string> error_message{std::in_place};
@@ -203,11 +133,6 @@ struct DeleteAclsResponse {
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const FilterResult&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"ErrorCode", {0}}, s.error_code);
-      v.field({"ErrorMessage", {0}, {0}}, s.error_message);
-      v.field({"MatchingAcls", {0}}, s.matching_acls);
-    }
   };
   std::int32_t throttle_time_ms = 0;
   std::vector<FilterResult> filter_results;
@@ -215,10 +140,6 @@ struct DeleteAclsResponse {
   static constexpr MessageInfo kMessage{"DeleteAcls response", 31, {1, 3}, 2};
   static const TypeInfo kType;
   bool operator==(const DeleteAclsResponse&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"ThrottleTimeMs", {0}}, s.throttle_time_ms);
-    v.field({"FilterResults", {0}}, s.filter_results);
-  }
 };
 
 struct SaslHandshakeRequest {
@@ -226,9 +147,6 @@ struct SaslHandshakeRequest {
   static constexpr MessageInfo kMessage{"SaslHandshake request", 17, {0, 1}, kLastVersion};
   static const TypeInfo kType;
   bool operator==(const SaslHandshakeRequest&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"Mechanism", {0}}, s.mechanism);
-  }
 };
 
 struct SaslHandshakeResponse {
@@ -237,10 +155,6 @@ struct SaslHandshakeResponse {
   static constexpr MessageInfo kMessage{"SaslHandshake response", 17, {0, 1}, kLastVersion};
   static const TypeInfo kType;
   bool operator==(const SaslHandshakeResponse&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"ErrorCode", {0}}, s.error_code);
-    v.field({"Mechanisms", {0}}, s.mechanisms);
-  }
 };
 
 struct SaslAuthenticateRequest {
@@ -249,9 +163,6 @@ struct SaslAuthenticateRequest {
   static constexpr MessageInfo kMessage{"SaslAuthenticate request", 36, {0, 2}, 2};
   static const TypeInfo kType;
   bool operator==(const SaslAuthenticateRequest&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"AuthBytes", {0}}, s.auth_bytes);
-  }
 };
 
 struct SaslAuthenticateResponse {
@@ -263,12 +174,6 @@ struct SaslAuthenticateResponse {
   static constexpr MessageInfo kMessage{"SaslAuthenticate response", 36, {0, 2}, 2};
   static const TypeInfo kType;
   bool operator==(const SaslAuthenticateResponse&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"ErrorCode", {0}}, s.error_code);
-    v.field({"ErrorMessage", {0}, {0}}, s.error_message);
-    v.field({"AuthBytes", {0}}, s.auth_bytes);
-    v.field({"SessionLifetimeMs", {1}}, s.session_lifetime_ms);
-  }
 };
 
 }  // namespace hw::protocol

@@ -19,10 +19,6 @@ struct MetadataRequest {
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"TopicId", {10}}, s.topic_id);
-      v.field({"Name", {0}, {10}}, s.name);
-    }
   };
   std::optional<std::vector<Topic>> topics{std::in_place};
   bool allow_auto_topic_creation = true;
@@ -32,12 +28,6 @@ struct MetadataRequest {
   static constexpr MessageInfo kMessage{"Metadata request", 3, {0, 13}, 9};
   static const TypeInfo kType;
   bool operator==(const MetadataRequest&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"Topics", {0}, {1}}, s.topics);
-    v.field({"AllowAutoTopicCreation", {4}}, s.allow_auto_topic_creation);
-    v.field({"IncludeClusterAuthorizedOperations", {8, 10}}, s.include_cluster_authorized_operations);
-    v.field({"IncludeTopicAuthorizedOperations", {8}}, s.include_topic_authorized_operations);
-  }
 };
 
 struct MetadataResponse {
@@ -49,12 +39,6 @@ struct MetadataResponse {
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const Broker&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"NodeId", {0}}, s.node_id);
-      v.field({"Host", {0}}, s.host);
-      v.field({"Port", {0}}, s.port);
-      v.field({"Rack", {1}, {1}}, s.rack);
-    }
   };
   struct Topic {
     struct Partition {
@@ -68,15 +52,6 @@ struct MetadataResponse {
       std::vector<UnknownTag> unknown_tags;
       static const TypeInfo kType;
       bool operator==(const Partition&) const = default;
-      template <class S, class V> static void visit(S& s, V& v) {
-        v.field({"ErrorCode", {0}}, s.error_code);
-        v.field({"PartitionIndex", {0}}, s.partition_index);
-        v.field({"LeaderId", {0}}, s.leader_id);
-        v.field({"LeaderEpoch", {7}}, s.leader_epoch);
-        v.field({"ReplicaNodes", {0}}, s.replica_nodes);
-        v.field({"IsrNodes", {0}}, s.isr_nodes);
-        v.field({"OfflineReplicas", {5}}, s.offline_replicas);
-      }
     };
     std::int16_t error_code = 0;
     std::optional<std::string> name{std::in_place};
@@ -87,14 +62,6 @@ struct MetadataResponse {
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"ErrorCode", {0}}, s.error_code);
-      v.field({"Name", {0}, {12}}, s.name);
-      v.field({"TopicId", {10}}, s.topic_id);
-      v.field({"IsInternal", {1}}, s.is_internal);
-      v.field({"Partitions", {0}}, s.partitions);
-      v.field({"TopicAuthorizedOperations", {8}}, s.topic_authorized_operations);
-    }
   };
   std::int32_t throttle_time_ms = 0;
   std::vector<Broker> brokers;
@@ -107,15 +74,6 @@ struct MetadataResponse {
   static constexpr MessageInfo kMessage{"Metadata response", 3, {0, 13}, 9};
   static const TypeInfo kType;
   bool operator==(const MetadataResponse&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"ThrottleTimeMs", {3}}, s.throttle_time_ms);
-    v.field({"Brokers", {0}}, s.brokers);
-    v.field({"ClusterId", {2}, {2}}, s.cluster_id);
-    v.field({"ControllerId", {1}}, s.controller_id);
-    v.field({"Topics", {0}}, s.topics);
-    v.field({"ClusterAuthorizedOperations", {8, 10}}, s.cluster_authorized_operations);
-    v.field({"ErrorCode", {13}}, s.error_code);
-  }
 };
 
 // The answer has response header v0 in every version: a client cannot know yet what the broker speaks.
@@ -128,12 +86,6 @@ struct ApiVersionsRequest {
   static constexpr MessageInfo kMessage{"ApiVersions request", 18, {0, 5}, 3};
   static const TypeInfo kType;
   bool operator==(const ApiVersionsRequest&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"ClientSoftwareName", {3}}, s.client_software_name);
-    v.field({"ClientSoftwareVersion", {3}}, s.client_software_version);
-    v.field({"ClusterId", {5}, {5}}, s.cluster_id);
-    v.field({"NodeId", {5}}, s.node_id);
-  }
 };
 
 struct ApiVersionsResponse {
@@ -144,11 +96,6 @@ struct ApiVersionsResponse {
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const ApiVersion&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"ApiKey", {0}}, s.api_key);
-      v.field({"MinVersion", {0}}, s.min_version);
-      v.field({"MaxVersion", {0}}, s.max_version);
-    }
   };
   struct SupportedFeature {
     std::string name;
@@ -157,11 +104,6 @@ struct ApiVersionsResponse {
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const SupportedFeature&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"Name", {3}}, s.name);
-      v.field({"MinVersion", {3}}, s.min_version);
-      v.field({"MaxVersion", {3}}, s.max_version);
-    }
   };
   struct FinalizedFeature {
     std::string name;
@@ -170,11 +112,6 @@ struct ApiVersionsResponse {
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const FinalizedFeature&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"Name", {3}}, s.name);
-      v.field({"MaxVersionLevel", {3}}, s.max_version_level);
-      v.field({"MinVersionLevel", {3}}, s.min_version_level);
-    }
   };
   std::int16_t error_code = 0;
   std::vector<ApiVersion> api_keys;
@@ -187,15 +124,6 @@ struct ApiVersionsResponse {
   static constexpr MessageInfo kMessage{"ApiVersions response", 18, {0, 5}, 3};
   static const TypeInfo kType;
   bool operator==(const ApiVersionsResponse&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"ErrorCode", {0}}, s.error_code);
-    v.field({"ApiKeys", {0}}, s.api_keys);
-    v.field({"ThrottleTimeMs", {1}}, s.throttle_time_ms);
-    v.tagged({"SupportedFeatures", {3}, kNeverNull, 0}, s.supported_features, std::vector<SupportedFeature>{});
-    v.tagged({"FinalizedFeaturesEpoch", {3}, kNeverNull, 1}, s.finalized_features_epoch, std::int64_t{-1});
-    v.tagged({"FinalizedFeatures", {3}, kNeverNull, 2}, s.finalized_features, std::vector<FinalizedFeature>{});
-    v.tagged({"ZkMigrationReady", {3}, kNeverNull, 3}, s.zk_migration_ready, bool{false});
-  }
 };
 
 struct DescribeClusterRequest {
@@ -206,11 +134,6 @@ struct DescribeClusterRequest {
   static constexpr MessageInfo kMessage{"DescribeCluster request", 60, {0, 2}, 0};
   static const TypeInfo kType;
   bool operator==(const DescribeClusterRequest&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"IncludeClusterAuthorizedOperations", {0}}, s.include_cluster_authorized_operations);
-    v.field({"EndpointType", {1}}, s.endpoint_type);
-    v.field({"IncludeFencedBrokers", {2}}, s.include_fenced_brokers);
-  }
 };
 
 struct DescribeClusterResponse {
@@ -223,13 +146,6 @@ struct DescribeClusterResponse {
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const Broker&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"BrokerId", {0}}, s.broker_id);
-      v.field({"Host", {0}}, s.host);
-      v.field({"Port", {0}}, s.port);
-      v.field({"Rack", {0}, {0}}, s.rack);
-      v.field({"IsFenced", {2}}, s.is_fenced);
-    }
   };
   std::int32_t throttle_time_ms = 0;
   std::int16_t error_code = 0;
@@ -243,16 +159,6 @@ struct DescribeClusterResponse {
   static constexpr MessageInfo kMessage{"DescribeCluster response", 60, {0, 2}, 0};
   static const TypeInfo kType;
   bool operator==(const DescribeClusterResponse&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"ThrottleTimeMs", {0}}, s.throttle_time_ms);
-    v.field({"ErrorCode", {0}}, s.error_code);
-    v.field({"ErrorMessage", {0}, {0}}, s.error_message);
-    v.field({"EndpointType", {1}}, s.endpoint_type);
-    v.field({"ClusterId", {0}}, s.cluster_id);
-    v.field({"ControllerId", {0}}, s.controller_id);
-    v.field({"Brokers", {0}}, s.brokers);
-    v.field({"ClusterAuthorizedOperations", {0}}, s.cluster_authorized_operations);
-  }
 };
 
 }  // namespace hw::protocol

@@ -20,11 +20,6 @@ struct DescribeConfigsRequest {
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const Resource&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"ResourceType", {0}}, s.resource_type);
-      v.field({"ResourceName", {0}}, s.resource_name);
-      v.field({"ConfigurationKeys", {0}, {0}}, s.configuration_keys);
-    }
   };
   std::vector<Resource> resources;
   bool include_synonyms = false;
@@ -33,11 +28,6 @@ struct DescribeConfigsRequest {
   static constexpr MessageInfo kMessage{"DescribeConfigs request", 32, {1, 4}, 4};
   static const TypeInfo kType;
   bool operator==(const DescribeConfigsRequest&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"Resources", {0}}, s.resources);
-    v.field({"IncludeSynonyms", {1}}, s.include_synonyms);
-    v.field({"IncludeDocumentation", {3}}, s.include_documentation);
-  }
 };
 
 struct DescribeConfigsResponse {
@@ -50,11 +40,6 @@ struct DescribeConfigsResponse {
         std::vector<UnknownTag> unknown_tags;
         static const TypeInfo kType;
         bool operator==(const Synonym&) const = default;
-        template <class S, class V> static void visit(S& s, V& v) {
-          v.field({"Name", {1}}, s.name);
-          v.field({"Value", {1}, {0}}, s.value);
-          v.field({"Source", {1}}, s.source);
-        }
       };
       std::string name;
       std::optional<std::string> value{std::in_place};
@@ -67,16 +52,6 @@ struct DescribeConfigsResponse {
       std::vector<UnknownTag> unknown_tags;
       static const TypeInfo kType;
       bool operator==(const Config&) const = default;
-      template <class S, class V> static void visit(S& s, V& v) {
-        v.field({"Name", {0}}, s.name);
-        v.field({"Value", {0}, {0}}, s.value);
-        v.field({"ReadOnly", {0}}, s.read_only);
-        v.field({"ConfigSource", {1}}, s.config_source);
-        v.field({"IsSensitive", {0}}, s.is_sensitive);
-        v.field({"Synonyms", {1}}, s.synonyms);
-        v.field({"ConfigType", {3}}, s.config_type);
-        v.field({"Documentation", {3}, {0}}, s.documentation);
-      }
     };
     std::int16_t error_code = 0;
     std::optional<std::string> error_message{std::in_place};
@@ -86,13 +61,6 @@ struct DescribeConfigsResponse {
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const Resource&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"ErrorCode", {0}}, s.error_code);
-      v.field({"ErrorMessage", {0}, {0}}, s.error_message);
-      v.field({"ResourceType", {0}}, s.resource_type);
-      v.field({"ResourceName", {0}}, s.resource_name);
-      v.field({"Configs", {0}}, s.configs);
-    }
   };
   std::int32_t throttle_time_ms = 0;
   std::vector<Resource> results;
@@ -100,10 +68,6 @@ struct DescribeConfigsResponse {
   static constexpr MessageInfo kMessage{"DescribeConfigs response", 32, {1, 4}, 4};
   static const TypeInfo kType;
   bool operator==(const DescribeConfigsResponse&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"ThrottleTimeMs", {0}}, s.throttle_time_ms);
-    v.field({"Results", {0}}, s.results);
-  }
 };
 
 struct AlterConfigsRequest {
@@ -114,10 +78,6 @@ struct AlterConfigsRequest {
       std::vector<UnknownTag> unknown_tags;
       static const TypeInfo kType;
       bool operator==(const Config&) const = default;
-      template <class S, class V> static void visit(S& s, V& v) {
-        v.field({"Name", {0}}, s.name);
-        v.field({"Value", {0}, {0}}, s.value);
-      }
     };
     std::int8_t resource_type = 0;
     std::string resource_name;
@@ -125,11 +85,6 @@ struct AlterConfigsRequest {
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const Resource&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"ResourceType", {0}}, s.resource_type);
-      v.field({"ResourceName", {0}}, s.resource_name);
-      v.field({"Configs", {0}}, s.configs);
-    }
   };
   std::vector<Resource> resources;
   bool validate_only = false;
@@ -137,10 +92,6 @@ struct AlterConfigsRequest {
   static constexpr MessageInfo kMessage{"AlterConfigs request", 33, {0, 2}, 2};
   static const TypeInfo kType;
   bool operator==(const AlterConfigsRequest&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"Resources", {0}}, s.resources);
-    v.field({"ValidateOnly", {0}}, s.validate_only);
-  }
 };
 
 struct AlterConfigsResponse {
@@ -152,12 +103,6 @@ struct AlterConfigsResponse {
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const Resource&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"ErrorCode", {0}}, s.error_code);
-      v.field({"ErrorMessage", {0}, {0}}, s.error_message);
-      v.field({"ResourceType", {0}}, s.resource_type);
-      v.field({"ResourceName", {0}}, s.resource_name);
-    }
   };
   std::int32_t throttle_time_ms = 0;
   std::vector<Resource> responses;
@@ -165,10 +110,6 @@ struct AlterConfigsResponse {
   static constexpr MessageInfo kMessage{"AlterConfigs response", 33, {0, 2}, 2};
   static const TypeInfo kType;
   bool operator==(const AlterConfigsResponse&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"ThrottleTimeMs", {0}}, s.throttle_time_ms);
-    v.field({"Responses", {0}}, s.responses);
-  }
 };
 
 struct IncrementalAlterConfigsRequest {
@@ -180,11 +121,6 @@ struct IncrementalAlterConfigsRequest {
       std::vector<UnknownTag> unknown_tags;
       static const TypeInfo kType;
       bool operator==(const Config&) const = default;
-      template <class S, class V> static void visit(S& s, V& v) {
-        v.field({"Name", {0}}, s.name);
-        v.field({"ConfigOperation", {0}}, s.config_operation);
-        v.field({"Value", {0}, {0}}, s.value);
-      }
     };
     std::int8_t resource_type = 0;
     std::string resource_name;
@@ -192,11 +128,6 @@ struct IncrementalAlterConfigsRequest {
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const Resource&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"ResourceType", {0}}, s.resource_type);
-      v.field({"ResourceName", {0}}, s.resource_name);
-      v.field({"Configs", {0}}, s.configs);
-    }
   };
   std::vector<Resource> resources;
   bool validate_only = false;
@@ -204,10 +135,6 @@ struct IncrementalAlterConfigsRequest {
   static constexpr MessageInfo kMessage{"IncrementalAlterConfigs request", 44, {0, 1}, 1};
   static const TypeInfo kType;
   bool operator==(const IncrementalAlterConfigsRequest&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"Resources", {0}}, s.resources);
-    v.field({"ValidateOnly", {0}}, s.validate_only);
-  }
 };
 
 struct IncrementalAlterConfigsResponse {
@@ -219,12 +146,6 @@ struct IncrementalAlterConfigsResponse {
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const Resource&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"ErrorCode", {0}}, s.error_code);
-      v.field({"ErrorMessage", {0}, {0}}, s.error_message);
-      v.field({"ResourceType", {0}}, s.resource_type);
-      v.field({"ResourceName", {0}}, s.resource_name);
-    }
   };
   std::int32_t throttle_time_ms = 0;
   std::vector<Resource> responses;
@@ -232,10 +153,6 @@ struct IncrementalAlterConfigsResponse {
   static constexpr MessageInfo kMessage{"IncrementalAlterConfigs response", 44, {0, 1}, 1};
   static const TypeInfo kType;
   bool operator==(const IncrementalAlterConfigsResponse&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"ThrottleTimeMs", {0}}, s.throttle_time_ms);
-    v.field({"Responses", {0}}, s.responses);
-  }
 };
 
 struct ListConfigResourcesRequest {
@@ -244,9 +161,6 @@ struct ListConfigResourcesRequest {
   static constexpr MessageInfo kMessage{"ListConfigResources request", 74, {0, 1}, 0};
   static const TypeInfo kType;
   bool operator==(const ListConfigResourcesRequest&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"ResourceTypes", {1}}, s.resource_types);
-  }
 };
 
 struct ListConfigResourcesResponse {
@@ -256,10 +170,6 @@ struct ListConfigResourcesResponse {
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const Resource&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"ResourceName", {0}}, s.resource_name);
-      v.field({"ResourceType", {1}}, s.resource_type);
-    }
   };
   std::int32_t throttle_time_ms = 0;
   std::int16_t error_code = 0;
@@ -268,11 +178,6 @@ struct ListConfigResourcesResponse {
   static constexpr MessageInfo kMessage{"ListConfigResources response", 74, {0, 1}, 0};
   static const TypeInfo kType;
   bool operator==(const ListConfigResourcesResponse&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"ThrottleTimeMs", {0}}, s.throttle_time_ms);
-    v.field({"ErrorCode", {0}}, s.error_code);
-    v.field({"ConfigResources", {0}}, s.config_resources);
-  }
 };
 
 }  // namespace hw::protocol

@@ -19,10 +19,6 @@ struct ConsumerGroupHeartbeatRequest {
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const OwnedTopic&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"TopicId", {0}}, s.topic_id);
-      v.field({"Partitions", {0}}, s.partitions);
-    }
   };
   std::string group_id;
   std::string member_id;
@@ -38,18 +34,6 @@ struct ConsumerGroupHeartbeatRequest {
   static constexpr MessageInfo kMessage{"ConsumerGroupHeartbeat request", 68, {0, 1}, 0};
   static const TypeInfo kType;
   bool operator==(const ConsumerGroupHeartbeatRequest&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"GroupId", {0}}, s.group_id);
-    v.field({"MemberId", {0}}, s.member_id);
-    v.field({"MemberEpoch", {0}}, s.member_epoch);
-    v.field({"InstanceId", {0}, {0}}, s.instance_id);
-    v.field({"RackId", {0}, {0}}, s.rack_id);
-    v.field({"RebalanceTimeoutMs", {0}}, s.rebalance_timeout_ms);
-    v.field({"SubscribedTopicNames", {0}, {0}}, s.subscribed_topic_names);
-    v.field({"SubscribedTopicRegex", {1}, {1}}, s.subscribed_topic_regex);
-    v.field({"ServerAssignor", {0}, {0}}, s.server_assignor);
-    v.field({"TopicPartitions", {0}, {0}}, s.topic_partitions);
-  }
 };
 
 struct ConsumerGroupHeartbeatResponse {
@@ -60,18 +44,11 @@ struct ConsumerGroupHeartbeatResponse {
       std::vector<UnknownTag> unknown_tags;
       static const TypeInfo kType;
       bool operator==(const AssignedTopic&) const = default;
-      template <class S, class V> static void visit(S& s, V& v) {
-        v.field({"TopicId", {0}}, s.topic_id);
-        v.field({"Partitions", {0}}, s.partitions);
-      }
     };
     std::vector<AssignedTopic> topic_partitions;
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const MemberAssignment&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"TopicPartitions", {0}}, s.topic_partitions);
-    }
   };
   std::int32_t throttle_time_ms = 0;
   std::int16_t error_code = 0;
@@ -84,15 +61,6 @@ struct ConsumerGroupHeartbeatResponse {
   static constexpr MessageInfo kMessage{"ConsumerGroupHeartbeat response", 68, {0, 1}, 0};
   static const TypeInfo kType;
   bool operator==(const ConsumerGroupHeartbeatResponse&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"ThrottleTimeMs", {0}}, s.throttle_time_ms);
-    v.field({"ErrorCode", {0}}, s.error_code);
-    v.field({"ErrorMessage", {0}, {0}}, s.error_message);
-    v.field({"MemberId", {0}, {0}}, s.member_id);
-    v.field({"MemberEpoch", {0}}, s.member_epoch);
-    v.field({"HeartbeatIntervalMs", {0}}, s.heartbeat_interval_ms);
-    v.field({"Assignment", {0}, {0}}, s.assignment);
-  }
 };
 
 struct ConsumerGroupDescribeRequest {
@@ -102,10 +70,6 @@ struct ConsumerGroupDescribeRequest {
   static constexpr MessageInfo kMessage{"ConsumerGroupDescribe request", 69, {0, 1}, 0};
   static const TypeInfo kType;
   bool operator==(const ConsumerGroupDescribeRequest&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"GroupIds", {0}}, s.group_ids);
-    v.field({"IncludeAuthorizedOperations", {0}}, s.include_authorized_operations);
-  }
 };
 
 struct ConsumerGroupDescribeResponse {
@@ -117,19 +81,11 @@ struct ConsumerGroupDescribeResponse {
       std::vector<UnknownTag> unknown_tags;
       static const TypeInfo kType;
       bool operator==(const AssignedTopic&) const = default;
-      template <class S, class V> static void visit(S& s, V& v) {
-        v.field({"TopicId", {0}}, s.topic_id);
-        v.field({"TopicName", {0}}, s.topic_name);
-        v.field({"Partitions", {0}}, s.partitions);
-      }
     };
     std::vector<AssignedTopic> topic_partitions;
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const MemberAssignment&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"TopicPartitions", {0}}, s.topic_partitions);
-    }
   };
   struct Group {
     struct Member {
@@ -147,19 +103,6 @@ struct ConsumerGroupDescribeResponse {
       std::vector<UnknownTag> unknown_tags;
       static const TypeInfo kType;
       bool operator==(const Member&) const = default;
-      template <class S, class V> static void visit(S& s, V& v) {
-        v.field({"MemberId", {0}}, s.member_id);
-        v.field({"InstanceId", {0}, {0}}, s.instance_id);
-        v.field({"RackId", {0}, {0}}, s.rack_id);
-        v.field({"MemberEpoch", {0}}, s.member_epoch);
-        v.field({"ClientId", {0}}, s.client_id);
-        v.field({"ClientHost", {0}}, s.client_host);
-        v.field({"SubscribedTopicNames", {0}}, s.subscribed_topic_names);
-        v.field({"SubscribedTopicRegex", {0}, {0}}, s.subscribed_topic_regex);
-        v.field({"Assignment", {0}}, s.assignment);
-        v.field({"TargetAssignment", {0}}, s.target_assignment);
-        v.field({"MemberType", {1}}, s.member_type);
-      }
     };
     std::int16_t error_code = 0;
     std::optional<std::string> error_message;
@@ -173,17 +116,6 @@ struct ConsumerGroupDescribeResponse {
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const Group&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"ErrorCode", {0}}, s.error_code);
-      v.field({"ErrorMessage", {0}, {0}}, s.error_message);
-      v.field({"GroupId", {0}}, s.group_id);
-      v.field({"GroupState", {0}}, s.group_state);
-      v.field({"GroupEpoch", {0}}, s.group_epoch);
-      v.field({"AssignmentEpoch", {0}}, s.assignment_epoch);
-      v.field({"AssignorName", {0}}, s.assignor_name);
-      v.field({"Members", {0}}, s.members);
-      v.field({"AuthorizedOperations", {0}}, s.authorized_operations);
-    }
   };
   std::int32_t throttle_time_ms = 0;
   std::vector<Group> groups;
@@ -191,10 +123,6 @@ struct ConsumerGroupDescribeResponse {
   static constexpr MessageInfo kMessage{"ConsumerGroupDescribe response", 69, {0, 1}, 0};
   static const TypeInfo kType;
   bool operator==(const ConsumerGroupDescribeResponse&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"ThrottleTimeMs", {0}}, s.throttle_time_ms);
-    v.field({"Groups", {0}}, s.groups);
-  }
 };
 
 }  // namespace hw::protocol

@@ -20,10 +20,6 @@ struct ProduceRequest {
       std::vector<UnknownTag> unknown_tags;
       static const TypeInfo kType;
       bool operator==(const Partition&) const = default;
-      template <class S, class V> static void visit(S& s, V& v) {
-        v.field({"Index", {0}}, s.index);
-        v.field({"Records", {0}, {0}}, s.records);
-      }
     };
     std::string name;
     Uuid topic_id;
@@ -31,11 +27,6 @@ struct ProduceRequest {
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"Name", {0, 12}}, s.name);
-      v.field({"TopicId", {13}}, s.topic_id);
-      v.field({"PartitionData", {0}}, s.partition_data);
-    }
   };
   std::optional<std::string> transactional_id;
   std::int16_t acks = 0;
@@ -45,12 +36,6 @@ struct ProduceRequest {
   static constexpr MessageInfo kMessage{"Produce request", 0, {3, 13}, 9};
   static const TypeInfo kType;
   bool operator==(const ProduceRequest&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"TransactionalId", {3}, {3}}, s.transactional_id);
-    v.field({"Acks", {0}}, s.acks);
-    v.field({"TimeoutMs", {0}}, s.timeout_ms);
-    v.field({"TopicData", {0}}, s.topic_data);
-  }
 };
 
 struct ProduceResponse {
@@ -62,10 +47,6 @@ struct ProduceResponse {
         std::vector<UnknownTag> unknown_tags;
         static const TypeInfo kType;
         bool operator==(const RecordError&) const = default;
-        template <class S, class V> static void visit(S& s, V& v) {
-          v.field({"BatchIndex", {8}}, s.batch_index);
-          v.field({"BatchIndexErrorMessage", {8}, {8}}, s.batch_index_error_message);
-        }
       };
       struct Leader {
         std::int32_t leader_id = -1;
@@ -73,10 +54,6 @@ struct ProduceResponse {
         std::vector<UnknownTag> unknown_tags;
         static const TypeInfo kType;
         bool operator==(const Leader&) const = default;
-        template <class S, class V> static void visit(S& s, V& v) {
-          v.field({"LeaderId", {10}}, s.leader_id);
-          v.field({"LeaderEpoch", {10}}, s.leader_epoch);
-        }
       };
       std::int32_t index = 0;
       std::int16_t error_code = 0;
@@ -89,16 +66,6 @@ struct ProduceResponse {
       std::vector<UnknownTag> unknown_tags;
       static const TypeInfo kType;
       bool operator==(const Partition&) const = default;
-      template <class S, class V> static void visit(S& s, V& v) {
-        v.field({"Index", {0}}, s.index);
-        v.field({"ErrorCode", {0}}, s.error_code);
-        v.field({"BaseOffset", {0}}, s.base_offset);
-        v.field({"LogAppendTimeMs", {2}}, s.log_append_time_ms);
-        v.field({"LogStartOffset", {5}}, s.log_start_offset);
-        v.field({"RecordErrors", {8}}, s.record_errors);
-        v.field({"ErrorMessage", {8}, {8}}, s.error_message);
-        v.tagged({"CurrentLeader", {10}, kNeverNull, 0}, s.current_leader, Leader{});
-      }
     };
     std::string name;
     Uuid topic_id;
@@ -106,11 +73,6 @@ struct ProduceResponse {
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"Name", {0, 12}}, s.name);
-      v.field({"TopicId", {13}}, s.topic_id);
-      v.field({"PartitionResponses", {0}}, s.partition_responses);
-    }
   };
   struct Node {
     std::int32_t node_id = 0;
@@ -120,12 +82,6 @@ struct ProduceResponse {
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const Node&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"NodeId", {10}}, s.node_id);
-      v.field({"Host", {10}}, s.host);
-      v.field({"Port", {10}}, s.port);
-      v.field({"Rack", {10}, {10}}, s.rack);
-    }
   };
   std::vector<Topic> responses;
   std::int32_t throttle_time_ms = 0;
@@ -134,11 +90,6 @@ struct ProduceResponse {
   static constexpr MessageInfo kMessage{"Produce response", 0, {3, 13}, 9};
   static const TypeInfo kType;
   bool operator==(const ProduceResponse&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"Responses", {0}}, s.responses);
-    v.field({"ThrottleTimeMs", {1}}, s.throttle_time_ms);
-    v.tagged({"NodeEndpoints", {10}, kNeverNull, 0}, s.node_endpoints, std::vector<Node>{});
-  }
 };
 
 struct FetchRequest {
@@ -148,10 +99,6 @@ struct FetchRequest {
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const Replica&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"ReplicaId", {15}}, s.replica_id);
-      v.field({"ReplicaEpoch", {15}}, s.replica_epoch);
-    }
   };
   struct FetchTopic {
     struct FetchPartition {
@@ -166,16 +113,6 @@ struct FetchRequest {
       std::vector<UnknownTag> unknown_tags;
       static const TypeInfo kType;
       bool operator==(const FetchPartition&) const = default;
-      template <class S, class V> static void visit(S& s, V& v) {
-        v.field({"Partition", {0}}, s.partition);
-        v.field({"CurrentLeaderEpoch", {9}}, s.current_leader_epoch);
-        v.field({"FetchOffset", {0}}, s.fetch_offset);
-        v.field({"LastFetchedEpoch", {12}}, s.last_fetched_epoch);
-        v.field({"LogStartOffset", {5}}, s.log_start_offset);
-        v.field({"PartitionMaxBytes", {0}}, s.partition_max_bytes);
-        v.tagged({"ReplicaDirectoryId", {17}, kNeverNull, 0}, s.replica_directory_id, Uuid{});
-        v.tagged({"HighWatermark", {18}, kNeverNull, 1}, s.high_watermark, std::int64_t{9223372036854775807});
-      }
     };
     std::string topic;
     Uuid topic_id;
@@ -183,11 +120,6 @@ struct FetchRequest {
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const FetchTopic&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"Topic", {0, 12}}, s.topic);
-      v.field({"TopicId", {13}}, s.topic_id);
-      v.field({"Partitions", {0}}, s.partitions);
-    }
   };
   struct ForgottenTopic {
     std::string topic;
@@ -196,11 +128,6 @@ struct FetchRequest {
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const ForgottenTopic&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"Topic", {7, 12}}, s.topic);
-      v.field({"TopicId", {13}}, s.topic_id);
-      v.field({"Partitions", {7}}, s.partitions);
-    }
   };
   std::optional<std::string> cluster_id;
   std::int32_t replica_id = -1;
@@ -218,20 +145,6 @@ struct FetchRequest {
   static constexpr MessageInfo kMessage{"Fetch request", 1, {4, 18}, 12};
   static const TypeInfo kType;
   bool operator==(const FetchRequest&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.tagged({"ClusterId", {12}, {12}, 0}, s.cluster_id, std::nullopt);
-    v.field({"ReplicaId", {0, 14}}, s.replica_id);
-    v.tagged({"ReplicaState", {15}, kNeverNull, 1}, s.replica_state, Replica{});
-    v.field({"MaxWaitMs", {0}}, s.max_wait_ms);
-    v.field({"MinBytes", {0}}, s.min_bytes);
-    v.field({"MaxBytes", {3}}, s.max_bytes);
-    v.field({"IsolationLevel", {4}}, s.isolation_level);
-    v.field({"SessionId", {7}}, s.session_id);
-    v.field({"SessionEpoch", {7}}, s.session_epoch);
-    v.field({"Topics", {0}}, s.topics);
-    v.field({"ForgottenTopicsData", {7}}, s.forgotten_topics_data);
-    v.field({"RackId", {11}}, s.rack_id);
-  }
 };
 
 struct FetchResponse {
@@ -243,10 +156,6 @@ struct FetchResponse {
         std::vector<UnknownTag> unknown_tags;
         static const TypeInfo kType;
         bool operator==(const EpochEnd&) const = default;
-        template <class S, class V> static void visit(S& s, V& v) {
-          v.field({"Epoch", {12}}, s.epoch);
-          v.field({"EndOffset", {12}}, s.end_offset);
-        }
       };
       struct Leader {
         std::int32_t leader_id = -1;
@@ -254,10 +163,6 @@ struct FetchResponse {
         std::vector<UnknownTag> unknown_tags;
         static const TypeInfo kType;
         bool operator==(const Leader&) const = default;
-        template <class S, class V> static void visit(S& s, V& v) {
-          v.field({"LeaderId", {12}}, s.leader_id);
-          v.field({"LeaderEpoch", {12}}, s.leader_epoch);
-        }
       };
       struct Snapshot {
         std::int64_t end_offset = -1;
@@ -265,10 +170,6 @@ struct FetchResponse {
         std::vector<UnknownTag> unknown_tags;
         static const TypeInfo kType;
         bool operator==(const Snapshot&) const = default;
-        template <class S, class V> static void visit(S& s, V& v) {
-          v.field({"EndOffset", {0}}, s.end_offset);
-          v.field({"Epoch", {0}}, s.epoch);
-        }
       };
       struct AbortedTransaction {
         std::int64_t producer_id = 0;
@@ -276,10 +177,6 @@ struct FetchResponse {
         std::vector<UnknownTag> unknown_tags;
         static const TypeInfo kType;
         bool operator==(const AbortedTransaction&) const = default;
-        template <class S, class V> static void visit(S& s, V& v) {
-          v.field({"ProducerId", {4}}, s.producer_id);
-          v.field({"FirstOffset", {4}}, s.first_offset);
-        }
       };
       std::int32_t partition_index = 0;
       std::int16_t error_code = 0;
@@ -295,19 +192,6 @@ struct FetchResponse {
       std::vector<UnknownTag> unknown_tags;
       static const TypeInfo kType;
       bool operator==(const PartitionData&) const = default;
-      template <class S, class V> static void visit(S& s, V& v) {
-        v.field({"PartitionIndex", {0}}, s.partition_index);
-        v.field({"ErrorCode", {0}}, s.error_code);
-        v.field({"HighWatermark", {0}}, s.high_watermark);
-        v.field({"LastStableOffset", {4}}, s.last_stable_offset);
-        v.field({"LogStartOffset", {5}}, s.log_start_offset);
-        v.tagged({"DivergingEpoch", {12}, kNeverNull, 0}, s.diverging_epoch, EpochEnd{});
-        v.tagged({"CurrentLeader", {12}, kNeverNull, 1}, s.current_leader, Leader{});
-        v.tagged({"SnapshotId", {12}, kNeverNull, 2}, s.snapshot_id, Snapshot{});
-        v.field({"AbortedTransactions", {4}, {4}}, s.aborted_transactions);
-        v.field({"PreferredReadReplica", {11}}, s.preferred_read_replica);
-        v.field({"Records", {0}, {0}}, s.records);
-      }
     };
     std::string topic;
     Uuid topic_id;
@@ -315,11 +199,6 @@ struct FetchResponse {
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const FetchableTopic&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"Topic", {0, 12}}, s.topic);
-      v.field({"TopicId", {13}}, s.topic_id);
-      v.field({"Partitions", {0}}, s.partitions);
-    }
   };
   struct Node {
     std::int32_t node_id = 0;
@@ -329,12 +208,6 @@ struct FetchResponse {
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const Node&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"NodeId", {16}}, s.node_id);
-      v.field({"Host", {16}}, s.host);
-      v.field({"Port", {16}}, s.port);
-      v.field({"Rack", {16}, {16}}, s.rack);
-    }
   };
   std::int32_t throttle_time_ms = 0;
   std::int16_t error_code = 0;
@@ -345,13 +218,6 @@ struct FetchResponse {
   static constexpr MessageInfo kMessage{"Fetch response", 1, {4, 18}, 12};
   static const TypeInfo kType;
   bool operator==(const FetchResponse&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"ThrottleTimeMs", {1}}, s.throttle_time_ms);
-    v.field({"ErrorCode", {7}}, s.error_code);
-    v.field({"SessionId", {7}}, s.session_id);
-    v.field({"Responses", {0}}, s.responses);
-    v.tagged({"NodeEndpoints", {16}, kNeverNull, 0}, s.node_endpoints, std::vector<Node>{});
-  }
 };
 
 }  // namespace hw::protocol

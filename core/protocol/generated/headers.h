@@ -22,12 +22,6 @@ struct RequestHeader {
   static constexpr MessageInfo kMessage{"RequestHeader", -1, {1, 2}, 2};
   static const TypeInfo kType;
   bool operator==(const RequestHeader&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"RequestApiKey", {0}}, s.request_api_key);
-    v.field({"RequestApiVersion", {0}}, s.request_api_version);
-    v.field({"CorrelationId", {0}}, s.correlation_id);
-    v.field({"ClientId", {1}, {1}, -1, true}, s.client_id);
-  }
 };
 
 struct ResponseHeader {
@@ -36,9 +30,6 @@ struct ResponseHeader {
   static constexpr MessageInfo kMessage{"ResponseHeader", -1, {0, 1}, 1};
   static const TypeInfo kType;
   bool operator==(const ResponseHeader&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"CorrelationId", {0}}, s.correlation_id);
-  }
 };
 
 // A consumer's metadata in JoinGroup (after an int16 with the version).
@@ -48,10 +39,6 @@ struct ConsumerProtocolSubscription {
     std::vector<std::int32_t> partitions;
     static const TypeInfo kType;
     bool operator==(const TopicPartitions&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"Topic", {1}}, s.topic);
-      v.field({"Partitions", {1}}, s.partitions);
-    }
   };
   std::vector<std::string> topics;
   std::optional<Bytes> user_data;
@@ -61,13 +48,6 @@ struct ConsumerProtocolSubscription {
   static constexpr MessageInfo kMessage{"ConsumerProtocolSubscription", -1, {0, 3}, kLastVersion};
   static const TypeInfo kType;
   bool operator==(const ConsumerProtocolSubscription&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"Topics", {0}}, s.topics);
-    v.field({"UserData", {0}, {0}}, s.user_data);
-    v.field({"OwnedPartitions", {1}}, s.owned_partitions);
-    v.field({"GenerationId", {2}}, s.generation_id);
-    v.field({"RackId", {3}, {3}}, s.rack_id);
-  }
 };
 
 // A member's share in SyncGroup (after an int16 with the version).
@@ -77,20 +57,12 @@ struct ConsumerProtocolAssignment {
     std::vector<std::int32_t> partitions;
     static const TypeInfo kType;
     bool operator==(const TopicPartitions&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"Topic", {0}}, s.topic);
-      v.field({"Partitions", {0}}, s.partitions);
-    }
   };
   std::vector<TopicPartitions> assigned_partitions;
   std::optional<Bytes> user_data;
   static constexpr MessageInfo kMessage{"ConsumerProtocolAssignment", -1, {0, 3}, kLastVersion};
   static const TypeInfo kType;
   bool operator==(const ConsumerProtocolAssignment&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"AssignedPartitions", {0}}, s.assigned_partitions);
-    v.field({"UserData", {0}, {0}}, s.user_data);
-  }
 };
 
 // The value of a commit or abort marker in the log (after an int16 with the version).
@@ -99,9 +71,6 @@ struct EndTxnMarker {
   static constexpr MessageInfo kMessage{"EndTxnMarker", -1, {0, 0}, kLastVersion};
   static const TypeInfo kType;
   bool operator==(const EndTxnMarker&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"CoordinatorEpoch", {0}}, s.coordinator_epoch);
-  }
 };
 
 }  // namespace hw::protocol

@@ -21,21 +21,12 @@ struct ListOffsetsRequest {
       std::vector<UnknownTag> unknown_tags;
       static const TypeInfo kType;
       bool operator==(const Partition&) const = default;
-      template <class S, class V> static void visit(S& s, V& v) {
-        v.field({"PartitionIndex", {0}}, s.partition_index);
-        v.field({"CurrentLeaderEpoch", {4}}, s.current_leader_epoch);
-        v.field({"Timestamp", {0}}, s.timestamp);
-      }
     };
     std::string name;
     std::vector<Partition> partitions;
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"Name", {0}}, s.name);
-      v.field({"Partitions", {0}}, s.partitions);
-    }
   };
   std::int32_t replica_id = 0;
   std::int8_t isolation_level = 0;
@@ -45,12 +36,6 @@ struct ListOffsetsRequest {
   static constexpr MessageInfo kMessage{"ListOffsets request", 2, {1, 11}, 6};
   static const TypeInfo kType;
   bool operator==(const ListOffsetsRequest&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"ReplicaId", {0}}, s.replica_id);
-    v.field({"IsolationLevel", {2}}, s.isolation_level);
-    v.field({"Topics", {0}}, s.topics);
-    v.field({"TimeoutMs", {10}}, s.timeout_ms);
-  }
 };
 
 struct ListOffsetsResponse {
@@ -64,23 +49,12 @@ struct ListOffsetsResponse {
       std::vector<UnknownTag> unknown_tags;
       static const TypeInfo kType;
       bool operator==(const Partition&) const = default;
-      template <class S, class V> static void visit(S& s, V& v) {
-        v.field({"PartitionIndex", {0}}, s.partition_index);
-        v.field({"ErrorCode", {0}}, s.error_code);
-        v.field({"Timestamp", {1}}, s.timestamp);
-        v.field({"Offset", {1}}, s.offset);
-        v.field({"LeaderEpoch", {4}}, s.leader_epoch);
-      }
     };
     std::string name;
     std::vector<Partition> partitions;
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"Name", {0}}, s.name);
-      v.field({"Partitions", {0}}, s.partitions);
-    }
   };
   std::int32_t throttle_time_ms = 0;
   std::vector<Topic> topics;
@@ -88,10 +62,6 @@ struct ListOffsetsResponse {
   static constexpr MessageInfo kMessage{"ListOffsets response", 2, {1, 11}, 6};
   static const TypeInfo kType;
   bool operator==(const ListOffsetsResponse&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"ThrottleTimeMs", {2}}, s.throttle_time_ms);
-    v.field({"Topics", {0}}, s.topics);
-  }
 };
 
 struct OffsetForLeaderEpochRequest {
@@ -103,21 +73,12 @@ struct OffsetForLeaderEpochRequest {
       std::vector<UnknownTag> unknown_tags;
       static const TypeInfo kType;
       bool operator==(const OffsetPartition&) const = default;
-      template <class S, class V> static void visit(S& s, V& v) {
-        v.field({"Partition", {0}}, s.partition);
-        v.field({"CurrentLeaderEpoch", {2}}, s.current_leader_epoch);
-        v.field({"LeaderEpoch", {0}}, s.leader_epoch);
-      }
     };
     std::string topic;
     std::vector<OffsetPartition> partitions;
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const OffsetTopic&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"Topic", {0}}, s.topic);
-      v.field({"Partitions", {0}}, s.partitions);
-    }
   };
   std::int32_t replica_id = -2;
   std::vector<OffsetTopic> topics;
@@ -125,10 +86,6 @@ struct OffsetForLeaderEpochRequest {
   static constexpr MessageInfo kMessage{"OffsetForLeaderEpoch request", 23, {2, 4}, 4};
   static const TypeInfo kType;
   bool operator==(const OffsetForLeaderEpochRequest&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"ReplicaId", {3}}, s.replica_id);
-    v.field({"Topics", {0}}, s.topics);
-  }
 };
 
 struct OffsetForLeaderEpochResponse {
@@ -141,22 +98,12 @@ struct OffsetForLeaderEpochResponse {
       std::vector<UnknownTag> unknown_tags;
       static const TypeInfo kType;
       bool operator==(const EpochEnd&) const = default;
-      template <class S, class V> static void visit(S& s, V& v) {
-        v.field({"ErrorCode", {0}}, s.error_code);
-        v.field({"Partition", {0}}, s.partition);
-        v.field({"LeaderEpoch", {1}}, s.leader_epoch);
-        v.field({"EndOffset", {0}}, s.end_offset);
-      }
     };
     std::string topic;
     std::vector<EpochEnd> partitions;
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const OffsetTopic&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"Topic", {0}}, s.topic);
-      v.field({"Partitions", {0}}, s.partitions);
-    }
   };
   std::int32_t throttle_time_ms = 0;
   std::vector<OffsetTopic> topics;
@@ -164,10 +111,6 @@ struct OffsetForLeaderEpochResponse {
   static constexpr MessageInfo kMessage{"OffsetForLeaderEpoch response", 23, {2, 4}, 4};
   static const TypeInfo kType;
   bool operator==(const OffsetForLeaderEpochResponse&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"ThrottleTimeMs", {2}}, s.throttle_time_ms);
-    v.field({"Topics", {0}}, s.topics);
-  }
 };
 
 struct DeleteRecordsRequest {
@@ -178,20 +121,12 @@ struct DeleteRecordsRequest {
       std::vector<UnknownTag> unknown_tags;
       static const TypeInfo kType;
       bool operator==(const Partition&) const = default;
-      template <class S, class V> static void visit(S& s, V& v) {
-        v.field({"PartitionIndex", {0}}, s.partition_index);
-        v.field({"Offset", {0}}, s.offset);
-      }
     };
     std::string name;
     std::vector<Partition> partitions;
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"Name", {0}}, s.name);
-      v.field({"Partitions", {0}}, s.partitions);
-    }
   };
   std::vector<Topic> topics;
   std::int32_t timeout_ms = 0;
@@ -199,10 +134,6 @@ struct DeleteRecordsRequest {
   static constexpr MessageInfo kMessage{"DeleteRecords request", 21, {0, 2}, 2};
   static const TypeInfo kType;
   bool operator==(const DeleteRecordsRequest&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"Topics", {0}}, s.topics);
-    v.field({"TimeoutMs", {0}}, s.timeout_ms);
-  }
 };
 
 struct DeleteRecordsResponse {
@@ -214,21 +145,12 @@ struct DeleteRecordsResponse {
       std::vector<UnknownTag> unknown_tags;
       static const TypeInfo kType;
       bool operator==(const Partition&) const = default;
-      template <class S, class V> static void visit(S& s, V& v) {
-        v.field({"PartitionIndex", {0}}, s.partition_index);
-        v.field({"LowWatermark", {0}}, s.low_watermark);
-        v.field({"ErrorCode", {0}}, s.error_code);
-      }
     };
     std::string name;
     std::vector<Partition> partitions;
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"Name", {0}}, s.name);
-      v.field({"Partitions", {0}}, s.partitions);
-    }
   };
   std::int32_t throttle_time_ms = 0;
   std::vector<Topic> topics;
@@ -236,10 +158,6 @@ struct DeleteRecordsResponse {
   static constexpr MessageInfo kMessage{"DeleteRecords response", 21, {0, 2}, 2};
   static const TypeInfo kType;
   bool operator==(const DeleteRecordsResponse&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"ThrottleTimeMs", {0}}, s.throttle_time_ms);
-    v.field({"Topics", {0}}, s.topics);
-  }
 };
 
 }  // namespace hw::protocol

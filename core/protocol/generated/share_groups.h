@@ -22,13 +22,6 @@ struct ShareGroupHeartbeatRequest {
   static constexpr MessageInfo kMessage{"ShareGroupHeartbeat request", 76, {1, 1}, 0};
   static const TypeInfo kType;
   bool operator==(const ShareGroupHeartbeatRequest&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"GroupId", {0}}, s.group_id);
-    v.field({"MemberId", {0}}, s.member_id);
-    v.field({"MemberEpoch", {0}}, s.member_epoch);
-    v.field({"RackId", {0}, {0}}, s.rack_id);
-    v.field({"SubscribedTopicNames", {0}, {0}}, s.subscribed_topic_names);
-  }
 };
 
 struct ShareGroupHeartbeatResponse {
@@ -39,18 +32,11 @@ struct ShareGroupHeartbeatResponse {
       std::vector<UnknownTag> unknown_tags;
       static const TypeInfo kType;
       bool operator==(const AssignedTopic&) const = default;
-      template <class S, class V> static void visit(S& s, V& v) {
-        v.field({"TopicId", {0}}, s.topic_id);
-        v.field({"Partitions", {0}}, s.partitions);
-      }
     };
     std::vector<AssignedTopic> topic_partitions;
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const MemberAssignment&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"TopicPartitions", {0}}, s.topic_partitions);
-    }
   };
   std::int32_t throttle_time_ms = 0;
   std::int16_t error_code = 0;
@@ -63,15 +49,6 @@ struct ShareGroupHeartbeatResponse {
   static constexpr MessageInfo kMessage{"ShareGroupHeartbeat response", 76, {1, 1}, 0};
   static const TypeInfo kType;
   bool operator==(const ShareGroupHeartbeatResponse&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"ThrottleTimeMs", {0}}, s.throttle_time_ms);
-    v.field({"ErrorCode", {0}}, s.error_code);
-    v.field({"ErrorMessage", {0}, {0}}, s.error_message);
-    v.field({"MemberId", {0}, {0}}, s.member_id);
-    v.field({"MemberEpoch", {0}}, s.member_epoch);
-    v.field({"HeartbeatIntervalMs", {0}}, s.heartbeat_interval_ms);
-    v.field({"Assignment", {0}, {0}}, s.assignment);
-  }
 };
 
 struct ShareGroupDescribeRequest {
@@ -81,10 +58,6 @@ struct ShareGroupDescribeRequest {
   static constexpr MessageInfo kMessage{"ShareGroupDescribe request", 77, {1, 1}, 0};
   static const TypeInfo kType;
   bool operator==(const ShareGroupDescribeRequest&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"GroupIds", {0}}, s.group_ids);
-    v.field({"IncludeAuthorizedOperations", {0}}, s.include_authorized_operations);
-  }
 };
 
 struct ShareGroupDescribeResponse {
@@ -98,19 +71,11 @@ struct ShareGroupDescribeResponse {
           std::vector<UnknownTag> unknown_tags;
           static const TypeInfo kType;
           bool operator==(const AssignedTopic&) const = default;
-          template <class S, class V> static void visit(S& s, V& v) {
-            v.field({"TopicId", {0}}, s.topic_id);
-            v.field({"TopicName", {0}}, s.topic_name);
-            v.field({"Partitions", {0}}, s.partitions);
-          }
         };
         std::vector<AssignedTopic> topic_partitions;
         std::vector<UnknownTag> unknown_tags;
         static const TypeInfo kType;
         bool operator==(const MemberAssignment&) const = default;
-        template <class S, class V> static void visit(S& s, V& v) {
-          v.field({"TopicPartitions", {0}}, s.topic_partitions);
-        }
       };
       std::string member_id;
       std::optional<std::string> rack_id;
@@ -122,15 +87,6 @@ struct ShareGroupDescribeResponse {
       std::vector<UnknownTag> unknown_tags;
       static const TypeInfo kType;
       bool operator==(const Member&) const = default;
-      template <class S, class V> static void visit(S& s, V& v) {
-        v.field({"MemberId", {0}}, s.member_id);
-        v.field({"RackId", {0}, {0}}, s.rack_id);
-        v.field({"MemberEpoch", {0}}, s.member_epoch);
-        v.field({"ClientId", {0}}, s.client_id);
-        v.field({"ClientHost", {0}}, s.client_host);
-        v.field({"SubscribedTopicNames", {0}}, s.subscribed_topic_names);
-        v.field({"Assignment", {0}}, s.assignment);
-      }
     };
     std::int16_t error_code = 0;
     std::optional<std::string> error_message;
@@ -144,17 +100,6 @@ struct ShareGroupDescribeResponse {
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const Group&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"ErrorCode", {0}}, s.error_code);
-      v.field({"ErrorMessage", {0}, {0}}, s.error_message);
-      v.field({"GroupId", {0}}, s.group_id);
-      v.field({"GroupState", {0}}, s.group_state);
-      v.field({"GroupEpoch", {0}}, s.group_epoch);
-      v.field({"AssignmentEpoch", {0}}, s.assignment_epoch);
-      v.field({"AssignorName", {0}}, s.assignor_name);
-      v.field({"Members", {0}}, s.members);
-      v.field({"AuthorizedOperations", {0}}, s.authorized_operations);
-    }
   };
   std::int32_t throttle_time_ms = 0;
   std::vector<Group> groups;
@@ -162,10 +107,6 @@ struct ShareGroupDescribeResponse {
   static constexpr MessageInfo kMessage{"ShareGroupDescribe response", 77, {1, 1}, 0};
   static const TypeInfo kType;
   bool operator==(const ShareGroupDescribeResponse&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"ThrottleTimeMs", {0}}, s.throttle_time_ms);
-    v.field({"Groups", {0}}, s.groups);
-  }
 };
 
 struct DescribeShareGroupOffsetsRequest {
@@ -176,29 +117,18 @@ struct DescribeShareGroupOffsetsRequest {
       std::vector<UnknownTag> unknown_tags;
       static const TypeInfo kType;
       bool operator==(const Topic&) const = default;
-      template <class S, class V> static void visit(S& s, V& v) {
-        v.field({"TopicName", {0}}, s.topic_name);
-        v.field({"Partitions", {0}}, s.partitions);
-      }
     };
     std::string group_id;
     std::optional<std::vector<Topic>> topics{std::in_place};
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const Group&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"GroupId", {0}}, s.group_id);
-      v.field({"Topics", {0}, {0}}, s.topics);
-    }
   };
   std::vector<Group> groups;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"DescribeShareGroupOffsets request", 90, {0, 1}, 0};
   static const TypeInfo kType;
   bool operator==(const DescribeShareGroupOffsetsRequest&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"Groups", {0}}, s.groups);
-  }
 };
 
 struct DescribeShareGroupOffsetsResponse {
@@ -214,14 +144,6 @@ struct DescribeShareGroupOffsetsResponse {
         std::vector<UnknownTag> unknown_tags;
         static const TypeInfo kType;
         bool operator==(const Partition&) const = default;
-        template <class S, class V> static void visit(S& s, V& v) {
-          v.field({"PartitionIndex", {0}}, s.partition_index);
-          v.field({"StartOffset", {0}}, s.start_offset);
-          v.field({"LeaderEpoch", {0}}, s.leader_epoch);
-          v.field({"Lag", {1}}, s.lag);
-          v.field({"ErrorCode", {0}}, s.error_code);
-          v.field({"ErrorMessage", {0}, {0}}, s.error_message);
-        }
       };
       std::string topic_name;
       Uuid topic_id;
@@ -229,11 +151,6 @@ struct DescribeShareGroupOffsetsResponse {
       std::vector<UnknownTag> unknown_tags;
       static const TypeInfo kType;
       bool operator==(const Topic&) const = default;
-      template <class S, class V> static void visit(S& s, V& v) {
-        v.field({"TopicName", {0}}, s.topic_name);
-        v.field({"TopicId", {0}}, s.topic_id);
-        v.field({"Partitions", {0}}, s.partitions);
-      }
     };
     std::string group_id;
     std::vector<Topic> topics;
@@ -242,12 +159,6 @@ struct DescribeShareGroupOffsetsResponse {
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const Group&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"GroupId", {0}}, s.group_id);
-      v.field({"Topics", {0}}, s.topics);
-      v.field({"ErrorCode", {0}}, s.error_code);
-      v.field({"ErrorMessage", {0}, {0}}, s.error_message);
-    }
   };
   std::int32_t throttle_time_ms = 0;
   std::vector<Group> groups;
@@ -255,10 +166,6 @@ struct DescribeShareGroupOffsetsResponse {
   static constexpr MessageInfo kMessage{"DescribeShareGroupOffsets response", 90, {0, 1}, 0};
   static const TypeInfo kType;
   bool operator==(const DescribeShareGroupOffsetsResponse&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"ThrottleTimeMs", {0}}, s.throttle_time_ms);
-    v.field({"Groups", {0}}, s.groups);
-  }
 };
 
 struct AlterShareGroupOffsetsRequest {
@@ -269,20 +176,12 @@ struct AlterShareGroupOffsetsRequest {
       std::vector<UnknownTag> unknown_tags;
       static const TypeInfo kType;
       bool operator==(const Partition&) const = default;
-      template <class S, class V> static void visit(S& s, V& v) {
-        v.field({"PartitionIndex", {0}}, s.partition_index);
-        v.field({"StartOffset", {0}}, s.start_offset);
-      }
     };
     std::string topic_name;
     std::vector<Partition> partitions;
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"TopicName", {0}}, s.topic_name);
-      v.field({"Partitions", {0}}, s.partitions);
-    }
   };
   std::string group_id;
   std::vector<Topic> topics;
@@ -290,10 +189,6 @@ struct AlterShareGroupOffsetsRequest {
   static constexpr MessageInfo kMessage{"AlterShareGroupOffsets request", 91, {0, 0}, 0};
   static const TypeInfo kType;
   bool operator==(const AlterShareGroupOffsetsRequest&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"GroupId", {0}}, s.group_id);
-    v.field({"Topics", {0}}, s.topics);
-  }
 };
 
 struct AlterShareGroupOffsetsResponse {
@@ -305,11 +200,6 @@ struct AlterShareGroupOffsetsResponse {
       std::vector<UnknownTag> unknown_tags;
       static const TypeInfo kType;
       bool operator==(const Partition&) const = default;
-      template <class S, class V> static void visit(S& s, V& v) {
-        v.field({"PartitionIndex", {0}}, s.partition_index);
-        v.field({"ErrorCode", {0}}, s.error_code);
-        v.field({"ErrorMessage", {0}, {0}}, s.error_message);
-      }
     };
     std::string topic_name;
     Uuid topic_id;
@@ -317,11 +207,6 @@ struct AlterShareGroupOffsetsResponse {
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"TopicName", {0}}, s.topic_name);
-      v.field({"TopicId", {0}}, s.topic_id);
-      v.field({"Partitions", {0}}, s.partitions);
-    }
   };
   std::int32_t throttle_time_ms = 0;
   std::int16_t error_code = 0;
@@ -331,12 +216,6 @@ struct AlterShareGroupOffsetsResponse {
   static constexpr MessageInfo kMessage{"AlterShareGroupOffsets response", 91, {0, 0}, 0};
   static const TypeInfo kType;
   bool operator==(const AlterShareGroupOffsetsResponse&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"ThrottleTimeMs", {0}}, s.throttle_time_ms);
-    v.field({"ErrorCode", {0}}, s.error_code);
-    v.field({"ErrorMessage", {0}, {0}}, s.error_message);
-    v.field({"Responses", {0}}, s.responses);
-  }
 };
 
 struct DeleteShareGroupOffsetsRequest {
@@ -345,9 +224,6 @@ struct DeleteShareGroupOffsetsRequest {
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"TopicName", {0}}, s.topic_name);
-    }
   };
   std::string group_id;
   std::vector<Topic> topics;
@@ -355,10 +231,6 @@ struct DeleteShareGroupOffsetsRequest {
   static constexpr MessageInfo kMessage{"DeleteShareGroupOffsets request", 92, {0, 0}, 0};
   static const TypeInfo kType;
   bool operator==(const DeleteShareGroupOffsetsRequest&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"GroupId", {0}}, s.group_id);
-    v.field({"Topics", {0}}, s.topics);
-  }
 };
 
 struct DeleteShareGroupOffsetsResponse {
@@ -370,12 +242,6 @@ struct DeleteShareGroupOffsetsResponse {
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"TopicName", {0}}, s.topic_name);
-      v.field({"TopicId", {0}}, s.topic_id);
-      v.field({"ErrorCode", {0}}, s.error_code);
-      v.field({"ErrorMessage", {0}, {0}}, s.error_message);
-    }
   };
   std::int32_t throttle_time_ms = 0;
   std::int16_t error_code = 0;
@@ -385,12 +251,6 @@ struct DeleteShareGroupOffsetsResponse {
   static constexpr MessageInfo kMessage{"DeleteShareGroupOffsets response", 92, {0, 0}, 0};
   static const TypeInfo kType;
   bool operator==(const DeleteShareGroupOffsetsResponse&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"ThrottleTimeMs", {0}}, s.throttle_time_ms);
-    v.field({"ErrorCode", {0}}, s.error_code);
-    v.field({"ErrorMessage", {0}, {0}}, s.error_message);
-    v.field({"Responses", {0}}, s.responses);
-  }
 };
 
 }  // namespace hw::protocol

@@ -20,11 +20,6 @@ struct ShareSnapshotKey {
   static constexpr MessageInfo kMessage{"ShareSnapshotKey", -1, {0, 0}, kLastVersion};
   static const TypeInfo kType;
   bool operator==(const ShareSnapshotKey&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"GroupId", {0, 0}}, s.group_id);
-    v.field({"TopicId", {0, 0}}, s.topic_id);
-    v.field({"Partition", {0, 0}}, s.partition);
-  }
 };
 
 struct ShareSnapshotValue {
@@ -36,12 +31,6 @@ struct ShareSnapshotValue {
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const StateBatch&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"FirstOffset", {0}}, s.first_offset);
-      v.field({"LastOffset", {0}}, s.last_offset);
-      v.field({"DeliveryState", {0}}, s.delivery_state);
-      v.field({"DeliveryCount", {0}}, s.delivery_count);
-    }
   };
   std::int32_t snapshot_epoch = 0;
   std::int32_t state_epoch = 0;
@@ -55,16 +44,6 @@ struct ShareSnapshotValue {
   static constexpr MessageInfo kMessage{"ShareSnapshotValue", -1, {0, 0}, 0};
   static const TypeInfo kType;
   bool operator==(const ShareSnapshotValue&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"SnapshotEpoch", {0}}, s.snapshot_epoch);
-    v.field({"StateEpoch", {0}}, s.state_epoch);
-    v.field({"LeaderEpoch", {0}}, s.leader_epoch);
-    v.field({"StartOffset", {0}}, s.start_offset);
-    v.tagged({"DeliveryCompleteCount", {0}, kNeverNull, 0}, s.delivery_complete_count, std::int32_t{-1});
-    v.field({"CreateTimestamp", {0}}, s.create_timestamp);
-    v.field({"WriteTimestamp", {0}}, s.write_timestamp);
-    v.field({"StateBatches", {0}}, s.state_batches);
-  }
 };
 
 struct ShareUpdateValue {
@@ -76,12 +55,6 @@ struct ShareUpdateValue {
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const StateBatch&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"FirstOffset", {0}}, s.first_offset);
-      v.field({"LastOffset", {0}}, s.last_offset);
-      v.field({"DeliveryState", {0}}, s.delivery_state);
-      v.field({"DeliveryCount", {0}}, s.delivery_count);
-    }
   };
   std::int32_t snapshot_epoch = 0;
   std::int32_t leader_epoch = 0;
@@ -92,13 +65,6 @@ struct ShareUpdateValue {
   static constexpr MessageInfo kMessage{"ShareUpdateValue", -1, {0, 0}, 0};
   static const TypeInfo kType;
   bool operator==(const ShareUpdateValue&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"SnapshotEpoch", {0}}, s.snapshot_epoch);
-    v.field({"LeaderEpoch", {0}}, s.leader_epoch);
-    v.field({"StartOffset", {0}}, s.start_offset);
-    v.tagged({"DeliveryCompleteCount", {0}, kNeverNull, 0}, s.delivery_complete_count, std::int32_t{-1});
-    v.field({"StateBatches", {0}}, s.state_batches);
-  }
 };
 
 }  // namespace hw::protocol

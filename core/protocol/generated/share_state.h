@@ -21,21 +21,12 @@ struct InitializeShareGroupStateRequest {
       std::vector<UnknownTag> unknown_tags;
       static const TypeInfo kType;
       bool operator==(const PartitionData&) const = default;
-      template <class S, class V> static void visit(S& s, V& v) {
-        v.field({"Partition", {0}}, s.partition);
-        v.field({"StateEpoch", {0}}, s.state_epoch);
-        v.field({"StartOffset", {0}}, s.start_offset);
-      }
     };
     Uuid topic_id;
     std::vector<PartitionData> partitions;
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"TopicId", {0}}, s.topic_id);
-      v.field({"Partitions", {0}}, s.partitions);
-    }
   };
   std::string group_id;
   std::vector<Topic> topics;
@@ -43,10 +34,6 @@ struct InitializeShareGroupStateRequest {
   static constexpr MessageInfo kMessage{"InitializeShareGroupState request", 83, {0, 0}, 0};
   static const TypeInfo kType;
   bool operator==(const InitializeShareGroupStateRequest&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"GroupId", {0}}, s.group_id);
-    v.field({"Topics", {0}}, s.topics);
-  }
 };
 
 struct InitializeShareGroupStateResponse {
@@ -58,30 +45,18 @@ struct InitializeShareGroupStateResponse {
       std::vector<UnknownTag> unknown_tags;
       static const TypeInfo kType;
       bool operator==(const PartitionResult&) const = default;
-      template <class S, class V> static void visit(S& s, V& v) {
-        v.field({"Partition", {0}}, s.partition);
-        v.field({"ErrorCode", {0}}, s.error_code);
-        v.field({"ErrorMessage", {0}, {0}}, s.error_message);
-      }
     };
     Uuid topic_id;
     std::vector<PartitionResult> partitions;
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"TopicId", {0}}, s.topic_id);
-      v.field({"Partitions", {0}}, s.partitions);
-    }
   };
   std::vector<Topic> results;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"InitializeShareGroupState response", 83, {0, 0}, 0};
   static const TypeInfo kType;
   bool operator==(const InitializeShareGroupStateResponse&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"Results", {0}}, s.results);
-  }
 };
 
 struct ReadShareGroupStateRequest {
@@ -92,20 +67,12 @@ struct ReadShareGroupStateRequest {
       std::vector<UnknownTag> unknown_tags;
       static const TypeInfo kType;
       bool operator==(const PartitionData&) const = default;
-      template <class S, class V> static void visit(S& s, V& v) {
-        v.field({"Partition", {0}}, s.partition);
-        v.field({"LeaderEpoch", {0}}, s.leader_epoch);
-      }
     };
     Uuid topic_id;
     std::vector<PartitionData> partitions;
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"TopicId", {0}}, s.topic_id);
-      v.field({"Partitions", {0}}, s.partitions);
-    }
   };
   std::string group_id;
   std::vector<Topic> topics;
@@ -113,10 +80,6 @@ struct ReadShareGroupStateRequest {
   static constexpr MessageInfo kMessage{"ReadShareGroupState request", 84, {0, 0}, 0};
   static const TypeInfo kType;
   bool operator==(const ReadShareGroupStateRequest&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"GroupId", {0}}, s.group_id);
-    v.field({"Topics", {0}}, s.topics);
-  }
 };
 
 struct ReadShareGroupStateResponse {
@@ -130,12 +93,6 @@ struct ReadShareGroupStateResponse {
         std::vector<UnknownTag> unknown_tags;
         static const TypeInfo kType;
         bool operator==(const StateBatch&) const = default;
-        template <class S, class V> static void visit(S& s, V& v) {
-          v.field({"FirstOffset", {0}}, s.first_offset);
-          v.field({"LastOffset", {0}}, s.last_offset);
-          v.field({"DeliveryState", {0}}, s.delivery_state);
-          v.field({"DeliveryCount", {0}}, s.delivery_count);
-        }
       };
       std::int32_t partition = 0;
       std::int16_t error_code = 0;
@@ -146,33 +103,18 @@ struct ReadShareGroupStateResponse {
       std::vector<UnknownTag> unknown_tags;
       static const TypeInfo kType;
       bool operator==(const PartitionResult&) const = default;
-      template <class S, class V> static void visit(S& s, V& v) {
-        v.field({"Partition", {0}}, s.partition);
-        v.field({"ErrorCode", {0}}, s.error_code);
-        v.field({"ErrorMessage", {0}, {0}}, s.error_message);
-        v.field({"StateEpoch", {0}}, s.state_epoch);
-        v.field({"StartOffset", {0}}, s.start_offset);
-        v.field({"StateBatches", {0}}, s.state_batches);
-      }
     };
     Uuid topic_id;
     std::vector<PartitionResult> partitions;
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"TopicId", {0}}, s.topic_id);
-      v.field({"Partitions", {0}}, s.partitions);
-    }
   };
   std::vector<Topic> results;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"ReadShareGroupState response", 84, {0, 0}, 0};
   static const TypeInfo kType;
   bool operator==(const ReadShareGroupStateResponse&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"Results", {0}}, s.results);
-  }
 };
 
 struct WriteShareGroupStateRequest {
@@ -186,12 +128,6 @@ struct WriteShareGroupStateRequest {
         std::vector<UnknownTag> unknown_tags;
         static const TypeInfo kType;
         bool operator==(const StateBatch&) const = default;
-        template <class S, class V> static void visit(S& s, V& v) {
-          v.field({"FirstOffset", {0}}, s.first_offset);
-          v.field({"LastOffset", {0}}, s.last_offset);
-          v.field({"DeliveryState", {0}}, s.delivery_state);
-          v.field({"DeliveryCount", {0}}, s.delivery_count);
-        }
       };
       std::int32_t partition = 0;
       std::int32_t state_epoch = 0;
@@ -202,24 +138,12 @@ struct WriteShareGroupStateRequest {
       std::vector<UnknownTag> unknown_tags;
       static const TypeInfo kType;
       bool operator==(const PartitionData&) const = default;
-      template <class S, class V> static void visit(S& s, V& v) {
-        v.field({"Partition", {0}}, s.partition);
-        v.field({"StateEpoch", {0}}, s.state_epoch);
-        v.field({"LeaderEpoch", {0}}, s.leader_epoch);
-        v.field({"StartOffset", {0}}, s.start_offset);
-        v.field({"DeliveryCompleteCount", {1}}, s.delivery_complete_count);
-        v.field({"StateBatches", {0}}, s.state_batches);
-      }
     };
     Uuid topic_id;
     std::vector<PartitionData> partitions;
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"TopicId", {0}}, s.topic_id);
-      v.field({"Partitions", {0}}, s.partitions);
-    }
   };
   std::string group_id;
   std::vector<Topic> topics;
@@ -227,10 +151,6 @@ struct WriteShareGroupStateRequest {
   static constexpr MessageInfo kMessage{"WriteShareGroupState request", 85, {0, 1}, 0};
   static const TypeInfo kType;
   bool operator==(const WriteShareGroupStateRequest&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"GroupId", {0}}, s.group_id);
-    v.field({"Topics", {0}}, s.topics);
-  }
 };
 
 struct WriteShareGroupStateResponse {
@@ -242,30 +162,18 @@ struct WriteShareGroupStateResponse {
       std::vector<UnknownTag> unknown_tags;
       static const TypeInfo kType;
       bool operator==(const PartitionResult&) const = default;
-      template <class S, class V> static void visit(S& s, V& v) {
-        v.field({"Partition", {0}}, s.partition);
-        v.field({"ErrorCode", {0}}, s.error_code);
-        v.field({"ErrorMessage", {0}, {0}}, s.error_message);
-      }
     };
     Uuid topic_id;
     std::vector<PartitionResult> partitions;
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"TopicId", {0}}, s.topic_id);
-      v.field({"Partitions", {0}}, s.partitions);
-    }
   };
   std::vector<Topic> results;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"WriteShareGroupState response", 85, {0, 1}, 0};
   static const TypeInfo kType;
   bool operator==(const WriteShareGroupStateResponse&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"Results", {0}}, s.results);
-  }
 };
 
 struct DeleteShareGroupStateRequest {
@@ -275,19 +183,12 @@ struct DeleteShareGroupStateRequest {
       std::vector<UnknownTag> unknown_tags;
       static const TypeInfo kType;
       bool operator==(const PartitionData&) const = default;
-      template <class S, class V> static void visit(S& s, V& v) {
-        v.field({"Partition", {0}}, s.partition);
-      }
     };
     Uuid topic_id;
     std::vector<PartitionData> partitions;
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"TopicId", {0}}, s.topic_id);
-      v.field({"Partitions", {0}}, s.partitions);
-    }
   };
   std::string group_id;
   std::vector<Topic> topics;
@@ -295,10 +196,6 @@ struct DeleteShareGroupStateRequest {
   static constexpr MessageInfo kMessage{"DeleteShareGroupState request", 86, {0, 0}, 0};
   static const TypeInfo kType;
   bool operator==(const DeleteShareGroupStateRequest&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"GroupId", {0}}, s.group_id);
-    v.field({"Topics", {0}}, s.topics);
-  }
 };
 
 struct DeleteShareGroupStateResponse {
@@ -310,30 +207,18 @@ struct DeleteShareGroupStateResponse {
       std::vector<UnknownTag> unknown_tags;
       static const TypeInfo kType;
       bool operator==(const PartitionResult&) const = default;
-      template <class S, class V> static void visit(S& s, V& v) {
-        v.field({"Partition", {0}}, s.partition);
-        v.field({"ErrorCode", {0}}, s.error_code);
-        v.field({"ErrorMessage", {0}, {0}}, s.error_message);
-      }
     };
     Uuid topic_id;
     std::vector<PartitionResult> partitions;
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"TopicId", {0}}, s.topic_id);
-      v.field({"Partitions", {0}}, s.partitions);
-    }
   };
   std::vector<Topic> results;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"DeleteShareGroupState response", 86, {0, 0}, 0};
   static const TypeInfo kType;
   bool operator==(const DeleteShareGroupStateResponse&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"Results", {0}}, s.results);
-  }
 };
 
 struct ReadShareGroupStateSummaryRequest {
@@ -344,20 +229,12 @@ struct ReadShareGroupStateSummaryRequest {
       std::vector<UnknownTag> unknown_tags;
       static const TypeInfo kType;
       bool operator==(const PartitionData&) const = default;
-      template <class S, class V> static void visit(S& s, V& v) {
-        v.field({"Partition", {0}}, s.partition);
-        v.field({"LeaderEpoch", {0}}, s.leader_epoch);
-      }
     };
     Uuid topic_id;
     std::vector<PartitionData> partitions;
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"TopicId", {0}}, s.topic_id);
-      v.field({"Partitions", {0}}, s.partitions);
-    }
   };
   std::string group_id;
   std::vector<Topic> topics;
@@ -365,10 +242,6 @@ struct ReadShareGroupStateSummaryRequest {
   static constexpr MessageInfo kMessage{"ReadShareGroupStateSummary request", 87, {0, 1}, 0};
   static const TypeInfo kType;
   bool operator==(const ReadShareGroupStateSummaryRequest&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"GroupId", {0}}, s.group_id);
-    v.field({"Topics", {0}}, s.topics);
-  }
 };
 
 struct ReadShareGroupStateSummaryResponse {
@@ -384,34 +257,18 @@ struct ReadShareGroupStateSummaryResponse {
       std::vector<UnknownTag> unknown_tags;
       static const TypeInfo kType;
       bool operator==(const PartitionResult&) const = default;
-      template <class S, class V> static void visit(S& s, V& v) {
-        v.field({"Partition", {0}}, s.partition);
-        v.field({"ErrorCode", {0}}, s.error_code);
-        v.field({"ErrorMessage", {0}, {0}}, s.error_message);
-        v.field({"StateEpoch", {0}}, s.state_epoch);
-        v.field({"LeaderEpoch", {0}}, s.leader_epoch);
-        v.field({"StartOffset", {0}}, s.start_offset);
-        v.field({"DeliveryCompleteCount", {1}}, s.delivery_complete_count);
-      }
     };
     Uuid topic_id;
     std::vector<PartitionResult> partitions;
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"TopicId", {0}}, s.topic_id);
-      v.field({"Partitions", {0}}, s.partitions);
-    }
   };
   std::vector<Topic> results;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"ReadShareGroupStateSummary response", 87, {0, 1}, 0};
   static const TypeInfo kType;
   bool operator==(const ReadShareGroupStateSummaryResponse&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"Results", {0}}, s.results);
-  }
 };
 
 }  // namespace hw::protocol

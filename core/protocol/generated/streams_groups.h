@@ -19,10 +19,6 @@ struct StreamsGroupHeartbeatRequest {
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const KeyValue&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"Key", {0}}, s.key);
-      v.field({"Value", {0}}, s.value);
-    }
   };
   struct TopicInfo {
     std::string name;
@@ -32,12 +28,6 @@ struct StreamsGroupHeartbeatRequest {
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const TopicInfo&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"Name", {0}}, s.name);
-      v.field({"Partitions", {0}}, s.partitions);
-      v.field({"ReplicationFactor", {0}}, s.replication_factor);
-      v.field({"TopicConfigs", {0}}, s.topic_configs);
-    }
   };
   struct Endpoint {
     std::string host;
@@ -45,10 +35,6 @@ struct StreamsGroupHeartbeatRequest {
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const Endpoint&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"Host", {0}}, s.host);
-      v.field({"Port", {0}}, s.port);
-    }
   };
   struct TaskOffset {
     std::string subtopology_id;
@@ -57,11 +43,6 @@ struct StreamsGroupHeartbeatRequest {
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const TaskOffset&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"SubtopologyId", {0}}, s.subtopology_id);
-      v.field({"Partition", {0}}, s.partition);
-      v.field({"Offset", {0}}, s.offset);
-    }
   };
   struct TaskIds {
     std::string subtopology_id;
@@ -69,10 +50,6 @@ struct StreamsGroupHeartbeatRequest {
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const TaskIds&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"SubtopologyId", {0}}, s.subtopology_id);
-      v.field({"Partitions", {0}}, s.partitions);
-    }
   };
   struct Topology {
     struct Subtopology {
@@ -83,11 +60,6 @@ struct StreamsGroupHeartbeatRequest {
         std::vector<UnknownTag> unknown_tags;
         static const TypeInfo kType;
         bool operator==(const CopartitionGroup&) const = default;
-        template <class S, class V> static void visit(S& s, V& v) {
-          v.field({"SourceTopics", {0}}, s.source_topics);
-          v.field({"SourceTopicRegex", {0}}, s.source_topic_regex);
-          v.field({"RepartitionSourceTopics", {0}}, s.repartition_source_topics);
-        }
       };
       std::string subtopology_id;
       std::vector<std::string> source_topics;
@@ -99,25 +71,12 @@ struct StreamsGroupHeartbeatRequest {
       std::vector<UnknownTag> unknown_tags;
       static const TypeInfo kType;
       bool operator==(const Subtopology&) const = default;
-      template <class S, class V> static void visit(S& s, V& v) {
-        v.field({"SubtopologyId", {0}}, s.subtopology_id);
-        v.field({"SourceTopics", {0}}, s.source_topics);
-        v.field({"SourceTopicRegex", {0}}, s.source_topic_regex);
-        v.field({"StateChangelogTopics", {0}}, s.state_changelog_topics);
-        v.field({"RepartitionSinkTopics", {0}}, s.repartition_sink_topics);
-        v.field({"RepartitionSourceTopics", {0}}, s.repartition_source_topics);
-        v.field({"CopartitionGroups", {0}}, s.copartition_groups);
-      }
     };
     std::int32_t epoch = 0;
     std::vector<Subtopology> subtopologies;
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const Topology&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"Epoch", {0}}, s.epoch);
-      v.field({"Subtopologies", {0}}, s.subtopologies);
-    }
   };
   std::string group_id;
   std::string member_id;
@@ -140,25 +99,6 @@ struct StreamsGroupHeartbeatRequest {
   static constexpr MessageInfo kMessage{"StreamsGroupHeartbeat request", 88, {0, 1}, 0};
   static const TypeInfo kType;
   bool operator==(const StreamsGroupHeartbeatRequest&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"GroupId", {0}}, s.group_id);
-    v.field({"MemberId", {0}}, s.member_id);
-    v.field({"MemberEpoch", {0}}, s.member_epoch);
-    v.field({"EndpointInformationEpoch", {0}}, s.endpoint_information_epoch);
-    v.field({"InstanceId", {0}, {0}}, s.instance_id);
-    v.field({"RackId", {0}, {0}}, s.rack_id);
-    v.field({"RebalanceTimeoutMs", {0}}, s.rebalance_timeout_ms);
-    v.field({"Topology", {0}, {0}}, s.topology);
-    v.field({"ActiveTasks", {0}, {0}}, s.active_tasks);
-    v.field({"StandbyTasks", {0}, {0}}, s.standby_tasks);
-    v.field({"WarmupTasks", {0}, {0}}, s.warmup_tasks);
-    v.field({"ProcessId", {0}, {0}}, s.process_id);
-    v.field({"UserEndpoint", {0}, {0}}, s.user_endpoint);
-    v.field({"ClientTags", {0}, {0}}, s.client_tags);
-    v.field({"TaskOffsets", {0}, {0}}, s.task_offsets);
-    v.field({"TaskEndOffsets", {0}, {0}}, s.task_end_offsets);
-    v.field({"ShutdownApplication", {0}}, s.shutdown_application);
-  }
 };
 
 struct StreamsGroupHeartbeatResponse {
@@ -168,10 +108,6 @@ struct StreamsGroupHeartbeatResponse {
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const Status&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"StatusCode", {0}}, s.status_code);
-      v.field({"StatusDetail", {0}}, s.status_detail);
-    }
   };
   struct TopicPartition {
     std::string topic;
@@ -179,10 +115,6 @@ struct StreamsGroupHeartbeatResponse {
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const TopicPartition&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"Topic", {0}}, s.topic);
-      v.field({"Partitions", {0}}, s.partitions);
-    }
   };
   struct TaskIds {
     std::string subtopology_id;
@@ -190,10 +122,6 @@ struct StreamsGroupHeartbeatResponse {
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const TaskIds&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"SubtopologyId", {0}}, s.subtopology_id);
-      v.field({"Partitions", {0}}, s.partitions);
-    }
   };
   struct Endpoint {
     std::string host;
@@ -201,10 +129,6 @@ struct StreamsGroupHeartbeatResponse {
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const Endpoint&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"Host", {0}}, s.host);
-      v.field({"Port", {0}}, s.port);
-    }
   };
   struct EndpointToPartitions {
     Endpoint user_endpoint;
@@ -213,11 +137,6 @@ struct StreamsGroupHeartbeatResponse {
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const EndpointToPartitions&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"UserEndpoint", {0}}, s.user_endpoint);
-      v.field({"ActivePartitions", {0}}, s.active_partitions);
-      v.field({"StandbyPartitions", {0}}, s.standby_partitions);
-    }
   };
   std::int32_t throttle_time_ms = 0;
   std::int16_t error_code = 0;
@@ -239,24 +158,6 @@ struct StreamsGroupHeartbeatResponse {
   static constexpr MessageInfo kMessage{"StreamsGroupHeartbeat response", 88, {0, 1}, 0};
   static const TypeInfo kType;
   bool operator==(const StreamsGroupHeartbeatResponse&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"ThrottleTimeMs", {0}}, s.throttle_time_ms);
-    v.field({"ErrorCode", {0}}, s.error_code);
-    v.field({"ErrorMessage", {0}, {0}}, s.error_message);
-    v.field({"MemberId", {0}}, s.member_id);
-    v.field({"MemberEpoch", {0}}, s.member_epoch);
-    v.field({"HeartbeatIntervalMs", {0}}, s.heartbeat_interval_ms);
-    v.field({"AcceptableRecoveryLagLegacy", {0, 0}}, s.acceptable_recovery_lag_legacy);
-    v.field({"TaskOffsetIntervalMs", {0}}, s.task_offset_interval_ms);
-    v.field({"AcceptableRecoveryLag", {1}}, s.acceptable_recovery_lag);
-    v.field({"Status", {0}, {0}}, s.status);
-    v.field({"ActiveTasks", {0}, {0}}, s.active_tasks);
-    v.field({"StandbyTasks", {0}, {0}}, s.standby_tasks);
-    v.field({"WarmupTasks", {0}, {0}}, s.warmup_tasks);
-    v.field({"TopologyDescriptionRequired", {1}}, s.topology_description_required);
-    v.field({"EndpointInformationEpoch", {0}}, s.endpoint_information_epoch);
-    v.field({"PartitionsByUserEndpoint", {0}, {0}}, s.partitions_by_user_endpoint);
-  }
 };
 
 }  // namespace hw::protocol

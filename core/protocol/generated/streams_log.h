@@ -19,10 +19,6 @@ struct StreamsGroupMetadataValue {
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const LastAssignmentConfig&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"Key", {0, 0}}, s.key);
-      v.field({"Value", {0, 0}}, s.value);
-    }
   };
   std::int32_t epoch = 0;
   std::int64_t metadata_hash = 0;
@@ -32,12 +28,6 @@ struct StreamsGroupMetadataValue {
   static constexpr MessageInfo kMessage{"StreamsGroupMetadataValue", -1, {0, 0}, 0};
   static const TypeInfo kType;
   bool operator==(const StreamsGroupMetadataValue&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"Epoch", {0, 0}}, s.epoch);
-    v.field({"MetadataHash", {0, 0}}, s.metadata_hash);
-    v.tagged({"ValidatedTopologyEpoch", {0, 0}, kNeverNull, 0}, s.validated_topology_epoch, std::int32_t{-1});
-    v.tagged({"LastAssignmentConfigs", {0, 0}, kNeverNull, 1}, s.last_assignment_configs, std::vector<LastAssignmentConfig>{});
-  }
 };
 
 struct StreamsGroupMemberMetadataValue {
@@ -47,10 +37,6 @@ struct StreamsGroupMemberMetadataValue {
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const Endpoint&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"Host", {0, 0}}, s.host);
-      v.field({"Port", {0, 0}}, s.port);
-    }
   };
   struct KeyValue {
     std::string key;
@@ -58,10 +44,6 @@ struct StreamsGroupMemberMetadataValue {
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const KeyValue&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"Key", {0, 0}}, s.key);
-      v.field({"Value", {0, 0}}, s.value);
-    }
   };
   std::optional<std::string> instance_id;
   std::optional<std::string> rack_id;
@@ -76,17 +58,6 @@ struct StreamsGroupMemberMetadataValue {
   static constexpr MessageInfo kMessage{"StreamsGroupMemberMetadataValue", -1, {0, 0}, 0};
   static const TypeInfo kType;
   bool operator==(const StreamsGroupMemberMetadataValue&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"InstanceId", {0, 0}, {0, 0}}, s.instance_id);
-    v.field({"RackId", {0, 0}, {0, 0}}, s.rack_id);
-    v.field({"ClientId", {0, 0}}, s.client_id);
-    v.field({"ClientHost", {0, 0}}, s.client_host);
-    v.field({"RebalanceTimeoutMs", {0, 0}}, s.rebalance_timeout_ms);
-    v.field({"TopologyEpoch", {0, 0}}, s.topology_epoch);
-    v.field({"ProcessId", {0, 0}}, s.process_id);
-    v.field({"UserEndpoint", {0, 0}, {0, 0}}, s.user_endpoint);
-    v.field({"ClientTags", {0, 0}}, s.client_tags);
-  }
 };
 
 struct StreamsGroupTargetAssignmentMetadataValue {
@@ -96,10 +67,6 @@ struct StreamsGroupTargetAssignmentMetadataValue {
   static constexpr MessageInfo kMessage{"StreamsGroupTargetAssignmentMetadataValue", -1, {0, 0}, 0};
   static const TypeInfo kType;
   bool operator==(const StreamsGroupTargetAssignmentMetadataValue&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"AssignmentEpoch", {0, 0}}, s.assignment_epoch);
-    v.tagged({"AssignmentTimestamp", {0, 0}, kNeverNull, 0}, s.assignment_timestamp, std::int64_t{0});
-  }
 };
 
 struct StreamsGroupTargetAssignmentMemberValue {
@@ -109,10 +76,6 @@ struct StreamsGroupTargetAssignmentMemberValue {
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const TaskIds&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"SubtopologyId", {0, 0}}, s.subtopology_id);
-      v.field({"Partitions", {0, 0}}, s.partitions);
-    }
   };
   std::vector<TaskIds> active_tasks;
   std::vector<TaskIds> standby_tasks;
@@ -121,11 +84,6 @@ struct StreamsGroupTargetAssignmentMemberValue {
   static constexpr MessageInfo kMessage{"StreamsGroupTargetAssignmentMemberValue", -1, {0, 0}, 0};
   static const TypeInfo kType;
   bool operator==(const StreamsGroupTargetAssignmentMemberValue&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"ActiveTasks", {0, 0}}, s.active_tasks);
-    v.field({"StandbyTasks", {0, 0}}, s.standby_tasks);
-    v.field({"WarmupTasks", {0, 0}}, s.warmup_tasks);
-  }
 };
 
 struct StreamsGroupCurrentMemberAssignmentValue {
@@ -136,11 +94,6 @@ struct StreamsGroupCurrentMemberAssignmentValue {
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const TaskIds&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"SubtopologyId", {0, 0}}, s.subtopology_id);
-      v.field({"Partitions", {0, 0}}, s.partitions);
-      v.tagged({"AssignmentEpochs", {0, 0}, kNeverNull, 0}, s.assignment_epochs, std::vector<std::int32_t>{});
-    }
   };
   std::int32_t member_epoch = 0;
   std::int32_t previous_member_epoch = 0;
@@ -155,17 +108,6 @@ struct StreamsGroupCurrentMemberAssignmentValue {
   static constexpr MessageInfo kMessage{"StreamsGroupCurrentMemberAssignmentValue", -1, {0, 0}, 0};
   static const TypeInfo kType;
   bool operator==(const StreamsGroupCurrentMemberAssignmentValue&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"MemberEpoch", {0, 0}}, s.member_epoch);
-    v.field({"PreviousMemberEpoch", {0, 0}}, s.previous_member_epoch);
-    v.field({"State", {0, 0}}, s.state);
-    v.field({"ActiveTasks", {0, 0}}, s.active_tasks);
-    v.field({"StandbyTasks", {0, 0}}, s.standby_tasks);
-    v.field({"WarmupTasks", {0, 0}}, s.warmup_tasks);
-    v.field({"ActiveTasksPendingRevocation", {0, 0}}, s.active_tasks_pending_revocation);
-    v.field({"StandbyTasksPendingRevocation", {0, 0}}, s.standby_tasks_pending_revocation);
-    v.field({"WarmupTasksPendingRevocation", {0, 0}}, s.warmup_tasks_pending_revocation);
-  }
 };
 
 struct StreamsGroupTopologyValue {
@@ -176,10 +118,6 @@ struct StreamsGroupTopologyValue {
       std::vector<UnknownTag> unknown_tags;
       static const TypeInfo kType;
       bool operator==(const TopicConfig&) const = default;
-      template <class S, class V> static void visit(S& s, V& v) {
-        v.field({"Key", {0, 0}}, s.key);
-        v.field({"Value", {0, 0}}, s.value);
-      }
     };
     std::string name;
     std::int32_t partitions = 0;
@@ -188,12 +126,6 @@ struct StreamsGroupTopologyValue {
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const TopicInfo&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"Name", {0, 0}}, s.name);
-      v.field({"Partitions", {0, 0}}, s.partitions);
-      v.field({"ReplicationFactor", {0, 0}}, s.replication_factor);
-      v.field({"TopicConfigs", {0, 0}}, s.topic_configs);
-    }
   };
   struct Subtopology {
     struct CopartitionGroup {
@@ -203,11 +135,6 @@ struct StreamsGroupTopologyValue {
       std::vector<UnknownTag> unknown_tags;
       static const TypeInfo kType;
       bool operator==(const CopartitionGroup&) const = default;
-      template <class S, class V> static void visit(S& s, V& v) {
-        v.field({"SourceTopics", {0, 0}}, s.source_topics);
-        v.field({"SourceTopicRegex", {0, 0}}, s.source_topic_regex);
-        v.field({"RepartitionSourceTopics", {0, 0}}, s.repartition_source_topics);
-      }
     };
     std::string subtopology_id;
     std::vector<std::string> source_topics;
@@ -219,15 +146,6 @@ struct StreamsGroupTopologyValue {
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const Subtopology&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"SubtopologyId", {0, 0}}, s.subtopology_id);
-      v.field({"SourceTopics", {0, 0}}, s.source_topics);
-      v.field({"SourceTopicRegex", {0, 0}}, s.source_topic_regex);
-      v.field({"StateChangelogTopics", {0, 0}}, s.state_changelog_topics);
-      v.field({"RepartitionSinkTopics", {0, 0}}, s.repartition_sink_topics);
-      v.field({"RepartitionSourceTopics", {0, 0}}, s.repartition_source_topics);
-      v.field({"CopartitionGroups", {0, 0}}, s.copartition_groups);
-    }
   };
   std::int32_t epoch = 0;
   std::vector<Subtopology> subtopologies;
@@ -235,10 +153,6 @@ struct StreamsGroupTopologyValue {
   static constexpr MessageInfo kMessage{"StreamsGroupTopologyValue", -1, {0, 0}, 0};
   static const TypeInfo kType;
   bool operator==(const StreamsGroupTopologyValue&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"Epoch", {0, 0}}, s.epoch);
-    v.field({"Subtopologies", {0, 0}}, s.subtopologies);
-  }
 };
 
 }  // namespace hw::protocol

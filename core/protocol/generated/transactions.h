@@ -21,12 +21,6 @@ struct InitProducerIdRequest {
   static constexpr MessageInfo kMessage{"InitProducerId request", 22, {0, 5}, 2};
   static const TypeInfo kType;
   bool operator==(const InitProducerIdRequest&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"TransactionalId", {0}, {0}}, s.transactional_id);
-    v.field({"TransactionTimeoutMs", {0}}, s.transaction_timeout_ms);
-    v.field({"ProducerId", {3}}, s.producer_id);
-    v.field({"ProducerEpoch", {3}}, s.producer_epoch);
-  }
 };
 
 struct InitProducerIdResponse {
@@ -38,12 +32,6 @@ struct InitProducerIdResponse {
   static constexpr MessageInfo kMessage{"InitProducerId response", 22, {0, 5}, 2};
   static const TypeInfo kType;
   bool operator==(const InitProducerIdResponse&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"ThrottleTimeMs", {0}}, s.throttle_time_ms);
-    v.field({"ErrorCode", {0}}, s.error_code);
-    v.field({"ProducerId", {0}}, s.producer_id);
-    v.field({"ProducerEpoch", {0}}, s.producer_epoch);
-  }
 };
 
 // From version 4 on brokers send many transactions in one request; a client's request has one.
@@ -54,10 +42,6 @@ struct AddPartitionsToTxnRequest {
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"Name", {0}}, s.name);
-      v.field({"Partitions", {0}}, s.partitions);
-    }
   };
   struct Transaction {
     std::string transactional_id;
@@ -68,13 +52,6 @@ struct AddPartitionsToTxnRequest {
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const Transaction&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"TransactionalId", {4}}, s.transactional_id);
-      v.field({"ProducerId", {4}}, s.producer_id);
-      v.field({"ProducerEpoch", {4}}, s.producer_epoch);
-      v.field({"VerifyOnly", {4}}, s.verify_only);
-      v.field({"Topics", {4}}, s.topics);
-    }
   };
   std::vector<Transaction> transactions;
   std::string v3_and_below_transactional_id;
@@ -85,13 +62,6 @@ struct AddPartitionsToTxnRequest {
   static constexpr MessageInfo kMessage{"AddPartitionsToTxn request", 24, {0, 5}, 3};
   static const TypeInfo kType;
   bool operator==(const AddPartitionsToTxnRequest&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"Transactions", {4}}, s.transactions);
-    v.field({"V3AndBelowTransactionalId", {0, 3}}, s.v3_and_below_transactional_id);
-    v.field({"V3AndBelowProducerId", {0, 3}}, s.v3_and_below_producer_id);
-    v.field({"V3AndBelowProducerEpoch", {0, 3}}, s.v3_and_below_producer_epoch);
-    v.field({"V3AndBelowTopics", {0, 3}}, s.v3_and_below_topics);
-  }
 };
 
 struct AddPartitionsToTxnResponse {
@@ -102,20 +72,12 @@ struct AddPartitionsToTxnResponse {
       std::vector<UnknownTag> unknown_tags;
       static const TypeInfo kType;
       bool operator==(const PartitionResult&) const = default;
-      template <class S, class V> static void visit(S& s, V& v) {
-        v.field({"PartitionIndex", {0}}, s.partition_index);
-        v.field({"PartitionErrorCode", {0}}, s.partition_error_code);
-      }
     };
     std::string name;
     std::vector<PartitionResult> results_by_partition;
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const TopicResult&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"Name", {0}}, s.name);
-      v.field({"ResultsByPartition", {0}}, s.results_by_partition);
-    }
   };
   struct TransactionResult {
     std::string transactional_id;
@@ -123,10 +85,6 @@ struct AddPartitionsToTxnResponse {
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const TransactionResult&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"TransactionalId", {4}}, s.transactional_id);
-      v.field({"TopicResults", {4}}, s.topic_results);
-    }
   };
   std::int32_t throttle_time_ms = 0;
   std::int16_t error_code = 0;
@@ -136,12 +94,6 @@ struct AddPartitionsToTxnResponse {
   static constexpr MessageInfo kMessage{"AddPartitionsToTxn response", 24, {0, 5}, 3};
   static const TypeInfo kType;
   bool operator==(const AddPartitionsToTxnResponse&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"ThrottleTimeMs", {0}}, s.throttle_time_ms);
-    v.field({"ErrorCode", {4}}, s.error_code);
-    v.field({"ResultsByTransaction", {4}}, s.results_by_transaction);
-    v.field({"ResultsByTopicV3AndBelow", {0, 3}}, s.results_by_topic_v3_and_below);
-  }
 };
 
 struct AddOffsetsToTxnRequest {
@@ -153,12 +105,6 @@ struct AddOffsetsToTxnRequest {
   static constexpr MessageInfo kMessage{"AddOffsetsToTxn request", 25, {0, 4}, 3};
   static const TypeInfo kType;
   bool operator==(const AddOffsetsToTxnRequest&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"TransactionalId", {0}}, s.transactional_id);
-    v.field({"ProducerId", {0}}, s.producer_id);
-    v.field({"ProducerEpoch", {0}}, s.producer_epoch);
-    v.field({"GroupId", {0}}, s.group_id);
-  }
 };
 
 struct AddOffsetsToTxnResponse {
@@ -168,10 +114,6 @@ struct AddOffsetsToTxnResponse {
   static constexpr MessageInfo kMessage{"AddOffsetsToTxn response", 25, {0, 4}, 3};
   static const TypeInfo kType;
   bool operator==(const AddOffsetsToTxnResponse&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"ThrottleTimeMs", {0}}, s.throttle_time_ms);
-    v.field({"ErrorCode", {0}}, s.error_code);
-  }
 };
 
 struct EndTxnRequest {
@@ -183,12 +125,6 @@ struct EndTxnRequest {
   static constexpr MessageInfo kMessage{"EndTxn request", 26, {0, 5}, 3};
   static const TypeInfo kType;
   bool operator==(const EndTxnRequest&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"TransactionalId", {0}}, s.transactional_id);
-    v.field({"ProducerId", {0}}, s.producer_id);
-    v.field({"ProducerEpoch", {0}}, s.producer_epoch);
-    v.field({"Committed", {0}}, s.committed);
-  }
 };
 
 struct EndTxnResponse {
@@ -200,12 +136,6 @@ struct EndTxnResponse {
   static constexpr MessageInfo kMessage{"EndTxn response", 26, {0, 5}, 3};
   static const TypeInfo kType;
   bool operator==(const EndTxnResponse&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"ThrottleTimeMs", {0}}, s.throttle_time_ms);
-    v.field({"ErrorCode", {0}}, s.error_code);
-    v.field({"ProducerId", {5}}, s.producer_id);
-    v.field({"ProducerEpoch", {5}}, s.producer_epoch);
-  }
 };
 
 struct TxnOffsetCommitRequest {
@@ -218,12 +148,6 @@ struct TxnOffsetCommitRequest {
       std::vector<UnknownTag> unknown_tags;
       static const TypeInfo kType;
       bool operator==(const Partition&) const = default;
-      template <class S, class V> static void visit(S& s, V& v) {
-        v.field({"PartitionIndex", {0}}, s.partition_index);
-        v.field({"CommittedOffset", {0}}, s.committed_offset);
-        v.field({"CommittedLeaderEpoch", {2}}, s.committed_leader_epoch);
-        v.field({"CommittedMetadata", {0}, {0}}, s.committed_metadata);
-      }
     };
     std::string name;
     Uuid topic_id;
@@ -231,11 +155,6 @@ struct TxnOffsetCommitRequest {
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"Name", {0, 5}}, s.name);
-      v.field({"TopicId", {6}}, s.topic_id);
-      v.field({"Partitions", {0}}, s.partitions);
-    }
   };
   std::string transactional_id;
   std::string group_id;
@@ -249,16 +168,6 @@ struct TxnOffsetCommitRequest {
   static constexpr MessageInfo kMessage{"TxnOffsetCommit request", 28, {0, 6}, 3};
   static const TypeInfo kType;
   bool operator==(const TxnOffsetCommitRequest&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"TransactionalId", {0}}, s.transactional_id);
-    v.field({"GroupId", {0}}, s.group_id);
-    v.field({"ProducerId", {0}}, s.producer_id);
-    v.field({"ProducerEpoch", {0}}, s.producer_epoch);
-    v.field({"GenerationId", {3}}, s.generation_id);
-    v.field({"MemberId", {3}}, s.member_id);
-    v.field({"GroupInstanceId", {3}, {3}}, s.group_instance_id);
-    v.field({"Topics", {0}}, s.topics);
-  }
 };
 
 struct TxnOffsetCommitResponse {
@@ -269,10 +178,6 @@ struct TxnOffsetCommitResponse {
       std::vector<UnknownTag> unknown_tags;
       static const TypeInfo kType;
       bool operator==(const Partition&) const = default;
-      template <class S, class V> static void visit(S& s, V& v) {
-        v.field({"PartitionIndex", {0}}, s.partition_index);
-        v.field({"ErrorCode", {0}}, s.error_code);
-      }
     };
     std::string name;
     Uuid topic_id;
@@ -280,11 +185,6 @@ struct TxnOffsetCommitResponse {
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const Topic&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"Name", {0, 5}}, s.name);
-      v.field({"TopicId", {6}}, s.topic_id);
-      v.field({"Partitions", {0}}, s.partitions);
-    }
   };
   std::int32_t throttle_time_ms = 0;
   std::vector<Topic> topics;
@@ -292,10 +192,6 @@ struct TxnOffsetCommitResponse {
   static constexpr MessageInfo kMessage{"TxnOffsetCommit response", 28, {0, 6}, 3};
   static const TypeInfo kType;
   bool operator==(const TxnOffsetCommitResponse&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"ThrottleTimeMs", {0}}, s.throttle_time_ms);
-    v.field({"Topics", {0}}, s.topics);
-  }
 };
 
 struct WriteTxnMarkersRequest {
@@ -306,10 +202,6 @@ struct WriteTxnMarkersRequest {
       std::vector<UnknownTag> unknown_tags;
       static const TypeInfo kType;
       bool operator==(const Topic&) const = default;
-      template <class S, class V> static void visit(S& s, V& v) {
-        v.field({"Name", {0}}, s.name);
-        v.field({"PartitionIndexes", {0}}, s.partition_indexes);
-      }
     };
     std::int64_t producer_id = 0;
     std::int16_t producer_epoch = 0;
@@ -320,23 +212,12 @@ struct WriteTxnMarkersRequest {
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const Marker&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"ProducerId", {0}}, s.producer_id);
-      v.field({"ProducerEpoch", {0}}, s.producer_epoch);
-      v.field({"TransactionResult", {0}}, s.transaction_result);
-      v.field({"Topics", {0}}, s.topics);
-      v.field({"CoordinatorEpoch", {0}}, s.coordinator_epoch);
-      v.field({"TransactionVersion", {2}}, s.transaction_version);
-    }
   };
   std::vector<Marker> markers;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"WriteTxnMarkers request", 27, {1, 2}, 1};
   static const TypeInfo kType;
   bool operator==(const WriteTxnMarkersRequest&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"Markers", {0}}, s.markers);
-  }
 };
 
 struct WriteTxnMarkersResponse {
@@ -348,39 +229,24 @@ struct WriteTxnMarkersResponse {
         std::vector<UnknownTag> unknown_tags;
         static const TypeInfo kType;
         bool operator==(const Partition&) const = default;
-        template <class S, class V> static void visit(S& s, V& v) {
-          v.field({"PartitionIndex", {0}}, s.partition_index);
-          v.field({"ErrorCode", {0}}, s.error_code);
-        }
       };
       std::string name;
       std::vector<Partition> partitions;
       std::vector<UnknownTag> unknown_tags;
       static const TypeInfo kType;
       bool operator==(const Topic&) const = default;
-      template <class S, class V> static void visit(S& s, V& v) {
-        v.field({"Name", {0}}, s.name);
-        v.field({"Partitions", {0}}, s.partitions);
-      }
     };
     std::int64_t producer_id = 0;
     std::vector<Topic> topics;
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const Marker&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"ProducerId", {0}}, s.producer_id);
-      v.field({"Topics", {0}}, s.topics);
-    }
   };
   std::vector<Marker> markers;
   std::vector<UnknownTag> unknown_tags;
   static constexpr MessageInfo kMessage{"WriteTxnMarkers response", 27, {1, 2}, 1};
   static const TypeInfo kType;
   bool operator==(const WriteTxnMarkersResponse&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"Markers", {0}}, s.markers);
-  }
 };
 
 struct ListTransactionsRequest {
@@ -392,12 +258,6 @@ struct ListTransactionsRequest {
   static constexpr MessageInfo kMessage{"ListTransactions request", 66, {0, 2}, 0};
   static const TypeInfo kType;
   bool operator==(const ListTransactionsRequest&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"StateFilters", {0}}, s.state_filters);
-    v.field({"ProducerIdFilters", {0}}, s.producer_id_filters);
-    v.field({"DurationFilter", {1}}, s.duration_filter);
-    v.field({"TransactionalIdPattern", {2}, {2}}, s.transactional_id_pattern);
-  }
 };
 
 struct ListTransactionsResponse {
@@ -408,11 +268,6 @@ struct ListTransactionsResponse {
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const Transaction&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"TransactionalId", {0}}, s.transactional_id);
-      v.field({"ProducerId", {0}}, s.producer_id);
-      v.field({"TransactionState", {0}}, s.transaction_state);
-    }
   };
   std::int32_t throttle_time_ms = 0;
   std::int16_t error_code = 0;
@@ -422,12 +277,6 @@ struct ListTransactionsResponse {
   static constexpr MessageInfo kMessage{"ListTransactions response", 66, {0, 2}, 0};
   static const TypeInfo kType;
   bool operator==(const ListTransactionsResponse&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"ThrottleTimeMs", {0}}, s.throttle_time_ms);
-    v.field({"ErrorCode", {0}}, s.error_code);
-    v.field({"UnknownStateFilters", {0}}, s.unknown_state_filters);
-    v.field({"TransactionStates", {0}}, s.transaction_states);
-  }
 };
 
 struct DescribeTransactionsRequest {
@@ -436,9 +285,6 @@ struct DescribeTransactionsRequest {
   static constexpr MessageInfo kMessage{"DescribeTransactions request", 65, {0, 0}, 0};
   static const TypeInfo kType;
   bool operator==(const DescribeTransactionsRequest&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"TransactionalIds", {0}}, s.transactional_ids);
-  }
 };
 
 struct DescribeTransactionsResponse {
@@ -449,10 +295,6 @@ struct DescribeTransactionsResponse {
       std::vector<UnknownTag> unknown_tags;
       static const TypeInfo kType;
       bool operator==(const TopicPartitions&) const = default;
-      template <class S, class V> static void visit(S& s, V& v) {
-        v.field({"Topic", {0}}, s.topic);
-        v.field({"Partitions", {0}}, s.partitions);
-      }
     };
     std::int16_t error_code = 0;
     std::string transactional_id;
@@ -465,16 +307,6 @@ struct DescribeTransactionsResponse {
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const Transaction&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"ErrorCode", {0}}, s.error_code);
-      v.field({"TransactionalId", {0}}, s.transactional_id);
-      v.field({"TransactionState", {0}}, s.transaction_state);
-      v.field({"TransactionTimeoutMs", {0}}, s.transaction_timeout_ms);
-      v.field({"TransactionStartTimeMs", {0}}, s.transaction_start_time_ms);
-      v.field({"ProducerId", {0}}, s.producer_id);
-      v.field({"ProducerEpoch", {0}}, s.producer_epoch);
-      v.field({"Topics", {0}}, s.topics);
-    }
   };
   std::int32_t throttle_time_ms = 0;
   std::vector<Transaction> transaction_states;
@@ -482,10 +314,6 @@ struct DescribeTransactionsResponse {
   static constexpr MessageInfo kMessage{"DescribeTransactions response", 65, {0, 0}, 0};
   static const TypeInfo kType;
   bool operator==(const DescribeTransactionsResponse&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"ThrottleTimeMs", {0}}, s.throttle_time_ms);
-    v.field({"TransactionStates", {0}}, s.transaction_states);
-  }
 };
 
 }  // namespace hw::protocol

@@ -20,11 +20,6 @@ struct AddRaftVoterRequest {
     std::vector<UnknownTag> unknown_tags;
     static const TypeInfo kType;
     bool operator==(const Listener&) const = default;
-    template <class S, class V> static void visit(S& s, V& v) {
-      v.field({"Name", {0}}, s.name);
-      v.field({"Host", {0}}, s.host);
-      v.field({"Port", {0}}, s.port);
-    }
   };
   std::optional<std::string> cluster_id{std::in_place};
   std::int32_t timeout_ms = 0;
@@ -36,14 +31,6 @@ struct AddRaftVoterRequest {
   static constexpr MessageInfo kMessage{"AddRaftVoter request", 80, {0, 1}, 0};
   static const TypeInfo kType;
   bool operator==(const AddRaftVoterRequest&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"ClusterId", {0}, {0}}, s.cluster_id);
-    v.field({"TimeoutMs", {0}}, s.timeout_ms);
-    v.field({"VoterId", {0}}, s.voter_id);
-    v.field({"VoterDirectoryId", {0}}, s.voter_directory_id);
-    v.field({"Listeners", {0}}, s.listeners);
-    v.field({"AckWhenCommitted", {1}}, s.ack_when_committed);
-  }
 };
 
 struct AddRaftVoterResponse {
@@ -54,11 +41,6 @@ struct AddRaftVoterResponse {
   static constexpr MessageInfo kMessage{"AddRaftVoter response", 80, {0, 1}, 0};
   static const TypeInfo kType;
   bool operator==(const AddRaftVoterResponse&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"ThrottleTimeMs", {0}}, s.throttle_time_ms);
-    v.field({"ErrorCode", {0}}, s.error_code);
-    v.field({"ErrorMessage", {0}, {0}}, s.error_message);
-  }
 };
 
 struct RemoveRaftVoterRequest {
@@ -69,11 +51,6 @@ struct RemoveRaftVoterRequest {
   static constexpr MessageInfo kMessage{"RemoveRaftVoter request", 81, {0, 0}, 0};
   static const TypeInfo kType;
   bool operator==(const RemoveRaftVoterRequest&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"ClusterId", {0}, {0}}, s.cluster_id);
-    v.field({"VoterId", {0}}, s.voter_id);
-    v.field({"VoterDirectoryId", {0}}, s.voter_directory_id);
-  }
 };
 
 struct RemoveRaftVoterResponse {
@@ -84,11 +61,6 @@ struct RemoveRaftVoterResponse {
   static constexpr MessageInfo kMessage{"RemoveRaftVoter response", 81, {0, 0}, 0};
   static const TypeInfo kType;
   bool operator==(const RemoveRaftVoterResponse&) const = default;
-  template <class S, class V> static void visit(S& s, V& v) {
-    v.field({"ThrottleTimeMs", {0}}, s.throttle_time_ms);
-    v.field({"ErrorCode", {0}}, s.error_code);
-    v.field({"ErrorMessage", {0}, {0}}, s.error_message);
-  }
 };
 
 }  // namespace hw::protocol

@@ -88,12 +88,6 @@ def tag_default(field, kind):
     return f"{kind}{{{'' if value.endswith('{}') else value}}}"
 
 
-def visit_line(field):
-    if field.tag >= 0:
-        return f"v.tagged({field_spec(field)}, s.{snake(field.name)}, {tag_default(field, cpp_type(field))});"
-    return f"v.field({field_spec(field)}, s.{snake(field.name)});"
-
-
 def structure(name, fields, message, indent, top=False):
     pad = " " * indent
     yield f"{pad}struct {name} {{"
@@ -115,10 +109,6 @@ def structure(name, fields, message, indent, top=False):
         yield f"{pad}  static constexpr MessageInfo kMessage{{{facts}}};"
     yield f"{pad}  static const TypeInfo kType;"
     yield f"{pad}  bool operator==(const {name}&) const = default;"
-    yield f"{pad}  template <class S, class V> static void visit(S& s, V& v) {{"
-    for field in fields:
-        yield f"{pad}    {visit_line(field)}"
-    yield f"{pad}  }}"
     yield f"{pad}}};"
 
 
