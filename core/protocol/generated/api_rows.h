@@ -1,5 +1,5 @@
 // Made by core/protocol/schema/generate.py from *.schema. Change that, not this.
-// Included by api_table.h alone.
+// The one list of APIs, from which api_table.cpp and dispatch.h are expanded.
 #pragma once
 
 #include <cstdint>

@@ -154,19 +154,8 @@ def source(family):
     yield "}  // namespace hw::protocol"
 
 
-def api_messages(apis):
-    yield MADE.format("*.schema") + '#include "core/protocol/generated/dispatch.h"'
-    yield '#include "core/protocol/type_table_builder.h"\n\nnamespace hw::protocol {\n'
-    yield "template <class Request, class Response>"
-    yield "constexpr ApiMessages kApiMessages{message_type<Request>(), message_type<Response>()};\n"
-    yield "const ApiMessages* find_api_messages(std::int16_t api_key) {\n  switch (static_cast<ApiKey>(api_key)) {"
-    for api in apis:
-        yield f"    case ApiKey::{snake(api.name)}:\n      return &kApiMessages<{api.name}Request, {api.name}Response>;"
-    yield "  }\n  return nullptr;\n}\n\n}  // namespace hw::protocol"
-
-
 def api_rows(apis):
-    yield MADE.format("*.schema") + "// Included by api_table.h alone."
+    yield MADE.format("*.schema") + "// The one list of APIs, from which api_table.cpp and dispatch.h are expanded."
     yield "#pragma once\n\n#include <cstdint>\n\nnamespace hw::protocol {\n"
     yield "/// Kafka's numbers of the requests that the schema describes."
     yield "enum class ApiKey : std::int16_t {"
@@ -181,7 +170,7 @@ def api_rows(apis):
     yield "\n}  // namespace hw::protocol"
 
 
-def dispatch(families, apis):
+def dispatch(families):
     yield MADE.format("*.schema") + "// All messages, and the way from a request's number to its types."
     yield "#pragma once\n\n#include <cstdint>\n"
     yield '#include "core/protocol/generated/api_rows.h"'
@@ -189,12 +178,33 @@ def dispatch(families, apis):
         yield f'#include "core/protocol/generated/{family.name}.h"'
     yield "\nnamespace hw::protocol {\n"
     yield "/// Calls f.operator()<Request, Response>() of the API with this number. False, and no call, if the schema has none."
-    yield "template <class F>\nbool with_api(std::int16_t key, F&& f) {\n  switch (static_cast<ApiKey>(key)) {"
-    for api in apis:
-        yield f"    case ApiKey::{snake(api.name)}:"
-        yield f"      f.template operator()<{api.name}Request, {api.name}Response>();\n      return true;"
-    yield "  }\n  return false;\n}\n\n}  // namespace hw::protocol"
+    yield """template <class F>
+bool with_api(std::int16_t key, F&& f) {
+#define HW_CASE(name, Name, ...) case ApiKey::name: f.template operator()<Name##Request, Name##Response>(); return true;
+  switch (static_cast<ApiKey>(key)) { HW_PROTOCOL_API_ROWS(HW_CASE) }
+#undef HW_CASE
+  return false;
+}
 
+}  // namespace hw::protocol"""
+
+
+API_MESSAGES = """#include "core/protocol/generated/dispatch.h"
+#include "core/protocol/type_table_builder.h"
+
+namespace hw::protocol {
+
+const ApiMessages* find_api_messages(std::int16_t api_key) {
+  const ApiMessages* found = nullptr;
+  with_api(api_key, [&found]<class Request, class Response>() {
+    static constexpr ApiMessages kMessages{message_type<Request>(), message_type<Response>()};
+    found = &kMessages;
+  });
+  return found;
+}
+
+}  // namespace hw::protocol
+"""
 
 README = """# generated
 Structs and type tables of all messages, made from `core/protocol/schema` by `generate.py` there and checked in so that a build needs no
@@ -210,8 +220,8 @@ def outputs():
         out[f"{family.name}.h"] = "\n".join(header(family)) + "\n"
         out[f"{family.name}.cpp"] = "\n".join(source(family)) + "\n"
     out["api_rows.h"] = "\n".join(api_rows(apis)) + "\n"
-    out["dispatch.h"] = "\n".join(dispatch(families, apis)) + "\n"
-    out["api_messages.cpp"] = "\n".join(api_messages(apis)) + "\n"
+    out["dispatch.h"] = "\n".join(dispatch(families)) + "\n"
+    out["api_messages.cpp"] = MADE.format("*.schema") + API_MESSAGES
     return out
 
 
