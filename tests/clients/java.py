@@ -48,7 +48,8 @@ class Tools:
         words = ["java", "-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xshare:auto"]
         archive = pathlib.Path(self.libs).parent / "tools.jsa"
         if archive.exists():
-            words.append(f"-XX:SharedArchiveFile={archive}")
+            # A JVM that cannot use the archive, after an update or a move of the folder, would say so in the tool's output.
+            words += [f"-XX:SharedArchiveFile={archive}", "-Xlog:cds*=off"]
         words += [f"-Dlog4j2.configurationFile={self.logging}", "-cp", f"{pathlib.Path(self.libs).parent}/classes:{self.libs}/*", NAMES[name]]
         if name not in BARE:
             words += ["--bootstrap-server", self.bootstrap]
