@@ -1264,10 +1264,6 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <source>Save replay</source>
         <translation>保存回放</translation>
     </message>
-    <message>
-        <source>Saved %1</source>
-        <translation>已保存 %1</translation>
-    </message>
 </context>
 <context>
     <name>LedgerModel</name>
@@ -10715,10 +10711,6 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         </translation>
     </message>
     <message>
-        <source>fix</source>
-        <translation>修正</translation>
-    </message>
-    <message>
         <source>leader unreachable</source>
         <translation>Leader 不可达</translation>
     </message>
@@ -10729,18 +10721,6 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>partitions</source>
         <translation>分区</translation>
-    </message>
-    <message>
-        <source>replica</source>
-        <translation>副本</translation>
-    </message>
-    <message>
-        <source>response</source>
-        <translation>响应</translation>
-    </message>
-    <message>
-        <source>rule</source>
-        <translation>规则</translation>
     </message>
     <message>
         <source>sent</source>

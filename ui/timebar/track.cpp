@@ -142,7 +142,7 @@ void TimeTrack::followLanes() {
   lanes_bar_->setVisible(hidden > 0);
   if (hidden <= 0) return;
   lanes_bar_->setGeometry(width() - scaled(kScrollBar) - 1, picture_.height(), scaled(kScrollBar), laneHeight() * shown);
-  lanes_bar_->setToolTip(tr("%n more findBranch(time(), es). Scroll with Ctrl+wheel, or Up and Down.", nullptr, hidden));
+  lanes_bar_->setToolTip(tr("%n more branch(es). Scroll with Ctrl+wheel, or Up and Down.", nullptr, hidden));
   const QSignalBlocker quiet(lanes_bar_);
   lanes_bar_->setRange(0, hidden);
   lanes_bar_->setPageStep(shown);
