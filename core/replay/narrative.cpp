@@ -75,13 +75,8 @@ class Narrator {
     if (silence == nullptr)
       return text_about(change, restarts_uncleanly(change) ? "replay.story.crashed"_msg : "replay.story.fenced"_msg);
     const Text failure = Text::of(silence->is_crash ? "replay.story.crashed"_msg : "replay.story.fell_silent"_msg, change.node);
-    if (silence->onset == change.ms) {
-      const bool is_plain = incident_.has_uncertain_times() ||
-                            down_during(silence->period, change.node) == down_during({change.ms - 1, change.ms}, change.node);
-      return text_about(change, !silence->is_crash ? "replay.story.fenced"_msg
-                                : is_plain         ? "replay.story.crashed"_msg
-                                                   : "replay.story.crashed_and_fenced"_msg);
-    }
+    if (silence->onset == change.ms)
+      return text_about(change, silence->is_crash ? "replay.story.crashed_and_fenced"_msg : "replay.story.fenced"_msg);
     if (silence->onset == silence->period.from && silence->latest_failure > silence->onset) {
       const Text text = Text::of("replay.story.between"_msg, failure, timeline_.clock_text(silence->latest_failure));
       return while_others_down(text, {silence->onset, silence->latest_failure}, change.node);

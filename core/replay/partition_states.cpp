@@ -130,6 +130,19 @@ void mark_recovering(std::vector<PartitionState>& states, const Observation& lin
   }
 }
 
+/// The assignment of a state whose lines have none. A leader's start names the replicas that are being added and removed, so it
+/// shows that a reassignment has ended, and its ISR shows whether it was completed or cancelled.
+ListId replicas_after(const PartitionState& before, const PartitionState& state, BrokerLists& lists) {
+  const auto is_reassigning = [](const PartitionState& each) { return each.adding != kEmptyList || each.removing != kEmptyList; };
+  if (!is_reassigning(before) || is_reassigning(state) || state.start_offset < 0 || state.after_gap) return before.replicas;
+  const auto is_in_sync = [&](BrokerId id) { return lists.has(state.isr, id.v); };
+  const bool is_completed =
+      std::ranges::all_of(lists[before.adding], is_in_sync) && std::ranges::none_of(lists[before.removing], is_in_sync);
+  BrokerList replicas = lists[before.replicas];
+  std::erase_if(replicas, [&](BrokerId id) { return lists.has(is_completed ? before.removing : before.adding, id.v); });
+  return lists.add(replicas);
+}
+
 /// An assignment that a line states holds until the next one. Before the first, only the brokers that were seen are known.
 void fill_replicas(std::vector<PartitionState>& states, const std::vector<Observation>& lines, BrokerLists& lists) {
   PartitionState known;
@@ -142,7 +155,7 @@ void fill_replicas(std::vector<PartitionState>& states, const std::vector<Observ
   known.partial_replicas = true;
   for (PartitionState& state : states) {
     if (state.replicas == kUnknownList) {
-      state.replicas = known.replicas;
+      state.replicas = replicas_after(known, state, lists);
       state.partial_replicas = known.partial_replicas;
     }
     const BrokerList& isr = lists[state.isr];

@@ -153,6 +153,12 @@ class WrittenIncidents(ReplayCase):
     def test_a_stalled_reassignment_is_named(self):
         self.assertIn("The reassignment of parcels-0 had to wait for broker 3.", texts(self.replay(LOGS / "reassignment"), "story"))
 
+    def test_a_finished_reassignment_has_its_new_replicas(self):
+        self.assertIn('reassignment ended, replicas 1,3"', json.dumps(self.replay(LOGS / "reassignment")))
+
+    def test_a_crash_that_is_known_only_by_its_fencing_says_so(self):
+        self.assertIn("Broker 3 crashed, and was fenced.", texts(self.replay(LOGS / "reassignment"), "story"))
+
     def test_a_time_without_a_controller_needs_no_topic(self):
         change = {"type": "broker_change", "status": "unknown", "source": None}
         rows = [
