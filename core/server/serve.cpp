@@ -7,6 +7,7 @@
 #include "core/base/command_input.h"
 #include "core/base/secrets.h"
 #include "core/base/strings.h"
+#include "core/cluster/settings/rules.h"
 #include "core/scenario/words/command_text.h"
 #include "core/scenario/words/lexer.h"
 #include "core/scenario/words/spelling.h"
@@ -131,6 +132,10 @@ Result<std::vector<std::string>> serve_lines(const ServeOptions& options) {
     unless_given("offsets.topic.replication.factor", options.brokers);
     unless_given("transaction.state.log.replication.factor", options.brokers);
     unless_given("transaction.state.log.min.isr", 1);
+    if (const std::optional<Preset> preset = find_preset(options.preset); preset && preset->has(Rule::share_groups)) {
+      unless_given("share.coordinator.state.topic.replication.factor", options.brokers);
+      unless_given("share.coordinator.state.topic.min.isr", 1);
+    }
   }
   for (std::int32_t i = 1; i <= options.brokers; ++i) ids += (i > 1 ? "," : "") + std::to_string(i);
   if (options.controllers > 0) racks += fmt::format(" controllers={}", options.controllers);
