@@ -41,6 +41,7 @@ class Tool {
       if (const Status asked = read_cluster(options_.from, options_.config, found_, options_.token_command); !asked) return fail("--from " + asked.error().text);
     layout_ = join(found_, {options_.take, options_.as_meant});
     if (!options_.lose.empty()) add_loss_assumptions();
+    if (!options_.lose.empty() && !options_.as.empty()) errors_ << "highwater: --lose was not simulated, because --as prints only the cluster\n";
     remarks_ = remarks_of(found_, layout_);
     const std::size_t damage = report_input();
     const int code = analyse(damage == 0);

@@ -56,6 +56,9 @@ class SharedInputs(unittest.TestCase):
     def test_a_utf16_file_beside_another_is_read(self):
         self.assertEqual(self.loss("audit.txt orders.utf16.txt --lose broker=103")["offline"], ["orders-1"])
 
+    def test_a_loss_that_is_not_simulated_says_so(self):
+        self.assertIn("--lose was not simulated", run_import("describe.clean.txt --lose broker=103 --as original").stderr)
+
     def test_a_missing_file_is_an_error(self):
         done = run_import("audit.txt nosuch.txt --lose broker=103")
         self.assertEqual(done.returncode, 2)
