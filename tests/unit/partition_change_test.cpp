@@ -98,6 +98,16 @@ TEST_F(Steps, GoldenCMinIsrTwo) {
   EXPECT_EQ(state.leader_epoch, LeaderEpoch{2});
 }
 
+TEST_F(Steps, ALastKnownLeaderThatIsNoReplicaDoesNotLead) {
+  start(ids({2, 3}));
+  state.leader = kNoBroker;
+  state.isr.clear();
+  state.last_known_elr = ids({1});
+  alive = {BrokerId{1}};
+  apply({});
+  EXPECT_EQ(state.leader, kNoBroker);
+}
+
 TEST_F(Steps, AnElrMemberLeadsWithoutLoss) {
   min_isr = 2;
   start(ids({0, 1, 2}));
