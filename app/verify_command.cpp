@@ -24,7 +24,7 @@ void add_verify_options(CLI::App& command, verify::ToolOptions& options) {
   repeatable("--skip", options.skip, "Leaves out these faults, as NAME[,NAME]. Repeatable")->delimiter(',');
   repeatable("--fault", options.fault_files, "Adds a fault from a file (.hw). Repeatable");
   command.add_flag("--allow-unjudged", options.allow_unjudged,
-                   "Exits with status 0 although a run could not be judged, if a fault passed and none failed");
+                   "Exits with status 0 although a run could not be judged, if a fault was exercised and no run failed");
   command.add_option(verify::kConfirmedOption, options.confirmed,
                      "Regular expression for the log line of a written record. Its group is the id");
   command.add_option(verify::kProcessedOption, options.processed,
@@ -50,7 +50,7 @@ void add_verify_options(CLI::App& command, verify::ToolOptions& options) {
       ->allow_extra_args()
       ->check([](const std::string& word) { return "write `--` before it, as in: verify -- " + word; });
   command.footer(
-      "The application's command follows `--`, as in: verify --feed orders -- ./my-service --verbose\n"
+      "The application's command follows `--`, as in `verify --feed orders -- ./my-service --verbose`.\n"
       "It reads the brokers' addresses from KAFKA_BROKERS. The results say what it can print to enable more checks.\n"
       "Exits with status 0 if it passed, 1 for a finding, and 2 if a run could not be judged or no fault was exercised.");
 }
