@@ -1,5 +1,4 @@
-# One library. The folders are levels: base, system, sim, log, protocol, api, explain, cluster, history, scenario (words, describe, run), importer, picture, engine,
-# server, attach, lab, replay, verify; each includes only those before it in that list (tests/lint/include_levels.py checks it).
+# One library. Each folder includes only those of a lower level (tests/lint/include_levels.py has the levels, and checks them).
 file(GLOB_RECURSE HW_CORE_SOURCES CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.cpp)
 # The catalogs are a unit of their own, so that rewording a message compiles nothing else.
 set(HW_MESSAGES ${CMAKE_SOURCE_DIR}/resources/messages)
