@@ -55,7 +55,7 @@ void add_import_options(CLI::App& import, importer::ToolOptions& options) {
                                         "format of a Kafka tool")->check(CLI::IsMember({"original", "describe", "reassignment", "kcat"}));
   import.add_option("--take", options.take, "Selects the input to use when inputs conflict, by its number in the conflict report")->check(CLI::Range(1, 100000));
   import.add_flag("--as-meant", options.as_meant, "Strips trailing comments from broker.rack");
-  import.add_flag("--json", options.json, "Prints the result as JSON");
+  import.add_flag("--json", options.json, "Prints the result as JSON, unless --as is given");
 }
 
 void add_attach_options(CLI::App& attach, attach::ToolOptions& options) {
