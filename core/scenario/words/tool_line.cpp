@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "core/base/overloaded.h"
+#include "core/base/strings.h"
 #include "core/scenario/words/command_text.h"
 #include "core/scenario/words/grammar.h"
 #include "core/scenario/words/offset_target.h"
@@ -15,28 +16,14 @@ namespace {
 
 constexpr std::string_view kServer = "localhost:9092";
 
-/// As a shell needs it.
-std::string shell(std::string_view text) {
-  const bool plain = !text.empty() &&
-      text.find_first_not_of("abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-:,=/@%+") ==
-                                          std::string_view::npos;
-  if (plain) return std::string(text);
-  std::string out = "'";
-  for (const char c : text) {
-    if (c == '\'') out += "'\\''";
-    else out += c;
-  }
-  return out + "'";
-}
-
 std::string tool(std::string_view name) { return fmt::format("kafka-{}.sh --bootstrap-server {}", name, kServer); }
 
 std::string config_value(const std::string& value) { return value.find(',') == std::string::npos ? value : '[' + value + ']'; }
 
-std::string topic_option(const std::string& topic) { return " --topic " + shell(topic_pattern(topic)); }
+std::string topic_option(const std::string& topic) { return " --topic " + shell_word(topic_pattern(topic)); }
 
-std::string entity_options(const cmd::SetTopic& c) { return "--entity-type topics --entity-name " + shell(c.name); }
-std::string entity_options(const cmd::SetGroup& c) { return "--entity-type groups --entity-name " + shell(c.name); }
+std::string entity_options(const cmd::SetTopic& c) { return "--entity-type topics --entity-name " + shell_word(c.name); }
+std::string entity_options(const cmd::SetGroup& c) { return "--entity-type groups --entity-name " + shell_word(c.name); }
 std::string entity_options(const cmd::SetBroker& c) {
   return "--entity-type brokers " + (c.broker ? fmt::format("--entity-name {}", c.broker->v) : "--entity-default");
 }
@@ -49,14 +36,14 @@ std::string configs_alter(const std::vector<Set>& settings) {
     std::string& list = c.value ? added : deleted;
     list += (list.empty() ? "" : ",") + (c.value ? c.key + '=' + config_value(*c.value) : c.key);
   }
-  return tool("configs") + " --alter " + entity_options(settings.front()) + (added.empty() ? "" : " --add-config " + shell(added)) +
-         (deleted.empty() ? "" : " --delete-config " + shell(deleted));
+  return tool("configs") + " --alter " + entity_options(settings.front()) + (added.empty() ? "" : " --add-config " + shell_word(added)) +
+         (deleted.empty() ? "" : " --delete-config " + shell_word(deleted));
 }
 
 std::string reset_offsets_line(const auto& c, const char* mode) {
   const Result<OffsetTarget> target = parse_offset_target(c.to);
   if (!target.ok()) return {};
-  return tool("consumer-groups") + " --reset-offsets --group " + shell(c.group) + " --topic " + shell(c.topic) + ' ' +
+  return tool("consumer-groups") + " --reset-offsets --group " + shell_word(c.group) + " --topic " + shell_word(c.topic) + ' ' +
          target.value().tool_option + mode;
 }
 
@@ -83,12 +70,12 @@ std::string netem_line(NodeId from, bool removes, const std::string& fault, cons
 }
 
 std::string tool_text(const cmd::TopicCreate& c) {
-  std::string out = tool("topics") + " --create --topic " + shell(c.name);
+  std::string out = tool("topics") + " --create --topic " + shell_word(c.name);
   if (c.partitions) out += fmt::format(" --partitions {}", *c.partitions);
   if (c.replication) out += fmt::format(" --replication-factor {}", *c.replication);
   for (std::size_t i = 0; i < c.assignment.size(); ++i)
     out += (i == 0 ? " --replica-assignment " : ",") + format_brokers(c.assignment[i], ':');
-  for (const auto& [key, value] : c.settings) out += " --config " + shell(key + '=' + value);
+  for (const auto& [key, value] : c.settings) out += " --config " + shell_word(key + '=' + value);
   return out + (c.if_not_exists ? " --if-not-exists" : "");
 }
 
@@ -126,32 +113,32 @@ std::string perf_producer(const std::string& topic, const cmd::Settings& setting
   if (rate.ends_with("/s")) rate.resize(rate.size() - 2);
   std::string out = fmt::format("kafka-producer-perf-test.sh --topic {} --num-records {} --record-size {} --throughput {} "
                                 "--producer-props bootstrap.servers={}",
-                                shell(topic), count, shell(setting_or(settings, "record.size", "100")), shell(rate), kServer);
+                                shell_word(topic), count, shell_word(setting_or(settings, "record.size", "100")), shell_word(rate), kServer);
   for (const auto& [key, value] : settings)
-    if (!is_ours(key)) out += ' ' + shell(key + '=' + value);
+    if (!is_ours(key)) out += ' ' + shell_word(key + '=' + value);
   return out;
 }
 
 std::string tool_text(const cmd::Produce& c) {
   if (!c.partition) return perf_producer(c.topic, c.settings, std::to_string(c.count));
   // Kafka's own producers choose the partition themselves; kcat lets a person choose.
-  std::string out = fmt::format("seq {} | kcat -P -b {} -t {} -p {}", c.count, kServer, shell(c.topic), *c.partition);
+  std::string out = fmt::format("seq {} | kcat -P -b {} -t {} -p {}", c.count, kServer, shell_word(c.topic), *c.partition);
   for (const auto& [key, value] : c.settings)
-    if (!is_ours(key)) out += " -X " + shell(key + '=' + value);
+    if (!is_ours(key)) out += " -X " + shell_word(key + '=' + value);
   return out;
 }
 
 std::string tool_text(const cmd::ConsumerStart& c) {
   std::string out = tool("console-consumer");
   if (c.topics.size() == 1) {
-    out += " --topic " + shell(c.topics.front());
+    out += " --topic " + shell_word(c.topics.front());
   } else {
     std::string names;
     for (const std::string& topic : c.topics) names += (names.empty() ? "" : "|") + topic_pattern(topic);
-    out += " --include " + shell(names);
+    out += " --include " + shell_word(names);
   }
-  out += " --group " + shell(c.group);
-  for (const auto& [key, value] : c.settings) out += " --consumer-property " + shell(key + '=' + value);
+  out += " --group " + shell_word(c.group);
+  for (const auto& [key, value] : c.settings) out += " --consumer-property " + shell_word(key + '=' + value);
   return out;
 }
 
@@ -159,8 +146,8 @@ std::string tool_text(const cmd::Elect& c) {
   const std::string out = tool("leader-election") + (c.kind == cmd::ElectionKind::preferred ? " --election-type preferred"
                                                      : " --election-type unclean");
   if (!c.topic) return out + " --all-topic-partitions";
-  if (c.partition) return out + " --topic " + shell(*c.topic) + fmt::format(" --partition {}", *c.partition);
-  return out + " --topic " + shell(*c.topic) + " --partition <N>  # once for each partition";
+  if (c.partition) return out + " --topic " + shell_word(*c.topic) + fmt::format(" --partition {}", *c.partition);
+  return out + " --topic " + shell_word(*c.topic) + " --partition <N>  # once for each partition";
 }
 
 /// All of `moves` have the same action and throttle.
@@ -171,7 +158,7 @@ std::string reassign_line(const std::vector<cmd::Reassign>& moves) {
                            move.partition.partition, move.replicas.empty() ? "0" : format_brokers(move.replicas));
   const std::string plan = R"({"version":1,"partitions":[)" + entries + "]}";
   const cmd::Reassign& c = moves.front();
-  std::string out = tool("reassign-partitions") + " --reassignment-json-file <(echo " + shell(plan) + ')';
+  std::string out = tool("reassign-partitions") + " --reassignment-json-file <(echo " + shell_word(plan) + ')';
   out += c.replicas.empty() ? " --cancel" : " --execute";
   if (c.throttle_bytes_per_s) out += fmt::format(" --throttle {}", *c.throttle_bytes_per_s);
   return out;
@@ -181,7 +168,7 @@ std::string tool_text(const cmd::ReassignPlan& c) {
   std::string topics;
   for (const std::string& topic : c.topics) topics += fmt::format(R"({}{{"topic":"{}"}})", topics.empty() ? "" : ",", topic);
   return tool("reassign-partitions") + " --generate --broker-list " + (c.brokers.empty() ? "<all brokers>" : format_brokers(c.brokers)) +
-         " --topics-to-move-json-file " + (topics.empty() ? "<all topics>" : "<(echo " + shell(R"({"version":1,"topics":[)" + topics + "]}") + ')');
+         " --topics-to-move-json-file " + (topics.empty() ? "<all topics>" : "<(echo " + shell_word(R"({"version":1,"topics":[)" + topics + "]}") + ')');
 }
 
 std::string tool_text(const cmd::Describe& c) {
@@ -195,17 +182,17 @@ std::string tool_text(const cmd::Describe& c) {
 
 std::string tool_text(const cmd::Groups& c) {
   if (!c.group && c.view.empty()) return tool("consumer-groups") + " --list";
-  return tool("consumer-groups") + " --describe" + (c.group ? " --group " + shell(*c.group) : " --all-groups") +
+  return tool("consumer-groups") + " --describe" + (c.group ? " --group " + shell_word(*c.group) : " --all-groups") +
          (c.view == "members" ? " --members --verbose" : c.view == "state" ? " --state" : "");
 }
 
 std::string tool_text(const cmd::Configs& c) {
   std::string out = tool("configs") + " --describe --entity-type " + (c.entity == "topic" ? "topics" : "brokers");
   if (c.name.empty()) return out;
-  return out + (c.entity == "broker" && c.name == "default" ? " --entity-default" : " --entity-name " + shell(c.name));
+  return out + (c.entity == "broker" && c.name == "default" ? " --entity-default" : " --entity-name " + shell_word(c.name));
 }
 
-std::string shell_text(const std::string& name) { return shell(name); }
+std::string shell_text(const std::string& name) { return shell_word(name); }
 std::string shell_text(const auto& field) { return plain::field_text(field); }
 
 /// The line in the command's row, with its fields in their places.

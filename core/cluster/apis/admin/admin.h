@@ -52,14 +52,6 @@ struct ShownConfig {
 std::vector<ShownConfig> shown_topic_configs(const World& world, const Broker* broker, const cmd::Settings& own,
                                              const std::set<std::string_view>& keys = {});
 
-/// The dynamic settings of one broker, group or subscription; empty if it has none.
-template <class Key>
-const cmd::Settings& own_settings(const std::map<Key, cmd::Settings>& all, const Key& key) {
-  static const cmd::Settings kNone;
-  const auto own = all.find(key);
-  return own == all.end() ? kNone : own->second;
-}
-
 /// The words of an error for a nullable field: null for NONE.
 std::optional<std::string> message_of(const Error& error);
 std::vector<BrokerId> broker_ids(const std::vector<std::int32_t>& ids);

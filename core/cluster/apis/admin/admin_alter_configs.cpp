@@ -81,9 +81,9 @@ const cmd::Settings* settings_now(const World& world, const Wanted& w) {
     const Topic* topic = world.meta.find(w.name);
     return topic == nullptr ? nullptr : &topic->config.overrides;
   }
-  if (w.type == ResourceType::group) return &own_settings(world.meta.dynamic_groups, w.name);
-  if (w.type == ResourceType::client_metrics) return &own_settings(world.meta.client_metrics, w.name);
-  return w.name.empty() ? &world.meta.dynamic_defaults : &own_settings(world.meta.dynamic_brokers, BrokerId{std::stoi(w.name)});
+  if (w.type == ResourceType::group) return &settings_under(world.meta.dynamic_groups, w.name);
+  if (w.type == ResourceType::client_metrics) return &settings_under(world.meta.client_metrics, w.name);
+  return w.name.empty() ? &world.meta.dynamic_defaults : &settings_under(world.meta.dynamic_brokers, BrokerId{std::stoi(w.name)});
 }
 
 // What a list is after words were added to it or taken from it.

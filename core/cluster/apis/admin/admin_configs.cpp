@@ -55,7 +55,7 @@ Synonyms all_values(const World& world, const Broker* broker, const cmd::Setting
     for (const std::string& n : names)
       if (const std::string* value = find(from, n)) out.push_back({n, *value, source});
   };
-  if (broker != nullptr) add(own_settings(world.meta.dynamic_brokers, broker->id), ConfigSource::broker);
+  if (broker != nullptr) add(settings_under(world.meta.dynamic_brokers, broker->id), ConfigSource::broker);
   add(world.meta.dynamic_defaults, ConfigSource::broker_default);
   add(fixed, ConfigSource::broker_static);
   for (const std::string& n : names)
@@ -98,7 +98,7 @@ ShownConfig shown_group_config(const World& world, const cmd::Settings& fixed, c
 }
 
 std::vector<ShownConfig> shown_client_metrics(const World& world, const std::string& subscription) {
-  const cmd::Settings& own = own_settings(world.meta.client_metrics, subscription);
+  const cmd::Settings& own = settings_under(world.meta.client_metrics, subscription);
   std::vector<ShownConfig> out;
   for (const ConfigDef& def : client_metrics_configs()) {
     ShownConfig c = without_value(def);
@@ -140,7 +140,7 @@ std::vector<ShownConfig> shown_broker_configs(const World& world, const Broker& 
   };
   more(fixed);
   more(world.meta.dynamic_defaults);
-  more(own_settings(world.meta.dynamic_brokers, broker.id));
+  more(settings_under(world.meta.dynamic_brokers, broker.id));
   std::sort(names.begin(), names.end());
   names.erase(std::unique(names.begin(), names.end()), names.end());
   std::vector<ShownConfig> out;
@@ -211,7 +211,7 @@ Result<std::vector<ShownConfig>> shown(World& world, const Broker& broker, const
       if (name.empty()) return refuse("Group name must not be empty");
       std::vector<ShownConfig> out;
       const cmd::Settings fixed = static_settings(world, &broker);
-      const cmd::Settings& given = own_settings(world.meta.dynamic_groups, name);
+      const cmd::Settings& given = settings_under(world.meta.dynamic_groups, name);
       for (const ConfigDef& def : group_configs())
         if ((!def.hidden && exists_in(def, world.preset)) || given.contains(std::string(def.name))) out.push_back(shown_group_config(world, fixed, given, def));
       return out;
