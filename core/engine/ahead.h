@@ -14,8 +14,8 @@ class Ahead final : public Desk<history::Way, history::FutureRef> {
   using Desk::Desk;
 
   // Core thread.
-  /// Begins anew, at the end of this way. What is known stands for the same course from a fresh copy: one that ran on for long shares less
-  /// and less with the cluster.
+  /// Restarts the forecast at the end of `way`. The last forecast can be kept when only the copy is replaced, because a copy that has run
+  /// for long shares little memory with the cluster.
   void begin(history::Way way, Before known);
   /// Time has come there. True: it should be looked further.
   bool reached(Time now);

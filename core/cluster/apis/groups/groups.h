@@ -62,7 +62,7 @@ const coordinator::Group* begin_description(const World& world, const Broker& br
   return group;
 }
 
-/// What is told of a member in every type of group.
+/// The fields that describe a member in every type of group.
 template <class Row>
 Row member_row(const coordinator::Member& m) {
   Row out;
