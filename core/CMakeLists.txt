@@ -31,22 +31,33 @@ target_link_libraries(highwater_core PUBLIC highwater_core_settings
 
 # A source belongs to the first unit that matches its path, so a new file needs no change here. docs/building.md has the rules.
 set(from OF highwater_core FROM HW_CORE_SOURCES)
-set(headers api/answers.h api/host.h api/imported.h api/snapshot.h cluster/model/group_record.h cluster/model/streams_state.h cluster/top/cluster.h
-            history/timeline.h protocol/batch.h protocol/generated/dispatch.h remote/address.h scenario/run/session.h)
+set(headers api/answers.h api/host.h api/imported.h api/lesson.h api/snapshot.h api/snapshot_lookup.h base/catalog.h base/strings.h
+            cluster/model/group_record.h cluster/model/streams_state.h cluster/top/cluster.h history/story_writer.h history/timeline.h
+            protocol/batch.h protocol/generated/dispatch.h remote/address.h scenario/run/session.h)
 list(TRANSFORM headers PREPEND ${CMAKE_CURRENT_SOURCE_DIR}/)
 hw_precompile(highwater_core <algorithm> <charconv> <deque> <filesystem> <fstream> <functional> <thread> <boost/asio.hpp> <fmt/format.h>
               <nlohmann/json.hpp> ${headers} ${HW_COMMON_TEMPLATES})
 
 # Of the messages, Produce, Fetch and the metadata log are hot.
 hw_part(core_wire ${from} UNITS "base|sim|log|protocol/([a-z_]+|generated/(data|headers|metadata_log))\\.cpp")
+# These folders have hot files too. The lists name the files that do not run for every event, request or log line.
+set(groups "groups/coordinator_(consumer_store|mixed|share|streams)|shares/(dead_letters|state_log)")
+set(admin "controller/controller_configs|settings/(client_settings|config_catalog_|setting_views)|top/(execute|operations|racks)")
+set(server "server/(address|control_port|ctl|desk|listeners|login|metrics|play_live|secure|serve|serving|session_files|tls)")
+set(engine "engine/(ahead|aside|asked|background|beside|branches|cluster_preview|comparing|deaths|guide|jobs|remedier|rerun|travel)")
+set(explain "explain/(branch_differences|goals|key_moments|lesson_numbers|outlook|replication_factor)")
+set(api "api/(.*_text|answers|can_do|child_process|output|rack_l|saved_run)")
+set(history "history/(digest|find|if_controller_died|record_way|repairs|stuck|user_action|what_if\\.|why)")
+set(importer "importer/(advice|com[mp]|join|layout|lose|plan|problems|read_[^d]|reassign|rows|same_form|session|strategy|told|tool|unread|worst|yaml)")
+set(run "scenario/run/([^sw]|scenario_file|session_(export|file|link|outcome|writer))")
+string(JOIN | replay bundle clock_steps controller_gaps events failed_starts host impact input_limits moments narrative other_clusters outputs player
+       questions read_describe replay_file report_page setting_history simulation statements successive_clusters summary tool)
 hw_part(core_cold ${from} COLD UNITS
-  "protocol/generated|cluster/(apis/(admin|groups|txn)|groups/coordinator_streams|settings/config_catalog_|top/execute)"
-  "lab|remote|server/(control_port|ctl|desk|login|metrics|play_live|secure|serve|serving|session_files)"
-  "attach"
-  "verify"
-  "system|scenario/(describe|words/(command_text|format|kafka_tools|offset|parse|tool_line|topic))|history/(why|repairs|stuck)|api/(.*_text|answers|output|saved_run|child_process)"
-  "importer/(advice|com[mp]|join|layout|lose|plan|problems|read_[^d]|reassign|rows|same_form|session|strategy|told|tool|unread|worst|yaml)|scenario/run/([^sw]|scenario_file|session_link|session_outcome)"
-  "replay/(bundle|clock_steps|controller_gaps|events|failed_starts|host|impact|moments|narrative|other_clusters|outputs|player|questions|read_describe|replay_file|report_page|simulation|statements|summary|tool)")
+  "protocol/generated|cluster/(apis/(admin|groups|txn)|${groups}|${admin})"
+  "lab|remote|${server}"
+  "attach|${engine}|${explain}"
+  "system|verify|scenario/(describe|words)|${api}|${history}"
+  "${importer}|${run}|replay/(${replay})")
 hw_part(core_hot ${from} UNITS
   "cluster/(model|settings|world)"
   "cluster/(apis|clients)"
@@ -55,5 +66,4 @@ hw_part(core_hot ${from} UNITS
   "history|scenario"
   "engine|explain|picture"
   "api|server"
-  "replay"
   ".")

@@ -32,15 +32,16 @@ target_link_libraries(highwater_ui_settings INTERFACE fmt::fmt Qt6::Widgets Qt6:
 
 set(from OF highwater_ui FROM HW_UI_SOURCES)
 hw_precompile(highwater_ui <algorithm> <cstdint> <functional> <memory> <optional> <string> <vector>
-              ${CMAKE_SOURCE_DIR}/core/api/host.h ${CMAKE_SOURCE_DIR}/core/api/snapshot.h
+              ${CMAKE_SOURCE_DIR}/core/api/host.h ${CMAKE_SOURCE_DIR}/core/api/snapshot.h ${CMAKE_SOURCE_DIR}/core/api/snapshot_lookup.h
               <QApplication> <QBoxLayout> <QComboBox> <QDateTime> <QDialog> <QDir> <QElapsedTimer> <QKeyEvent> <QLabel> <QLineEdit> <QMainWindow>
               <QMenu> <QPainter> <QPainterPath> <QPlainTextEdit> <QPushButton> <QSettings> <QTableView> <QTimer> <QToolButton>)
+hw_part(ui_panels ${from} COLD UNITS "docks|models|shell|dialogs|canvas/layout/(.*menu|incident_tips|died_card)")
 # What runs for every frame. The canvas has a unit of its own: it uses its namespace openly, which makes names of the other folders ambiguous.
 hw_part(ui_hot ${from} UNITS
   "canvas"
-  "bridge|map|theme|export/gif_writer|shared/(signs|text)|timebar/(curves|plots|track)")
+  "map/(census|cluster_map\\.|link_overlay|map_|rack_title)|theme|export/gif_writer|shared/(signs|text)|timebar/(curves|plots|track)")
 list(APPEND HW_UI_SOURCES ${CMAKE_CURRENT_BINARY_DIR}/mocs.cpp)
-hw_part(ui_cold ${from} COLD UNITS "docks|models|shell|dialogs" ".")
+hw_part(ui_cold ${from} COLD UNITS ".")
 hw_moc(ui_cold ${HW_UI_HEADERS})
 
 # Lessons and accidents, inside the program.

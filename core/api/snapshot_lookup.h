@@ -22,7 +22,7 @@ inline bool is_up(const BrokerView& broker) {
   return broker.state == BrokerState::running && broker.registration == Registration::unfenced;
 }
 
-inline bool is_among(std::span<const BrokerId> ids, BrokerId id) { return std::ranges::find(ids, id) != ids.end(); }
+inline bool is_among(std::span<const BrokerId> ids, BrokerId id) { return std::find(ids.begin(), ids.end(), id) != ids.end(); }
 
 /// Calls visit(topic, partition) for each partition of the topics that are not internal.
 template <class Visit>

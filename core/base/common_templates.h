@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <map>
+#include <nlohmann/json.hpp>
 #include <optional>
 #include <set>
 #include <string>
@@ -71,6 +72,17 @@ std::string use_formats(T... values) {
   return ((fmt::format("{}", values) + fmt::to_string(values)) + ...);
 }
 
+template <class Json>
+bool use_json(const std::string& text) {
+  Json json{{text, text}, {text, std::int32_t{}}, {text, std::int64_t{}}, {text, true}, {text, std::vector<std::string>{}}};
+  use_value(json);
+  json["key"] = text.c_str();
+  json[text].push_back(Json::array());
+  json.push_back(json.at(text));
+  return json.contains(text) && json.template get<std::string>() == json.value(text, text) &&
+         json.template get<std::int64_t>() == 0;
+}
+
 inline void use_all(std::string& text, Status& status, Result<std::string>& result) {
   use_value(status);
   use_value(result);
@@ -85,6 +97,8 @@ inline void use_all(std::string& text, Status& status, Result<std::string>& resu
   use_vector(std::pair{text, text});
   use_map<std::string, std::string>();
   use_map<std::string, std::int64_t>();
+  use_json<nlohmann::json>(text);
+  use_json<nlohmann::ordered_json>(text);
   text = use_formats(text, text.c_str(), std::string_view{}, std::int32_t{}, std::int64_t{}, std::size_t{}, 0.0);
   const std::vector<std::string> words;
   text += fmt::format("{}{}", fmt::join(words, ""), Text{});
