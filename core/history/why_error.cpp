@@ -13,6 +13,7 @@
 #include "core/cluster/quorum/quorum.h"
 #include "core/cluster/world/causes.h"
 #include "core/history/repairs.h"
+#include "core/history/stuck.h"
 #include "core/history/why.h"
 
 namespace hw::history {
@@ -195,6 +196,11 @@ constexpr Explanation kHeldUp{
 /// Of a consumer: {0} the coordinator, {1} the group, {2} its state, {3} its generation, {4} the consumer, {5} the partition of
 /// __consumer_offsets, {6} session.timeout.ms, {7} max.poll.interval.ms, {8} heartbeat.interval.ms, {9} auto.offset.reset.
 constexpr TextId kFindsAgain = "why.consumer.fix.rediscovers_coordinator"_msg;
+/// With KIP-848, the broker sets the session timeout and the heartbeat interval.
+constexpr Explanation kUnknownInConsumerGroup = {
+    ErrorCode::UNKNOWN_MEMBER_ID,
+    "why.consumer.unknown_member_of_consumer_group"_msg,
+    {"why.consumer.fix.joins_as_new_member"_msg, "why.consumer.fix.raise_max_poll_interval"_msg}};
 constexpr Explanation kConsumer[] = {
     {ErrorCode::NOT_COORDINATOR,
      "why.consumer.not_coordinator"_msg,
@@ -397,6 +403,13 @@ Result<WhySteps> why_consumer(const World& world, const Consumer& c) {
   WhyStep step = sentence(told, WhyRole::told, "why.consumer.received_error"_msg, {c.name, shown(c.last_error), c.last_error_text});
   step.because = "{2}"_msg;
   out.push_back(std::move(step));
+  // Without __consumer_offsets there is no coordinator to restore or to wait for.
+  const bool no_home = told.error == ErrorCode::COORDINATOR_NOT_AVAILABLE && home_of(world, c).v < 0;
+  if (const Text stuck = no_home ? why_stuck(world, c.group) : Text(); !stuck.empty()) {
+    out.push_back(sentence(told, WhyRole::rule, stuck.id(), stuck.args()));
+    out.push_back(sentence(told, WhyRole::remedy, "why.consumer.fix.add_brokers_for_offsets"_msg, {std::to_string(world.config.offsets_replication)}));
+    return out;
+  }
   for (WhyStep& more : explain(world, told)) out.push_back(std::move(more));
   return out;
 }
@@ -417,7 +430,8 @@ WhySteps explain(const World& world, const ToldError& told) {
   };
   const auto add = [&](const Explanation& row) {
     const bool older = row.error == ErrorCode::REQUEST_TIMED_OUT && told.producer != nullptr && !world.preset.has(Rule::delivery_timeout);
-    if (row.error == told.error) say(older ? kNotSentInTime : row);
+    const bool newer = row.error == ErrorCode::UNKNOWN_MEMBER_ID && told.consumer != nullptr && told.consumer->settings.consumer_protocol;
+    if (row.error == told.error) say(older ? kNotSentInTime : newer ? kUnknownInConsumerGroup : row);
     return row.error == told.error;
   };
   const bool known = told.consumer != nullptr ? std::any_of(std::begin(kConsumer), std::end(kConsumer), add)

@@ -218,6 +218,34 @@ TEST(HistoryWhy, TimedOutBecauseAFollowerHangs) {
   EXPECT_THAT(said, Contains(HasSubstr("broker.session.timeout.ms = 9 s")));
 }
 
+TEST(HistoryWhy, TooFewBrokersForTheOffsetsTopicAreNamedAndTheFixWorks) {
+  Lab lab("cluster brokers=2 seed=1");
+  lab.say("topic create t partitions=1 replication=2");
+  lab.say("consumer start c group=g topic=t");
+  lab.say("advance 20s");
+  const std::vector<std::string> said = error_of(lab, "c");
+  EXPECT_THAT(said, Contains(HasSubstr("rule: __consumer_offsets cannot be created: it needs 3")));
+  EXPECT_THAT(said, Contains(HasSubstr("Start or add brokers until 3 are available")));
+  EXPECT_THAT(said, testing::Not(Contains(HasSubstr("No action needed"))));
+  lab.say("broker add 2");
+  lab.say("advance 20s");
+  EXPECT_THAT(lab.say("groups g"), HasSubstr("Stable"));
+}
+
+TEST(HistoryWhy, ALostMemberOfAConsumerGroupNamesTheBrokersTimeout) {
+  Lab lab;
+  lab.say("topic create t partitions=1 replication=3");
+  lab.say("consumer start c group=g topic=t group.protocol=consumer");
+  lab.say("advance 10s");
+  for (const std::string broker : {"0", "1", "2"}) lab.say("cut c->" + broker);
+  lab.say("advance 60s");
+  lab.say("heal");
+  lab.say("advance 10s");
+  EXPECT_THAT(error_of(lab, "c"), Contains(HasSubstr("no heartbeat within group.consumer.session.timeout.ms")));
+  lab.say("consumer kill c");
+  EXPECT_THAT(lab.say("events"), HasSubstr("after group.consumer.session.timeout.ms"));
+}
+
 TEST(HistoryWhy, AConsumerWithoutItsCoordinator) {
   Lab lab;
   lab.say("topic create t partitions=3 replication=3");

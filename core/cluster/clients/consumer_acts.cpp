@@ -221,7 +221,8 @@ Status stop(World& world, const cmd::ConsumerStop& command) {
       finish(world, *c, Because("consumer.stopped.share_member_killed"_msg, EventReason::killed));
       return Done{};
     }
-    finish(world, *c, Because("consumer.stopped.killed"_msg, EventReason::killed));
+    const TextId because = c->settings.consumer_protocol ? "consumer.stopped.consumer_member_killed"_msg : "consumer.stopped.killed"_msg;
+    finish(world, *c, Because(because, EventReason::killed));
     return Done{};
   }
   Event e;
