@@ -1,5 +1,6 @@
 #include <QDialogButtonBox>
 #include <QFormLayout>
+#include <QPointer>
 #include <QPushButton>
 #include <QVBoxLayout>
 
@@ -14,6 +15,8 @@ namespace hw::ui {
 
 CommandDialog::CommandDialog(const QString& title, const QString& okText, HostBridge& bridge, QWidget* parent)
     : QDialog(parent), bridge_(bridge) {
+  // A dialog without a parent belongs to its creator.
+  setAttribute(Qt::WA_DeleteOnClose, parent != nullptr);
   setWindowTitle(title);
   auto* box = new QVBoxLayout(this);
   box->setContentsMargins(scaled(18), scaled(16), scaled(18), scaled(14));
@@ -93,7 +96,9 @@ void CommandDialog::send() {
     return;
   }
   showError({});
-  const auto go = [this] {
+  // The gate can answer after the dialog has been closed.
+  const auto go = [this, open = QPointer(this)] {
+    if (!open) return;
     buttons_->button(QDialogButtonBox::Ok)->setEnabled(false);
     sendFrom(0, commands());
   };

@@ -21,7 +21,6 @@ SendRecordDialog::SendRecordDialog(const Selection& selected, TopicPartition sho
       partition_(makeSpinBox(-1, -1, -1, this, QAbstractSpinBox::PlusMinus)),
       acks_(new QComboBox(this)),
       destination_(wrappingLabel({}, "dim", this)) {
-  setAttribute(Qt::WA_DeleteOnClose);
   key_->setObjectName(QStringLiteral("key"));
   key_->setPlaceholderText(tr("no key"));
   addField(tr("&Key"), key_, tr("Records with the same key go to the same partition"));

@@ -81,6 +81,7 @@ class TestRacks : public QObject, private TimeWindow {
     named<QPushButton>(*dialog, "Create").click();
     QVERIFY(
         until([&] { return shown().consumers.size() == 1 && shown().controllers.size() == 3 && shown().now > Time{} + secs(5); }));
+    QTRY_VERIFY2(!dialog, "a closed dialog is deleted");
     QVERIFY2(shown().producers.front().ack_latency >= millis(80), "acks=all waits for a round trip to the other site");
     QVERIFY2(caption().contains("All replicas are in sync."), qPrintable(caption()));
     keepPicture(*window_, "stretched.png");
