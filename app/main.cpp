@@ -231,7 +231,12 @@ std::string report_path(const ReportArguments& arguments) {
 }
 
 int run_report(const ReportArguments& arguments, int& argc, char** argv) {
-  if (hw::replay::is_incident_path(arguments.file)) return hw::app::report_incident(arguments.file, arguments.out, arguments.options.title);
+  if (hw::replay::is_incident_path(arguments.file)) {
+    const hw::ui::ReportRunOptions& given = arguments.options;
+    if (!arguments.at.empty() || given.rerun || given.every_event || (!given.language.empty() && given.language != "en"))
+      std::cerr << "highwater: warning: --at, --rerun, --every-event and --language do not apply to an incident\n";
+    return hw::app::report_incident(arguments.file, arguments.out, given.title);
+  }
   if (const hw::Status allowed = hw::scenario::check_outputs({{"--out", report_path(arguments), OutputKind::html}}, {arguments.file}); !allowed) return fail(allowed.error().text);
   const hw::Result<std::optional<hw::Time>> at = read_moment(arguments.at);
   if (!at.ok()) return fail(at.error().text);

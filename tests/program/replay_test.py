@@ -492,6 +492,16 @@ class Outputs(ReplayCase):
             r"Broker 3 was shut down\. Broker 2 crashed while broker 3 was down, .* is false, so an admin client requested it",
         )
 
+    def test_the_report_of_an_incident_warns_of_options_that_it_ignores(self):
+        if "shot" not in run("--help")[1]:
+            self.skipTest("built without the window")
+        dump = self.write("a.log", DUMP.read_text())
+        self.assertNotIn("do not apply", run("report", dump)[2])
+        for option in (["--at", "5s"], ["--language", "zh_TW"], ["--rerun"], ["--every-event"]):
+            status, _, errors = run("report", dump, *option)
+            self.assertEqual(status, 0)
+            self.assertIn("do not apply to an incident", errors)
+
     def test_the_report_is_self_contained_and_escapes_names(self):
         if "shot" not in run("--help")[1]:
             self.skipTest("built without the window")
