@@ -308,6 +308,7 @@ struct ConsumerView {
   std::shared_ptr<const LingeringMemberView> lingering;  // Set if it has stopped and the coordinator still counts it as a member.
   std::shared_ptr<const StalledReadsView> stalled;       // Set if it has read up to a high watermark that does not advance.
   std::string rack;                 // client.rack
+  std::vector<std::string> topics;  // The subscription, if it is known. Unlike `assigned`, it outlasts a stop.
 };
 
 /// What GroupView::state says in Kafka's words.

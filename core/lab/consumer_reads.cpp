@@ -102,6 +102,7 @@ api::ConsumerView Consumer::view() const {
   api::ConsumerView out;
   out.name = options_.name;
   out.group = options_.group;
+  out.topics = options_.topics;
   out.running = running_;
   using S = api::ConsumerState;
   out.standing = !running_ ? S::stopped : !coordinator_ ? S::no_coordinator : !joined_ ? S::joining : parts_.empty() ? S::idle : S::stable;

@@ -252,6 +252,7 @@ std::vector<ConsumerView> consumer_pictures(const World& world) {
     v.last_error = shown(c.last_error);
     v.share = c.settings.share;
     v.rack = c.settings.rack;
+    v.topics = c.topics;
     if (v.share) fill_share(world, c, v);
     for (const ConsumedPartition& p : c.assigned) {
       v.assigned.push_back(AssignedPartition{p.tp, world.meta.name_of(p.tp), p.position, p.committed, p.high_watermark, p.lag(), held_at(world, p.tp)});

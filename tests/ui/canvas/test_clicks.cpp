@@ -269,6 +269,18 @@ class TestClicks : public QObject {
     QCOMPARE(starts({"Restart"})["work.ms"], std::string("50"));
     QCOMPARE(starts({"Restart with", "Cooperative rebalancing, static"})["group.instance.id"], std::string("c1"));
   }
+  void aRestartedOrAddedMemberKeepsTheSubscription() {
+    const auto s = fake::incidents();
+    const std::vector<std::string> topics{"clicks", "orders"};
+    for (api::ConsumerView& member : s->consumers) {
+      member.topics = topics;
+      member.running = false;
+      member.assigned.clear();
+    }
+    const Selection c1 = Selection::ofConsumer(s->consumers[0].index);
+    QCOMPARE(commandAt<cmd::ConsumerStart>(*s, c1, {"Restart"}).topics, topics);
+    QCOMPARE(commandAt<cmd::ConsumerStart>(*s, c1, {"Start another consumer in this group"}).topics, topics);
+  }
   void clientMenusInjectFaults() {
     const auto s = fake::incidents();
     s->producers[0].real = true;

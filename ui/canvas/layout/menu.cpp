@@ -261,8 +261,8 @@ Entries producerMenu(const api::Snapshot& s, const api::ProducerView& p) {
   return e;
 }
 
-void addNewMemberEntries(Entries& e, const api::Snapshot& s, const QString& topic, const QString& group) {
-  const std::optional<Command> more = newConsumer(s, topic, group);
+void addNewMemberEntries(Entries& e, const api::Snapshot& s, const QString& group) {
+  const std::optional<Command> more = newConsumer(s, {}, group);
   if (!more) return;
   e.push_back(entry(CanvasText::tr("Start another consumer in this group"), *more));
   addProtocolEntries(e, CanvasText::tr("Start another consumer with"), get<cmd::ConsumerStart>(*more));
@@ -281,19 +281,18 @@ Entries consumerMenu(const api::Snapshot& s, const api::ConsumerView& c) {
   e.push_back(entryUnless(CanvasText::tr("Stop (leave the group)"), cmd::ConsumerStop{c.name, false}, !c.running, gone));
   e.push_back(entryUnless(CanvasText::tr("Kill (detected after the session timeout)"), cmd::ConsumerStop{c.name, true}, !c.running,
       gone));
-  std::string topic;
-  for (const auto& a : c.assigned) topic = partitionName(s, a.partition).topic;
   if (!c.running) {
-    if (auto again = newConsumer(s, tr8(topic), tr8(c.group))) {
+    if (auto again = newConsumer(s, {}, tr8(c.group))) {
       auto& start = get<cmd::ConsumerStart>(*again);
       start.name = c.name;
+      if (!c.topics.empty()) start.topics = c.topics;
       start.settings.merge(pollLoopSettings(c));
       e.push_back(entry(CanvasText::tr("Restart"), start));
       addProtocolEntries(e, CanvasText::tr("Restart with"), start);
     }
   }
   e.push_back(separator());
-  addNewMemberEntries(e, s, tr8(topic), tr8(c.group));
+  addNewMemberEntries(e, s, tr8(c.group));
   return e;
 }
 
@@ -382,7 +381,14 @@ std::optional<Command> newConsumer(const api::Snapshot& s, const QString& topic,
   if (t.empty()) return std::nullopt;
   const std::string g = !group.isEmpty() ? group.toStdString() : s.groups.empty() ? std::string("g1") : s.groups.front().id;
   const bool share = std::any_of(s.groups.begin(), s.groups.end(), [&](const api::GroupView& v) { return v.id == g && v.share; });
-  return cmd::ConsumerStart{freeName("c", s.consumers), g, {t}, share ? cmd::Settings{{"share", "true"}} : cmd::Settings{}};
+  // Without a topic, a new member reads what its group reads.
+  std::vector<std::string> topics{t};
+  for (const api::ConsumerView& member : s.consumers) {
+    if (!topic.isEmpty() || member.group != g) continue;
+    if (!member.topics.empty()) topics = member.topics;
+    else if (!member.assigned.empty()) topics = {partitionName(s, member.assigned.back().partition).topic};
+  }
+  return cmd::ConsumerStart{freeName("c", s.consumers), g, topics, share ? cmd::Settings{{"share", "true"}} : cmd::Settings{}};
 }
 
 QString selectionTitle(const api::Snapshot& s, const Selection& of) {
@@ -455,7 +461,7 @@ Entries entriesFor(const api::Snapshot& s, const Selection& of) {
       return {};
     case K::group: {
       Entries e;
-      addNewMemberEntries(e, s, {}, of.group);
+      addNewMemberEntries(e, s, of.group);
       return e;
     }
     case K::link: return linkMenu(s, of.from, of.to);
