@@ -20,10 +20,13 @@ struct PlacedLine : LogLine {
   /// The time at which its process started, if that was shortly before. Otherwise its own time.
   UnixMs start_ms = 0;
 
-  /// Keeps the text of the line.
+  /// Keeps the text of the line. Some layouts append an exception, whose message is left out because it can repeat a secret.
   Source quote(Collected& collected, bool rare) const {
+    constexpr std::string_view kException = "Exception";
     ++collected.file(file).facts;
-    return {file, collected.incident.add_quote(text, rare), number};
+    const std::size_t at = collected.incident.has_room_for_quote(rare) ? text.find(kException) : std::string_view::npos;
+    const std::string_view kept = at == std::string_view::npos ? text : text.substr(0, at + kException.size());
+    return {file, collected.incident.add_quote(kept, rare), number};
   }
 };
 

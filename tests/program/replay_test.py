@@ -439,6 +439,17 @@ class BadInput(ReplayCase):
             self.assertNotIn(SECRET, errors)
         self.assertEqual(run("replay", "--text", self.folder / "absent")[0], 2)
 
+    def test_the_message_of_an_exception_on_a_quoted_line_is_left_out(self):
+        lines = (
+            "[2026-12-26 14:03:06,000] INFO [BrokerServer id=1] Starting broker (kafka.server.BrokerServer)\n"
+            "[2026-12-26 14:03:07,000] ERROR [BrokerServer id=1] Fatal error during broker startup. Prepare to shutdown "
+            f"org.apache.kafka.common.config.ConfigException: Invalid value {SECRET} (kafka.server.BrokerServer)\n"
+        )
+        saved = self.folder / "a.hwreplay"
+        _, out, errors = run("replay", "--json", "-", "--save", saved, stdin=lines.encode())
+        self.assertIn("ConfigException", out)
+        self.assertNotIn(SECRET, out + errors + saved.read_text())
+
     def test_secrets_reach_no_output(self):
         config = bytes([1, 4, 0, 4, 1, 17]) + b"ssl.key.password" + bytes([len(SECRET) + 1]) + SECRET.encode() + b"\0"
         data = (METADATA / SEGMENT.name).read_bytes()
