@@ -28,7 +28,8 @@ Status check_no_poll_loop(const cmd::Settings& settings) {
 boost::asio::awaitable<Result<std::string>> Consumers::start(cmd::ConsumerStart command) {
   const Result<ConsumerSettings> settings = read_consumer_settings(*find_preset(cmd::kNewestPreset), command.settings);
   if (!settings.ok()) co_return settings.error();
-  if (const Status fine = check_no_poll_loop(command.settings); !settings.value().share && !fine) co_return fine.error();
+  if (settings.value().share) co_return refuse(Text::of("lab.error.consumer_setting"_msg, "share"));
+  if (const Status fine = check_no_poll_loop(command.settings); !fine) co_return fine.error();
   const auto old = std::find_if(consumers_.begin(), consumers_.end(), [&](const ConsumerRef& c) { return c->options().name == command.name; });
   if (old != consumers_.end() && (*old)->running()) co_return refuse(Text::of("consumer.error.already_running"_msg, command.name));
   const auto fresh = std::make_shared<Consumer>(seen_, ConsumerOptions{command.name, command.group, command.topics, settings.value()});

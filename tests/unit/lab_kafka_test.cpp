@@ -203,6 +203,7 @@ TEST_F(LabKafka, WhatIsAskedComesFromNowAndWhatCannotBeIsRefusedWithItsReason) {
   EXPECT_EQ(told("offsets few"), "few:0:7");
   EXPECT_THAT(ask("produce few-0 max.request.size=10").error.english(), HasSubstr("does not support this setting"));
   EXPECT_THAT(ask("freeze replica few-0 1").error.english(), HasSubstr("all partitions between two real brokers share one connection"));
+  EXPECT_THAT(ask("consumer start s group=g topic=few share=true").error.english(), HasSubstr("do not support share"));
   EXPECT_THAT(ask("step 3").error.english(), HasSubstr("real brokers run in real time"));
   EXPECT_THAT(ask("kill broker 9").error.english(), HasSubstr("there is no broker 9"));
 }
