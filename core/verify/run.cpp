@@ -90,7 +90,8 @@ class Run {
   bool await_traffic() {
     const auto has_traffic = [this] {
       if (status_.holds_request) return true;
-      if (plan_.feed_first) return status_.fetched_partitions > 0;
+      // A consumer can come and go between two samples of its partitions.
+      if (plan_.feed_first) return status_.fetched_partitions > 0 || status_.traffic.fetched > 0;
       return has_feed() ? status_.feed_began.has_value() : status_.traffic.records.sent > 0;
     };
     bed_.wait_until([&] { return has_traffic() || has_ended(); }, plan_.timeout);

@@ -36,6 +36,12 @@ class Verdict(command_test.VerifyTest):
         runs = self.runs("--only leader-killed --feed orders --feed-first", f"{EARLIEST} -e", status=0)
         self.assertEqual({(run["result"], run["counts"]["processed"]) for run in runs.values()}, {("passed", 200)})
 
+    def test_a_consumer_that_ends_after_its_first_fetch_is_seen(self):
+        script = 'kcat -C -b "$KAFKA_BROKERS" -t orders -c 5 -f "processed %k\\n"'
+        for _ in range(5):
+            runs = self.runs("--only baseline --expect at-most-once --feed orders --feed-first", script, status=0)
+            self.assertEqual({run["counts"]["processed"] for run in runs.values()}, {5})
+
     def test_a_commit_never_wins_the_race_with_the_kill(self):
         options = "--only app-killed-before-commit --feed orders --expect exactly-once"
         run = self.runs(options, f"exec {EARLIEST}", status=1)["app-killed-before-commit"]
