@@ -94,7 +94,8 @@ void take_answer(World& world, Consumer& c, const ClientRequest& request, const 
   if (const auto* a = get_if<msg::ShareHeartbeatAnswer>(&m.body)) on_share_heartbeat(world, c, *a);
   if (const auto* a = get_if<msg::ShareFetchAnswer>(&m.body)) on_shared(world, c, *a);
   if (request.what == ClientAsk::leave) {
-    if (c.phase == ConsumerPhase::leaving) finish(world, c, "consumer.stopped.left_group"_msg);
+    const TextId because = c.settings.instance ? "consumer.stopped.static_consumer_member"_msg : "consumer.stopped.left_group"_msg;
+    if (c.phase == ConsumerPhase::leaving) finish(world, c, because);
   } else if (const auto* a = get_if<msg::ConsumerHeartbeatAnswer>(&m.body)) {
     on_consumer_heartbeat(world, c, *a);
   }

@@ -335,7 +335,10 @@ void on_committed(World& world, Consumer& c, ErrorCode error) {
   if (error == ErrorCode::NONE)
     for (const auto& [tp, offset] : c.committing) {
       if (ConsumedPartition* p = assigned(c, tp)) p->committed = offset;
-      group_progress(world, c).partitions[tp].reach(offset);
+      PartitionProgress& progress = group_progress(world, c).partitions[tp];
+      // A member that closes returns the rest of its batch, so the next one reads it although it had been committed.
+      if (c.phase == ConsumerPhase::leaving) progress.frontier = std::min(progress.frontier, progress.visited.end());
+      progress.reach(offset);
     }
   c.committing.clear();
   on_sync_commit(world, c, error);

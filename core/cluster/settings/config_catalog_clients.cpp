@@ -72,13 +72,15 @@ Status read_rate(P& s, const ConfigDef& def, const std::string& value) {
   return Done{};
 }
 
-Status read_key(P& s, const ConfigDef& def, const std::string& value) {
+Status read_key(P& s, const ConfigDef& def, const std::string& given) {
+  const std::string mode = to_lower(given.substr(0, given.find(':')));
+  const std::string value = mode + given.substr(mode.size());
   bool fine = value == "none" || value == "sequence" || value.starts_with("fixed:");
   if (value.starts_with("random:")) {
     const Result<std::int64_t> n = read_config_number(def.name, value.substr(7), T::int64);
     fine = n && n.value() >= 1;
   }
-  if (!fine) return invalid_config_value(def.name, value, "Value must be none, sequence, random:N or fixed:TEXT");
+  if (!fine) return invalid_config_value(def.name, given, "Value must be none, sequence, random:N or fixed:TEXT");
   s.key_mode = value;
   return Done{};
 }
