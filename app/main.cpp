@@ -273,7 +273,7 @@ constexpr const char* kLanguages = "en, zh_TW or zh_CN (default: the desktop's l
 
 /// Gives the option that chooses the theme.
 CLI::Option* add_window_options(CLI::App& app, WindowArguments& window) {
-  app.add_option("FILE", window.file, "A scenario (.hw), a session (.hwsession) or a link (highwater:...) to open in the window");
+  app.add_option("FILE", window.file, "A scenario (.hw), a session (.hwsession), a saved replay (.hwreplay) or a link (highwater:...) to open in the window");
   app.add_flag("--from-desktop", window.from_desktop, "Accepts a file: URL as FILE, and shows file errors in the window");
   app.add_option("--speed", window.speed, "Simulation speed, in virtual seconds per real second")->check(CLI::Range(0.01, 1000.0));
   app.add_flag("--paused", window.paused, "Starts with the simulation paused");
@@ -284,7 +284,7 @@ CLI::Option* add_window_options(CLI::App& app, WindowArguments& window) {
       ->check(CLI::Range(0, 65535))->capture_default_str();
   app.add_flag("--no-ports", window.no_ports, "Opens no ports, so real clients cannot connect");
   app.add_flag("--fresh", window.fresh, "Ignores the saved layout, theme and language, and does not save them");
-  app.add_option("--language", window.options.language, kLanguages)->check(CLI::IsMember({"en", "zh_TW", "zh_CN"}));
+  app.add_option("--language", window.options.language, "en, zh_TW or zh_CN (default: the saved preference, or the desktop's language)")->check(CLI::IsMember({"en", "zh_TW", "zh_CN"}));
   return app.add_option("--theme", window.theme, "desktop, light or dark")->check(CLI::IsMember({"desktop", "light", "dark"}));
 }
 

@@ -46,8 +46,8 @@ void add_import_options(CLI::App& import, importer::ToolOptions& options) {
                                             "list that fails together. any=1 tries each broker and any=2 each pair, and they list "
                                             "the worst 20. Repeatable");
   import.add_option("--plan", options.plan, "Reassignment JSON file to apply before the analysis");
-  import.add_option("--goal", options.goals, "Generates a reassignment that moves as few replicas as possible: balance, drain=3,4, "
-                                             "racks (at most one replica of a partition per rack) or rf=3. Repeatable; all goals are planned together");
+  import.add_option("--goal", options.goals, "Generates a reassignment that moves few replicas: balance, drain=3,4, "
+                                             "racks (spreads each partition over the racks) or rf=3. Repeatable; all goals are planned together");
   import.add_option("--plan-out", options.plan_out, "Writes the reassignment as JSON for kafka-reassign-partitions");
   import.add_option("--batch", options.batch, "Splits the reassignment into files of this many partitions")->check(CLI::Range(1, 1000000));
   import.add_option("--out", options.out, "Writes the cluster as a scenario file (.hw) that the window can open. It starts the plan, if there is one");
@@ -121,7 +121,7 @@ int run_compare(const CompareArguments& arguments, Window* window) {
 
 void add_serve_options(CLI::App& serve, server::ServeOptions& options) {
   serve.add_option("--brokers", options.brokers, "Number of brokers. Broker ids start at 1")->check(CLI::Range(1, 100))->capture_default_str();
-  serve.add_option("--port", options.listen.port, "Port of the first broker. Other brokers use the following ports. 0 picks any free ports")
+  serve.add_option("--port", options.listen.port, "First port to try. Each broker takes the next free one. 0 picks any free ports")
       ->check(CLI::Range(0, 65535))->capture_default_str();
   serve.add_option("--topic", options.topics, "Topic to create, as NAME:PARTITIONS:RF[:key=value,...]. Repeatable");
   serve.add_option("--preset", options.preset, "Kafka version to simulate")->check(CLI::IsMember(preset_names()))->capture_default_str();
@@ -179,13 +179,13 @@ void add_steering_options(CLI::App& serve, server::ServeOptions& options) {
 void add_ctl_options(CLI::App& ctl, server::CtlOptions& options) {
   ctl.add_option("LINE", options.lines, "Scenario commands, one per argument: 'kill broker 2' settle health. If omitted, "
                                         "commands are read from standard input");
-  ctl.add_option("--control", options.control, "Address of the control port, [HOST:]PORT")->envname(server::kControlVariable)->capture_default_str();
+  ctl.add_option("--control", options.control, "Address of the control port, [HOST:]PORT. Also read from HIGHWATER_CONTROL")->envname(server::kControlVariable)->capture_default_str();
   ctl.add_option("--ready-file", options.ready_file, "Reads the control address from the file that `serve --ready-file` writes");
   ctl.add_option("--wait", options.wait_s, "Seconds to wait for the cluster to become reachable")->check(CLI::Range(0.0, 86400.0))->capture_default_str();
   ctl.add_option("--timeout", options.timeout_s, "Seconds to wait for each response")->check(CLI::Range(0.001, 86400.0))->capture_default_str();
   ctl.add_flag("--json", options.json, "Prints each response as one line of JSON");
   ctl.footer("Exits with status 1 at the first rejected command or failed `health` check, and with status 2 if the cluster is "
-             "unreachable.");
+             "unreachable or --timeout expires.");
 }
 
 /// `--junit`, of the commands that test.
@@ -341,7 +341,7 @@ class Commands {
     add_ctl_options(add("ctl", "Sends scenario commands to a running `serve` and prints the responses",
                         [this] { return server::ctl(ctl_, std::cin, std::cout, std::cerr); }), ctl_);
 
-    add_verify_options(add("verify", "Runs your application against one fault after another, and reports lost, duplicated and "
+    add_verify_options(add("verify", "Runs your application against each fault separately, and reports lost, duplicated and "
                                      "skipped records",
                            [this] { return verify::run_tool(verify_, std::cout, std::cerr); }), verify_);
 
@@ -349,7 +349,7 @@ class Commands {
                                      "brokers or racks",
                            [this] { return importer::run_tool(import_, std::cin, std::cout, std::cerr); }), import_);
 
-    CLI::App& attach = add("attach", "Monitors a running cluster without modifying it, in a window or as text (--text)", [this, window] {
+    CLI::App& attach = add("attach", "Monitors a running cluster, read-only until you unlock it, in a window or as text (--text)", [this, window] {
       return run_real(window, as_text_, [this] { return attach::host_options(attach_); },
                       [](attach::HostOptions options) { return attach::run_text(std::move(options), std::cin, std::cout, std::cerr); });
     });

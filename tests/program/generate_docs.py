@@ -127,6 +127,9 @@ def settings_table(title: str, settings: Sequence[Setting]) -> str:
     def default(setting: Setting) -> str:
         return f"`{setting.default}`" if setting.default else ""
 
+    def with_default(setting: Setting) -> str:
+        return name(setting).replace(setting.name, f"{setting.name}={setting.default}") if setting.default else name(setting)
+
     if title not in ("Broker", "Topic", "Group"):
         return table(
             ("Setting", "Default", "Description"), ((name(each), default(each), prose(each.description)) for each in settings)
@@ -136,7 +139,7 @@ def settings_table(title: str, settings: Sequence[Setting]) -> str:
     for kind, dynamic in kinds:
         chosen = [each for each in settings if dynamic in (None, each.dynamic)]
         parts.append(table((kind, "Default"), ((name(each), default(each)) for each in chosen if each.has_effect)))
-        if inert := [name(each).replace(each.name, f"{each.name}={each.default}") for each in chosen if not each.has_effect]:
+        if inert := [with_default(each) for each in chosen if not each.has_effect]:
             parts.append(f"{kind} without effect: {', '.join(inert)}.")
     return "\n\n".join(parts)
 
