@@ -32,6 +32,15 @@ TEST(Check, RandomFaultsOfKafka44WithControllersThatFail) {
   std::ostringstream out;
   EXPECT_EQ(scenario::run_check(options, out), 0) << out.str();
 }
+TEST(Check, AHealthyFollowerThatAPausedLeaderRemovedRejoinsWithACause) {
+  scenario::CheckOptions options;
+  options.preset = "4.4";
+  options.controllers = 3;
+  options.seed = 163;
+  options.runs = 1;
+  std::ostringstream out;
+  EXPECT_EQ(scenario::run_check(options, out), 0) << out.str();
+}
 TEST(Check, RandomFaultsOfKafka28) { EXPECT_EQ(check("2.8", 1, tests::seeds(50, 200)), ""); }
 TEST(Check, RandomFaultsOfCompactedTopics) {
   scenario::CheckOptions options;

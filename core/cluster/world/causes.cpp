@@ -266,7 +266,9 @@ Causes joining(const World& world, const Partition& partition, Slot slot, Broker
   if (b != nullptr) out.add(held_since(b->slowdowns, kNever));
   // A second `heal` would end the same faults a moment later.
   if (out.first() == world.heal_event) out.add(link_faults_since(world, node(leader), node(follower), world.now() - world.config.lag_time_max));
-  return out;
+  // A leader that was paused removes healthy followers, which join again at once.
+  if (out.first().v == 0) out = removal_from_isr(world, partition, follower);
+  return out.first().v == 0 ? partition.isr_event : out;
 }
 
 Causes last_outage(const Broker& broker) {
