@@ -9,7 +9,7 @@
 
 namespace hw::ui {
 
-Demos::Demos(HostBridge& bridge, QObject* parent) : QObject(parent), bridge_(bridge), player_(bridge) {
+Demos::Demos(HostBridge& bridge, QObject* parent) : QObject(parent), bridge_(bridge), player_(bridge, this) {
   connect(&bridge_, &HostBridge::snapshot, this, &Demos::followSnapshot);
   connect(&bridge_, &HostBridge::sandboxLeft, this, [this] { stop(); });
   connect(&player_, &LessonPlayer::changed, this, &Demos::followPlayer);
@@ -20,11 +20,12 @@ Demos::Demos(HostBridge& bridge, QObject* parent) : QObject(parent), bridge_(bri
     emit ran(line, id);
   });
   // The later captions would describe something that has not happened.
-  const auto give_up = [this](const QString& reason) {
-    stop();
-    emit failed(reason);
-  };
-  connect(&player_, &LessonPlayer::complained, this, give_up, Qt::QueuedConnection);
+  connect(&player_, &LessonPlayer::complained, this, [this](const QString& reason) {
+    player_.afterThisStep(this, [this, reason] {
+      stop();
+      emit failed(reason);
+    });
+  });
 }
 
 void Demos::start(Demo demo, bool variant) {

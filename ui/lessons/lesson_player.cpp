@@ -76,6 +76,10 @@ void LessonPlayer::open(api::LessonFile lesson) {
   goTo(0);
 }
 
+void LessonPlayer::afterThisStep(QObject* context, std::function<void()> action) {
+  QMetaObject::invokeMethod(context, [this, lesson = opened_, action = std::move(action)] { if (lesson == opened_) action(); }, Qt::QueuedConnection);
+}
+
 void LessonPlayer::close(bool cluster_is_replaced) {
   if (!lesson_) return;
   const bool has_host = &bridge_.host() == host_;

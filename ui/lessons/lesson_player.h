@@ -44,6 +44,8 @@ class LessonPlayer : public QObject {
   int opened() const { return opened_; }
   /// Time goes on as before the lesson. If another cluster has replaced the lesson's, what runs on that one is left alone.
   void close(bool cluster_is_replaced = false);
+  /// Runs `action` from the event loop, unless another lesson has been opened by then. `context` owns this player.
+  void afterThisStep(QObject* context, std::function<void()> action);
   /// Shows that step from its beginning: goes there, or where that moment is not recorded, makes what came before it without
   /// watching; then its commands run.
   void goTo(int step);

@@ -98,7 +98,7 @@ LessonsPanel::LessonsPanel(HostBridge& bridge, QWidget* parent, QSettings* setti
     page_->setNote(sentence);
     emit complained(sentence);
   });
-  connect(player_, &LessonPlayer::impossible, this, &LessonsPanel::leave, Qt::QueuedConnection);
+  connect(player_, &LessonPlayer::impossible, this, [this] { player_->afterThisStep(this, [this] { leave(); }); });
   connect(player_, &LessonPlayer::setAside, this,
           [this] { emit complained(tr("Your changes are kept as a separate branch. The lesson resumes where it left off.")); });
   // Its subject may come with its first commands.

@@ -247,6 +247,19 @@ class TestDemos : public QObject, private HandWindow {
     QVERIFY2(explanation.endsWith("16 acknowledged records exist only on broker 0."), qPrintable(explanation));
   }
 
+  void aRejectedCommandEndsOnlyItsOwnDemo() {
+    open();
+    auto* player = demos().findChild<LessonPlayer*>();
+    click(window_->topBar().demoButton(Demo::acks));
+    emit player->complained("rejected");
+    demos().start(Demo::leader_failover, false);
+    QCoreApplication::processEvents();
+    QCOMPARE(demos().state(), DemoState::playing);
+    emit player->complained("rejected");
+    QCoreApplication::processEvents();
+    QCOMPARE(demos().state(), DemoState::taken_over);
+  }
+
   void hasTheSameResultAfterRandomActions() {
     open();
     for (unsigned seed = 1; seed <= tests::seeds(3U, 50U); ++seed) {
