@@ -103,7 +103,10 @@ class TestLandmarks : public QObject {
 
  private slots:
   void everyLandmarkIsInTheMatrix() {
-    for (int seed = 0; seed < seeds_; ++seed) {
+    // Here, the log end offset and a long high watermark compete for the only line of a cell.
+    constexpr int kCrowdedLine = 1203;
+    for (int run = -1; run < seeds_; ++run) {
+      const int seed = run < 0 ? kCrowdedLine : run;
       RandomCluster cluster(seed);
       cluster.view.details = seed % 2 == 1;
       const QString name = QStringLiteral("seed %1: ").arg(seed);

@@ -294,7 +294,9 @@ CellLayout layoutCell(const api::PartitionView& p, const api::ReplicaView& r, co
   if (out.hw_x >= 0 && (reference || (note.details && two_lines))) hw = highWatermarkTexts(reference ? marks.high_watermark : r.hw.v);
   // In a low cell, the high watermark takes its room from the state.
   const double hw_width = hw.isEmpty() || two_lines ? 0 : f.width(FontRole::small_bold, hw.front()) + 10;
-  placeTopLine(out, r, f, x, cell.right() - pad - (hw_width < cell.width() * 0.4 ? hw_width : 0), y, line, note);
+  // If that would be too much, the log end offset of the details still leaves room for the label without its number.
+  const double bare_width = note.details ? f.width(FontRole::small_bold, CanvasText::tr("HW")) + 10 : 0;
+  placeTopLine(out, r, f, x, cell.right() - pad - (hw_width < cell.width() * 0.4 ? hw_width : bare_width), y, line, note);
   const bool has_state = !out.texts.empty();
   const double free_end = out.texts.size() > 1 ? out.texts.back().rect.left() - 6 : cell.right() - pad;
   const double bottom_y = cell.bottom() - line - 2;
