@@ -11,3 +11,5 @@ foreach(name ${names})
   list(APPEND tests program.${name})
 endforeach()
 set_tests_properties(${tests} PROPERTIES LABELS program TIMEOUT 300 ENVIRONMENT "HIGHWATER_PROGRAM=$<TARGET_FILE:highwater>")
+# With HIGHWATER_SEEDS=all, it runs 25 times as many seeds.
+set_tests_properties(program.replay_mutations PROPERTIES TIMEOUT 1800)

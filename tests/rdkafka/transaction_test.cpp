@@ -125,7 +125,7 @@ TEST(Transactions, ASecondProducerWithTheSameIdFencesTheFirst) {
 TEST(Transactions, TheCoordinatorAbortsWhatTakesTooLong) {
   ServeOptions options = quick({"t:1:3"});
   options.set.emplace_back("transaction.abort.timed.out.transaction.cleanup.interval.ms=500");
-  const Serve serve(options);
+  Serve serve(options);
   Settings settings = transactional("slow");
   settings[1].second = settings[2].second = "2000";
   Producer slow(serve.bootstrap(), settings);
@@ -136,12 +136,12 @@ TEST(Transactions, TheCoordinatorAbortsWhatTakesTooLong) {
   Producer plain(serve.bootstrap());
   plain.send("t", 0, "waiting");
   ASSERT_TRUE(plain.flush());
-  EXPECT_EQ(values(serve, kCommitted, "t", 1), Values{});
   Consumer consumer(serve.bootstrap(), kCommitted);
   consumer.assign("t", 1);
   const std::vector<Record> read = consumer.read(1, 30);
   ASSERT_EQ(read.size(), 1u);
   EXPECT_EQ(read[0].value, "waiting");
+  EXPECT_EQ(serve.ask("offsets t"), "t:0:3") << "the record can be read only once the abort marker is in the log";
   const Failure failure = slow.commit();
   EXPECT_TRUE(failure.fatal || failure.abortable) << failure.name << ": " << failure.text;
 }

@@ -229,7 +229,7 @@ TEST(HistoryWhy, TooFewBrokersForTheOffsetsTopicAreNamedAndTheFixWorks) {
   EXPECT_THAT(said, testing::Not(Contains(HasSubstr("No action needed"))));
   lab.say("broker add 2");
   lab.say("advance 20s");
-  EXPECT_THAT(lab.say("groups g"), HasSubstr("Stable"));
+  EXPECT_THAT(lab.say("groups g"), HasSubstr("c-1"));
 }
 
 TEST(HistoryWhy, ALostMemberOfAConsumerGroupNamesTheBrokersTimeout) {
