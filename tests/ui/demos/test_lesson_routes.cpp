@@ -95,7 +95,8 @@ class TestLessonRoutes : public LessonWindow {
           press(Qt::Key_PageDown);
         }
         breathe();
-        if (route != "page down") QVERIFY2(questionIsInSight(), name);
+        // A frame timer can bring the next question just before the check, and the page scrolls to it a moment later.
+        if (route != "page down") QTRY_VERIFY2(questionIsInSight(), name);
       }
       QVERIFY2(player().over(), name);
       QVERIFY2(complaints.isEmpty(), name);
