@@ -30,8 +30,6 @@ struct FilmFrame {
   std::optional<FilmQuestion> question;
 };
 
-inline constexpr int kFilmFramesPerSecond = 4;
-
 /// It gets the part that is done, from 0 to 1, and returns false to cancel. It may be empty.
 using ExportProgress = std::function<bool(double)>;
 

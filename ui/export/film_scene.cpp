@@ -4,6 +4,7 @@
 #include <QPainter>
 #include <QPushButton>
 #include <QResizeEvent>
+#include <utility>
 
 #include "ui/map/cluster_map.h"
 
@@ -38,6 +39,8 @@ void FilmScene::setLayoutWidth(int width) {
 void FilmScene::show(const std::shared_ptr<const api::Snapshot>& snapshot, std::shared_ptr<const explain::RecentChanges> changes,
                      const ShownTargets& targets) {
   is_dense_ = ui::isDense(*snapshot);
+  if (std::exchange(shown_at_, snapshot->now) != snapshot->now) ++frames_;
+  canvas_.setFilmTime(frames_ * 1000.0 / kFilmFramesPerSecond);
   canvas_.apply(snapshot);
   if (view_.like != nullptr) {
     canvas_.lookAs(*view_.like);

@@ -9,6 +9,8 @@
 
 namespace hw::ui {
 
+inline constexpr int kFilmFramesPerSecond = 4;
+
 class ClusterMap;
 
 struct FilmView {
@@ -39,6 +41,9 @@ class FilmScene {
   QSize size_;
   FilmView view_;
   bool is_dense_ = false;
+  /// The moment that was shown last, and how many moments have been shown.
+  Time shown_at_ = kNever;
+  int frames_ = 0;
   ClusterCanvas canvas_;
   /// It exists while the map is shown.
   std::unique_ptr<ClusterMap> map_;

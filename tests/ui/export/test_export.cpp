@@ -26,6 +26,7 @@
 #include "tests/where.h"
 #include "ui/export/export_dialog.h"
 #include "ui/demos/demo_list.h"
+#include "ui/export/exporter.h"
 #include "ui/export/html.h"
 #include "ui/lessons/lesson_library.h"
 #include "ui/shared/html.h"
@@ -250,6 +251,27 @@ class TestExport : public QObject {
     QCOMPARE(film(path("a.gif")), QString());
     QCOMPARE(film(path("b.gif")), QString());
     QVERIFY(bytesOf("a.gif") == bytesOf("b.gif"));
+  }
+
+  void aSlowMachineExportsTheSameFile() {
+    const auto bytes = [this](int pause_ms) {
+      scenario::Session session = scenario::Session::article();
+      (void)session.execute(cmd::Advance{secs(6)});
+      tests::CoreByHand core(std::move(session), tests::CoreByHand::Options{.paused = true});
+      ExportOptions options;
+      options.format = ExportOptions::Format::gif;
+      options.path = path("slow.gif").toStdString();
+      options.from = Time{5000000};
+      const auto dawdle = [pause_ms](double) {
+        QThread::msleep(static_cast<unsigned long>(pause_ms));
+        return true;
+      };
+      const QString failure = exportRun(core, options, {nullptr, {}, dawdle});
+      return failure.isEmpty() ? bytesOf("slow.gif") : QByteArray();
+    };
+    const QByteArray quick = bytes(0);
+    QVERIFY(!quick.isEmpty());
+    QVERIFY(bytes(600) == quick);
   }
 
   void aPlayingWindowPlaysOn() {

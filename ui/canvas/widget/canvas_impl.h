@@ -71,6 +71,7 @@ struct CanvasImpl {
 
   QTimer timer;
   QElapsedTimer clock;
+  std::optional<double> film_ms;  // If it is set, it replaces the clock.
   int frame_ms;
   double last_tick_ms = 0, next_tick_ms = 0;
   bool fresh = false;  // another picture came since the last tick
@@ -86,7 +87,7 @@ struct CanvasImpl {
     bool armed = false, active = false;
   } drag;
 
-  double now() const { return static_cast<double>(clock.nsecsElapsed()) / 1e6; }
+  double now() const { return film_ms.value_or(static_cast<double>(clock.nsecsElapsed()) / 1e6); }
   void remake();
   void makeBars();
   void placeBars();

@@ -317,6 +317,7 @@ void ClusterCanvas::setReducedMotion(bool on) {
   d_->invalidate();
 }
 void ClusterCanvas::setFrameMs(int ms) { d_->frame_ms = ms; }
+void ClusterCanvas::setFilmTime(double ms) { d_->film_ms = ms; }
 int ClusterCanvas::frameMs() const { return d_->frame_ms; }
 void ClusterCanvas::setHint(const QString& text) {
   d_->hint = text;

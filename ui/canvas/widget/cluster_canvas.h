@@ -61,6 +61,8 @@ class ClusterCanvas : public QWidget {
   static constexpr int kFrameMs = 16;
   void setFrameMs(int ms);         // what moves is painted so often
   int frameMs() const;
+  /// Animations take this time instead of the wall clock's, so that an export does not depend on the machine's speed.
+  void setFilmTime(double ms);
   /// Time stands still for something, until a person lets it happen.
   bool waits() const;
   /// Enlarges all but the controls, hides the legend, and draws a halo around the pointer while it moves.
