@@ -14,6 +14,14 @@ find_package(Python3 REQUIRED COMPONENTS Interpreter)
 find_package(GTest REQUIRED)
 include(GoogleTest)
 
+# hw_timeout(SECONDS TEST...): limits long tests. A test's own limit overrides ctest's --timeout, with which the nightly run allows for
+# the sanitizers, so their builds with the window set none.
+function(hw_timeout seconds)
+  if(NOT (HIGHWATER_UI AND (HIGHWATER_SANITIZE OR CMAKE_CXX_FLAGS MATCHES "-fsanitize")))
+    set_tests_properties(${ARGN} PROPERTIES TIMEOUT ${seconds})
+  endif()
+endfunction()
+
 # The tests' own code runs briefly, so it is not worth optimizing.
 if(CMAKE_UNITY_BUILD AND NOT HIGHWATER_BENCH AND NOT HIGHWATER_FUZZ AND NOT MSVC)
   add_compile_options(-O0)

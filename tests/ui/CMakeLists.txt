@@ -16,8 +16,9 @@ foreach(source ${sources})
   file(STRINGS ${source} suite REGEX "^HW_WINDOW_SUITE")
   if(suite MATCHES "\"(.+)\"")
     add_test(NAME ${CMAKE_MATCH_1} COMMAND test_window ${CMAKE_MATCH_1})
-    set_tests_properties(${CMAKE_MATCH_1} PROPERTIES TIMEOUT 900 LABELS ui
+    set_tests_properties(${CMAKE_MATCH_1} PROPERTIES LABELS ui
                          ENVIRONMENT "${environment};FONTCONFIG_FILE=${CMAKE_CURRENT_SOURCE_DIR}/fonts.conf")
+    hw_timeout(900 ${CMAKE_MATCH_1})
   elseif(source MATCHES "/test_[^/]*$")
     message(FATAL_ERROR "${source} has no line that starts with HW_WINDOW_SUITE, so its tests would never run.")
   endif()

@@ -17,4 +17,5 @@ else()
   message(STATUS "python3-confluent-kafka is not installed: the tests of planted bugs are left out")
 endif()
 
-set_tests_properties(${tests} PROPERTIES LABELS clients TIMEOUT 300 ENVIRONMENT "HIGHWATER_PROGRAM=$<TARGET_FILE:highwater>")
+set_tests_properties(${tests} PROPERTIES LABELS clients ENVIRONMENT "HIGHWATER_PROGRAM=$<TARGET_FILE:highwater>")
+hw_timeout(300 ${tests})
