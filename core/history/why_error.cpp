@@ -37,6 +37,7 @@ struct Explanation {
   ErrorCode error;
   TextId rule;
   std::array<Advice, 6> remedies;
+  bool (*applies)(const World&, const ToldError&) = nullptr;  // Null: always. The first row of an error that applies is used.
 };
 
 const PartitionState* state_of(const World& world, const ToldError& told) {
@@ -98,6 +99,9 @@ bool fails_during_failover(const World& world, const ToldError& told) {
   return actions == 1 && std::ranges::any_of(chain, is_crash) && std::ssize(isr) > min_isr_of(world, world.meta.topic(told.partition.topic));
 }
 bool outlasts_failover(const World& world, const ToldError& told) { return !fails_during_failover(world, told); }
+bool has_no_delivery_timeout(const World& world, const ToldError&) { return !world.preset.has(Rule::delivery_timeout); }
+/// With KIP-848, the broker sets the session timeout and the heartbeat interval.
+bool uses_consumer_protocol(const World&, const ToldError& told) { return told.consumer->settings.consumer_protocol; }
 
 constexpr Explanation kProducer[] = {
     {ErrorCode::NOT_ENOUGH_REPLICAS,
@@ -124,6 +128,10 @@ constexpr Explanation kProducer[] = {
      "why.producer.leader_not_available"_msg,
      {Advice{"why.producer.fix.restore_isr_or_elr_broker"_msg, nullptr, "", FixScope::eligible_replica},
       Advice{"why.producer.fix.enable_unclean_election"_msg, may_not_lead_uncleanly, "", FixScope::unclean_election}}},
+    {ErrorCode::REQUEST_TIMED_OUT,
+     "why.producer.request_timeout"_msg,
+     {"why.producer.fix.raise_request_timeout"_msg},
+     has_no_delivery_timeout},
     {ErrorCode::REQUEST_TIMED_OUT,
      "why.producer.delivery_timeout"_msg,
      {Advice{"why.producer.fix.raise_delivery_timeout"_msg, fails_during_failover},
@@ -181,12 +189,6 @@ constexpr Explanation kProducer[] = {
      {"why.producer.fix.resend_batch"_msg}},
 };
 
-// Where there is no delivery.timeout.ms yet.
-constexpr Explanation kNotSentInTime{
-    ErrorCode::REQUEST_TIMED_OUT,
-    "why.producer.request_timeout"_msg,
-    {"why.producer.fix.raise_request_timeout"_msg}};
-
 /// Behind REQUEST_TIMED_OUT, where the partition has a leader and the producer waits for the ISR.
 constexpr Explanation kHeldUp{
     ErrorCode::REQUEST_TIMED_OUT,
@@ -196,11 +198,6 @@ constexpr Explanation kHeldUp{
 /// Of a consumer: {0} the coordinator, {1} the group, {2} its state, {3} its generation, {4} the consumer, {5} the partition of
 /// __consumer_offsets, {6} session.timeout.ms, {7} max.poll.interval.ms, {8} heartbeat.interval.ms, {9} auto.offset.reset.
 constexpr TextId kFindsAgain = "why.consumer.fix.rediscovers_coordinator"_msg;
-/// With KIP-848, the broker sets the session timeout and the heartbeat interval.
-constexpr Explanation kUnknownInConsumerGroup = {
-    ErrorCode::UNKNOWN_MEMBER_ID,
-    "why.consumer.unknown_member_of_consumer_group"_msg,
-    {"why.consumer.fix.joins_as_new_member"_msg, "why.consumer.fix.raise_max_poll_interval"_msg}};
 constexpr Explanation kConsumer[] = {
     {ErrorCode::NOT_COORDINATOR,
      "why.consumer.not_coordinator"_msg,
@@ -217,6 +214,11 @@ constexpr Explanation kConsumer[] = {
      {"why.consumer.fix.rejoins"_msg,
       "why.consumer.fix.cooperative_sticky"_msg,
       "why.consumer.fix.static_membership"_msg}},
+    {ErrorCode::UNKNOWN_MEMBER_ID,
+     "why.consumer.unknown_member_of_consumer_group"_msg,
+     {"why.consumer.fix.joins_as_new_member"_msg,
+      "why.consumer.fix.raise_max_poll_interval"_msg},
+     uses_consumer_protocol},
     {ErrorCode::UNKNOWN_MEMBER_ID,
      "why.consumer.unknown_member_id"_msg,
      {"why.consumer.fix.joins_as_new_member"_msg,
@@ -429,10 +431,9 @@ WhySteps explain(const World& world, const ToldError& told) {
     }
   };
   const auto add = [&](const Explanation& row) {
-    const bool older = row.error == ErrorCode::REQUEST_TIMED_OUT && told.producer != nullptr && !world.preset.has(Rule::delivery_timeout);
-    const bool newer = row.error == ErrorCode::UNKNOWN_MEMBER_ID && told.consumer != nullptr && told.consumer->settings.consumer_protocol;
-    if (row.error == told.error) say(older ? kNotSentInTime : newer ? kUnknownInConsumerGroup : row);
-    return row.error == told.error;
+    if (row.error != told.error || (row.applies != nullptr && !row.applies(world, told))) return false;
+    say(row);
+    return true;
   };
   const bool known = told.consumer != nullptr ? std::any_of(std::begin(kConsumer), std::end(kConsumer), add)
                                               : std::any_of(std::begin(kProducer), std::end(kProducer), add);
