@@ -54,7 +54,10 @@ class GapFinder {
 
   /// A follower also loses its leader when it is cut off itself, so the controller must have given up or fallen silent.
   bool confirms(const LogMark& doubt) const {
-    if (doubt.writer == controller_) return true;
+    // Without INFO lines, a log has the controller's resignation, but neither the next election nor a way to compare its clock.
+    if (doubt.writer == controller_)
+      return std::ranges::any_of(
+          collected_.spans, [this](const LineSpan& span) { return span.writer == controller_ && span.log != LogKind::any_level; });
     const auto start = std::ranges::find_if(
         collected_.marks, [&](const LogMark& mark) { return mark.is_start() && mark.writer == controller_ && mark.ms > doubt.ms; });
     const UnixMs last_line = last_line_of(controller_, start == collected_.marks.end() ? kLatestTime : start->ms);

@@ -22,7 +22,8 @@ RECORDINGS = sorted(path.parent / "logs" for path in (TESTS / "data" / "incident
 OUTAGES = sorted(path.parent / "logs" for path in (TESTS / "data" / "outages").glob("*/expected.json"))
 CHOICE = os.environ.get("HIGHWATER_SEEDS", "")
 # With seed 2063, a leader's own start line is the only sign of its state, which must not outlast that line.
-SEEDS = [int(CHOICE)] if CHOICE.isdigit() else range(4000) if CHOICE == "all" else [*range(160), 2063]
+# With seed 3284, the controller resigns in a log that has only warnings and a clock that is ahead.
+SEEDS = [int(CHOICE)] if CHOICE.isdigit() else range(4000) if CHOICE == "all" else [*range(160), 2063, 3284]
 # A replay leaves clocks as they are if they differ by less than 2 s, and a broker logs a change after its controller.
 SLACK_MS = 3000
 
