@@ -209,8 +209,8 @@ need_packages() {
   fail "apt-get could not install what is missing; see its message above."
 }
 
-# apt's own words go to stderr. $sudo is empty for root.
-apt_get() { $sudo env DEBIAN_FRONTEND=noninteractive apt-get -q -o DPkg::Lock::Timeout=300 -o Dpkg::Use-Pty=0 "$@" >&2; }
+# apt's own words go to stderr. $sudo is empty for root. Steps of CI install at the same time, and `apt-get update` waits for no lock.
+apt_get() { flock --close /etc/apt $sudo env DEBIAN_FRONTEND=noninteractive apt-get -q -o DPkg::Lock::Timeout=300 -o Dpkg::Use-Pty=0 "$@" >&2; }
 
 install_names() {
   yes=--yes

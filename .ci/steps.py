@@ -2,9 +2,12 @@
 
 The plan comes on standard input, one step per line: KIND COMMAND.
 
-    required   must pass
-    check      must pass, but is skipped if it exits with status 77, which means that its tools could not be fetched
-    external   like check, but runs a second time if it fails: its tests are third-party code
+    required    must pass
+    background  like required, but starts at once at the lowest priority, so it uses the time in which other steps wait
+    check       must pass, but is skipped if it exits with status 77, which means that its tools could not be fetched
+    external    like check, but runs a second time if it fails: its tests are third-party code
+
+The output of a background step appears at its place in the plan, and its time is how long the run waited for it there.
 
 A step that is stopped at the deadline, or that cannot start before it, fails.
 """
@@ -24,7 +27,9 @@ from dataclasses import dataclass
 from pathlib import Path
 
 NOT_FETCHED = 77
-KINDS = ("required", "check", "external")
+KINDS = ("required", "background", "check", "external")
+# Linux shares the CPU among sessions before it looks at a process's priority, and each step is a session.
+LOWEST_PRIORITY = "{ echo 19 >/proc/self/autogroup; renice -n 19 $$; } >/dev/null 2>&1; "
 COUNTS = re.compile(r"(\d+) passed, (\d+) failed(?:, (\d+) skipped)?")
 
 
@@ -100,10 +105,9 @@ def end_process_group(process: subprocess.Popen[str]) -> None:
             process.wait(10)
 
 
-def execute(command: str, deadline: float) -> Execution:
-    execution = Execution()
-    process = subprocess.Popen(
-        command,
+def start(step: Step) -> subprocess.Popen[str]:
+    return subprocess.Popen(
+        LOWEST_PRIORITY + step.command if step.kind == "background" else step.command,
         shell=True,
         stdin=subprocess.DEVNULL,
         stdout=subprocess.PIPE,
@@ -112,6 +116,10 @@ def execute(command: str, deadline: float) -> Execution:
         errors="replace",
         start_new_session=True,
     )
+
+
+def finish(process: subprocess.Popen[str], deadline: float) -> Execution:
+    execution = Execution()
     relay = threading.Thread(target=relay_output, args=(process, execution), daemon=True)
     relay.start()
     try:
@@ -138,16 +146,16 @@ def judge(execution: Execution) -> Result:
     return Result(Verdict.PASSED, counts or Counts(passed=1))
 
 
-def run_step(step: Step, deadline: float) -> Result:
-    if time.monotonic() >= deadline:
+def run_step(step: Step, started: subprocess.Popen[str] | None, deadline: float) -> Result:
+    if started is None and time.monotonic() >= deadline:
         return Result(Verdict.FAILED, Counts(failed=1), "not started before the deadline")
-    first = judge(execute(step.command, deadline))
-    if step.kind == "required" and first.verdict is Verdict.SKIPPED:
+    first = judge(finish(started or start(step), deadline))
+    if step.kind in ("required", "background") and first.verdict is Verdict.SKIPPED:
         return Result(Verdict.FAILED, Counts(failed=1), first.remark)
     if step.kind != "external" or first.verdict is not Verdict.FAILED:
         return first
     print(f"\n=== Second and last attempt: {step.command}", flush=True)
-    second = judge(execute(step.command, deadline))
+    second = judge(finish(start(step), deadline))
     # An attempt that was skipped does not clear the failure of the first.
     return first if second.verdict is Verdict.SKIPPED else Result(second.verdict, second.counts, "second attempt")
 
@@ -176,11 +184,14 @@ def main() -> int:
     summary = []
     total = Counts()
     # Each line is written at once, so that a run that is killed leaves the results that it had.
-    with options.summary.open("w", encoding="utf-8", buffering=1) as kept:
+    with options.summary.open("w", encoding="utf-8", buffering=1) as kept, contextlib.ExitStack() as unfinished:
+        started = {step: start(step) for step in steps if step.kind == "background"}
+        for process in started.values():
+            unfinished.callback(end_process_group, process)
         for step in steps:
             print(f"\n=== {step.command}", flush=True)
             began, cpu_before = time.monotonic(), cpu_seconds()
-            result = run_step(step, deadline)
+            result = run_step(step, started.get(step), deadline)
             total += result.counts
             remark = f"; {result.remark}" if result.remark else ""
             times = f"{time.monotonic() - began:5.0f} s {cpu_seconds() - cpu_before:5.0f} CPU s"

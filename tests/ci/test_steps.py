@@ -55,7 +55,17 @@ class Steps(unittest.TestCase):
 
     def test_ci_requires_the_tests_the_linters_and_the_sanitizers(self):
         plan = (ROOT / ".ci/run").read_text().split("nightly)")[0]
-        self.assertEqual(re.findall(r"^required +(.*)", plan, re.MULTILINE), ["./test", "./test lint", ".ci/sanitize"])
+        self.assertEqual(
+            re.findall(r"^(?:required|background) +(.*)", plan, re.MULTILINE), ["./test", ".ci/sanitize", "./test lint"]
+        )
+
+    def test_a_background_step_runs_beside_earlier_steps_at_the_lowest_priority(self):
+        plan = "required until test -s priority; do sleep 0.05; done; grep -x 19 priority\nbackground nice >priority"
+        self.assertEqual(run_plan(plan, "1"), (0, "2 passed, 0 failed, 0 skipped"))
+
+    def test_a_background_step_must_pass_before_the_deadline(self):
+        for command in ("exit 3", "exit 77", "echo 0 passed, 1 failed", "sleep 1000"):
+            self.assertEqual(run_plan(f"{GREEN}background {command}", "0.05"), (1, "5 passed, 1 failed, 0 skipped"), command)
 
     def test_only_an_external_suite_is_retried_and_only_once(self):
         passes_at = "echo >> attempts; test $(wc -l < attempts) -eq {}"
