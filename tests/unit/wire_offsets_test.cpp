@@ -33,6 +33,21 @@ TEST(WireOffsets, CommitsOfAllVersionsAreFetched) {
   }
 }
 
+TEST(WireOffsets, AnInjectedErrorReportsNoSuccessForWhatWasNotCommitted) {
+  WireLab lab;
+  lab.say("topic create t partitions=2 replication=3");
+  const Joined j = join_alone(lab, "g", "a");
+  auto both = commit_request("g", j, 7);
+  both.topics.at(0).partitions.push_back(commit_request("g", j, 7, 1).topics.at(0).partitions.at(0));
+  for (const bool after : {false, true}) {
+    lab.say(std::string("inject OffsetCommit error=OFFSET_METADATA_TOO_LARGE topic=t partition=0 count=1 when=") + (after ? "after" : "before"));
+    const auto done = lab.call<OffsetCommitResponse>(j.connection, 8, both).topics.at(0).partitions;
+    EXPECT_EQ(done.at(0).error_code, code(ErrorCode::OFFSET_METADATA_TOO_LARGE));
+    EXPECT_EQ(done.at(1).error_code, after ? 0 : code(ErrorCode::OFFSET_METADATA_TOO_LARGE));
+    EXPECT_EQ(fetch_all(lab, j.connection, "g").topics.size(), after ? 1u : 0u);
+  }
+}
+
 TEST(WireOffsets, CommitsAreRefusedAsKafkaDoes) {
   WireLab lab;
   lab.say("topic create t partitions=2 replication=3");

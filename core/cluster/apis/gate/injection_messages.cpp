@@ -81,6 +81,9 @@ bool can_handle_anyway(const InjectionRule& rule) {
          rule.api == ApiKey::find_coordinator || rule.api == ApiKey::api_versions;
 }
 
+/// A partition that a rule does not name may report success only if the broker has handled the request.
+bool spares_other_partitions(const InjectionRule& rule) { return rule.command.after || can_handle_anyway(rule); }
+
 /// How deep in the response clients look for the error. See protocol::ResponseError.
 int depth_of_error(const InjectionRule& rule) {
   constexpr int kInnermost = 9;
@@ -95,7 +98,7 @@ std::string injected_message(const InjectionRule& rule) { return english("consol
 void set_wire_error(const World& world, msg::WireAnswer& response, const InjectionRule& rule) {
   if (response.answer->body == nullptr) return;
   protocol::ResponseError error{rule.command.error, injected_message(rule), {}, depth_of_error(rule)};
-  if (rule.command.topic) {
+  if (rule.command.topic && spares_other_partitions(rule)) {
     const Topic* topic = world.meta.find(*rule.command.topic);
     const protocol::Uuid id = protocol::Uuid::parse(topic == nullptr ? "" : topic->id).value_or(protocol::Uuid{});
     error.only = {*rule.command.topic, id, rule.command.partition.value_or(-1)};
@@ -180,7 +183,7 @@ void set_error(const World& world, msg::Body& response, const InjectionRule& rul
       [&]<class Response>(const Response&) {
         if constexpr (requires(Response any) { any.parts.front().error; }) {
           for (auto& part : get_if<Response>(&response)->parts) {
-            if (injected::covers(world, rule.command, part.tp)) set_part_error(part, rule);
+            if (!spares_other_partitions(rule) || injected::covers(world, rule.command, part.tp)) set_part_error(part, rule);
           }
         } else if constexpr (requires(Response any) { any.error; }) {
           get_if<Response>(&response)->error = rule.command.error;
