@@ -33,19 +33,17 @@ class Tool {
   Tool(const ToolOptions& options, std::istream& in, std::ostream& out, std::ostream& errors) : options_(options), in_(in), out_(out), errors_(errors) {}
 
   int run() {
-    if (options_.files.empty() && options_.from.empty()) return fail("import needs a file, - for standard input, or --from HOST:PORT");
-    // The names of batch files depend on the size of the plan, so write_plan() checks them.
-    if (!may_write({options_.batch == 0 ? options_.plan_out : ""})) return kFaulty;
-    read();
-    if (!options_.from.empty())
-      if (const Status asked = read_cluster(options_.from, options_.config, found_, options_.token_command); !asked) return fail("--from " + asked.error().text);
+    if (!read_input()) {
+      print_json();
+      return kFaulty;
+    }
     layout_ = join(found_, {options_.take, options_.as_meant});
     if (!options_.lose.empty()) add_loss_assumptions();
     if (!options_.lose.empty() && !options_.as.empty()) errors_ << "highwater: --lose was not simulated, because --as prints only the cluster\n";
     remarks_ = remarks_of(found_, layout_);
     const std::size_t damage = report_input();
     const int code = analyse(damage == 0);
-    if (options_.json && options_.as.empty()) out_ << as_json(layout_, remarks_, losses_, searches_) << '\n';
+    print_json();
     if (damage == 0) return code;
     const Remark& first = *std::find_if(remarks_.begin(), remarks_.end(), [](const Remark& r) { return r.is_damage(); });
     const std::string cause = is_quiet() ? "" : fmt::format(" ({}: {}{})", shown(first.line), first.text, damage > 1 ? fmt::format(", and {} more", damage - 1) : "");
@@ -55,6 +53,24 @@ class Tool {
 
  private:
   bool is_quiet() const { return options_.json || !options_.as.empty(); }
+
+  void print_json() {
+    if (options_.json && options_.as.empty()) out_ << as_json(layout_, remarks_, losses_, searches_) << '\n';
+  }
+
+  bool read_input() {
+    if (options_.files.empty() && options_.from.empty()) {
+      fail("import needs a file, - for standard input, or --from HOST:PORT");
+      return false;
+    }
+    // The names of batch files depend on the size of the plan, so write_plan() checks them.
+    if (!may_write({options_.batch == 0 ? options_.plan_out : ""})) return false;
+    read();
+    if (options_.from.empty()) return true;
+    const Status asked = read_cluster(options_.from, options_.config, found_, options_.token_command);
+    if (!asked) fail("--from " + asked.error().text);
+    return asked.ok();
+  }
 
   int fail(const std::string& sentence) {
     errors_ << "highwater: " << printable_lines(sentence) << '\n';

@@ -59,6 +59,17 @@ class SharedInputs(unittest.TestCase):
     def test_a_loss_that_is_not_simulated_says_so(self):
         self.assertIn("--lose was not simulated", run_import("describe.clean.txt --lose broker=103 --as original").stderr)
 
+    def test_json_reports_an_error_that_comes_before_any_input(self):
+        for line, cause in (
+            ("--json", "needs a file"),
+            ("--json audit.txt --out nosuch/a.hw", "nosuch"),
+            ("--json --from 127.0.0.1:1 --config nosuch.properties", "nosuch.properties"),
+        ):
+            done = run_import(line)
+            result = json.loads(done.stdout)
+            self.assertEqual((done.returncode, result["complete"]), (2, False))
+            self.assertIn(cause, result["errors"][0]["text"])
+
     def test_a_missing_file_is_an_error(self):
         done = run_import("audit.txt nosuch.txt --lose broker=103")
         self.assertEqual(done.returncode, 2)
