@@ -329,8 +329,8 @@ class Commands {
   Commands(CLI::App& app, Window* window) : app_(app) {
     add_play_options(add("play", "Runs scenario files without a window", [this] { return run_play(play_); }), play_);
 
-    CLI::App& serve = add("serve", "Serves the Kafka protocol to real clients without a window, and reads scenario commands "
-                                   "from standard input",
+    CLI::App& serve = add("serve", "Serves the Kafka protocol to real clients without a window. Without --exec, it reads scenario "
+                                   "commands from standard input",
                           [this] {
                             allow_closed_standard_output();
                             return server::serve(serve_, std::cout, std::cerr);
@@ -425,7 +425,7 @@ int parse_and_run(int argc, char** argv, Window* window) {
                                              "topic with 6 partitions and\n"
                                              "replication factor 3.\n"
                                              "" : "") +
-             "Exit codes: 0 success, 1 unexpected output or a failed check, 2 an invalid option or file, or a rejected "
+             "Exit codes: 0 success, 1 unexpected output or a finding, 2 an invalid option or file, or a rejected "
              "command,\n"
              "70 internal error. `ctl`, `verify` and `serve --exec` describe their exit codes in their own help.");
   try {

@@ -22,6 +22,8 @@ from setting_catalog import Setting, read_catalogs
 ROOT = Path(__file__).resolve().parents[2]
 COMMAND = "python3 tests/program/generate_docs.py"
 API_VERSIONS_KEY = 18
+# These have the default of the setting that they stand for, so the text of the page names them.
+ALIASES = ("zookeeper.session.timeout.ms",)
 
 
 def output_of(program: str, *arguments: str) -> str:
@@ -137,7 +139,7 @@ def settings_table(title: str, settings: Sequence[Setting]) -> str:
     parts = []
     kinds = (("Static settings", False), ("Dynamic settings", True)) if title == "Broker" else (("Settings", None),)
     for kind, dynamic in kinds:
-        chosen = [each for each in settings if dynamic in (None, each.dynamic)]
+        chosen = [each for each in settings if dynamic in (None, each.dynamic) and each.name not in ALIASES]
         parts.append(table((kind, "Default"), ((name(each), default(each)) for each in chosen if each.has_effect)))
         if inert := [with_default(each) for each in chosen if not each.has_effect]:
             parts.append(f"{kind} without effect: {', '.join(inert)}.")

@@ -144,7 +144,7 @@ TABLES: dict[str, list[tuple[str, ...]]] = {
         (
             "Input of `replay`",
             "{core/replay/incident.h kPartitionsMax count} partitions, "
-            "{core/replay/read_incident.cpp kFilesMax count} files in a folder, "
+            "{core/replay/read_incident.cpp kFilesMax count} files in a folder or bundle, "
             "{core/replay/read_incident.cpp kBundleDepthMax count} levels of bundles and compression, and "
             "{core/replay/input_stream.cpp kUtf16BytesMax bytes} for a file in UTF-16",
         ),
