@@ -1,5 +1,5 @@
 # The program as people and their scripts call it: its commands for other people's tests, and every command that the guides show.
-set(names commands import_files import_inputs import_plans import_sources input limits names output replay replay_coverage replay_inputs replay_mutations replay_outages replay_starts)
+set(names commands import_files import_inputs import_plans import_sources input limits link_faults names output replay replay_coverage replay_inputs replay_mutations replay_outages replay_starts)
 if(HIGHWATER_UI)
   # These use commands that paint, such as `report` and `shot`.
   list(APPEND names docs sessions)
@@ -12,5 +12,5 @@ foreach(name ${names})
 endforeach()
 set_tests_properties(${tests} PROPERTIES LABELS program ENVIRONMENT "HIGHWATER_PROGRAM=$<TARGET_FILE:highwater>")
 hw_timeout(300 ${tests})
-# With HIGHWATER_SEEDS=all, it runs 25 times as many seeds.
-hw_timeout(1800 program.replay_mutations)
+# With HIGHWATER_SEEDS=all, these run about 25 times as many seeds.
+hw_timeout(1800 program.link_faults program.replay_mutations)

@@ -150,7 +150,9 @@ Causes silence(const World& world, const Broker& broker) {
   const Time since = world.meta.broker(broker.id)->last_contact + micros(1);
   Causes out = held_since(broker.outages, since);
   out.add(controller_link_faults(world, broker, since));
-  return out.first().v > 0 ? out : late_heartbeat(world, broker);
+  if (out.first().v == 0) out = late_heartbeat(world, broker);
+  // Heartbeats can still wait behind messages that were delayed before the link healed.
+  return out.first().v > 0 ? out : Causes(controller_link_faults(world, broker, Time{}).first());
 }
 
 EventSeq log_dirs(const Broker& broker) {
@@ -168,21 +170,38 @@ EventSeq return_of(const World& world, const Broker& broker) {
   for (const NodeId controller : names_of_controller(world)) {
     if (controller == node(broker.id)) continue;
     const EventSeq way = link(world, node(broker.id), controller);
-    if (!link_faults_since(world, node(broker.id), controller, kNever).has(way)) out = newest(out, way);
+    const Causes holding = link_faults_since(world, node(broker.id), controller, kNever);
+    if (!holding.has(way)) {
+      out = newest(out, way);
+      continue;
+    }
+    // A milder fault can follow at once the one that silenced the broker.
+    const Causes recent = link_faults_since(world, node(broker.id), controller, world.now() - world.config.session_timeout);
+    for (const EventSeq fault : recent.all())
+      if (!holding.has(fault)) out = newest(out, newest(fault, world.heal_event));
   }
-  return out.v > 0 ? out : late_heartbeat(world, broker);
+  // A broker that is paused again at once has still sent a heartbeat.
+  for (auto outage = broker.outages.recent.rbegin(); out.v == 0 && outage != broker.outages.recent.rend(); ++outage)
+    if (outage->until <= world.now()) out = outage->event;
+  if (out.v == 0) out = late_heartbeat(world, broker);
+  // Heartbeats get through a slow or lossy link now and then. The fault that fenced the broker is then also why it is unfenced.
+  return out.v > 0 ? out : controller_link_faults(world, broker, kNever).first();
 }
 
 namespace {
 
-/// Without the controller, a replica does not learn of a new leader epoch.
-Causes missed_epoch(const World& world, Slot slot, const Broker& broker, Time since) {
-  const Replica* replica = broker.replica(slot);
-  if (replica == nullptr || replica->epoch >= world.meta.partition(slot).now().leader_epoch) return {};
+Causes metadata_link_faults(const World& world, const Broker& broker, Time since) {
   Causes out = controller_link_faults(world, broker, since);
   out.add(link_faults_since(world, node(broker.id), kControllerNode, since));
   if (world.zookeeper.controller.v >= 0) out.add(link_faults_since(world, node(broker.id), node(world.zookeeper.controller), since));
   return out;
+}
+
+/// Without the controller, a replica does not learn of its partition or of a new leader epoch.
+Causes missed_epoch(const World& world, Slot slot, const Broker& broker, Time since) {
+  const Replica* replica = broker.replica(slot);
+  if (replica != nullptr && replica->epoch >= world.meta.partition(slot).now().leader_epoch) return {};
+  return metadata_link_faults(world, broker, since);
 }
 
 /// The faults that have kept a follower from fetching.
@@ -240,7 +259,9 @@ Causes lag(const World& world, const Partition& partition, Slot slot, BrokerId l
   const Broker* b = world.broker(follower);
   if (b == nullptr) return {};
   if (Causes faults = faults_of_follower(world, slot, leader, *b, world.now() - world.config.lag_time_max); faults.first().v > 0) return faults;
-  const EventSeq changed = catching_up(world, partition, slot, leader, follower);
+  EventSeq changed = catching_up(world, partition, slot, leader, follower);
+  // It can learn of its partition just before the leader removes it.
+  if (changed.v == 0) changed = metadata_link_faults(world, *b, Time{}).first();
   return world.preset.has(Rule::lag_by_messages) ? newest(changed, senders(world, world.meta.topic(partition.tp.topic).name)) : changed;
 }
 
