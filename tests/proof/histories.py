@@ -8,7 +8,7 @@ import json
 import random
 import re
 
-from confluent_kafka import Consumer, Producer, TopicPartition
+from confluent_kafka import Consumer, KafkaException, Producer, TopicPartition
 
 import history_planted
 from history import History, Write, findings, violations
@@ -18,7 +18,7 @@ from spin import WORK
 
 BROKERS = (1, 2, 3)
 PRODUCERS = {
-    "idempotent": {"enable.idempotence": True},
+    "idempotent": {"enable.idempotence": True, "debug": "eos"},
     "acks=all": {"enable.idempotence": False, "acks": "all"},
     "acks=1": {"enable.idempotence": False, "acks": 1},
 }
@@ -37,7 +37,8 @@ class Clients:
         self.partitions = range(partitions)
         self._common = {"bootstrap.servers": server.bootstrap, "logger": self.diary, **EAGER}
         self._clock = itertools.count(1)
-        self._producers = {kind: Producer({**self._common, **PRODUCERS[kind], "request.timeout.ms": 500, **more}) for kind in kinds}
+        self._producer = lambda kind: Producer({**self._common, **PRODUCERS[kind], "request.timeout.ms": 500, **more})
+        self._producers = {kind: self._producer(kind) for kind in kinds}
         self._live = self._consumer()
 
     def _consumer(self):
@@ -50,6 +51,20 @@ class Clients:
     def _read(consumer, reads):
         reads += [(m.partition(), m.offset(), m.value().decode()) for m in consumer.consume(10000, 0) if not m.error()]
 
+    @contextlib.contextmanager
+    def _replacing(self, kind):
+        """Before its pull request 4438, librdkafka gives up if a retried batch is rejected and the next one is therefore out of order."""
+        try:
+            yield self._producers[kind]
+        except KafkaException as error:
+            for _ in range(2):  # A fatal error interrupts one poll.
+                with contextlib.suppress(KafkaException):
+                    self._producers[kind].poll(0.1)
+            fatal = [line for line in self.diary.lines if line.startswith("FATAL")]
+            assert fatal and re.search(r"(rewound sequence number|sequence desynchronization).*,MsgNotPersisted,", fatal[-1]), f"{error} {fatal}"
+            print(f"    the {kind} producer gave up after a rejected retry, and was replaced")
+            self._producers[kind] = self._producer(kind)
+
     def send(self, kind, partition):
         now = next(self._clock)
         write = Write(kind, partition, f"{kind} {now}", now)
@@ -61,15 +76,17 @@ class Clients:
                 write.offset = message.offset() if message.offset() is not None and message.offset() >= 0 else None
 
         self.history.writes.append(write)
-        self._producers[kind].produce("t", write.value, partition=partition, on_delivery=answered)
+        with self._replacing(kind) as producer:
+            producer.produce("t", write.value, partition=partition, on_delivery=answered)
         return write
 
     def wait(self, condition, what, sending=False):
         def turn():
-            for kind, producer in self._producers.items():
+            for kind in self._producers:
                 for partition in self.partitions if sending else ():
                     self.send(kind, partition)
-                producer.poll(0)
+                with self._replacing(kind) as producer:
+                    producer.poll(0)
             self._read(self._live, self.history.live)
             return condition()
 
@@ -134,8 +151,12 @@ def suffer(server, clients, fault, chance):
         clients.wait(lambda: "stopped" in server.ask("brokers"), "it has stopped", sending=True)
     do(server, *(f"lag broker {other} 0ms" for other in others))
     server.ask("bring-back")
-    probes = [clients.send(kind, partition) for kind in PRODUCERS]
-    clients.wait(lambda: all(probe.acked for probe in probes) and all(len(isr) == 3 for _, isr in partitions_of(server)), f"all is well after: {fault}",
+    before = len(clients.history.writes)
+
+    def is_served():
+        return {write.producer for write in clients.history.writes[before:] if write.acked and write.partition == partition} == set(PRODUCERS)
+
+    clients.wait(lambda: is_served() and all(len(isr) == 3 for _, isr in partitions_of(server)), f"all is well after: {fault}",
                  sending=True)
 
 
@@ -149,7 +170,9 @@ def under_faults(seed):
         history = clients.finish(f"seed-{seed}")
     counts = collections.Counter(f"{found.client} {found.kind}" for found in findings(history))
     print(f"    {len(history.writes)} sent, {sum(bool(write.acked) for write in history.writes)} acknowledged; {dict(sorted(counts.items()))}")
-    assert not violations(history), f"{len(violations(history))} violations, first {violations(history)[:5]}"
+    # A producer that bumps its epoch loses the protection against duplicates.
+    bumps = [line for line in clients.diary.lines if line.startswith(("ERRSEQ", "UNKPID", "DRAIN")) and re.search("bump|sequence", line)]
+    assert not violations(history), f"{len(violations(history))} violations, first {violations(history)[:5]}; the producer logged {bumps[:5]}"
 
 
 def leader_dies_ahead(server, clients, kind, leader):
