@@ -12,7 +12,7 @@ HERE = pathlib.Path(__file__).resolve().parent
 WORK = HERE.parents[1] / "build" / "proof"
 MEGABYTES = 4000
 # Of the processor, not of the clock: other work on the machine must not end a search.
-SECONDS = 120
+SECONDS = 600
 # SPIN numbers the names of an mtype from the last to the first.
 STEPS = dict(enumerate(reversed(re.findall(r"\w+", re.search(r"mtype = \{(.*?)\}", (HERE / "state.pml").read_text(), re.S)[1])), 1))
 

@@ -156,7 +156,7 @@ inline check() {
 }
 
 #define DEAF 255
-#define MAY_HEAR(b, e) (broker[b].seen != DEAF && decision[broker[b].seen].epoch <= (e))
+#define MAY_HEAR(b, e) (broker[b].epoch == (e) || broker[b].seen != DEAF && decision[broker[b].seen].epoch <= (e))
 
 inline tidy_reign() {
   members = MAY_HEAR(0, i) | MAY_HEAR(1, i) << 1 | MAY_HEAR(2, i) << 2;
@@ -180,7 +180,7 @@ inline tidy_reign() {
 inline tidy() {
   for (i : 0 .. 2) {
     if
-    :: broker[i].life != REGISTERED && (i != LEADER || broker[i].seen != version) ->
+    :: broker[i].life != REGISTERED && !broker[i].epoch && (i != LEADER || broker[i].seen != version) ->
       broker[i].seen = DEAF; broker[i].joining = 0; broker[i].outdated = 0
     :: else
     fi

@@ -9,6 +9,7 @@
 #define ANSWERED (FOLLOWS && MINE.begun && !HAS(MINE.outdated, me))
 #define IN_STEP (ANSWERED && HAS(MINE.fitting, me))
 #define REACHED(f, at) (HAS(MINE.fitting, f) && MINE.offset[f] >= (at))
+#define IS_DEAD (ME.life == KILLED && !ME.epoch)
 #define NEXT ((me + 1) % 3)
 #define THIRD ((me + 2) % 3)
 
@@ -191,12 +192,15 @@ inline step() {
   :: STEP(Copy, IN_STEP && ME.leo < MINE.leo, copy())
   :: STEP(RaiseHw, IN_STEP && ME.hw < LESSER(ME.leo, MINE.hw), ME.hw++)
   /* To that of a new leader who knows less, or to the last checkpoint. */
-  :: STEP(LowerHw, (IN_STEP && ME.hw <= MINE.base || ME.life == KILLED) && ME.hw, ME.hw--)
+  :: STEP(LowerHw, (IN_STEP && ME.hw <= MINE.base || IS_DEAD) && ME.hw, ME.hw--)
   :: STEP(FetchAnew, FOLLOWS && HAS(MINE.outdated, me), fetch())
 
   :: STEP(Stop, ME.life == REGISTERED && crashes < CRASHES, end_process(STOPPED))
   :: STEP(Kill, ME.life != KILLED && crashes < CRASHES, end_process(KILLED))
-  :: STEP(Lose, ME.life == KILLED && ME.leo && (ME.damaged || losses < LOSSES), lose_record())
+  /* A new process follows before it has registered, and can end again before that. */
+  :: STEP(Learn, ME.life != REGISTERED && LEADER != me && ME.epoch != EPOCH, news = version; learn())
+  :: STEP(Kill, ME.life != REGISTERED && ME.epoch, ME.epoch = 0)
+  :: STEP(Lose, IS_DEAD && ME.leo && (ME.damaged || losses < LOSSES), lose_record())
 
   :: STEP(Fence, HAS(SERVING, me) && MAY_BE_FENCED(me) && ROOM(LEADER == me), decide(ISR & ~ONLY(me), LEADER, 0))
   /* The last of the ISR is fenced, and this one is there to take its place. */
@@ -215,7 +219,7 @@ inline step() {
 
   /* Any later decision, not always the next or the newest. */
   :: ALLOWED(Learn) && ME.life == REGISTERED && (ME.epoch != EPOCH || LEADS && ME.seen < version) ->
-    news = ME.seen + (ME.epoch != 0);
+    news = ME.seen + (ME.epoch == decision[ME.seen].epoch);
     do
     :: news < version -> news++
     :: STEP(Learn, IS_NEWS(news), learn()); break
