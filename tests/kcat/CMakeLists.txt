@@ -16,4 +16,5 @@ foreach(line ${lines})
 endforeach()
 
 add_test(NAME kcat.injection COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/injection_test.py)
-set_tests_properties(kcat.injection PROPERTIES LABELS clients TIMEOUT 300 ENVIRONMENT "HIGHWATER_PROGRAM=$<TARGET_FILE:highwater>;KCAT=${KCAT}")
+set_tests_properties(kcat.injection PROPERTIES LABELS clients ENVIRONMENT "HIGHWATER_PROGRAM=$<TARGET_FILE:highwater>;KCAT=${KCAT}")
+hw_timeout(300 kcat.injection)
