@@ -34,6 +34,7 @@ class Clients:
     def __init__(self, server, kinds, partitions, **more):
         self.history = History()
         self.diary = Diary()
+        self.replaced = collections.Counter()
         self.partitions = range(partitions)
         self._common = {"bootstrap.servers": server.bootstrap, "logger": self.diary, **EAGER}
         self._clock = itertools.count(1)
@@ -64,6 +65,7 @@ class Clients:
             assert fatal and re.search(r"(rewound sequence number|sequence desynchronization).*,MsgNotPersisted,", fatal[-1]), f"{error} {fatal}"
             print(f"    the {kind} producer gave up after a rejected retry, and was replaced")
             self._producers[kind] = self._producer(kind)
+            self.replaced[kind] += 1
 
     def send(self, kind, partition):
         now = next(self._clock)
@@ -151,10 +153,14 @@ def suffer(server, clients, fault, chance):
         clients.wait(lambda: "stopped" in server.ask("brokers"), "it has stopped", sending=True)
     do(server, *(f"lag broker {other} 0ms" for other in others))
     server.ask("bring-back")
-    before = len(clients.history.writes)
+    probes = {}
 
     def is_served():
-        return {write.producer for write in clients.history.writes[before:] if write.acked and write.partition == partition} == set(PRODUCERS)
+        # A producer that gave up takes its probe with it, so its successor sends another.
+        for kind in PRODUCERS:
+            if (key := (kind, clients.replaced[kind])) not in probes:
+                probes[key] = clients.send(kind, partition)
+        return all((probe := probes.get((kind, clients.replaced[kind]))) and probe.acked for kind in PRODUCERS)
 
     clients.wait(lambda: is_served() and all(len(isr) == 3 for _, isr in partitions_of(server)), f"all is well after: {fault}",
                  sending=True)
