@@ -16,8 +16,11 @@ include(GoogleTest)
 
 # hw_timeout(SECONDS TEST...): limits long tests. A test's own limit overrides ctest's --timeout, with which the nightly run allows for
 # the sanitizers, so their builds with the window set none.
+if(NOT (HIGHWATER_UI AND (HIGHWATER_SANITIZE OR CMAKE_CXX_FLAGS MATCHES "-fsanitize")))
+  set(own_timeouts ON)
+endif()
 function(hw_timeout seconds)
-  if(NOT (HIGHWATER_UI AND (HIGHWATER_SANITIZE OR CMAKE_CXX_FLAGS MATCHES "-fsanitize")))
+  if(own_timeouts)
     set_tests_properties(${ARGN} PROPERTIES TIMEOUT ${seconds})
   endif()
 endfunction()
@@ -72,7 +75,8 @@ foreach(scenario ${scenarios})
   string(REGEX REPLACE "^(tests/scenarios|resources)/(.*)\\.hw$" "scenario.\\2" name ${scenario})
   # Run at the top so that a failure names the file as a person would.
   add_test(NAME ${name} COMMAND highwater play ${scenario} WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
-  set_tests_properties(${name} PROPERTIES LABELS scenario TIMEOUT 60)
+  set_tests_properties(${name} PROPERTIES LABELS scenario)
+  hw_timeout(60 ${name})
 endforeach()
 
 if(HIGHWATER_UI)

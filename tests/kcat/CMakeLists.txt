@@ -11,8 +11,8 @@ file(STRINGS ${file} lines REGEX "^    def test_")
 foreach(line ${lines})
   string(REGEX REPLACE "^    def test_([a-z0-9_]+).*" "\\1" name "${line}")
   add_test(NAME kcat.${name} COMMAND Python3::Interpreter -B ${file} Kcat.test_${name})
-  set_tests_properties(kcat.${name} PROPERTIES LABELS clients TIMEOUT 120
-                       ENVIRONMENT "HIGHWATER_PROGRAM=$<TARGET_FILE:highwater>;KCAT=${KCAT}")
+  set_tests_properties(kcat.${name} PROPERTIES LABELS clients ENVIRONMENT "HIGHWATER_PROGRAM=$<TARGET_FILE:highwater>;KCAT=${KCAT}")
+  hw_timeout(120 kcat.${name})
 endforeach()
 
 add_test(NAME kcat.injection COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/injection_test.py)

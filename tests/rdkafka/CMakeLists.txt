@@ -15,7 +15,11 @@ target_link_libraries(test_rdkafka PRIVATE PkgConfig::RDKAFKA GTest::gmock_main 
 set_target_properties(test_rdkafka PROPERTIES UNITY_BUILD_BATCH_SIZE 0)
 target_compile_definitions(test_rdkafka PRIVATE HIGHWATER_PROGRAM="$<TARGET_FILE:highwater>")
 add_dependencies(test_rdkafka highwater)
-gtest_discover_tests(test_rdkafka TEST_PREFIX rdkafka. DISCOVERY_TIMEOUT 60 PROPERTIES LABELS clients TIMEOUT 120)
+# These tests have no names until they are built, so hw_timeout cannot set their limit.
+if(own_timeouts)
+  set(limit TIMEOUT 120)
+endif()
+gtest_discover_tests(test_rdkafka TEST_PREFIX rdkafka. DISCOVERY_TIMEOUT 60 PROPERTIES LABELS clients ${limit})
 # The RD_KAFKA_V macros of librdkafka use this extension.
 target_compile_options(test_rdkafka PRIVATE $<$<CXX_COMPILER_ID:Clang,AppleClang>:-Wno-gnu-statement-expression>)
 # librdkafka starts C11 threads, on which the thread sanitizer crashes. The server that these tests start still runs under it.

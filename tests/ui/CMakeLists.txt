@@ -24,14 +24,15 @@ foreach(source ${sources})
   endif()
 endforeach()
 add_test(NAME ui.first_screen.tall_fonts COMMAND test_window ui.first_screen aPanelOpensOnDemandAndIsRemembered)
-set_tests_properties(ui.first_screen.tall_fonts PROPERTIES TIMEOUT 900 LABELS ui
+set_tests_properties(ui.first_screen.tall_fonts PROPERTIES LABELS ui
                      ENVIRONMENT "${environment};FONTCONFIG_FILE=${CMAKE_CURRENT_SOURCE_DIR}/tall_fonts.conf")
 
 # The real executable under Xvfb with a window manager. It needs the Python of the system, which has pyatspi.
 add_test(NAME ui.end_to_end
          COMMAND xvfb-run --auto-servernum "--server-args=-screen 0 1280x720x24" dbus-run-session --
                  /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/end_to_end/test_tour.py $<TARGET_FILE:highwater>)
-set_tests_properties(ui.end_to_end PROPERTIES LABELS ui TIMEOUT 900)
+set_tests_properties(ui.end_to_end PROPERTIES LABELS ui)
+hw_timeout(900 ui.first_screen.tall_fonts ui.end_to_end)
 # The longest tests start first.
 set_tests_properties(ui.end_to_end ui.demos ui.lesson_routes ui.texts PROPERTIES COST 60)
 
