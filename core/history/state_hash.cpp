@@ -107,12 +107,12 @@ class Hash : public ValueHash<Hash> {
     all(path, replicas, offline, full, event);
   }
   void struct_(const Consumer& x) {
-    const auto& [index, name, group, topics, running, real, software, connections, given, settings, net, phase, coordinator, member, generation, leader,
+    const auto& [index, name, group, topics, running, real, software, connections, given, settings, net, phase, coordinator, member, first_join, generation, leader,
                  assignor, rejoin, leave_after_commit, counted, assigned, join_not_before, find_not_before, offsets_not_before, find_failures,
                  next_heartbeat, heartbeat_answered, next_commit, committing, closing_until, records_read, last_error, last_error_text, last_error_at,
                  event, wake, reading, loop, kept_progress, progress_keeper] = x;
     (void)kept_progress, (void)progress_keeper;  // They only observe.
-    all(index, name, group, topics, running, real, software, connections, given, settings, net, phase, coordinator, member, generation, leader,
+    all(index, name, group, topics, running, real, software, connections, given, settings, net, phase, coordinator, member, first_join, generation, leader,
         assignor, rejoin, leave_after_commit, counted, assigned, join_not_before, find_not_before, offsets_not_before, find_failures, next_heartbeat,
         heartbeat_answered, next_commit, committing, closing_until, records_read, last_error, last_error_text, last_error_at, event, wake, reading, loop);
   }
@@ -379,7 +379,7 @@ class Hash : public ValueHash<Hash> {
             members, pending, offsets, initial_delay, member_added, delay, delay_left, join_timer, sync_timer, storing, because,
             cause, event, assignment_epoch, assigned_ms, counted, counted_at, initializing, initialized, streams)
   HW_FIELDS(coordinator::Member, id, client, host, instance, connection, session_timeout, rebalance_timeout, protocols, share,
-            assignment, joining, syncing, is_new, sync_due, session_ends, session_timer, consumer, streams)
+            assignment, joining, syncing, is_new, sync_due, session_ends, session_timer, first_join, consumer, streams)
   HW_FIELDS(coordinator::OffsetsReply, topics)
   HW_FIELDS(coordinator::OffsetsReply::Part, partition, error)
   HW_FIELDS(coordinator::OffsetsReply::Topic, name, parts)
@@ -440,7 +440,7 @@ class Hash : public ValueHash<Hash> {
             request_timeout, metadata_max_age, max_poll_records, record_limit, share, work, answer, consumer_protocol, instance, commit,
             poison_partition, poison_offset, skip_poison)
   HW_FIELDS(msg::GroupHeartbeat, group, member, generation, instance)
-  HW_FIELDS(msg::JoinGroup, group, member, client, session_timeout, rebalance_timeout, assignors, subscription, instance)
+  HW_FIELDS(msg::JoinGroup, group, member, client, session_timeout, rebalance_timeout, assignors, subscription, instance, first_join)
   HW_FIELDS(msg::OffsetCommit, group, member, generation, offsets, instance)
   HW_FIELDS(msg::SyncGroup, group, member, generation, assignments, instance)
 #undef HW_FIELDS

@@ -81,6 +81,8 @@ void send_join(World& world, Consumer& c) {
   msg::JoinGroup request;
   request.group = c.group;
   request.member = c.member;
+  if (c.member.empty()) c.first_join = std::min(c.first_join, world.now());
+  request.first_join = c.first_join;
   request.client = c.name;
   request.instance = c.settings.instance;
   request.session_timeout = c.settings.session_timeout;
@@ -279,6 +281,7 @@ void on_joined(World& world, Consumer& c, const msg::JoinAnswer& answer) {
     return die(world, c, answer.error, std::string(error_text(answer.error)));
   }
   c.member = answer.member;
+  c.first_join = kNever;
   c.generation = answer.generation;
   c.leader = answer.leader;
   c.assignor = answer.assignor;

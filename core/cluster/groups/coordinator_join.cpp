@@ -88,6 +88,7 @@ void add_member(World& world, Broker& broker, Group& group, const JoinRequest& r
   member.instance = request.instance;
   member.connection = request.connection;
   member.is_new = true;
+  member.first_join = request.first_join;
   take_over(member, request, asker);
   if (group.members.empty()) group.protocol_type = request.protocol_type;
   if (group.leader.empty()) group.leader = id;

@@ -183,6 +183,7 @@ void join_mixed(World& world, Broker& broker, Group& group, const JoinRequest& r
   Text because;
   EventSeq cause{0};
   Member& m = admit(world, broker, draft, known == nullptr ? "" : known->id, beat, because, cause);
+  if (known == nullptr) m.first_join = request.first_join;
   if (!back || because.empty()) share_out(world, broker, draft, m, beat, because, cause);
   // A classic group would never make the assignment that this one is waiting for.
   if (back && because.empty() && draft.group.generation > draft.group.assignment_epoch) {

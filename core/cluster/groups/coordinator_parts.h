@@ -25,6 +25,7 @@ struct JoinRequest {
   std::vector<Protocol> protocols;
   bool asks_for_id = false;             // a new member must join once more with the id it is given (version 4, KIP-394)
   bool can_skip = false;                // understands JoinResult::skip_assignment (version 9)
+  Time first_join = kNever;             // Consumer::first_join
 };
 struct JoinResult {
   ErrorCode error = ErrorCode::NONE;

@@ -6,6 +6,7 @@
 #include "core/cluster/groups/coordinator_parts.h"
 #include "core/cluster/groups/coordinator_share.h"
 #include "core/cluster/model/consumer_protocol.h"
+#include "core/cluster/settings/former_rules.h"
 
 namespace hw::coordinator {
 namespace {
@@ -33,6 +34,17 @@ void on_find(World& world, Broker& broker, const msg::Message& m, const msg::Fin
   answer(world, m, out);
 }
 
+// Kafka gives a new member its id in an exchange of its own (KIP-394), so that a retry does not add a second member. The simulation
+// omits that exchange, and finds the member that an earlier attempt added.
+std::string id_of_earlier_join(const World& world, Broker& broker, const msg::JoinGroup& in) {
+  const Group* group = find_group(broker, in.group);
+  if (group == nullptr || in.instance || !world.preset.has(Rule::member_id_required) || world.preset.has(FormerRule::retried_join_adds_member))
+    return {};
+  for (const Member& m : group->members)
+    if (m.client == in.client && m.first_join == in.first_join) return m.id;
+  return {};
+}
+
 void on_join(World& world, Broker& broker, const Asker& asker, const msg::JoinGroup& in) {
   JoinRequest out;
   out.group = in.group;
@@ -46,7 +58,8 @@ void on_join(World& world, Broker& broker, const Asker& asker, const msg::JoinGr
   out.protocol_type = kConsumerProtocol;
   const std::string metadata = metadata_of(world, in.subscription);
   for (const std::string& assignor : in.assignors) out.protocols.push_back({assignor, metadata});
-  // Kafka first answers a new member MEMBER_ID_REQUIRED with its id; one exchange more, and nothing a person would see.
+  out.first_join = in.first_join;
+  if (out.member.empty()) out.member = id_of_earlier_join(world, broker, in);
   join(world, broker, out, asker);
 }
 

@@ -108,6 +108,7 @@ struct Consumer {
   ConsumerPhase phase = ConsumerPhase::unjoined;
   BrokerId coordinator{-1};
   std::string member;                  // given by the coordinator; empty: none
+  Time first_join = kNever;            // While it has no member id: when it first asked to join. This identifies its retries.
   std::int32_t generation = -1;
   std::string leader, assignor;        // of the generation
   bool rejoin = false;                 // asked for while stable

@@ -78,6 +78,7 @@ struct Member {
   bool sync_due = false;                 // has its JoinGroup answer and has not asked for its share
   Time session_ends = kNever;
   std::int64_t session_timer = 0;        // tag of the timer that looks at it; 0: none
+  Time first_join = kNever;              // Consumer::first_join of the simulated consumer that it was added for.
   ConsumerMember consumer;
   std::shared_ptr<const StreamsMember> streams;  // of a streams group
 };

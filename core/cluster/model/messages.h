@@ -162,6 +162,7 @@ struct JoinGroup {
   std::vector<std::string> assignors;  // in order of preference
   MemberSubscription subscription;
   std::optional<std::string> instance;  // group.instance.id
+  Time first_join = kNever;             // Consumer::first_join
 };
 struct JoinAnswer {
   ErrorCode error = ErrorCode::NONE;

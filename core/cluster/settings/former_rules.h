@@ -31,6 +31,7 @@ enum class FormerRule : std::uint8_t {
   lag_outlasts_fault,
   no_fetch_before_registration,
   refused_vote_resets_timer,
+  retried_join_adds_member,
   count
 };
 
@@ -86,6 +87,8 @@ inline constexpr auto kFormerRules = std::to_array<FormerRuleRow>({
     {FormerRule::refused_vote_resets_timer, "refused-vote-resets-timer", "0.4",
      "A controller that refuses a vote restarts its election timer, and timers never drift, so candidates can prevent every "
      "election"},
+    {FormerRule::retried_join_adds_member, "retried-join-adds-member", "0.4",
+     "A simulated consumer that repeats its first JoinGroup request becomes a second member"},
 });
 
 static_assert(
