@@ -231,6 +231,12 @@ class Kcat(unittest.TestCase):
             self.assertEqual(sorted(first + rest, key=int), [str(i) for i in range(40)])
             self.assertIn("readers", server.ask("groups"))
 
+    def test_a_member_that_seeks_by_itself_is_counted(self):
+        with serve("t:1:3") as server:
+            self.kcat(server, "-P", "-t", "t", text="".join(f"{i}\n" for i in range(5)))
+            self.kcat(server, "-G", "readers", "-o", "beginning", "-c", "5", "-q", "t")
+            self.assertIn("group readers: fetched 5,", server.ask("ledger readers"))
+
     def test_group_of_two(self):
         with serve("t:4:3") as server:
             words = [KCAT, "-b", server.bootstrap, "-G", "pair", "-X", "session.timeout.ms=6000", "-u", "t"]

@@ -48,7 +48,7 @@ struct PartitionTraffic {
 struct GroupTraffic {
   /// The client ids that have joined, and whether each is still connected.
   std::map<std::string, bool> clients;
-  /// The partitions for which the group has asked for offsets, or committed them.
+  /// The partitions for which the group has asked for offsets or committed them, or that their assigned member has fetched.
   std::map<TopicPartition, PartitionTraffic> partitions;
   /// A Fetch names no group. This is set if one came from a client id that was in several groups on the same partition.
   bool ambiguous_fetches = false;

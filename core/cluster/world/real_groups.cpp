@@ -44,6 +44,16 @@ void add_fetched(GroupTraffic& traffic, Offset position, const msg::FetchedPart&
   }
 }
 
+bool is_assigned(const World& world, const std::string& group, const std::string& client, TopicPartition tp) {
+  return std::ranges::any_of(world.brokers, [&](const Broker& broker) {
+    const auto found = broker.groups.groups.find(group);
+    return found != broker.groups.groups.end() &&
+           std::ranges::any_of(found->second.members, [&](const coordinator::Member& member) {
+             return member.client == client && std::ranges::binary_search(member.assignment, tp);
+           });
+  });
+}
+
 }  // namespace
 
 const GroupTraffic* find(const World& world, const std::string& group) {
@@ -112,7 +122,9 @@ void note_offset_fetch(World& world, const std::string& group, TopicPartition tp
 void note_fetch(World& world, const std::string& client, Offset position, const msg::FetchedPart& part) {
   const auto reads = [&](const auto& entry) {
     const auto member = entry.second->clients.find(client);
-    return member != entry.second->clients.end() && member->second && entry.second->partitions.contains(part.tp);
+    if (member == entry.second->clients.end() || !member->second) return false;
+    // A member that seeks to a position of its own need not ask for the group's offsets.
+    return entry.second->partitions.contains(part.tp) || is_assigned(world, entry.first, client, part.tp);
   };
   const bool ambiguous = std::ranges::count_if(world.group_traffic, reads) > 1;
   for (auto& entry : world.group_traffic) {
