@@ -111,13 +111,19 @@ IdPlaces places_in(const StoredRecord& record) {
   return places;
 }
 
+/// Kafka Streams names its own topics after the application id, which is also its group.
+bool belongs_to_streams(const World& world, const std::string& topic) {
+  return (topic.ends_with("-changelog") || topic.ends_with("-repartition")) &&
+         std::ranges::any_of(world.group_traffic, [&](const auto& group) { return topic.starts_with(group.first + "-"); });
+}
+
 }  // namespace
 
 Result<std::vector<StoredRecord>> application_records(const World& world) {
   std::vector<StoredRecord> records;
   for (const Partition& partition : world.meta.partitions()) {
     const Topic& topic = world.meta.topic(partition.tp.topic);
-    if (topic.internal || topic.name.ends_with("-changelog") || topic.name.ends_with("-repartition")) continue;
+    if (topic.internal || belongs_to_streams(world, topic.name)) continue;
     const std::string name = world.meta.name_of(partition.tp);
     const PartitionLog* log = api::log_of_leader(world, partition.tp);
     if (log == nullptr) return unreadable(fmt::format("{} has no leader or was deleted", name));

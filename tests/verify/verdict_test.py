@@ -83,6 +83,11 @@ class Verdict(command_test.VerifyTest):
         service = f"while :; do date +%N | {PRODUCE}; sleep 0.1; done"
         self.assertIn("1 record rejected and never sent again", self.unjudged("--fault rejected.hw --only rejected", service))
 
+    def test_a_topic_that_is_named_like_a_changelog_is_read(self):
+        script = f'seq 5 | {PRODUCE.replace("orders", "orders-changelog")} && seq 5 | sed "s/^/confirmed /"'
+        done = self.run_program("verify", "--json", "--only", "baseline", "--", "sh", "-c", script, status=0)
+        self.assertEqual([findings(run) for run in json.JSONDecoder().raw_decode(done)[0]["runs"]], [[]])
+
     def test_the_ids_of_one_topic_do_not_vouch_for_another(self):
         fault = "@await produce\ninject Produce error=POLICY_VIOLATION topic=bills count=1\n@await failure\n"
         (self.folder / "rejected.hw").write_text(fault)
