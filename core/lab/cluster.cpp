@@ -11,6 +11,7 @@
 
 #include <fmt/format.h>
 
+#include "core/api/settings.h"
 #include "core/base/secrets.h"
 #include "core/lab/shared.h"
 #include "core/protocol/wire_types.h"
@@ -277,6 +278,9 @@ Status LabCluster::format() {
   std::vector<std::string> words{"kafka.tools.StorageTool", "format", "-t", new_id(), "-c", path(first, "server.properties")};
   if (const std::size_t colon = options_.login.find(':'); colon != std::string::npos)
     words.insert(words.end(), {"--add-scram", fmt::format("{}=[name={},password={}]", kLoginBy, options_.login.substr(0, colon), options_.login.substr(colon + 1))});
+  // A feature level has no effect in server.properties. Kafka 3 has no eligible leader replicas to turn off.
+  if (const auto elr = options_.settings.find(setting::kElrVersion); elr != options_.settings.end() && !(elr->second == "0" && release_.version.starts_with("3.")))
+    words.insert(words.end(), {"--feature", fmt::format("{}={}", elr->first, elr->second)});
   const Result<int> tool = processes_.start(java_line(words), folder_.path(), path(first, "log.txt"));
   if (!tool.ok()) return tool.error();
   if (processes_.wait(tool.value()) != 0) return refuse(fmt::format("Apache Kafka could not format its storage: {}", end_of_log(first)));

@@ -105,6 +105,8 @@ def run_lab(suite):
             assert seen.returncode == 0 and " 0 skipped" in seen.stdout, seen.stdout[-2000:]
     with suite.case("a stop, an election and a reassignment are answered as by a simulation"):
         assert "t:0:25" in on_both("play", "--both", HERE / "both.hw")
+    with suite.case("eligible leader replicas can be turned off"):
+        assert re.search(r"Leader: none\s.*Isr: 1\s", on_both("play", "--both", HERE / "both-without-elr.hw"))
 
 
 def on_both(*words, libs=None):
