@@ -324,11 +324,12 @@ void LessonPage::refreshPause() {
 /// The lesson is over: one sentence to take home, and what its runs had to show for themselves.
 void LessonPage::refreshEnd() {
   const api::LessonText& take = player_.lesson()->lesson.take;
-  const bool over = player_.over() && !take.in.front().empty();
+  const bool over = player_.over() && !take.of("en").empty();
   take_->setVisible(over);
   const QString table = player_.over() ? resultsTable(player_.results()) : QString();
   showOrHide(results_, table);
-  if (over && !shown_end_) take_->setText(element("b", tr("Takeaway")).toString() + richWords(take, Language::instance().name()));
+  if (over && !shown_end_)
+    take_->setText(element("b", tr("Takeaway")).toString() + withNumbers(richWords(take, Language::instance().name()), *player_.shown(), player_.atPause().get()));
   // The takeaway takes room from the page, so the table is brought into view after both have their place.
   if (over && !shown_end_ && !table.isEmpty()) QTimer::singleShot(0, this, [this] { follow(results_); });
   shown_end_ = over;

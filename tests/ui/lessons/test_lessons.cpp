@@ -245,6 +245,16 @@ class TestLessons : public LessonWindow {
     QVERIFY(page().words()->text().contains(QLatin1String("(CN)")));
   }
 
+  void aTakeawayWithoutEnglishIsShownWithItsNumbers() {
+    player().setWatchSeconds(0);
+    window_->files().openLesson(write(QStringLiteral("take.hw"), words("@lesson", "Take") + "@take\n  zh_TW: end={end t-0 0}\n" +
+                                          words("@step", "Only") + "cluster brokers=1\ntopic create t\nproduce t count=3\n"));
+    QVERIFY(panel().active());
+    QVERIFY(idle());
+    QVERIFY(until([&] { return page().take()->isVisible(); }));
+    QVERIFY2(page().take()->text().contains(QLatin1String("end=3")), qPrintable(page().take()->text()));
+  }
+
   void marksOfAWriterCannotBreakThePage() {
     api::LessonText text;
     text.in[0] = "a < b & `x` *y* 2 * 3 `open";
