@@ -218,6 +218,15 @@ class Scenarios(Printable):
         texts = [text.strip() for text in ElementTree.parse(path).getroot().itertext()]
         self.assertIn("Consumer <i>CONS</i>", texts)
         self.assertNotIn("GRP", texts)
+        self.assertNotIn(b"nothing is selected", done.stderr)
+
+    def test_a_screenshot_warns_of_an_unknown_selection(self):
+        if b"shot" not in run("--help").stdout:
+            self.skipTest("built without the window")
+        for name in ("nobody", "broker 77"):
+            done = run("shot", str(INPUTS / "markup.hw"), "--select", name, "--out", str(self.folder / "unknown.svg"))
+            self.assertEqual(done.returncode, 0, done.stderr)
+            self.assertIn(f"no broker, partition or client is named {name}", done.stderr.decode())
 
 
 if __name__ == "__main__":

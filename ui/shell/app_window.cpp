@@ -7,11 +7,13 @@
 #include <QThread>
 #include <QTimer>
 #include <algorithm>
+#include <iostream>
 
 #include "core/api/replay.h"
 #include "core/api/snapshot_lookup.h"
 #include "core/api/source.h"
 #include "core/api/story.h"
+#include "core/base/printable.h"
 #include "ui/export/shot.h"
 #include "ui/export/without_window.h"
 #include "ui/language/language.h"
@@ -137,7 +139,10 @@ int runShot(api::Host& host, int& argc, char** argv, const ShotOptions& options,
     return 1;
   }
   if (!options.select.empty()) {
-    window.select(selectionOf(options.select, *window.bridge().current()));
+    const Selection chosen = selectionOf(options.select, *window.bridge().current());
+    if (chosen.kind == Selection::Kind::none || (chosen.kind == Selection::Kind::broker && api::broker_in(*window.bridge().current(), chosen.broker) == nullptr))
+      std::cerr << "highwater: warning: nothing is selected, because no broker, partition or client is named " << printable(options.select) << '\n';
+    window.select(chosen);
     window.panels().raise(window.panels().inspector());
   }
   for (const auto& [name, view] : {std::pair("map", Views::View::map), std::pair("matrix", Views::View::matrix), std::pair("tables", Views::View::tables)})
