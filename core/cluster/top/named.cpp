@@ -1,5 +1,7 @@
 #include "core/cluster/top/named.h"
 
+#include <fmt/format.h>
+
 #include "core/base/words.h"
 #include "core/cluster/controller/controller.h"
 #include "core/cluster/world/injected.h"
@@ -20,7 +22,10 @@ Text node_name(const World& world, NodeId n) {
   if (n == kZookeeperNode) return "ZooKeeper";
   if (n.kind == NodeKind::controller) return Text::of("node.controller_with_id"_msg, controller_id_of(n));
   const std::string* client = injected::client_id(world, n);
-  return client == nullptr ? std::to_string(n.id) : *client;
+  if (client != nullptr) return *client;
+  // A client that does not exist yet is named as in the command, because a bare number means a broker.
+  const std::string_view kind = n.kind == NodeKind::producer ? "producer:" : n.kind == NodeKind::consumer ? "consumer:" : n.kind == NodeKind::external ? "external:" : "";
+  return fmt::format("{}{}", kind, n.id);
 }
 
 }  // namespace hw
