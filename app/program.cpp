@@ -73,7 +73,7 @@ void add_attach_options(CLI::App& attach, attach::ToolOptions& options) {
 void add_lab_options(CLI::App& lab, lab::ToolOptions& options) {
   lab.add_option("FILE", options.file, "Scenario file (.hw) whose cluster and commands run on real brokers");
   lab.add_option("--kafka", options.kafka, "Directory of an unpacked Apache Kafka release, or of its jar files")->required();
-  lab.add_option("--brokers", options.brokers, "Number of brokers. Broker ids start at 1")->check(CLI::Range(1, 20))->capture_default_str();
+  lab.add_option("--brokers", options.brokers, "Number of brokers, without FILE. Broker ids start at 1")->check(CLI::Range(1, 20))->capture_default_str();
   lab.add_flag("--combined", options.combined, "Runs each broker as a controller too (default: one dedicated controller)");
   lab.add_option("--port", options.port, "Client port of the first broker. Other brokers use the next free ports. 0 picks any "
                                          "free ports")->check(CLI::Range(0, 65535))->capture_default_str();
@@ -253,7 +253,7 @@ void add_check_options(CLI::App& check, CheckArguments& arguments) {
   check.add_option("--seconds", arguments.options.seconds, "Duration of each run, in virtual seconds")->check(CLI::Range(1, 86400));
   check.add_flag("--compacted", arguments.options.compacted, "Makes all topics compacted");
   check.add_flag("--flaws", arguments.options.flaws, "Also reports the known flaws of old presets as violations");
-  check.add_option("--controllers", arguments.options.controllers, "Number of controllers, which also get faults")->check(CLI::Range(1, 9));
+  check.add_option("--controllers", arguments.options.controllers, "Number of KRaft controllers, which also get faults")->check(CLI::Range(1, 9));
   check.add_flag("--verbose", arguments.options.verbose, "Prints every command of every run");
   arguments.junit.add_to(check);
   check.add_option("--on", arguments.real.kafka, "kafka:DIR runs random actions on both real brokers and a simulation until their "

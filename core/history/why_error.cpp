@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "core/base/printable.h"
 #include "core/base/words.h"
 #include "core/cluster/clients/consumer.h"
 #include "core/cluster/clients/producer.h"
@@ -198,7 +199,14 @@ constexpr Explanation kHeldUp{
 /// Of a consumer: {0} the coordinator, {1} the group, {2} its state, {3} its generation, {4} the consumer, {5} the partition of
 /// __consumer_offsets, {6} session.timeout.ms, {7} max.poll.interval.ms, {8} heartbeat.interval.ms, {9} auto.offset.reset.
 constexpr TextId kFindsAgain = "why.consumer.fix.rediscovers_coordinator"_msg;
+/// The error answered the very request that made the broker create __consumer_offsets, or one that overtook the creation.
+bool is_offsets_topic_new(const World& world, const ToldError& told) {
+  const Topic* topic = world.meta.find(coordinator::kOffsetsTopic);
+  const Event* created = topic == nullptr ? nullptr : world.event(topic->event);
+  return created != nullptr && told.at < created->time + told.consumer->settings.retry_backoff;
+}
 constexpr Explanation kConsumer[] = {
+    {ErrorCode::COORDINATOR_NOT_AVAILABLE, "why.consumer.offsets_topic_new"_msg, {kFindsAgain}, is_offsets_topic_new},
     {ErrorCode::NOT_COORDINATOR,
      "why.consumer.not_coordinator"_msg,
      {kFindsAgain}},
@@ -383,7 +391,7 @@ EventSeq cause_of(const World& world, const Consumer& c) {
 
 Result<WhySteps> why_producer(const World& world, const Producer& p) {
   WhySteps waits = why_waits(world, p);
-  if (p.error_event.v == 0 && waits.empty()) return Error{ErrorCode::INVALID_REQUEST, Text::of("why.error.producer_has_no_error"_msg, p.name)};
+  if (p.error_event.v == 0 && waits.empty()) return Error{ErrorCode::INVALID_REQUEST, Text::of("why.error.producer_has_no_error"_msg, printable(p.name))};
   if (p.error_event.v == 0) return waits;
   Result<WhySteps> out = why_event(world, p.error_event);
   // An error of before says nothing of what it waits for since.
@@ -394,7 +402,7 @@ Result<WhySteps> why_producer(const World& world, const Producer& p) {
 
 Result<WhySteps> why_consumer(const World& world, const Consumer& c) {
   if (WhySteps stalled = why_processing(world, c); !stalled.empty()) return stalled;
-  if (c.last_error == ErrorCode::NONE) return Error{ErrorCode::INVALID_REQUEST, Text::of("why.error.consumer_has_no_error"_msg, c.name)};
+  if (c.last_error == ErrorCode::NONE) return Error{ErrorCode::INVALID_REQUEST, Text::of("why.error.consumer_has_no_error"_msg, printable(c.name))};
   ToldError told;
   told.error = c.last_error;
   told.text = c.last_error_text;

@@ -21,7 +21,7 @@ TABLES: dict[str, list[tuple[str, ...]]] = {
         ("Item", "Maximum"),
         (
             "Brokers",
-            "{core/cluster/world/members.h kBrokersMax count}; {app/program.cpp serve:--brokers count} with `serve`; "
+            "{core/cluster/world/members.h kBrokersMax count}; {app/program.cpp serve:--brokers count} with `serve --brokers`; "
             "{app/program.cpp lab:--brokers count} with `lab --brokers`",
         ),
         ("Controllers", "{core/cluster/top/cluster.cpp kControllersMax count}"),

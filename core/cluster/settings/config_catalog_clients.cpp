@@ -184,7 +184,7 @@ constexpr ConfigDef kProducerConfigs[] = {
      .write_producer = into<&P::max_block>},
     {.name = "max.in.flight.requests.per.connection", .type = T::int32, .standard = "5", .min = 1,
      .about = "The maximum number of unacknowledged requests per broker connection.", .other = "1", .write_producer = into<&P::max_in_flight>},
-    {.name = "max.request.size", .type = T::int32, .standard = "1048576", .min = 0, .about = "The maximum size of a record that the producer sends.",
+    {.name = "max.request.size", .type = T::int32, .standard = "1048576", .min = 0, .about = "The maximum size of a request, and therefore of a record.",
      .write_producer = into<&P::max_request_size>},
     {.name = "metadata.max.age.ms", .type = T::int64, .standard = "300000", .min = 0,
      .about = "The time after which metadata is refreshed, even if nothing has changed.", .write_producer = into<&P::metadata_max_age>},
