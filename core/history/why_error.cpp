@@ -199,14 +199,14 @@ constexpr Explanation kHeldUp{
 /// Of a consumer: {0} the coordinator, {1} the group, {2} its state, {3} its generation, {4} the consumer, {5} the partition of
 /// __consumer_offsets, {6} session.timeout.ms, {7} max.poll.interval.ms, {8} heartbeat.interval.ms, {9} auto.offset.reset.
 constexpr TextId kFindsAgain = "why.consumer.fix.rediscovers_coordinator"_msg;
-/// The error answered the very request that made the broker create __consumer_offsets, or one that overtook the creation.
-bool is_offsets_topic_new(const World& world, const ToldError& told) {
+/// The error came before __consumer_offsets was created, or before the consumer could learn of that.
+bool precedes_offsets_topic(const World& world, const ToldError& told) {
   const Topic* topic = world.meta.find(coordinator::kOffsetsTopic);
   const Event* created = topic == nullptr ? nullptr : world.event(topic->event);
   return created != nullptr && told.at < created->time + told.consumer->settings.retry_backoff;
 }
 constexpr Explanation kConsumer[] = {
-    {ErrorCode::COORDINATOR_NOT_AVAILABLE, "why.consumer.offsets_topic_new"_msg, {kFindsAgain}, is_offsets_topic_new},
+    {ErrorCode::COORDINATOR_NOT_AVAILABLE, "why.consumer.offsets_topic_new"_msg, {kFindsAgain}, precedes_offsets_topic},
     {ErrorCode::NOT_COORDINATOR,
      "why.consumer.not_coordinator"_msg,
      {kFindsAgain}},
@@ -370,11 +370,12 @@ Texts consumer_values(const World& world, const ToldError& told) {
 
 // The newest thing before the error that the coordinator, the group or a partition of the consumer went through.
 EventSeq cause_of(const World& world, const Consumer& c) {
-  EventSeq out = c.event;
+  EventSeq out{0};
   const auto take = [&](EventSeq seq) {
     const Event* e = world.event(seq);
     if (e != nullptr && e->time <= c.last_error_at) out = causes::newest(out, seq);
   };
+  take(c.event);
   if (const Slot home = home_of(world, c); home.v >= 0) {
     const Partition& p = world.meta.partition(home);
     take(p.leader_event);

@@ -194,6 +194,15 @@ class Scenarios(Printable):
                 self.assertEqual(done.returncode, 0, done.stderr)
                 self.assertIn(r"n\xc2\x9b31m", self.printable(done.stdout))
 
+    def test_a_client_without_an_error_is_escaped(self):
+        name = "n\u009b31m"
+        for start in (f'producer start "{name}" topic=t rate=5/s', f'consumer start "{name}" topic=t group=g'):
+            with self.subTest(start):
+                path = self.folder / "odd.hw"
+                path.write_text(f'cluster brokers=3\ntopic create t\n{start}\nwhy error "{name}"\n', encoding="utf-8")
+                done = run("play", str(path))
+                self.assertRegex(self.printable(done.stdout + done.stderr), r"n\\xc2\\x9b31m has not")
+
     def test_packets_are_escaped(self):
         name = "n\u009b31m"
         lines = [
