@@ -1,7 +1,6 @@
 #include "core/cluster/top/named.h"
 
-#include <fmt/format.h>
-
+#include "core/base/node_format.h"
 #include "core/base/words.h"
 #include "core/cluster/controller/controller.h"
 #include "core/cluster/world/injected.h"
@@ -24,8 +23,7 @@ Text node_name(const World& world, NodeId n) {
   const std::string* client = injected::client_id(world, n);
   if (client != nullptr) return *client;
   // A client that does not exist yet is named as in the command, because a bare number means a broker.
-  const std::string_view kind = n.kind == NodeKind::producer ? "producer:" : n.kind == NodeKind::consumer ? "consumer:" : n.kind == NodeKind::external ? "external:" : "";
-  return fmt::format("{}{}", kind, n.id);
+  return format_node(n);
 }
 
 }  // namespace hw

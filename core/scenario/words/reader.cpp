@@ -213,18 +213,6 @@ double read_percent(std::string_view text) {
   return value / 100;
 }
 
-std::string format_node(NodeId id) {
-  switch (id.kind) {
-    case NodeKind::broker: return fmt::format("{}", id.id);
-    case NodeKind::controller: return id == kControllerNode ? "controller" : fmt::format("controller-{}", controller_id_of(id));
-    case NodeKind::producer: return fmt::format("producer:{}", id.id);
-    case NodeKind::consumer: return fmt::format("consumer:{}", id.id);
-    case NodeKind::external: return fmt::format("external:{}", id.id);
-    case NodeKind::zookeeper: return "zookeeper";
-  }
-  return "?";
-}
-
 std::string format_partition(const cmd::PartitionName& partition) {
   return in_quotes(fmt::format("{}-{}", partition.topic, partition.partition));
 }

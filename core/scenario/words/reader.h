@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "core/api/command.h"
+#include "core/base/node_format.h"
 #include "core/scenario/words/lexer.h"
 
 namespace hw::scenario {
@@ -43,8 +44,6 @@ Duration read_duration(std::string_view text, std::string_view what);
 double read_percent(std::string_view text);
 std::vector<std::string> split_list(std::string_view text, char separator = ',');
 
-/// "controller", "1"
-std::string format_node(NodeId node);
 std::string format_partition(const cmd::PartitionName& partition);
 std::string format_brokers(const std::vector<BrokerId>& ids, char separator = ',');
 std::string format_states(const std::vector<std::optional<cmd::GivenState>>& states);
