@@ -136,6 +136,10 @@ void LessonPage::build() {
   pinned_question_->setContentsMargins(scaled(12), 0, scaled(12), scaled(6));
   pinned_question_->hide();
   connect(area_->verticalScrollBar(), &QScrollBar::valueChanged, this, &LessonPage::pinQuestion);
+  // A layout takes several rounds of the event loop, so the page scrolls again after each, until the learner scrolls it.
+  connect(area_->verticalScrollBar(), &QScrollBar::rangeChanged, this, &LessonPage::scrollToFollowed, Qt::QueuedConnection);
+  connect(area_->verticalScrollBar(), &QScrollBar::actionTriggered, this, [this] { followed_ = nullptr; });
+  question_->installEventFilter(this);
   all->addWidget(pinned_question_);
   all->addWidget(area_, 1);
   // These stay in sight, however long the text above them is.
@@ -258,6 +262,7 @@ void LessonPage::refresh() {
     shown_step_ = player_.step();
     shown_lesson_ = player_.opened();
     shown_question_ = shown_reveal_ = shown_turn_ = shown_end_ = false;
+    followed_ = nullptr;
     refreshChoices();
     QTimer::singleShot(0, area_, [this] { area_->verticalScrollBar()->setValue(0); });
   }
@@ -289,7 +294,7 @@ void LessonPage::refresh() {
   if (player_.exercise().outcome != explain::ExerciseState::Outcome::undecided) follow(goals_);
   if (asked && !shown_question_) follow(choices_box_);
   if (player_.revealed() && !shown_reveal_) follow(reveal_);
-  if (watched && asked) follow(watch_now_);
+  if (!watch_now_->isHidden()) follow(watch_now_);
   shown_question_ = asked;
   shown_reveal_ = player_.revealed();
 }
@@ -340,9 +345,21 @@ void LessonPage::pinQuestion() {
   pinned_question_->setVisible(!question_->isHidden() && question_->y() < area_->verticalScrollBar()->value());
 }
 
+bool LessonPage::eventFilter(QObject* watched, QEvent* event) {
+  if (event->type() == QEvent::Move) QTimer::singleShot(0, this, &LessonPage::pinQuestion);
+  return QWidget::eventFilter(watched, event);
+}
+
 void LessonPage::follow(QWidget* widget) {
+  followed_ = widget;
   // Once the layout has given it its place.
-  QTimer::singleShot(0, widget, [this, widget] { area_->ensureWidgetVisible(widget, 0, scaled(20)); });
+  QTimer::singleShot(0, this, &LessonPage::scrollToFollowed);
+}
+
+void LessonPage::scrollToFollowed() {
+  // A hidden widget keeps its old position. The choices are then the last thing that the learner has read.
+  QWidget* widget = followed_ != nullptr && followed_->isHidden() ? choices_box_ : followed_;
+  if (widget != nullptr && !widget->isHidden()) area_->ensureWidgetVisible(widget, 0, scaled(20));
 }
 
 void LessonPage::refreshChoices() {

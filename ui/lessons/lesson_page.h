@@ -71,10 +71,13 @@ class LessonPage : public QWidget {
   void sayWays();
   void pinQuestion();
   void follow(QWidget* widget);
+  void scrollToFollowed();
+  bool eventFilter(QObject* watched, QEvent* event) override;
 
   LessonPlayer& player_;
   QLabel* pinned_question_ = nullptr;
   QScrollArea* area_ = nullptr;
+  QWidget* followed_ = nullptr;  // Stays in view while the layout changes.
   QPushButton *leave_ = nullptr, *back_ = nullptr, *next_ = nullptr, *restart_ = nullptr, *explore_ = nullptr;
   QPushButton *outputs_toggle_ = nullptr, *edit_, *export_ = nullptr;
   QLabel *title_ = nullptr, *position_ = nullptr, *words_ = nullptr, *question_ = nullptr, *turn_ = nullptr, *reveal_ = nullptr, *watch_now_ = nullptr, *note_ = nullptr;

@@ -1,6 +1,9 @@
 // Every lesson can be finished by mouse alone, by Page Down alone, and in presentation mode, also after a wrong action and an undo.
 #include "tests/ui/lessons/lesson_window.h"
 
+#include <QScrollArea>
+#include <QScrollBar>
+
 #include "tests/seeds.h"
 #include "tests/ui/window_program.h"
 #include "ui/shell/stage.h"
@@ -105,6 +108,22 @@ class TestLessonRoutes : public LessonWindow {
       breathe();
     }
     window_->stage().leave();
+  }
+
+  void aQuestionThatMovesOutOfSightIsPinned() {
+    startLesson("17-pause-is-not-a-crash");
+    QVERIFY(forwardUntil([this] { return player().revealed(); }));
+    QTRY_VERIFY(questionIsInSight());
+    QScrollBar* bar = page().findChild<QScrollArea*>()->verticalScrollBar();
+    bar->triggerAction(QAbstractSlider::SliderToMinimum);
+    bar->setValue(page().words()->geometry().bottom());
+    QVERIFY(questionIsInSight());
+    // The text above the question gets shorter, as when its numbers or the panel's width change. The page does not scroll.
+    const int position = bar->value();
+    page().words()->setFixedHeight(page().words()->height() - 30);
+    doWhatIsPosted();
+    QCOMPARE(bar->value(), position);
+    QTRY_VERIFY(questionIsInSight());
   }
 
   void theForecastKeepsALaterAnswerToItself() {
