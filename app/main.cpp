@@ -276,13 +276,13 @@ CLI::Option* add_window_options(CLI::App& app, WindowArguments& window) {
   app.add_option("FILE", window.file, "A scenario (.hw), a session (.hwsession), a saved replay (.hwreplay) or a link (highwater:...) to open in the window");
   app.add_flag("--from-desktop", window.from_desktop, "Accepts a file: URL as FILE, and shows file errors in the window");
   app.add_option("--speed", window.speed, "Simulation speed, in virtual seconds per real second")->check(CLI::Range(0.01, 1000.0));
-  app.add_flag("--paused", window.paused, "Starts with the simulation paused");
+  app.add_flag("--paused", window.paused, "Starts with the simulation paused. A scenario still runs");
   app.add_flag("--full-screen", window.options.full_screen, "Starts in full-screen mode");
   app.add_flag("--large-text", window.options.large_text, "Uses larger text, for presentations");
-  app.add_option("--port", window.port, "Port of the first broker for real clients. Other brokers use the next free ports. 0 "
+  app.add_option("--port", window.port, "First port to try for real clients. Each broker takes the next free one. 0 "
                                         "picks any free ports")
       ->check(CLI::Range(0, 65535))->capture_default_str();
-  app.add_flag("--no-ports", window.no_ports, "Opens no ports, so real clients cannot connect");
+  app.add_flag("--no-ports", window.no_ports, "Opens no client ports at startup");
   app.add_flag("--fresh", window.fresh, "Ignores the saved layout, theme and language, and does not save them");
   app.add_option("--language", window.options.language, "en, zh_TW or zh_CN (default: the saved preference, or the desktop's language)")->check(CLI::IsMember({"en", "zh_TW", "zh_CN"}));
   return app.add_option("--theme", window.theme, "desktop, light or dark")->check(CLI::IsMember({"desktop", "light", "dark"}));
@@ -291,7 +291,8 @@ CLI::Option* add_window_options(CLI::App& app, WindowArguments& window) {
 void add_shot_options(CLI::App& shot, ShotArguments& arguments) {
   shot.add_option("FILE", arguments.file, "Scenario file (.hw), session (.hwsession), saved replay (.hwreplay) or folder of logs. If omitted, the default cluster is used");
   shot.add_option("--out", arguments.options.path, "Output file (.png or .svg)")->required();
-  shot.add_option("--at", arguments.at, "Virtual time of the screenshot, such as 12s (default: the end of the scenario, or where the session opens)");
+  shot.add_option("--at", arguments.at, "Virtual time of the screenshot, such as 12s. A scenario's waits can overrun it "
+                                        "(default: the scenario's end, or where a session or replay opens)");
   shot.add_option("--size", arguments.size, "WIDTHxHEIGHT")->capture_default_str();
   shot.add_option("--theme", arguments.theme, "light or dark")->check(CLI::IsMember({"light", "dark"}))->capture_default_str();
   shot.add_option("--language", arguments.options.language, kLanguages)->check(CLI::IsMember({"en", "zh_TW", "zh_CN"}));
@@ -309,7 +310,9 @@ void add_shot_options(CLI::App& shot, ShotArguments& arguments) {
 void add_export_options(CLI::App& command, ExportArguments& arguments) {
   command.add_option("FILE", arguments.file, "A scenario or lesson (.hw), or a session (.hwsession)")->required();
   command.add_option("-o,--out", arguments.out, "Output file: .png or .svg for one moment, .gif for an animation, or .html for a player")->required();
-  command.add_option("--at", arguments.at, "Virtual time of the picture, or the end of the animation, such as 12s (default: the end of the run)");
+  command.add_option("--at", arguments.at, "Virtual time of the picture, or the end of a run's animation, such as 12s. "
+                                           "A scenario's waits can overrun it (default: the end, but a session's picture "
+                                           "is where it opens)");
   command.add_option("--view", arguments.view, "map or matrix (default: depends on the cluster size)")->check(CLI::IsMember({"map", "matrix"}));
   command.add_option("--partition", arguments.partition, "Shows this partition record by record, such as orders-0");
   command.add_option("--size", arguments.size, "WIDTHxHEIGHT")->capture_default_str();
@@ -318,9 +321,11 @@ void add_export_options(CLI::App& command, ExportArguments& arguments) {
 }
 
 void add_report_options(CLI::App& report, ReportArguments& arguments) {
-  report.add_option("FILE", arguments.file, "A scenario file (.hw), a session file (.hwsession), or an incident: a saved replay (.hwreplay), a log or a folder of logs")->required();
+  report.add_option("FILE", arguments.file, "A scenario (.hw), a session (.hwsession), or an incident, which uses only --out "
+                                            "and --title: a saved replay (.hwreplay), a log or a folder of logs")->required();
   report.add_option("-o,--out", arguments.out, "Output HTML file (default: FILE with the extension .html)");
-  report.add_option("--at", arguments.at, "Virtual time of the report, such as 12s (default: the end of the run)");
+  report.add_option("--at", arguments.at, "Virtual time of the report, such as 12s. A scenario's waits can overrun it "
+                                          "(default: the end)");
   report.add_option("--title", arguments.options.title, "Title of the report");
   report.add_flag("--rerun", arguments.options.rerun, "Reports the replay of a session under today's rules, even if it differs from the saved run");
   report.add_flag("--every-event", arguments.options.every_event, "Includes minor events");

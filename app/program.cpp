@@ -43,16 +43,16 @@ void add_import_options(CLI::App& import, importer::ToolOptions& options) {
   import.add_option("--config", options.config, "Kafka client.properties file with the TLS and SASL settings for --from");
   import.add_option("--token-command", options.token_command, kTokenCommandHelp);
   import.add_option("--lose", options.lose, "Simulates the loss of brokers or racks: broker=3, controller=101, rack=a, or a comma-separated "
-                                            "list that fails together. any=1 tries each broker and any=2 each pair, and they list "
-                                            "the worst 20. Repeatable");
+                                            "list that fails together. any=1 lists the worst 20 running brokers, and any=2 "
+                                            "the worst 20 pairs. Repeatable");
   import.add_option("--plan", options.plan, "Reassignment JSON file to apply before the analysis");
   import.add_option("--goal", options.goals, "Generates a reassignment that moves few replicas: balance, drain=3,4, "
                                              "racks (spreads each partition over the racks) or rf=3. Repeatable; all goals are planned together");
   import.add_option("--plan-out", options.plan_out, "Writes the reassignment as JSON for kafka-reassign-partitions");
-  import.add_option("--batch", options.batch, "Splits the reassignment into files of this many partitions")->check(CLI::Range(1, 1000000));
+  import.add_option("--batch", options.batch, "Splits --plan-out into files of this many partitions")->check(CLI::Range(1, 1000000));
   import.add_option("--out", options.out, "Writes the cluster as a scenario file (.hw) that the window can open. It starts the plan, if there is one");
-  import.add_option("--as", options.as, "Prints only the cluster, after --plan and --goal, in its original format or in the "
-                                        "format of a Kafka tool")->check(CLI::IsMember({"original", "describe", "reassignment", "kcat"}));
+  import.add_option("--as", options.as, "Prints only the cluster, after --plan and --goal, in a Kafka tool's format or, "
+                                        "if possible, the original one")->check(CLI::IsMember({"original", "describe", "reassignment", "kcat"}));
   import.add_option("--take", options.take, "Selects the input to use when inputs conflict, by its number in the conflict report")->check(CLI::Range(1, 100000));
   import.add_flag("--as-meant", options.as_meant, "Strips trailing comments from broker.rack");
   import.add_flag("--json", options.json, "Prints the result as JSON, unless --as is given");
@@ -74,12 +74,13 @@ void add_lab_options(CLI::App& lab, lab::ToolOptions& options) {
   lab.add_option("FILE", options.file, "Scenario file (.hw) whose cluster and commands run on real brokers");
   lab.add_option("--kafka", options.kafka, "Directory of an unpacked Apache Kafka release, or of its jar files")->required();
   lab.add_option("--brokers", options.brokers, "Number of brokers, without FILE. Broker ids start at 1")->check(CLI::Range(1, 20))->capture_default_str();
-  lab.add_flag("--combined", options.combined, "Runs each broker as a controller too (default: one dedicated controller)");
-  lab.add_option("--port", options.port, "Client port of the first broker. Other brokers use the next free ports. 0 picks any "
+  lab.add_flag("--combined", options.combined, "Runs each broker as a controller too, unless FILE has several controllers "
+                                               "(default: one dedicated controller)");
+  lab.add_option("--port", options.port, "First client port to try. Each broker takes the next free one. 0 picks any "
                                          "free ports")->check(CLI::Range(0, 65535))->capture_default_str();
   lab.add_option("--login", options.login, "USER:PASSWORD. Adds a TLS port to each broker, where this user authenticates with "
                                            "SCRAM-SHA-256");
-  lab.add_option("--folder", options.folder, "Empty directory in which to keep data and logs. If omitted, they are deleted on exit");
+  lab.add_option("--folder", options.folder, "Empty directory in which to keep data and logs. If omitted, a normal exit deletes them");
 }
 
 struct CompareArguments {
@@ -93,10 +94,10 @@ struct CompareArguments {
 void add_compare_options(CLI::App& compare, CompareArguments& arguments, const Window* window) {
   compare.add_option("FILE", arguments.file, "Scenario file (.hw) that contains the failure")->required();
   compare.add_option("--vary", arguments.vary, "A setting and the values to compare, such as acks=0,1,all. replication=N sets "
-                                               "the replication factor of topics. Repeatable")
+                                               "topics' replication factor, but cannot extend an assignment. Repeatable")
       ->required()->take_all();
   compare.add_option("--seeds", arguments.seeds, "Runs per combination, each with a different seed. The table shows the mean and "
-                                                 "the worst result")
+                                                 "the maximum")
       ->check(CLI::Range(1, 10000))->capture_default_str();
   compare.add_flag("--json", arguments.json, "Prints the table as JSON");
   if (window != nullptr) compare.add_option("--html", arguments.html, "Writes the table and a chart to an HTML file");
@@ -131,7 +132,7 @@ void add_serve_options(CLI::App& serve, server::ServeOptions& options) {
                                               "sets the one-way inter-broker latency in microseconds (default: 200, or 1000 in "
                                               "the window)");
   serve.add_option("--racks", options.racks, "Rack of each broker, such as a,b,c")->delimiter(',');
-  serve.add_option("--controllers", options.controllers, "Number of voting controllers, which can fail. 0 uses one controller that never fails")->check(CLI::Range(0, 9));
+  serve.add_option("--controllers", options.controllers, "With KRaft, the number of voting controllers, which can fail. 0 uses one that never fails")->check(CLI::Range(0, 9));
   serve.add_option("--seed", options.seed, "Random seed of the cluster")->capture_default_str();
   serve.add_option("--metrics", options.metrics_port, "Port that serves Kafka metrics to Prometheus at /metrics. 0 picks any free port")->check(CLI::Range(0, 65535));
 }
@@ -166,12 +167,12 @@ void add_steering_options(CLI::App& serve, server::ServeOptions& options) {
                                                                "with the command's status")
                           ->check([](const std::string& text) { return std::string(text.empty() ? "expected a command" : ""); });
   serve.add_option("--ready-file", options.ready_file, "Writes the broker and control addresses to this file when clients can connect. "
-                                                       "The file is deleted on exit");
+                                                       "A normal exit deletes it");
   serve.add_flag("--json", options.json, "Prints ports, ids and racks as one line of JSON, then one line of JSON per response");
   serve.add_flag("--end-with-stdin", options.end_with_stdin, "Exits when standard input closes, for example when the parent process exits")->excludes(exec);
   CLI::Option* control = serve.add_option("--control", options.control_port, "Control port for `ctl`, with no authentication. 0 picks any free port. Default: "
                                                                              "none with --tls or --sasl, any free port with --exec or --ready-file, otherwise "
-                                                                             "9089 if the first broker uses 9092")->check(CLI::Range(0, 65535));
+                                                                             "9089, if free, when the first broker uses 9092")->check(CLI::Range(0, 65535));
   serve.add_option("--control-bind", options.control_bind, "Address that the control port listens on")->capture_default_str()->needs(control);
   serve.add_flag("--no-control", options.no_control, "Disables the control port")->excludes(control);
 }
@@ -219,12 +220,12 @@ void add_play_options(CLI::App& play, PlayArguments& arguments) {
       ->check(CLI::IsMember(scenario::release_names()))
       // `--version` prints three numbers, and a patch release corrects no rule.
       ->transform([](const std::string& name) { return std::ranges::count(name, '.') == 2 ? name.substr(0, name.rfind('.')) : name; });
-  play.add_flag("--json", arguments.options.json, "Prints one JSON object per command");
-  play.add_flag("--record", arguments.options.record, "Records the output in the files instead of comparing it");
+  play.add_flag("--json", arguments.options.json, "Prints results as JSON lines");
+  play.add_flag("--record", arguments.options.record, "Rewrites the files' expected output instead of comparing it");
   arguments.junit.add_to(play);
   play.add_option("--on", arguments.on, "kafka:DIR runs the scenario on real brokers, using the Apache Kafka release in DIR. "
                                         "`advance` then waits in real time")->check(kAnEngine);
-  play.add_flag("--both", arguments.both, "With --on, also runs a simulation and reports where the outputs differ")->needs("--on");
+  play.add_flag("--both", arguments.both, "With --on, also runs a simulation and compares most outputs")->needs("--on");
   play.footer("Scenario commands:\n" + scenario::help_text(""));
 }
 
@@ -251,13 +252,13 @@ void add_check_options(CLI::App& check, CheckArguments& arguments) {
   check.add_option("--seed", arguments.options.seed, "Seed of the first run");
   check.add_option("--preset", arguments.options.preset, "Kafka version to simulate")->check(CLI::IsMember(preset_names()));
   check.add_option("--seconds", arguments.options.seconds, "Duration of each run, in virtual seconds")->check(CLI::Range(1, 86400));
-  check.add_flag("--compacted", arguments.options.compacted, "Makes all topics compacted");
+  check.add_flag("--compacted", arguments.options.compacted, "Compacts the random topics");
   check.add_flag("--flaws", arguments.options.flaws, "Also reports the known flaws of old presets as violations");
   check.add_option("--controllers", arguments.options.controllers, "Number of KRaft controllers, which also get faults")->check(CLI::Range(1, 9));
   check.add_flag("--verbose", arguments.options.verbose, "Prints every command of every run");
   arguments.junit.add_to(check);
-  check.add_option("--on", arguments.real.kafka, "kafka:DIR runs random actions on both real brokers and a simulation until their "
-                                                 "outputs differ")->check(kAnEngine);
+  check.add_option("--on", arguments.real.kafka, "kafka:DIR runs random actions on both real brokers and a simulation, and compares "
+                                                 "them. Ignores --preset, --seconds, --compacted and --flaws")->check(kAnEngine);
   check.add_option("--acts", arguments.real.acts, "Number of actions per run, with --on")->check(CLI::Range(1, 1000))->capture_default_str()->needs("--on");
 }
 
@@ -372,7 +373,7 @@ class Commands {
     add_compare_options(add("compare", "Runs a scenario with each combination of settings, and compares acknowledged, lost "
                                        "and rejected records",
                             [this, window] { return run_compare(compare_, window); }), compare_, window);
-    add_check_options(add("check", "Runs random clusters with random faults and checks the invariants after every event", [this] { return run_checks(check_); }), check_);
+    add_check_options(add("check", "Runs random clusters with random faults and checks invariants after every event", [this] { return run_checks(check_); }), check_);
 
     add("link", "Encodes a scenario or session as a one-line link to share, or prints the file that a link contains", [this] { return run_link(word_); })
         .add_option("FILE", word_, "A scenario (.hw), a session (.hwsession), or a link")->required();

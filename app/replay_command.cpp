@@ -22,12 +22,13 @@ void add_replay_options(CLI::App& command, replay::ToolOptions& options) {
       command.add_option("--simulate", options.simulate, "Writes a scenario (.hw) that repeats the broker failures, for `compare`");
   command
       .add_option("--at", options.at,
-                  "Moment at which that scenario starts, such as 14:03:07 (UTC) or 12s (default: just before the first failure)")
+                  "Moment at which that scenario starts, such as 14:03:07 (UTC) or 12s (default: just before the chosen "
+                  "or worst incident's first failure)")
       ->needs(simulate);
   command
       .add_option("--incident", options.incident, "Limits the summary, the text and the report to the incident with this number")
       ->check(CLI::Range(1, 1000000));
-  command.footer("Exits with status 2 if part of the input is damaged. The readable part is still shown.");
+  command.footer("Without a window, exits with status 2 if part of the input is damaged. The readable part is still shown.");
 }
 
 int run_replay(const replay::ToolOptions& options, Window* window) {

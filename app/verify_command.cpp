@@ -14,7 +14,7 @@ void add_verify_options(CLI::App& command, verify::ToolOptions& options) {
   command.add_option("--expect", options.expect, "The delivery guarantee that decides which findings fail")
       ->check(CLI::IsMember({"at-least-once", "at-most-once", "exactly-once"}))
       ->capture_default_str();
-  command.add_option("--feed", options.feed, "TOPIC gets numbered records for a consumer, and TOPIC=FILE gets the lines of a file");
+  command.add_option("--feed", options.feed, "TOPIC gets numbered records for a consumer, and TOPIC=FILE gets a file's non-blank lines");
   command.add_option("--records", options.records, "Number of numbered records that --feed writes in each run")
       ->check(CLI::Range(1, 100000))
       ->capture_default_str();
@@ -24,7 +24,7 @@ void add_verify_options(CLI::App& command, verify::ToolOptions& options) {
   repeatable("--skip", options.skip, "Leaves out these faults, as NAME[,NAME]. Repeatable")->delimiter(',');
   repeatable("--fault", options.fault_files, "Adds a fault from a file (.hw). Repeatable");
   command.add_flag("--allow-unjudged", options.allow_unjudged,
-                   "Exits with status 0 although a run could not be judged, if a fault was exercised and no run failed");
+                   "Accepts unjudged runs, if no run failed and a fault passed or only lacked evidence");
   command.add_option(verify::kConfirmedOption, options.confirmed,
                      "Regular expression for the log line of a written record. Its group is the id");
   command.add_option(verify::kProcessedOption, options.processed,
@@ -52,7 +52,7 @@ void add_verify_options(CLI::App& command, verify::ToolOptions& options) {
   command.footer(
       "The application's command follows `--`, as in `verify --feed orders -- ./my-service --verbose`.\n"
       "It reads the brokers' addresses from KAFKA_BROKERS. The results say what it can print to enable more checks.\n"
-      "Exits with status 0 if it passed, 1 if it failed, and 2 if it has no verdict, as when no fault was exercised.");
+      "Exits with status 0 if it passed, 1 if it failed, and 2 if it has no verdict.");
 }
 
 int take_verified_command(int argc, char** argv, verify::ToolOptions& options) {
