@@ -34,7 +34,7 @@ TABLES: dict[str, list[tuple[str, ...]]] = {
         ("Injection rules", "{core/cluster/apis/gate/injection.cpp kInjectionRulesMax count}"),
         (
             "Event log",
-            "The newest {core/cluster/world/world.cpp kEventsMax count} events; "
+            "The newest {core/cluster/world/world.cpp kEventsMax count} events, or up to 25 % more; "
             "{core/engine/mailbox.h kEventsMax count} in the Events panel",
         ),
         ("Results of `find`", "The newest {core/history/find.h kFoundMax count}"),
@@ -66,8 +66,9 @@ TABLES: dict[str, list[tuple[str, ...]]] = {
         ),
         (
             "Stored records",
-            "`highwater.log.max.bytes`: {core/cluster/settings/config_catalog_broker.cpp highwater.log.max.bytes bytes}, or "
-            "half of the usable memory with `serve`",
+            "`highwater.log.max.bytes`: by default "
+            "{core/cluster/settings/config_catalog_broker.cpp highwater.log.max.bytes bytes}, "
+            "or half the usable memory with `serve`",
             "The oldest records are deleted, and an event reports it.",
         ),
         (
@@ -86,16 +87,17 @@ TABLES: dict[str, list[tuple[str, ...]]] = {
         ("Item", "Maximum"),
         (
             "Partitions whose replica offsets are polled",
-            "All, in a cluster of up to {core/attach/watcher.cpp kAllNumbers count} partitions. Otherwise those in view.",
+            "All, in a cluster of up to {core/attach/watcher.cpp kAllNumbers count} partitions. "
+            "Otherwise those in view or last queried.",
         ),
         (
             "Polling of groups",
-            "All, but on each broker at most {core/attach/watcher_groups.cpp kGroupsPerInterval count} groups in "
-            "{core/attach/watcher_groups.cpp kGroupPollMs count} ms",
+            "All, every {core/attach/watcher_groups.cpp kGroupPollMs count} ms, plus that again per "
+            "{core/attach/watcher_groups.cpp kGroupsPerInterval count} groups of a broker",
         ),
         (
             "Polling of lag",
-            "All partitions, but on each broker {core/attach/list_offsets.cpp kPartitionsPerOffsetPage count} per poll",
+            "All consumed partitions, {core/attach/list_offsets.cpp kPartitionsPerOffsetPage count} per broker and poll",
         ),
         (
             "`find`",
