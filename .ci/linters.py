@@ -56,18 +56,19 @@ def is_shell_script(path: Path) -> bool:
         return path.suffix == ".sh" or SHELL_SCRIPT.match(file.read(80)) is not None
 
 
-def clang_tool(name: str) -> str:
-    """Version 16 if it is there, because findings and formatting change between versions."""
-    return f"{name}-16" if shutil.which(f"{name}-16") else name
+def clang_tool(name: str, version: int) -> str:
+    """This version if it is there, because findings and formatting change between versions."""
+    return f"{name}-{version}" if shutil.which(f"{name}-{version}") else name
 
 
 def cpp_checks(root: Path, files: list[str]) -> Iterator[Check]:
     if sources := [name for name in files if name.endswith((".cpp", ".h", ".hpp"))]:
         # The layout of generated files is their generator's.
         if written := [name for name in sources if "generated" not in Path(name).parts]:
-            yield Check("clang-format", [clang_tool("clang-format"), "--dry-run", "--Werror", *written])
+            yield Check("clang-format", [clang_tool("clang-format", 16), "--dry-run", "--Werror", *written])
+        # Version 22 skips the declarations of system headers, which take half of the time of version 16.
         for name, arguments in tidy.runs(root, sources):
-            yield Check(f"clang-tidy {name}", [clang_tool("clang-tidy"), *arguments])
+            yield Check(f"clang-tidy {name}", [clang_tool("clang-tidy", 22), *arguments])
 
 
 def python_checks(_: Path, files: list[str]) -> Iterator[Check]:

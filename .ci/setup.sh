@@ -87,7 +87,7 @@ libclang-rt-19-dev             the runtime of its fuzzer, sanitizers and coverag
 
 lint_packages='
 clang-format-16|clang-format   clang-format 16
-clang-tidy-16|clang-tidy       clang-tidy 16
+clang-tidy-22|clang-tidy       clang-tidy 22
 shellcheck                     ShellCheck
 eslint                         ESLint 6 to 8
 checkstyle                     Checkstyle

@@ -205,7 +205,7 @@ std::string clean_command(std::string_view line) {
 bool is_continued(std::string_view command) { return ends_with_continuation(command, starts_like_kafka_tool(command)); }
 
 std::optional<std::string> CommandJoiner::add(std::string_view line) {
-  const std::string cleaned = clean_command(line);
+  std::string cleaned = clean_command(line);
   const bool is_fence = is_markdown_fence(cleaned);
   if (pending_.empty()) {
     if (is_fence) return std::string();

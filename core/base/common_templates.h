@@ -30,7 +30,7 @@ void use_value(T& value) {
 }
 
 template <class T>
-bool use_vector(T item) {
+bool use_vector(const T& item) {
   std::vector<T> items{item};
   const std::vector<T> others(1);
   use_value(items);

@@ -119,7 +119,7 @@ FailureRun::FailureRun(Cluster& base, const FailedNodes& nodes, std::optional<bo
   world.operations = {};
   if (unclean) {
     world.unclean_default = *unclean;
-    for (Topic& topic : world.meta.topics()) topic.config.unclean = *unclean;
+    for (Topic& topic : world.meta.topics()) topic.config.unclean = unclean;
   }
   const auto started = [now = base.now()](Cluster cluster) {
     const bool has_controller = cluster.world().quorum.active >= 0;

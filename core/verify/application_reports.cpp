@@ -48,7 +48,7 @@ void ApplicationReports::read_line(std::string_view line, OutputStream stream) {
     try {
       read_verifiable_event(parse_json_or_throw(line), *this);
     } catch (const nlohmann::json::exception&) {
-      // It is one of the application's own log lines.
+      return;  // It is one of the application's own log lines.
     }
   }
 }

@@ -175,6 +175,7 @@ void LessonEditor::beginDraft() {
   opening_.reset();
   end_ = bridge_.current()->time.moment;
   std::vector<std::optional<Time>> ends;
+  ends.reserve(file.commands.size());
   for (std::size_t i = 0; i < file.commands.size(); ++i) ends.push_back(player_.timeAfter(i));
   const bool is_new = file.lesson.steps.empty();
   api::LessonDraft& draft = draft_.emplace(std::move(file), std::move(ends), source.toStdString());

@@ -12,7 +12,7 @@ namespace hw::scenario {
 std::optional<std::string> consumer_setting_of(const std::string& name) {
   constexpr std::string_view kScope = "consumers:";
   const bool scoped = name.starts_with(kScope);
-  const std::string key = scoped ? name.substr(kScope.size()) : name;
+  std::string key = scoped ? name.substr(kScope.size()) : name;
   if (find_config(consumer_configs(), key) == nullptr) return std::nullopt;
   for (const auto rows : {producer_configs(), topic_configs(), broker_configs()})
     if (!scoped && find_config(rows, key) != nullptr) return std::nullopt;
