@@ -62,6 +62,14 @@ class Sessions(unittest.TestCase):
         self.assertIn("differs from the saved run", done.stderr)
         self.assertIn("differs from the saved run", page)
 
+    def test_shot_offers_the_saved_run_only_if_the_file_has_it(self):
+        for session, has_it in ((OTHER_RULES, True), (TESTS / "data/inputs/session.other-rules.hwsession", False)):
+            with self.subTest(session.name):
+                done = run("shot", session, "--out", self.folder / "shot.png")
+                self.assertEqual(done.returncode, 2)
+                self.assertIn("differs", done.stderr)
+                self.assertEqual("for the run as it was saved" in done.stderr, has_it)
+
     def test_a_session_of_other_rules_is_reported_as_saved_unless_it_is_rerun(self):
         done, page = self.report(OTHER_RULES)
         self.assertIn("first differs at 00:09.000 on branch 0", done.stderr)

@@ -64,8 +64,8 @@ std::string showSession(HostBridge& bridge, const QString& path, std::optional<T
   const std::optional<api::CommandResult> opened = openSessionAndWait(bridge, path, false, is_cancelled);
   if (!opened) return "the session could not be opened in time";
   // A picture has no place for the warning that it shows another run than the saved one.
-  if (opened->session_warning)
-    return opened->session_warning->text.english() + " Use `highwater report` for the run as it was saved.";
+  if (const auto& warning = opened->session_warning)
+    return warning->text.english() + (warning->saved ? "\nUse `highwater report` for the run as it was saved." : "");
   if (!opened->ok) return opened->error.english();
   return !at || seekAndWait(bridge, *at) ? "" : "the moment could not be shown in time";
 }
