@@ -308,7 +308,7 @@ void add_shot_options(CLI::App& shot, ShotArguments& arguments) {
 }
 
 void add_export_options(CLI::App& command, ExportArguments& arguments) {
-  command.add_option("FILE", arguments.file, "A scenario or lesson (.hw), or a session (.hwsession)")->required();
+  command.add_option("FILE", arguments.file, "A scenario or lesson (.hw), a session (.hwsession), or a link")->required();
   command.add_option("-o,--out", arguments.out, "Output file: .png or .svg for one moment, .gif for an animation, or .html for a player")->required();
   command.add_option("--at", arguments.at, "Virtual time of the picture, or the end of a run's animation, such as 12s. "
                                            "A scenario's waits can overrun it (default: the end, but a session's picture "

@@ -207,7 +207,7 @@ def run_verify_fixes(suite):
 
 PLAN = "produce, consume, groups, admin, transactions, brokers stopped and killed"
 SUITES = {
-    "java": ("Kafka's own tools", "4.1.2", "kafka-topics, -configs, -consumer-groups, -reassign-partitions and 14 more", run_java),
+    "java": ("Kafka's own tools", "4.1.2", "kafka-topics, -configs, -consumer-groups, -reassign-partitions and 16 more", run_java),
     "streams": ("Kafka Streams", "4.4.0", "applications with group.protocol=streams, kafka-streams-groups, consumers that change their protocol", run_streams),
     "shares": ("Kafka's tools and client of share groups", NEWER, "kafka-console-share-consumer, kafka-share-groups, KafkaShareConsumer, a broker killed", run_shares),
     "schema": ("Kafka's message definitions", NEWER, "our schema field by field, our bytes read and written by Kafka's classes", run_schema),
