@@ -21,6 +21,14 @@ int runWindowSuite(QObject* (*create)(), int argc, char** argv);
 
 }  // namespace hw::tests
 
+// Qt's own limit of 5 s is too short on a busy machine or under a sanitizer.
+#undef QTRY_VERIFY
+#undef QTRY_VERIFY2
+#undef QTRY_COMPARE
+#define QTRY_VERIFY(condition) QTRY_VERIFY_WITH_TIMEOUT(condition, hw::tests::kPatienceMs)
+#define QTRY_VERIFY2(condition, message) QTRY_VERIFY2_WITH_TIMEOUT(condition, message, hw::tests::kPatienceMs)
+#define QTRY_COMPARE(actual, expected) QTRY_COMPARE_WITH_TIMEOUT(actual, expected, hw::tests::kPatienceMs)
+
 /// Registers a QtTest class. CMake reads these lines, and gives each suite to ctest under its name.
 #define HW_WINDOW_SUITE(name, Suite)                                                        \
   const hw::tests::WindowCommand kSuite(name, [](int argc, char** argv) {                   \
