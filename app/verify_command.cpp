@@ -14,7 +14,8 @@ void add_verify_options(CLI::App& command, verify::ToolOptions& options) {
   command.add_option("--expect", options.expect, "The delivery guarantee that decides which findings fail")
       ->check(CLI::IsMember({"at-least-once", "at-most-once", "exactly-once"}))
       ->capture_default_str();
-  command.add_option("--feed", options.feed, "TOPIC gets numbered records for a consumer, and TOPIC=FILE gets a file's non-blank lines");
+  command.add_option("--feed", options.feed,
+                     "TOPIC gets numbered records for a consumer, and TOPIC=FILE gets a file's non-blank lines");
   command.add_option("--records", options.records, "Number of numbered records that --feed writes in each run")
       ->check(CLI::Range(1, 100000))
       ->capture_default_str();
