@@ -71,6 +71,9 @@ class NodeLineReader {
   LogMark& add_mark(LogMark::Kind kind) { return collected_.marks.emplace_back(LogMark{line_.ms, place(), line_.writer, kind}); }
 
   void read_raft() {
+    // A voter logs only the requests of its own cluster. Candidates log none, so these lines cannot date successive clusters.
+    if (std::string_view rest = message_; skip_prefix(rest, "Vote request VoteRequestData(clusterId='"))
+      collected_.file(line_.file).cluster_id = leading_id(rest);
     if (has_substring(message_, " due to fetch timeout") || message_.starts_with("Did not receive fetch request from the majority"))
       add_mark(LogMark::Kind::no_quorum_leader).source = line_.quote(collected_, false);
   }

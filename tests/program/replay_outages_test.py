@@ -5,7 +5,7 @@ import re
 import unittest
 
 from replay_coverage_test import said
-from replay_test import TESTS, ReplayCase, run, texts
+from replay_test import TESTS, ReplayCase, events, run, texts
 
 OUTAGES = sorted(path.parent for path in (TESTS / "data" / "outages").glob("*/expected.json"))
 LOGS = TESTS / "data" / "logs"
@@ -109,6 +109,12 @@ class RecordedOutages(ReplayCase):
                     scenario.write_text(scenario.read_text() + "events kind=controller\n")
                     code, out, errors = run("play", scenario)
                     self.assertEqual((code, "quorum leader" in out), (0, "crash-during-restart" in folder.name), errors)
+
+    def test_a_log_whose_cluster_id_is_only_in_vote_requests_is_not_merged_into_another_cluster(self):
+        ours, theirs = OUTAGES[0] / "logs", OUTAGES[1] / "logs" / "node-2" / "server.log.gz"
+        replay = self.replay(ours, theirs, status=2)
+        self.assertIn("is from another cluster and was left out", said(replay, "damage"))
+        self.assertEqual(events(replay), events(self.replay(ours)))
 
 
 class WrittenIncidents(ReplayCase):
