@@ -84,6 +84,18 @@ TEST(Compare, SeedsGiveMeanAndWorst) {
   EXPECT_GT(table.rows[1].worst.p99_ms, table.rows[1].mean.p99_ms) << "with jitter, the latency of acks=all depends on the seed";
 }
 
+TEST(Compare, TheWorstSeedHasTheFewestAcknowledgedRecords) {
+  const CompareTable table = compared("cluster brokers=3\n"
+                                      "topic create t partitions=3 replication=3\n"
+                                      "jitter 0<->1 400ms\n"
+                                      "producer start p topic=t rate=20/s\n"
+                                      "advance 10s\n",
+                                      {"acks=all"}, 4);
+  ASSERT_EQ(table.rows.size(), 1u);
+  EXPECT_GT(table.rows[0].worst.acked, 0);
+  EXPECT_LT(table.rows[0].worst.acked, table.rows[0].mean.acked);
+}
+
 TEST(Compare, WhatCannotBeComparedIsSaid) {
   EXPECT_EQ(read_vary("acks").error().text, "acks: expected a setting and its values, such as acks=0,1,all");
   EXPECT_FALSE(read_vary("no.such=1").ok());

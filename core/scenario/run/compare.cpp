@@ -256,7 +256,9 @@ bool Comparison::step() {
   if (row_->refused.empty()) row_->refused = ran.refused;
   for (const api::FaredColumn& c : api::kFaredColumns) {
     row_->mean.*c.field += ran.fared.*c.field / static_cast<double>(table_.seeds);
-    row_->worst.*c.field = std::max(row_->worst.*c.field, ran.fared.*c.field);
+    double& worst = row_->worst.*c.field;
+    const double value = ran.fared.*c.field;
+    if (seed_ == 0 || (c.harm ? value > worst : value < worst)) worst = value;
   }
   if (++seed_ < table_.seeds) return true;
   seed_ = 0;
