@@ -198,7 +198,11 @@ constexpr Explanation kHeldUp{
 
 /// Of a consumer: {0} the coordinator, {1} the group, {2} its state, {3} its generation, {4} the consumer, {5} the partition of
 /// __consumer_offsets, {6} session.timeout.ms, {7} max.poll.interval.ms, {8} heartbeat.interval.ms, {9} auto.offset.reset.
-constexpr TextId kFindsAgain = "why.consumer.fix.rediscovers_coordinator"_msg;
+/// What a consumer does without help, unless it has been stopped. A real one may only have lost its connection.
+constexpr Advice automatic(TextId recovery) {
+  return {recovery, [](const World&, const ToldError& told) { return told.consumer->running || told.consumer->real; }};
+}
+constexpr Advice kFindsAgain = automatic("why.consumer.fix.rediscovers_coordinator"_msg);
 /// The error came before __consumer_offsets was created, or before the consumer could learn of that.
 bool precedes_offsets_topic(const World& world, const ToldError& told) {
   const Topic* topic = world.meta.find(coordinator::kOffsetsTopic);
@@ -219,22 +223,22 @@ constexpr Explanation kConsumer[] = {
      {kFindsAgain}},
     {ErrorCode::REBALANCE_IN_PROGRESS,
      "why.consumer.rebalance_in_progress"_msg,
-     {"why.consumer.fix.rejoins"_msg,
+     {automatic("why.consumer.fix.rejoins"_msg),
       "why.consumer.fix.cooperative_sticky"_msg,
       "why.consumer.fix.static_membership"_msg}},
     {ErrorCode::UNKNOWN_MEMBER_ID,
      "why.consumer.unknown_member_of_consumer_group"_msg,
-     {"why.consumer.fix.joins_as_new_member"_msg,
+     {automatic("why.consumer.fix.joins_as_new_member"_msg),
       "why.consumer.fix.raise_max_poll_interval"_msg},
      uses_consumer_protocol},
     {ErrorCode::UNKNOWN_MEMBER_ID,
      "why.consumer.unknown_member_id"_msg,
-     {"why.consumer.fix.joins_as_new_member"_msg,
+     {automatic("why.consumer.fix.joins_as_new_member"_msg),
       "why.consumer.fix.raise_session_timeout"_msg,
       "why.consumer.fix.raise_max_poll_interval"_msg}},
     {ErrorCode::ILLEGAL_GENERATION,
      "why.consumer.illegal_generation"_msg,
-     {"why.consumer.fix.rejoins"_msg}},
+     {automatic("why.consumer.fix.rejoins"_msg)}},
     {ErrorCode::FENCED_INSTANCE_ID,
      "why.consumer.fenced_instance_id"_msg,
      {"why.consumer.fix.unique_instance_id"_msg}},
@@ -247,7 +251,7 @@ constexpr Explanation kConsumer[] = {
      {"why.consumer.fix.end_transaction"_msg}},
     {ErrorCode::KAFKA_STORAGE_ERROR,
      "why.consumer.storage_error"_msg,
-     {"why.fix.consumer_refreshes_metadata"_msg}},
+     {automatic("why.fix.consumer_refreshes_metadata"_msg)}},
     {ErrorCode::INCONSISTENT_GROUP_PROTOCOL,
      "why.consumer.inconsistent_group_protocol"_msg,
      {"why.consumer.fix.common_assignor"_msg}},
@@ -260,22 +264,22 @@ constexpr Explanation kConsumer[] = {
       "why.consumer.fix.prevent_truncation"_msg}},
     {ErrorCode::OFFSET_NOT_AVAILABLE,
      "why.consumer.offset_not_available"_msg,
-     {"why.fix.consumer_retries"_msg}},
+     {automatic("why.fix.consumer_retries"_msg)}},
     {ErrorCode::NETWORK_EXCEPTION,
      "why.consumer.connection_closed"_msg,
-     {"why.fix.consumer_reconnects"_msg}},
+     {automatic("why.fix.consumer_reconnects"_msg)}},
     {ErrorCode::REQUEST_TIMED_OUT,
      "why.consumer.request_timed_out"_msg,
      {"why.fix.resume_or_kill_broker"_msg}},
     {ErrorCode::NOT_LEADER_OR_FOLLOWER,
      "why.consumer.not_leader_or_follower"_msg,
-     {"why.fix.consumer_refreshes_metadata"_msg}},
+     {automatic("why.fix.consumer_refreshes_metadata"_msg)}},
     {ErrorCode::FENCED_LEADER_EPOCH,
      "why.consumer.fenced_leader_epoch"_msg,
-     {"why.fix.consumer_refreshes_metadata"_msg}},
+     {automatic("why.fix.consumer_refreshes_metadata"_msg)}},
     {ErrorCode::UNKNOWN_LEADER_EPOCH,
      "why.consumer.unknown_leader_epoch"_msg,
-     {"why.fix.consumer_retries"_msg}},
+     {automatic("why.fix.consumer_retries"_msg)}},
     {ErrorCode::UNKNOWN_TOPIC_OR_PARTITION,
      "why.consumer.unknown_topic"_msg,
      {"why.fix.create_missing_topic"_msg}},
