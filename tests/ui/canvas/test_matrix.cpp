@@ -269,7 +269,7 @@ class TestMatrix : public QObject, private HandWindow {
     leave();
     QVERIFY(!canvas().showsPointerHalo());
     point({410, 300});
-    QTRY_VERIFY_WITH_TIMEOUT(!canvas().showsPointerHalo(), tests::kPatienceMs);
+    QTRY_VERIFY(!canvas().showsPointerHalo());
   }
 };
 

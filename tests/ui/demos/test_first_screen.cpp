@@ -274,7 +274,7 @@ class TestFirstScreen : public QObject, private HandWindow {
       run(line);
     QCOMPARE(headline(), "Broker 0 running. 6 partitions still offline.");
     canvas().focusControl("broker/0");
-    QTRY_VERIFY_WITH_TIMEOUT((settle(), textsIn("died").contains("0 more partitions offline")), tests::kPatienceMs);
+    QTRY_VERIFY((settle(), textsIn("died").contains("0 more partitions offline")));
   }
 
   void aKilledConsumerShowsTheLagFromItsGroupOffsets() {

@@ -559,7 +559,7 @@ class TestExport : public QObject {
     run("advance 12s");
     bool saved = false;
     bridge_->saveSession(path("s.hwsession"), this, [&](const api::CommandResult& r) { saved = r.ok; });
-    QTRY_VERIFY_WITH_TIMEOUT(saved, tests::kPatienceMs);
+    QTRY_VERIFY(saved);
     const auto program = [](const QStringList& arguments) {
       // QProcess starts a program in a way that the thread sanitizer cannot follow.
       QString line = QStringLiteral("\"$HIGHWATER_PROGRAM\" report --language en");

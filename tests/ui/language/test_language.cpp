@@ -144,7 +144,7 @@ class TestLanguage : public QObject, private HandWindow {
       return table && !table->rows.empty() &&
              std::all_of(table->rows.begin(), table->rows.end(), [&](const auto& row) { return row.known && row.as_of == shown().now; });
     };
-    QTRY_VERIFY_WITH_TIMEOUT(allIsKnown(), tests::kPatienceMs);
+    QTRY_VERIFY(allIsKnown());
     settle();
   }
   void choose(const QString& code) {

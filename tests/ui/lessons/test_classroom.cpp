@@ -71,7 +71,7 @@ class TestClassroom : public LessonWindow {
     start(scenario::Session::article(), {.what_if = true}, {1280, 720});
     openShort(0);
     QVERIFY(idle());
-    QTRY_VERIFY_WITH_TIMEOUT((pass(20), first(shown()).heir_known), tests::kPatienceMs);
+    QTRY_VERIFY((pass(20), first(shown()).heir_known));
     player().forward();
     QVERIFY(isAsked());
     settle();

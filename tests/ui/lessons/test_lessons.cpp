@@ -31,7 +31,7 @@ class TestLessons : public LessonWindow {
     QTRY_VERIFY(page().isVisible());
     QVERIFY(page().position()->text().contains(QLatin1String("1 of 3")));
     QVERIFY2(until([&] { return now()->cluster > before; }), "it makes a cluster of its own");
-    QTRY_COMPARE_WITH_TIMEOUT(now()->topics.empty() ? std::size_t{0} : now()->topics.front()->partitions.size(), std::size_t{3}, tests::kPatienceMs);
+    QTRY_COMPARE(now()->topics.empty() ? std::size_t{0} : now()->topics.front()->partitions.size(), std::size_t{3});
   }
 
   void aChoiceRevealsAndTheClusterShowsIt() {
@@ -309,7 +309,7 @@ class TestLessons : public LessonWindow {
         acted = true;
         if (player().current().question) QCOMPARE(page().choices()[0]->verdict(), Verdict::chosen);
         window_->bridge().submitLine(player().turnLine());
-        QTRY_VERIFY_WITH_TIMEOUT(player().phase() != Phase::turn, tests::kPatienceMs);
+        QTRY_VERIFY(player().phase() != Phase::turn);
         QVERIFY(idle());
       }
       QCOMPARE(player().phase(), Phase::done);

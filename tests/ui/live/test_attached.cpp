@@ -47,7 +47,7 @@ class TestAttached : public QObject {
   }
   void unlock() {
     window_->panels().console().run(QStringLiteral("unlock shop"));
-    QTRY_VERIFY_WITH_TIMEOUT(now().source->unlocked, tests::kPatienceMs);
+    QTRY_VERIFY(now().source->unlocked);
   }
   /// Until `owner` is gone, clicks `button` in each confirmation as soon as it is enabled, and keeps what the confirmation showed.
   void answerConfirmations(QObject& owner, const QString& button, QStringList& shown) {
@@ -81,7 +81,7 @@ class TestAttached : public QObject {
     window_->resize(1280, 800);
     window_->show();
     QVERIFY(QTest::qWaitForWindowExposed(window_.get()));
-    QTRY_VERIFY_WITH_TIMEOUT(now().source && now().brokers.size() == 3 && now().source->answered, tests::kPatienceMs);
+    QTRY_VERIFY(now().source && now().brokers.size() == 3 && now().source->answered);
     window_->showAll();
   }
   void cleanup() {
@@ -104,13 +104,13 @@ class TestAttached : public QObject {
 
   void aBrokersEndIsSeenAndCanBeLookedBackAt() {
     cluster_->submit_line("stop broker 1");
-    QTRY_VERIFY_WITH_TIMEOUT(now().brokers[0]->state == api::BrokerState::gone && now().topics[0]->partitions[0]->leader == BrokerId{2}, tests::kPatienceMs);
+    QTRY_VERIFY(now().brokers[0]->state == api::BrokerState::gone && now().topics[0]->partitions[0]->leader == BrokerId{2});
     window_->bridge().host().step_back();
-    QTRY_VERIFY_WITH_TIMEOUT(!now().time.live, tests::kPatienceMs);
+    QTRY_VERIFY(!now().time.live);
     window_->showAll();
     QVERIFY2(window_->source().said().contains(QStringLiteral("as of ")), qPrintable(window_->source().said()));
     window_->bridge().host().go_live();
-    QTRY_VERIFY_WITH_TIMEOUT(now().time.live, tests::kPatienceMs);
+    QTRY_VERIFY(now().time.live);
   }
 
   void nothingChangesBeforeItsNameIsTypedAndTheCommandWasShown() {
@@ -119,14 +119,14 @@ class TestAttached : public QObject {
       dialog.accept();
     });
     window_->source().lockButton()->click();
-    QTRY_VERIFY_WITH_TIMEOUT(window_->findChild<QInputDialog*>() == nullptr, tests::kPatienceMs);
+    QTRY_VERIFY(window_->findChild<QInputDialog*>() == nullptr);
     QVERIFY(!now().source->unlocked);
     whenAsked<QInputDialog>([](QInputDialog& dialog) {
       dialog.setTextValue(QStringLiteral("shop"));
       dialog.accept();
     });
     window_->source().lockButton()->click();
-    QTRY_VERIFY_WITH_TIMEOUT(now().source->unlocked, tests::kPatienceMs);
+    QTRY_VERIFY(now().source->unlocked);
     window_->showAll();
     QVERIFY(action("cluster.create_topic")->isEnabled());
 
@@ -147,14 +147,14 @@ class TestAttached : public QObject {
     answerWith(QStringLiteral("Cancel"));
     submit();
     QVERIFY2(shown.contains(QStringLiteral("kafka-topics.sh")) && shown.contains(QStringLiteral("--delete --topic zones")), qPrintable(shown));
-    QTRY_VERIFY_WITH_TIMEOUT(answer.has_value(), tests::kPatienceMs);
+    QTRY_VERIFY(answer.has_value());
     QVERIFY(!answer->ok);
     QCOMPARE(now().topics.size(), std::size_t{2});
     answerWith(QStringLiteral("Change"));
     submit();
-    QTRY_VERIFY_WITH_TIMEOUT(answer.has_value(), tests::kPatienceMs);
+    QTRY_VERIFY(answer.has_value());
     QVERIFY2(answer->ok, answer->error.english().c_str());
-    QTRY_VERIFY_WITH_TIMEOUT(now().topics.size() == 1, tests::kPatienceMs);
+    QTRY_VERIFY(now().topics.size() == 1);
   }
 
   void everyRouteToAChangeAsksOnce() {
@@ -169,18 +169,18 @@ class TestAttached : public QObject {
     bridge.ask(change, &owner, keep);
     bridge.run({change}, false, &owner, keep);
     bridge.submitLine(QStringLiteral("kafka-topics.sh --delete --topic zones"), &owner, keep);
-    QTRY_COMPARE_WITH_TIMEOUT(errors, QStringList(4, QStringLiteral("nothing was changed")), tests::kPatienceMs);
+    QTRY_COMPARE(errors, QStringList(4, QStringLiteral("nothing was changed")));
     QCOMPARE(shown.filter(QStringLiteral("--delete --topic zones")).size(), 4);
 
     ConsolePanel& console = window_->panels().console();
     console.run(QStringLiteral("set topic zones retention.ms=1000 segment.ms=2000"));
     QCOMPARE(shown.size(), 5);
     QVERIFY2(shown.last().contains(QStringLiteral("--add-config retention.ms=1000,segment.ms=2000")), qPrintable(shown.last()));
-    QTRY_VERIFY_WITH_TIMEOUT(console.output().contains(QStringLiteral("nothing was changed")), tests::kPatienceMs);
+    QTRY_VERIFY(console.output().contains(QStringLiteral("nothing was changed")));
     console.run(QStringLiteral("kafka-topics.sh --bootstrap-server other.invalid:9092 --delete --topic zones"));
     console.run(QStringLiteral("describe zones"));
-    QTRY_VERIFY_WITH_TIMEOUT(console.output().contains(QStringLiteral("Topic: zones")), tests::kPatienceMs);
-    QTRY_VERIFY_WITH_TIMEOUT(console.output().contains(QStringLiteral("is not an address of the cluster shop")), tests::kPatienceMs);
+    QTRY_VERIFY(console.output().contains(QStringLiteral("Topic: zones")));
+    QTRY_VERIFY(console.output().contains(QStringLiteral("is not an address of the cluster shop")));
     QCOMPARE(shown.size(), 5);
   }
 
@@ -188,15 +188,15 @@ class TestAttached : public QObject {
     std::optional<api::CommandResult> answer;
     window_->bridge().submitLine(QStringLiteral("unlock shop"));
     window_->bridge().submitLine(QStringLiteral("topic delete zones"), window_.get(), [&](const api::CommandResult& r) { answer = r; });
-    QTRY_VERIFY_WITH_TIMEOUT(answer.has_value(), tests::kPatienceMs);
+    QTRY_VERIFY(answer.has_value());
     QVERIFY(!answer->ok);
   }
 
   void theConfirmationOfAResetShowsTheNewOffsets() {
     cluster_->submit_line("consumer start c group=g topic=orders auto.offset.reset=earliest");
-    QTRY_VERIFY_WITH_TIMEOUT(!now().groups.empty() && now().groups[0].state == "Stable", tests::kPatienceMs);
+    QTRY_VERIFY(!now().groups.empty() && now().groups[0].state == "Stable");
     cluster_->submit_line("consumer stop c");
-    QTRY_VERIFY_WITH_TIMEOUT(!now().groups.empty() && now().groups[0].state == "Empty", tests::kPatienceMs);
+    QTRY_VERIFY(!now().groups.empty() && now().groups[0].state == "Empty");
     unlock();
     QStringList shown;
     QObject owner;
@@ -205,7 +205,7 @@ class TestAttached : public QObject {
     console.run(QStringLiteral("reset-offsets g topic=orders to=0"));
     QCOMPARE(shown.size(), 1);
     QVERIFY2(shown[0].simplified().contains(QStringLiteral("--to-offset 0 --execute GROUP TOPIC PARTITION NEW-OFFSET g orders 0 0 g orders 1 0")), qPrintable(shown[0]));
-    QTRY_VERIFY_WITH_TIMEOUT(console.output().contains(QStringLiteral("NEW-OFFSET")), tests::kPatienceMs);
+    QTRY_VERIFY(console.output().contains(QStringLiteral("NEW-OFFSET")));
   }
 
   void aSecretIsNeitherShownNorRemembered() {
@@ -222,7 +222,7 @@ class TestAttached : public QObject {
       console.edit()->setText(QString::fromLatin1(line));
       QTest::keyClick(console.edit(), Qt::Key_Return);
     }
-    QTRY_COMPARE_WITH_TIMEOUT(results.size(), 2, tests::kPatienceMs);
+    QTRY_COMPARE(results.size(), 2);
     QCOMPARE(shown.size(), 1);
     console.edit()->undo();
     QVERIFY(console.edit()->text().isEmpty());
@@ -237,7 +237,7 @@ class TestAttached : public QObject {
       return true;
     });
     window_->source().copyButton()->click();
-    QTRY_VERIFY_WITH_TIMEOUT(started.size() == 1, tests::kPatienceMs);
+    QTRY_VERIFY(started.size() == 1);
     QFile file(started.first());
     QVERIFY(file.open(QIODevice::ReadOnly));
     const QByteArray text = file.readAll();
@@ -258,7 +258,7 @@ class TestAttached : public QObject {
         if (b->text() == QStringLiteral("&Open")) return b->click();
     });
     action("file.attach")->trigger();
-    QTRY_COMPARE_WITH_TIMEOUT(started, (QStringList{QStringLiteral("attach"), QStringLiteral("gate:9092"), QStringLiteral("--token-command"), QStringLiteral("signer --region x")}), tests::kPatienceMs);
+    QTRY_COMPARE(started, (QStringList{QStringLiteral("attach"), QStringLiteral("gate:9092"), QStringLiteral("--token-command"), QStringLiteral("signer --region x")}));
   }
 
   void brokersThatAreNotWhereTheySayAreAskedAbout() {
@@ -275,7 +275,7 @@ class TestAttached : public QObject {
     MainWindow window(host);
     window.show();
     auto* button = window.source().addressesButton();
-    QTRY_VERIFY_WITH_TIMEOUT(button->isVisible(), tests::kPatienceMs);
+    QTRY_VERIFY(button->isVisible());
     button->click();
     auto* dialog = window.findChild<AttachDialog*>();
     QVERIFY(dialog != nullptr);
@@ -286,7 +286,7 @@ class TestAttached : public QObject {
 
   void aClusterThatVanishesStaysInThePictureWithItsAge() {
     cluster_.reset();
-    QTRY_VERIFY_WITH_TIMEOUT(!now().source->trouble.empty(), tests::kPatienceMs);
+    QTRY_VERIFY(!now().source->trouble.empty());
     window_->showAll();
     QVERIFY2(window_->source().said().contains(QStringLiteral("Unreachable: ")), qPrintable(window_->source().said()));
     QCOMPARE(narrate(now(), {}).headline.value(0), "The cluster is unreachable.");

@@ -37,7 +37,7 @@ class TestAttachedSearch : public QObject {
     MainWindow window(host);
     window.show();
     QVERIFY(QTest::qWaitForWindowExposed(&window));
-    QTRY_VERIFY_WITH_TIMEOUT(!window.bridge().current()->topics.empty(), tests::kPatienceMs);
+    QTRY_VERIFY(!window.bridge().current()->topics.empty());
     int searches = 0;
     const QObject counter;
     connect(&window.bridge(), &HostBridge::result, &counter,
@@ -47,11 +47,10 @@ class TestAttachedSearch : public QObject {
     auto* locator = window.findChild<Locator*>();
     for (const char* typed : {"need", "needle"}) {
       locator->edit()->setText(QString::fromLatin1(typed));
-      QTRY_COMPARE_WITH_TIMEOUT(
-          locator->shown(), QStringList{QStringLiteral("Search records for \"%1\"").arg(QLatin1String(typed))}, tests::kPatienceMs);
+      QTRY_COMPARE(locator->shown(), QStringList{QStringLiteral("Search records for \"%1\"").arg(QLatin1String(typed))});
     }
     locator->choose();
-    QTRY_COMPARE_WITH_TIMEOUT(locator->shown().size(), 3, tests::kPatienceMs);
+    QTRY_COMPARE(locator->shown().size(), 3);
     QVERIFY(locator->isVisible());
     QCOMPARE(locator->findChild<SearchStatus*>()->text(), QStringLiteral("Searched all 3 records in 1 partition."));
     QCOMPARE(searches, 1);

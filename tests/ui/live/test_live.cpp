@@ -61,7 +61,7 @@ class TestLive : public QObject, private HandWindow {
   QRectF control(const QString& id) { return window_->canvas().controlRect(id); }
   void click(const QString& id) {
     settle();
-    QTRY_VERIFY2_WITH_TIMEOUT(!control(id).isEmpty(), qPrintable(id), tests::kPatienceMs);
+    QTRY_VERIFY2(!control(id).isEmpty(), qPrintable(id));
     QTest::mouseClick(&window_->canvas(), Qt::LeftButton, {}, control(id).center().toPoint());
   }
   // A key goes to whatever has the keyboard.
@@ -159,7 +159,7 @@ class TestLive : public QObject, private HandWindow {
         if (s->accessibleName() == "min.insync.replicas" && s->isVisible()) spin = s;
       return spin != nullptr;
     };
-    QTRY_VERIFY_WITH_TIMEOUT(found(), tests::kPatienceMs);
+    QTRY_VERIFY(found());
     spin->setValue(3);
     button("Set min.insync.replicas");
     QVERIFY(becomes([](const Snapshot& s) { return topic_of(s).partitions[0]->min_isr == 3; }));
@@ -216,7 +216,7 @@ class TestLive : public QObject, private HandWindow {
     const auto packet = produce(*s);
     QVERIFY(packet != s->packets.end());
     click(QStringLiteral("packet/%1").arg(packet->id.v));
-    QTRY_COMPARE_WITH_TIMEOUT(window_->selection().kind, Selection::Kind::packet, tests::kPatienceMs);
+    QTRY_COMPARE(window_->selection().kind, Selection::Kind::packet);
     button("Drop");
     QVERIFY(becomes([&](const Snapshot& x) {
       return std::none_of(x.packets.begin(), x.packets.end(), [&](const api::PacketView& p) { return p.id == packet->id && p.records > 0 && !p.delivered; });
@@ -241,7 +241,7 @@ class TestLive : public QObject, private HandWindow {
     settle();
     core_->submit_line("topic create fresh partitions=2 replication=3");
     QVERIFY(becomes([](const Snapshot& s) { return s.topics.size() == 1 && s.topics.front()->partitions.size() == 2; }));
-    QTRY_VERIFY_WITH_TIMEOUT(!control("cell/fresh-0/0").isEmpty(), tests::kPatienceMs);
+    QTRY_VERIFY(!control("cell/fresh-0/0").isEmpty());
     core_->submit_line("cluster brokers=1");
     QVERIFY(becomes([](const Snapshot& s) { return s.brokers.size() == 1; }));
     settle();
@@ -257,7 +257,7 @@ class TestLive : public QObject, private HandWindow {
     window_ = std::make_unique<MainWindow>(*thread_);
     window_->resize(1440, 900);
     window_->show();
-    QTRY_VERIFY_WITH_TIMEOUT(!control("broker/2/power").isEmpty(), tests::kPatienceMs);
+    QTRY_VERIFY(!control("broker/2/power").isEmpty());
     const auto newPicture = [&] {
       const auto last = window_->bridge().current();
       return QTest::qWaitFor([&] { return window_->bridge().current() != last; }, tests::kPatienceMs);

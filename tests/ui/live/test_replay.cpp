@@ -60,8 +60,7 @@ class TestReplay : public QObject {
   void replay(const std::string& name) {
     const std::string path = incident(name);
     show(replay::make_replay_host({name, {path}, [path](auto& progress) { return replay::read_incident({path}, progress); }}));
-    QTRY_VERIFY_WITH_TIMEOUT(now().source->replay->has_history && summary()->toPlainText().contains("First failure"),
-                             tests::kPatienceMs);
+    QTRY_VERIFY(now().source->replay->has_history && summary()->toPlainText().contains("First failure"));
   }
 
   void pick(const char* words) {
@@ -71,7 +70,7 @@ class TestReplay : public QObject {
     QVERIFY(found != all.end());
     const Time at = *found->at;
     emit summary()->anchorClicked(QUrl(QStringLiteral("#%1").arg(found - all.begin())));
-    QTRY_VERIFY_WITH_TIMEOUT(now().now == at, tests::kPatienceMs);
+    QTRY_VERIFY(now().now == at);
   }
 
  private slots:
@@ -98,7 +97,7 @@ class TestReplay : public QObject {
 
     window_->bridge().setSpeed(1000);
     window_->bridge().setPaused(false);
-    QTRY_VERIFY_WITH_TIMEOUT(now().paused && now().now == now().time.end, tests::kPatienceMs);
+    QTRY_VERIFY(now().paused && now().now == now().time.end);
     QCOMPARE(partition("clicks-0").isr.size(), 2U);
   }
 
@@ -109,20 +108,19 @@ class TestReplay : public QObject {
           "04 10:05:00,000] INFO [KafkaServer id=0] started", "06 18:00:00,000] INFO [KafkaServer id=0] shutting down"})
       log += std::string("[2024-03-") + line + '\n';
     show(replay::make_replay_host({"days", {}, [log](auto&) { return replay::read_incident({{"server.log", log}}); }}));
-    QTRY_VERIFY_WITH_TIMEOUT(now().source->replay->has_history && summary()->toPlainText().contains("Incident 2"),
-                             tests::kPatienceMs);
+    QTRY_VERIFY(now().source->replay->has_history && summary()->toPlainText().contains("Incident 2"));
     auto* incidents = window_->findChild<IncidentPanel*>()->findChild<QComboBox*>();
     QVERIFY(incidents->isVisible());
     QCOMPARE(incidents->itemText(2), QStringLiteral("Incident 2: 2024-03-06 18:00"));
     QTest::keyClick(incidents, Qt::Key_End);
     QVERIFY(summary()->toPlainText().contains("This is incident 2 of 2."));
-    QTRY_VERIFY_WITH_TIMEOUT(now().now == Time{} + secs(std::int64_t{57} * 3600), tests::kPatienceMs);
+    QTRY_VERIFY(now().now == Time{} + secs(std::int64_t{57} * 3600));
   }
 
   void whatTheLogsLackIsUnknown() {
     replay("zookeeper-2.8.2/logs/node-2/state-change.log.gz");
     host_->seek(Time{} + secs(1));
-    QTRY_VERIFY_WITH_TIMEOUT(now().now == Time{} + secs(1), tests::kPatienceMs);
+    QTRY_VERIFY(now().now == Time{} + secs(1));
     const api::PartitionView& followed = partition("orders-0");
     QVERIFY(explain::status_of(followed) == explain::PartitionStatus::unknown && followed.min_isr < 0);
     QVERIFY(canvas::replicaState(followed.replicas.at(0)) == canvas::ReplicaState::unknown);
@@ -133,18 +131,18 @@ class TestReplay : public QObject {
   void simulateFromHereOpensALabelledSimulation() {
     replay("kraft-4.1.2/logs");
     window_->source().copyButton()->click();
-    QTRY_COMPARE_WITH_TIMEOUT(started_.size(), 1, tests::kPatienceMs);
+    QTRY_COMPARE(started_.size(), 1);
     show(std::make_unique<server::CoreThread>(tests::session({"cluster brokers=1"})));
     QVERIFY(!window_->source().isVisible());
     window_->files().open(started_[0][0]);
-    QTRY_VERIFY_WITH_TIMEOUT(window_->source().isVisible() && now().producers.size() == 2, tests::kPatienceMs);
+    QTRY_VERIFY(window_->source().isVisible() && now().producers.size() == 2);
     QVERIFY(window_->source().said().startsWith("Simulated"));
     QFile::remove(started_[0][0]);
 
     // The comparison covers the whole incident, although the window has played only its start.
     window_->source().compareButton()->click();
     const auto* panel = window_->findChild<ComparePanel*>();
-    QTRY_VERIFY_WITH_TIMEOUT(panel->isVisible() && panel->model()->rowCount() == 4, tests::kPatienceMs);
+    QTRY_VERIFY(panel->isVisible() && panel->model()->rowCount() == 4);
     const auto lost = [panel](int row) { return panel->model()->index(row, CompareModel::kFirstSum).data(SortRole).toDouble(); };
     QCOMPARE(CompareModel::settingsOf(panel->model()->row(0)), "min.insync.replicas=1, unclean.leader.election.enable=true");
     QVERIFY(lost(0) > 0 && lost(1) == 0 && lost(2) == 0);
@@ -164,7 +162,7 @@ class TestReplay : public QObject {
     MainWindow window(host);
     window.findChild<QAction*>("file.replay_example")->trigger();
     QFile descriptors(launcher.fileName() + ".out");
-    QTRY_VERIFY_WITH_TIMEOUT(descriptors.exists(), tests::kPatienceMs);
+    QTRY_VERIFY(descriptors.exists());
     QVERIFY(descriptors.open(QIODevice::ReadOnly));
     const QByteArray listed = descriptors.readAll();
     QVERIFY2(listed.contains("/dev/null") && !listed.contains("socket:"), listed);
@@ -182,7 +180,7 @@ class TestReplay : public QObject {
     for (const QString& path : {input, folder.filePath("a.hwreplay")})
       window_->bridge().await(window_->bridge().request(&api::IncidentFiles::save_replay, path.toStdString()), this,
                               [&saved](const api::CommandResult& result) { saved << result.ok; });
-    QTRY_COMPARE_WITH_TIMEOUT(saved, (QList<bool>{false, true}), tests::kPatienceMs);
+    QTRY_COMPARE(saved, (QList<bool>{false, true}));
   }
 
   void readingCanBeCancelled() {
@@ -192,7 +190,7 @@ class TestReplay : public QObject {
     };
     show(replay::make_replay_host({"slow", {}, until_cancelled}));
     window_->findChild<IncidentPanel*>()->findChild<QPushButton*>("cancel")->click();
-    QTRY_VERIFY_WITH_TIMEOUT(summary()->toPlainText().contains("Reading was cancelled."), tests::kPatienceMs);
+    QTRY_VERIFY(summary()->toPlainText().contains("Reading was cancelled."));
     QVERIFY(!now().source->replay->has_history && !window_->source().copyButton()->isEnabled());
   }
 
@@ -205,9 +203,7 @@ class TestReplay : public QObject {
     QDropEvent drop({10, 10}, Qt::CopyAction | Qt::MoveAction, &files, Qt::LeftButton, {});
     QApplication::sendEvent(window_.get(), &enter);
     QApplication::sendEvent(window_.get(), &drop);
-    QTRY_COMPARE_WITH_TIMEOUT(started_,
-                              (QList<QStringList>{{"replay", "--example"}, {"replay", "--", "/logs/a.log", "/logs/b.log"}}),
-                              tests::kPatienceMs);
+    QTRY_COMPARE(started_, (QList<QStringList>{{"replay", "--example"}, {"replay", "--", "/logs/a.log", "/logs/b.log"}}));
     QCOMPARE(drop.dropAction(), Qt::CopyAction);
   }
 };

@@ -295,7 +295,7 @@ class TestWindow : public QObject, private HandWindow {
       show();
       return shown().what_if && shown().what_if->rows.size() == 4;
     };
-    QTRY_VERIFY_WITH_TIMEOUT(found(), tests::kPatienceMs);
+    QTRY_VERIFY(found());
     window_->whatIf().refreshNow();
     window_->whatIf().choose(3);
     QCOMPARE(core_->looked_first.back(), (First{BrokerId{-1}, "a"}));

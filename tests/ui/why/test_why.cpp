@@ -75,9 +75,9 @@ class TestWhy : public QObject, private HandWindow {
     raise(QStringLiteral("ledger"));
     auto* lost = table(QStringLiteral("Records acked but lost"));
     QVERIFY(lost != nullptr);
-    QTRY_COMPARE_WITH_TIMEOUT(lost->model()->rowCount(), 1, tests::kPatienceMs);
+    QTRY_COMPARE(lost->model()->rowCount(), 1);
     QTest::mouseClick(lost->viewport(), Qt::LeftButton, {}, lost->visualRect(lost->model()->index(0, 1)).center());
-    QTRY_VERIFY_WITH_TIMEOUT(says(QStringLiteral("Broker 1, leader of d1-0 in epoch 0, acknowledged 105 records from producer steady")), tests::kPatienceMs);
+    QTRY_VERIFY(says(QStringLiteral("Broker 1, leader of d1-0 in epoch 0, acknowledged 105 records from producer steady")));
     QVERIFY2(says(QStringLiteral("did not wait for the followers in ISR 1,2,3")), qPrintable(said().join('\n')));
     QVERIFY(says(QStringLiteral("Broker 2 paused")));
     QVERIFY(says(QStringLiteral("Broker 2 was elected as the first live replica in the replica list [1,2,3]")));
@@ -89,23 +89,23 @@ class TestWhy : public QObject, private HandWindow {
     open(kLoss);
     raise(QStringLiteral("ledger"));
     auto* lost = table(QStringLiteral("Records acked but lost"));
-    QTRY_COMPARE_WITH_TIMEOUT(lost->model()->rowCount(), 1, tests::kPatienceMs);
+    QTRY_COMPARE(lost->model()->rowCount(), 1);
     QTest::mouseClick(lost->viewport(), Qt::LeftButton, {}, lost->visualRect(lost->model()->index(0, 1)).center());
-    QTRY_VERIFY_WITH_TIMEOUT(says(QStringLiteral("acks=all instead of acks=1")), tests::kPatienceMs);
+    QTRY_VERIFY(says(QStringLiteral("acks=all instead of acks=1")));
     QPushButton* fenced = nullptr;
     for (auto* b : window_->why().findChildren<QPushButton*>())
       if (b->accessibleName().contains(QStringLiteral("Controller fenced broker 1"))) fenced = b;
     QVERIFY(fenced != nullptr);
     QTest::mouseClick(fenced, Qt::LeftButton);
-    QTRY_VERIFY_WITH_TIMEOUT(!core_->latest()->time.live && core_->latest()->paused, tests::kPatienceMs);
-    QTRY_VERIFY_WITH_TIMEOUT(std::llabs((core_->latest()->now - Time{11500000}).us) < 20000, tests::kPatienceMs);
+    QTRY_VERIFY(!core_->latest()->time.live && core_->latest()->paused);
+    QTRY_VERIFY(std::llabs((core_->latest()->now - Time{11500000}).us) < 20000);
   }
 
   void anEventTellsWhatLedToIt() {
     open({"cluster brokers=3", "topic create t assignment=0:1:2", "advance 1s", "kill broker 0", "advance 12s"});
     raise(QStringLiteral("events"));
     auto* events = window_->events().table();
-    QTRY_VERIFY_WITH_TIMEOUT(events->model()->rowCount() > 3, tests::kPatienceMs);
+    QTRY_VERIFY(events->model()->rowCount() > 3);
     int row = -1;
     for (int i = 0; i < events->model()->rowCount(); ++i)
       for (int c = 0; c < events->model()->columnCount(); ++c)
@@ -113,14 +113,14 @@ class TestWhy : public QObject, private HandWindow {
     QVERIFY(row >= 0);
     events->scrollTo(events->model()->index(row, 2));
     QTest::mouseClick(events->viewport(), Qt::LeftButton, {}, events->visualRect(events->model()->index(row, 2)).center());
-    QTRY_COMPARE_WITH_TIMEOUT(window_->why().shown(), 3, tests::kPatienceMs);
+    QTRY_COMPARE(window_->why().shown(), 3);
     QVERIFY(says(QStringLiteral("Broker 0 killed")));
   }
 
   void aProducersErrorTellsItsRule() {
     open({"cluster brokers=3", "topic create t assignment=0:1:2 min.insync.replicas=2", "kill broker 1", "kill broker 2", "advance 12s",
           "producer start p topic=t rate=5/s acks=all", "advance 1s"});
-    QTRY_VERIFY_WITH_TIMEOUT(!core_->latest()->producers.empty() && !core_->latest()->producers.front().last_error.empty(), tests::kPatienceMs);
+    QTRY_VERIFY(!core_->latest()->producers.empty() && !core_->latest()->producers.front().last_error.empty());
     window_->select(Selection::ofProducer(core_->latest()->producers.front().index));
     settle();
     QPushButton* why = nullptr;
@@ -128,7 +128,7 @@ class TestWhy : public QObject, private HandWindow {
       if (b->accessibleName() == QStringLiteral("Explain last error")) why = b;
     QVERIFY(why != nullptr && why->isVisible());
     QTest::mouseClick(why, Qt::LeftButton);
-    QTRY_VERIFY_WITH_TIMEOUT(says(QStringLiteral("has fewer replicas than min.insync.replicas = 2")), tests::kPatienceMs);
+    QTRY_VERIFY(says(QStringLiteral("has fewer replicas than min.insync.replicas = 2")));
     QVERIFY(says(QStringLiteral("Restore brokers 1,2")));
   }
 
@@ -143,9 +143,9 @@ class TestWhy : public QObject, private HandWindow {
       for (const QLabel* label : window_->whatIf().findChildren<QLabel*>()) out += label->text();
       return out;
     };
-    QTRY_COMPARE_WITH_TIMEOUT(model->rowCount(), 4, tests::kPatienceMs);
-    QTRY_VERIFY_WITH_TIMEOUT(heading(3).contains(QStringLiteral("controller quorum lost")), tests::kPatienceMs);
-    QTRY_VERIFY_WITH_TIMEOUT(heading(2).contains(QStringLiteral("possible data loss")), tests::kPatienceMs);
+    QTRY_COMPARE(model->rowCount(), 4);
+    QTRY_VERIFY(heading(3).contains(QStringLiteral("controller quorum lost")));
+    QTRY_VERIFY(heading(2).contains(QStringLiteral("possible data loss")));
     QCOMPARE(model->index(2, WhatIfModel::unclean_lost).data().toString(), QStringLiteral("possible"));
     picture(QStringLiteral("what-if-quorum"));
   }
@@ -155,13 +155,13 @@ class TestWhy : public QObject, private HandWindow {
           "producer start orders topic=test_repli rate=10/s acks=1", "consumer start c1 group=g1 topic=test_repli", "advance 5s"}, true);
     raise(QStringLiteral("what_if"));
     auto* model = window_->whatIf().model();
-    QTRY_COMPARE_WITH_TIMEOUT(model->rowCount(), 4, tests::kPatienceMs);
+    QTRY_COMPARE(model->rowCount(), 4);
     const auto known = [&] {
       for (int i = 0; i < model->rowCount(); ++i)
         if (!model->row(i).found.known) return false;
       return true;
     };
-    QTRY_VERIFY_WITH_TIMEOUT(known(), tests::kPatienceMs);
+    QTRY_VERIFY(known());
     QCOMPARE(model->row(0).found.clean.partitions_under_min_isr, 0);
     QCOMPARE(model->row(3).found.clean.partitions_under_min_isr, 6);  // rack a
     QVERIFY(model->row(3).worst);
@@ -173,19 +173,19 @@ class TestWhy : public QObject, private HandWindow {
       const auto& rows = shown().what_if->rows;
       return std::all_of(rows.begin(), rows.end(), [&](const auto& row) { return shown().now - row.as_of <= millis(300); });
     };
-    QTRY_VERIFY_WITH_TIMEOUT(current(), tests::kPatienceMs);
+    QTRY_VERIFY(current());
     settle();
     // A click tells which partitions.
     auto* rows = window_->whatIf().table();
     QTest::mouseClick(rows->viewport(), Qt::LeftButton, {}, rows->visualRect(rows->model()->index(3, 1)).center());
-    QTRY_COMPARE_WITH_TIMEOUT(window_->whatIf().partitions()->rowCount(), 6, tests::kPatienceMs);
+    QTRY_COMPARE(window_->whatIf().partitions()->rowCount(), 6);
     picture(QStringLiteral("what-if"));
     core_->submit(cmd::BrokerAction{cmd::BrokerVerb::kill, BrokerId{2}, 0});
     const auto killed = [&] {
       settle();
       return model->row(0).found.clean.partitions_under_min_isr == 6 && !model->row(2).found.alive;
     };
-    QTRY_VERIFY_WITH_TIMEOUT(killed(), tests::kPatienceMs);
+    QTRY_VERIFY(killed());
   }
 
   void linesToCopyNameTheRealPort() {
