@@ -275,7 +275,7 @@ constexpr const char* kLanguages = "en, zh_TW or zh_CN (default: the desktop's l
 CLI::Option* add_window_options(CLI::App& app, WindowArguments& window) {
   app.add_option("FILE", window.file, "A scenario (.hw), a session (.hwsession), a saved replay (.hwreplay) or a link (highwater:...) to open in the window");
   app.add_flag("--from-desktop", window.from_desktop, "Accepts a file: URL as FILE, and shows file errors in the window");
-  app.add_option("--speed", window.speed, "Simulation speed, in virtual seconds per real second")->check(CLI::Range(0.01, 1000.0));
+  app.add_option("--speed", window.speed, "Initial speed outside lessons, in virtual seconds per real second")->check(CLI::Range(0.01, 1000.0));
   app.add_flag("--paused", window.paused, "Starts with the simulation paused. A scenario still runs");
   app.add_flag("--full-screen", window.options.full_screen, "Starts in full-screen mode");
   app.add_flag("--large-text", window.options.large_text, "Uses larger text, for presentations");

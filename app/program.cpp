@@ -39,7 +39,7 @@ constexpr const char* kTokenCommandHelp = "Shell command that prints a token for
 void add_import_options(CLI::App& import, importer::ToolOptions& options) {
   import.add_option("FILE", options.files, "Files that describe one cluster, such as the output of kafka-topics --describe or "
                                            "kcat -L, reassignment JSON or server.properties. Use - for standard input");
-  import.add_option("--from", options.from, "Reads a running cluster at HOST:PORT[,...] instead of files. Does not modify the cluster");
+  import.add_option("--from", options.from, "Reads a running cluster at HOST:PORT[,...]. Does not modify the cluster");
   import.add_option("--config", options.config, "Kafka client.properties file with the TLS and SASL settings for --from");
   import.add_option("--token-command", options.token_command, kTokenCommandHelp);
   import.add_option("--lose", options.lose, "Simulates the loss of brokers or racks: broker=3, controller=101, rack=a, or a comma-separated "
@@ -138,7 +138,7 @@ void add_serve_options(CLI::App& serve, server::ServeOptions& options) {
 }
 
 void add_secure_options(CLI::App& serve, server::SecureOptions& options) {
-  CLI::Option* tls = serve.add_flag("--tls", options.tls, "Enables TLS on the broker ports. Generates certificates unless files are given");
+  CLI::Option* tls = serve.add_flag("--tls", options.tls, "Enables TLS on the broker ports. Generates a certificate unless --tls-cert is given");
   serve.add_option("--tls-cert", options.certificate, "Server certificate and its chain (PEM)")->needs(tls);
   serve.add_option("--tls-key", options.key, "Private key of the server certificate (PEM)")->needs(tls);
   serve.add_option("--tls-client-ca", options.client_ca, "Requires client certificates signed by a CA in this file (PEM)")->needs(tls);
@@ -166,9 +166,9 @@ void add_steering_options(CLI::App& serve, server::ServeOptions& options) {
   CLI::Option* exec = serve.add_option("--exec", options.exec, "Runs a shell command with KAFKA_BROKERS and HIGHWATER_CONTROL set, then exits "
                                                                "with the command's status")
                           ->check([](const std::string& text) { return std::string(text.empty() ? "expected a command" : ""); });
-  serve.add_option("--ready-file", options.ready_file, "Writes the broker and control addresses to this file when clients can connect. "
+  serve.add_option("--ready-file", options.ready_file, "Writes the cluster's addresses to this file when clients can connect. "
                                                        "A normal exit deletes it");
-  serve.add_flag("--json", options.json, "Prints ports, ids and racks as one line of JSON, then one line of JSON per response");
+  serve.add_flag("--json", options.json, "Prints JSON lines: ports, ids and racks, then each response to standard input");
   serve.add_flag("--end-with-stdin", options.end_with_stdin, "Exits when standard input closes, for example when the parent process exits")->excludes(exec);
   CLI::Option* control = serve.add_option("--control", options.control_port, "Control port for `ctl`, with no authentication. 0 picks any free port. Default: "
                                                                              "none with --tls or --sasl, any free port with --exec or --ready-file, otherwise "
@@ -214,9 +214,10 @@ struct PlayArguments {
 };
 
 void add_play_options(CLI::App& play, PlayArguments& arguments) {
-  play.add_option("FILE", arguments.files, "Scenario files (.hw) or highwater: links")->required();
+  play.add_option("FILE", arguments.files, "Scenarios, as files (.hw) or highwater: links")->required();
   play.add_option("--seed", arguments.options.seed, "Random seed for every cluster. Overrides the seed in the file");
-  play.add_option("--rules", arguments.options.rules, "Release of Highwater whose rules every cluster follows, including those that were corrected since")
+  play.add_option("--rules", arguments.options.rules, "Release of Highwater whose rules every simulated cluster follows, including "
+                                                      "those that were corrected since")
       ->check(CLI::IsMember(scenario::release_names()))
       // `--version` prints three numbers, and a patch release corrects no rule.
       ->transform([](const std::string& name) { return std::ranges::count(name, '.') == 2 ? name.substr(0, name.rfind('.')) : name; });
@@ -342,8 +343,8 @@ class Commands {
     add_ctl_options(add("ctl", "Sends scenario commands to a running `serve` and prints the responses",
                         [this] { return server::ctl(ctl_, std::cin, std::cout, std::cerr); }), ctl_);
 
-    add_verify_options(add("verify", "Runs your application against each fault separately, and reports lost, duplicated and "
-                                     "skipped records",
+    add_verify_options(add("verify", "Runs your application against each applicable fault separately, and reports lost, "
+                                     "duplicated and skipped records",
                            [this] { return verify::run_tool(verify_, std::cout, std::cerr); }), verify_);
 
     add_import_options(add("import", "Imports a real cluster from the output of Kafka tools, and simulates the loss of "

@@ -53,7 +53,7 @@ void add_verify_options(CLI::App& command, verify::ToolOptions& options) {
   command.footer(
       "The application's command follows `--`, as in `verify --feed orders -- ./my-service --verbose`.\n"
       "It reads the brokers' addresses from KAFKA_BROKERS. The results say what it can print to enable more checks.\n"
-      "Exits with status 0 if it passed, 1 if it failed, and 2 if it has no verdict.");
+      "Exits with status 0 if it passed, 1 if it failed, 2 if it has no verdict, and 130 if interrupted.");
 }
 
 int take_verified_command(int argc, char** argv, verify::ToolOptions& options) {
