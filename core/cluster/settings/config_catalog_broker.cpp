@@ -183,7 +183,7 @@ constexpr ConfigDef kBrokerConfigs[] = {
     {.name = "highwater.link.delay.us", .type = T::int32, .standard = "1000", .min = 1, .max = 60'000'000,
      .about = "The one-way latency between simulated nodes on a link with no faults.", .hidden = true, HW_US(link_delay)},
     {.name = "highwater.log.max.bytes", .type = T::int64, .standard = "4294967296", .min = 1048576,
-     .about = "The memory limit for records from real clients. The oldest records are dropped when it is exceeded.", .hidden = true, HW_INT(client_bytes_max)},
+     .about = "The memory limit for records from real clients. Beyond it, the oldest committed records are dropped.", .hidden = true, HW_INT(client_bytes_max)},
     {.name = "highwater.startup.ms", .type = T::int32, .standard = "1000", .min = 0,
      .about = "The time from the start of a broker's process to its first registration attempt.", .hidden = true, HW_MS(startup)},
     only("initial.broker.registration.timeout.ms", T::int32, "60000"),
