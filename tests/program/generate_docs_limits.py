@@ -28,7 +28,7 @@ TABLES: dict[str, list[tuple[str, ...]]] = {
         ("Partitions", "{core/cluster/controller/controller_admin.cpp kPartitionsMax count}"),
         ("Replicas", "{core/cluster/controller/controller_admin.cpp kReplicasMax count}"),
         ("Records in one `produce`", "{core/scenario/words/parse_clients.cpp kMostRecords count}"),
-        ("Duration in a command, such as `advance`", "{core/scenario/words/reader.h kLongestWait hours}"),
+        ("Duration in a command other than `events`", "{core/scenario/words/reader.h kLongestWait hours}"),
         ("`lag`, `delay` or `jitter`", "{core/cluster/top/execute.cpp kFaultMax hours}"),
         ("`delay=` of an `inject` rule", "{core/scenario/words/reader.h kLongestWait hours}"),
         ("Injection rules", "{core/cluster/apis/gate/injection.cpp kInjectionRulesMax count}"),
@@ -62,7 +62,7 @@ TABLES: dict[str, list[tuple[str, ...]]] = {
         (
             "Incomplete requests and unread responses of all clients",
             "{core/server/listeners.h waiting_bytes_max bytes}",
-            "The connection that holds the most is closed.",
+            "The connection that has held the most for longest is closed.",
         ),
         (
             "Stored records",
@@ -104,7 +104,7 @@ TABLES: dict[str, list[tuple[str, ...]]] = {
             "The newest {core/history/find.h kFoundMax count} matches, read at {core/attach/search.cpp kSearchBytesPerSecond bytes}"
             "/s. Batches from before Kafka 0.11, or above {core/protocol/batch.h kUnpackedMax bytes}, are reported as unreadable.",
         ),
-        ("Cluster size for what-if results", "{core/attach/deaths.h kPartitionsMost count} partitions"),
+        ("Cluster size for live what-if results", "{core/attach/deaths.h kPartitionsMost count} partitions"),
         ("Response from a broker", "{core/remote/connection.cpp kLargestAnswer bytes}"),
         ("Key, certificate or other file that `--config` names", "{core/remote/client_config.cpp kMaxSettingFileBytes bytes}"),
         ("Output of `--token-command`", "{core/remote/token_command.cpp kMaxCommandOutputBytes bytes}"),
@@ -152,7 +152,7 @@ TABLES: dict[str, list[tuple[str, ...]]] = {
         ),
         ("Failures and recoveries that `replay --simulate` repeats", "{core/replay/simulation.cpp kActionsMax count}"),
         ("File for `verify --fault`", "{core/verify/fault_script.cpp kFaultLinesMax count} lines"),
-        ("GIF or player of a run", "{ui/export/exporter.cpp kRunFramesMax count} frames"),
+        ("GIF or player of a run", "{ui/export/exporter.cpp kRunFramesMax count} frames after the first"),
         (
             "HTML report",
             "{ui/export/report.h kEventsMax count} events and {ui/export/report.h kReplicasMax count} replicas",
