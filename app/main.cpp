@@ -289,17 +289,17 @@ CLI::Option* add_window_options(CLI::App& app, WindowArguments& window) {
 }
 
 void add_shot_options(CLI::App& shot, ShotArguments& arguments) {
-  shot.add_option("FILE", arguments.file, "Scenario file (.hw), session (.hwsession), saved replay (.hwreplay) or folder of logs. If omitted, the default cluster is used");
+  shot.add_option("FILE", arguments.file, "Scenario (.hw or link), session (.hwsession), saved replay (.hwreplay), .log file or "
+                                          "log folder. Omit it for the default cluster");
   shot.add_option("--out", arguments.options.path, "Output file (.png or .svg)")->required();
-  shot.add_option("--at", arguments.at, "Virtual time of the screenshot, such as 12s. A scenario's waits can overrun it "
-                                        "(default: the scenario's end, or where a session or replay opens)");
+  shot.add_option("--at", arguments.at, "Virtual time, such as 12s. Scenario waits can overrun it, and recordings can end "
+                                        "earlier (default: the scenario's end, or where a session or replay opens)");
   shot.add_option("--size", arguments.size, "WIDTHxHEIGHT")->capture_default_str();
   shot.add_option("--theme", arguments.theme, "light or dark")->check(CLI::IsMember({"light", "dark"}))->capture_default_str();
   shot.add_option("--language", arguments.options.language, kLanguages)->check(CLI::IsMember({"en", "zh_TW", "zh_CN"}));
   shot.add_option("--select", arguments.options.select, "Item to select, such as test_repli-2 or \"broker 2\"");
-  shot.add_option("--view", arguments.options.view, "View to show: map (all brokers), matrix (partitions by broker), records (the "
-                                                    "records of one partition) or tables. The default is map or matrix, depending on "
-                                                    "the cluster size")
+  shot.add_option("--view", arguments.options.view, "map (all brokers), matrix (partitions by broker), records (of one "
+                                                    "partition) or tables. The default depends on the cluster size")
       ->check(CLI::IsMember({"map", "matrix", "records", "tables"}));
   shot.add_option("--partition", arguments.options.partition, "Partition for the records view, such as test_repli-2 (default: the selected "
                                                               "partition, or the first one)");
@@ -308,24 +308,25 @@ void add_shot_options(CLI::App& shot, ShotArguments& arguments) {
 }
 
 void add_export_options(CLI::App& command, ExportArguments& arguments) {
-  command.add_option("FILE", arguments.file, "A scenario or lesson (.hw), a session (.hwsession), or a link")->required();
+  command.add_option("FILE", arguments.file, "Scenario or lesson (.hw or link), or session (.hwsession)")->required();
   command.add_option("-o,--out", arguments.out, "Output file: .png or .svg for one moment, .gif for an animation, or .html for a player")->required();
-  command.add_option("--at", arguments.at, "Virtual time of the picture, or the end of a run's animation, such as 12s. "
-                                           "A scenario's waits can overrun it (default: the end, but a session's picture "
-                                           "is where it opens)");
+  command.add_option("--at", arguments.at, "Virtual time of the picture, or the end of a run's animation, such as 12s. Scenario "
+                                           "waits can overrun it, and recordings can end earlier (default: the end, but a "
+                                           "session's picture is where it opens)");
   command.add_option("--view", arguments.view, "map or matrix (default: depends on the cluster size)")->check(CLI::IsMember({"map", "matrix"}));
-  command.add_option("--partition", arguments.partition, "Shows this partition record by record, such as orders-0");
+  command.add_option("--partition", arguments.partition, "Shows this partition record by record, such as orders-0. A lesson can "
+                                                         "override it");
   command.add_option("--size", arguments.size, "WIDTHxHEIGHT")->capture_default_str();
   command.add_option("--theme", arguments.theme, "light or dark")->check(CLI::IsMember({"light", "dark"}))->capture_default_str();
   command.add_option("--language", arguments.language, kLanguages)->check(CLI::IsMember({"en", "zh_TW", "zh_CN"}));
 }
 
 void add_report_options(CLI::App& report, ReportArguments& arguments) {
-  report.add_option("FILE", arguments.file, "A scenario (.hw), a session (.hwsession), or an incident, which uses only --out "
-                                            "and --title: a saved replay (.hwreplay), a log or a folder of logs")->required();
-  report.add_option("-o,--out", arguments.out, "Output HTML file (default: FILE with the extension .html)");
-  report.add_option("--at", arguments.at, "Virtual time of the report, such as 12s. A scenario's waits can overrun it "
-                                          "(default: the end)");
+  report.add_option("FILE", arguments.file, "Scenario (.hw or link), session (.hwsession), or incident, which uses only --out "
+                                            "and --title: a saved replay (.hwreplay), .log file or log folder")->required();
+  report.add_option("-o,--out", arguments.out, "Output file, required for a link (default: FILE with extension .html)");
+  report.add_option("--at", arguments.at, "Virtual time, such as 12s. Scenario waits can overrun it, and recordings can end "
+                                          "earlier (default: the end)");
   report.add_option("--title", arguments.options.title, "Title of the report");
   report.add_flag("--rerun", arguments.options.rerun, "Reports the replay of a session under today's rules, even if it differs from the saved run");
   report.add_flag("--every-event", arguments.options.every_event, "Includes minor events");
@@ -340,10 +341,11 @@ class QtWindow final : public hw::app::Window {
     theme_ = add_window_options(app, window_);
     shot_command_ = app.add_subcommand("shot", "Saves a screenshot of the window to a file. Needs no display");
     add_shot_options(*shot_command_, shot_);
-    report_command_ = app.add_subcommand("report", "Writes an HTML report of a run, with its timeline, a screenshot, tables and the "
-                                                   "causes of lost records");
+    report_command_ = app.add_subcommand("report", "Writes an HTML report of a run, normally with its timeline, a screenshot, "
+                                                   "tables and the causes of lost records");
     add_report_options(*report_command_, report_);
-    export_command_ = app.add_subcommand("export", "Saves a run or a lesson with its captions, as a picture, a GIF or a page that plays it. Needs no display");
+    export_command_ = app.add_subcommand("export", "Saves a run or a lesson with captions, as a picture, a GIF or an HTML "
+                                                   "player. Needs no display");
     add_export_options(*export_command_, export_);
   }
   int run() override {

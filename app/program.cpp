@@ -49,12 +49,14 @@ void add_import_options(CLI::App& import, importer::ToolOptions& options) {
   import.add_option("--goal", options.goals, "Generates a reassignment that moves few replicas: balance, drain=3,4, "
                                              "racks (spreads each partition over the racks) or rf=3. Repeatable; all goals are planned together");
   import.add_option("--plan-out", options.plan_out, "Writes the reassignment as JSON for kafka-reassign-partitions");
-  import.add_option("--batch", options.batch, "Splits --plan-out into files of this many partitions")->check(CLI::Range(1, 1000000));
+  import.add_option("--batch", options.batch, "Splits --plan-out into files of at most this many partitions")
+      ->check(CLI::Range(1, 1000000));
   import.add_option("--out", options.out, "Writes the cluster as a scenario file (.hw) that the window can open. It starts the plan, if there is one");
   import.add_option("--as", options.as, "Prints only the cluster, after --plan and --goal, in a Kafka tool's format or, "
                                         "if possible, the original one")->check(CLI::IsMember({"original", "describe", "reassignment", "kcat"}));
-  import.add_option("--take", options.take, "Selects the input to use when inputs conflict, by its number in the conflict report")->check(CLI::Range(1, 100000));
-  import.add_flag("--as-meant", options.as_meant, "Strips trailing comments from broker.rack");
+  import.add_option("--take", options.take, "Selects among conflicting inputs, by the reported number. --as can still print all")
+      ->check(CLI::Range(1, 100000));
+  import.add_flag("--as-meant", options.as_meant, "Strips trailing comments from broker.rack in properties files");
   import.add_flag("--json", options.json, "Prints the result as JSON, unless --as is given");
 }
 
@@ -93,11 +95,11 @@ struct CompareArguments {
 
 void add_compare_options(CLI::App& compare, CompareArguments& arguments, const Window* window) {
   compare.add_option("FILE", arguments.file, "Scenario file (.hw) that contains the failure")->required();
-  compare.add_option("--vary", arguments.vary, "A setting and the values to compare, such as acks=0,1,all. replication=N sets "
-                                               "topics' replication factor, but cannot extend an assignment. Repeatable")
+  compare.add_option("--vary", arguments.vary, "A setting and its values, such as acks=0,1,all. replication=N applies to `topic "
+                                               "create`, but cannot extend an assignment. Repeatable")
       ->required()->take_all();
-  compare.add_option("--seeds", arguments.seeds, "Runs per combination, each with a different seed. The table shows the mean and "
-                                                 "the maximum")
+  compare.add_option("--seeds", arguments.seeds, "Runs per combination, each with a different seed. The table shows mean and "
+                                                 "worst values")
       ->check(CLI::Range(1, 10000))->capture_default_str();
   compare.add_flag("--json", arguments.json, "Prints the table as JSON");
   if (window != nullptr) compare.add_option("--html", arguments.html, "Writes the table and a chart to an HTML file");
@@ -249,10 +251,10 @@ struct CheckArguments {
 };
 
 void add_check_options(CLI::App& check, CheckArguments& arguments) {
-  check.add_option("--runs", arguments.options.runs, "Number of runs")->required()->check(CLI::Range(1, 100000000));
+  check.add_option("--runs", arguments.options.runs, "Maximum number of runs")->required()->check(CLI::Range(1, 100000000));
   check.add_option("--seed", arguments.options.seed, "Seed of the first run");
   check.add_option("--preset", arguments.options.preset, "Kafka version to simulate")->check(CLI::IsMember(preset_names()));
-  check.add_option("--seconds", arguments.options.seconds, "Duration of each run, in virtual seconds")->check(CLI::Range(1, 86400));
+  check.add_option("--seconds", arguments.options.seconds, "Virtual seconds of faults per run")->check(CLI::Range(1, 86400));
   check.add_flag("--compacted", arguments.options.compacted, "Compacts the random topics");
   check.add_flag("--flaws", arguments.options.flaws, "Also reports the known flaws of old presets as violations");
   check.add_option("--controllers", arguments.options.controllers, "Number of KRaft controllers, which also get faults")->check(CLI::Range(1, 9));
