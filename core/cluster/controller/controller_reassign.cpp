@@ -196,6 +196,7 @@ Result<std::size_t> drain(World& world, BrokerId broker) {
     if (order.empty()) continue;
     if (next != order.end()) std::rotate(order.begin(), next, next + 1);
     order.push_back(broker);
+    if (Status fine = check_manual_assignment(world, order, std::nullopt); !fine) return fine.error();
     plan.emplace_back(world.meta.slot_of(p.tp),
                       cmd::Reassign{{world.meta.topic(p.tp.topic).name, p.tp.partition.v}, std::move(order), {}, {}});
   }
