@@ -36,7 +36,7 @@ struct BrokerTable {
 bool is_table_comment(std::string_view line) { return trimmed(line).starts_with('#') || trimmed(line).starts_with("//"); }
 
 bool is_table_filler(const std::string& line) {
-  return is_table_comment(line) || line.find_first_not_of("-=+|:,;\" \t") == std::string::npos;
+  return is_table_comment(line) || is_log_line(line) || line.find_first_not_of("-=+|:,;\" \t") == std::string::npos;
 }
 
 std::vector<std::string> table_cells(std::string line, char separator) {
@@ -160,9 +160,10 @@ BrokerTable read_table_rows(const Text& text, std::size_t first, const BrokerCol
 
 /// Whether the line that ended a table is a row that could not be read. A tool ends its table with an empty line or the prompt.
 bool is_damaged_row(const Text& text, const BrokerTable& table, bool from_tool) {
-  if (table.stop == text.lines.size() || text.taken[table.stop] || is_log_line(text.lines[table.stop])) return false;
+  if (table.stop == text.lines.size() || text.taken[table.stop]) return false;
   const std::string& line = text.lines[table.stop];
-  const bool follows_gap = trimmed(text.lines[table.end]).empty() || is_table_comment(text.lines[table.end]);
+  const std::string& after = text.lines[table.end];
+  const bool follows_gap = trimmed(after).empty() || is_table_comment(after) || is_log_line(after);
   if (from_tool) return !follows_gap && !RE2::PartialMatch(line, R"([$#%>]( |$)|^\s*```)");
   return RE2::PartialMatch(line, follows_gap ? R"(^[\s|"]*\d)" : R"(^[\s|"]*(?:\d|[\w.-]+\s*$)|^\S*[,;|])");
 }

@@ -60,14 +60,13 @@ void read_quorum_replication(Text& text, Found& found) {
     std::vector<QuorumRow> rows;
     std::size_t next = i + rejoin(text, i, {never, is_header, Wrapping::Choose::shortest}).lines;
     for (; next > i && next < text.lines.size(); ++next) {
-      if (trimmed(text.lines[next]).empty()) continue;
+      if (trimmed(text.lines[next]).empty() || is_log_line(text.lines[next])) continue;
       const Rejoined whole = rejoin(text, next, {never, is_row, Wrapping::Choose::shortest});
       if (whole.lines == 0) break;
       rows.push_back(*read_quorum_row(whole.text, !directory_id.empty()));
       next += whole.lines - 1;
     }
-    if (next < text.lines.size() && !text.taken[next] && !is_log_line(text.lines[next]) &&
-        RE2::PartialMatch(text.lines[next], R"(^\s*\d)")) {
+    if (next < text.lines.size() && !text.taken[next] && RE2::PartialMatch(text.lines[next], R"(^\s*\d)")) {
       add_damage(found, text.at(next), "import.quorum.unreadable"_msg);
     }
     text.take(i, std::max<std::size_t>(next - i, 1));

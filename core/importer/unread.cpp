@@ -30,6 +30,7 @@ bool describes_cluster(const std::string& line) {
   static const RE2 kMarks(
       R"re(\b(?:Partition|PartitionCount|ReplicationFactor|Leader|Replicas|Isr|ISR|isrs|replicas):\s*(?:-?\d|none|$))re"
       R"re(|^\W*Topic:\s*[\w.-]*\s*(?:$|Topic|Part)|Elr:|Configs:|^partition \d+,|"(?:replicas|isrs|partitions?)"\s*:|CurrentVoters)re"
+      R"re(|^\d.*\d(?: ms ago)?\s+(?:Follower|Observer)$)re"
       R"re(|(?i:^\W*(?:topic\W+)?partition\W+(?:leader|replicas)\W))re"
       R"re(|\(id:\s*\d+\s+rack:|sensitive=|synonyms=|kind:\s*Kafka|KAFKA_(?:CFG_)?(?:NODE_ID|BROKER_ID|BROKER_RACK|PROCESS_ROLES|MIN_INSYNC|UNCLEAN))re"
       R"re(|(?:min\.insync\.replicas|unclean\.leader\.election\.enable|broker\.rack|process\.roles|quorum\.voters)"?\s*[=:])re");

@@ -64,6 +64,15 @@ std::string coloured(const std::string& text, Random& random) {
   return out;
 }
 
+/// As a client's warnings land between the lines of a tool's output.
+std::string with_log_lines(const std::string& text, Random& random) {
+  std::string out;
+  for (const std::string& line : lines_of(text))
+    out +=
+        (random.chance(0.3) ? "[2026-01-02 03:04:05,678] WARN Connection to node 1 could not be established.\n" : "") + line + '\n';
+  return out;
+}
+
 std::string encoded(const std::string& text, Random& random) {
   const std::string line_end = std::array{"\n", "\r\n", "\r"}[below(random, 3)];
   const std::size_t encoding = below(random, 3);
@@ -116,11 +125,12 @@ TEST(ImportProperty, DamageGivesTheCleanVerdictOrStatusTwo) {
       const std::map<std::string, std::string> damaged = {{"wrapping", wrapped(printed.text, width, at_blanks, random.chance(0.5))},
                                                           {"colour", coloured(printed.text, random)},
                                                           {"encoding", encoded(printed.text, random)},
-                                                          {"truncation", truncated(printed, random)}};
+                                                          {"truncation", truncated(printed, random)},
+                                                          {"log lines", with_log_lines(printed.text, random)}};
       for (const auto& [damage, text] : damaged) {
         if (text == printed.text) continue;
         const json verdict = verdict_of(model, printed, text, &report);
-        const bool may_refuse = damage == "truncation" || (damage == "wrapping" && !printed.is_rejoined);
+        const bool may_refuse = damage == "truncation" || damage == "log lines" || (damage == "wrapping" && !printed.is_rejoined);
         ++outcomes[damage + (verdict["status"] == 2 ? " refused" : " read")];
         ASSERT_TRUE(verdict == clean || (may_refuse && verdict["status"] == 2))
             << "seed " << seed << ", " << printed.format << ", " << damage << '\n'
@@ -130,7 +140,7 @@ TEST(ImportProperty, DamageGivesTheCleanVerdictOrStatusTwo) {
       }
     }
   }
-  for (const char* outcome : {"clean status 0", "clean status 1", "wrapping read", "truncation refused"})
+  for (const char* outcome : {"clean status 0", "clean status 1", "wrapping read", "log lines read", "truncation refused"})
     EXPECT_GT(outcomes[outcome], 0) << outcome;
   for (const auto& [outcome, count] : outcomes) RecordProperty(outcome, count);
 }
