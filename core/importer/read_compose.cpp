@@ -196,6 +196,16 @@ bool is_kafka_service(const YAML::Node& service, const std::string& image, const
          RE2::PartialMatch(image, R"((?:^|/)(?:cp-)?kafka(?:-native)?(?::|$))");
 }
 
+/// Such a service needs no image or variable of its own. Of a base in another file, only the name is known.
+bool extends_broker(const YAML::Node& service, const YAML::Node& services) {
+  const YAML::Node extends = child_of(service, {"extends"});
+  const std::string name = text_of(extends.IsMap() ? child_of(extends, {"service"}) : extends);
+  if (!child_of(extends, {"file"}).IsNull())
+    return RE2::FullMatch(name, R"((?i)(?:base.|common.)?(?:kafka|broker).?(?:base|common|\d*))");
+  const YAML::Node base = child_of(services, {name.c_str()});
+  return is_kafka_service(base, text_of(child_of(base, {"image"})), environment_of(base));
+}
+
 /// Compose fills in ${NAME} from the shell or an .env file, which the input does not include.
 void resolve_variables(const std::string& service, cmd::Settings& settings, const Line& line, Found& found) {
   for (auto& [key, value] : settings) {
@@ -228,7 +238,7 @@ bool read_compose(const YAML::Node& document, const Line& line, Found& found) {
     const std::size_t remarks = found.remarks.size();
     variables.merge(service.variables_from_files());
     std::erase_if(variables, [](const auto& variable) { return !variable.first.starts_with("KAFKA_"); });
-    if (!is_kafka_service(entry.second, image, variables)) {
+    if (!is_kafka_service(entry.second, image, variables) && !extends_broker(entry.second, services)) {
       // The files of other services do not matter.
       found.remarks.resize(remarks);
       continue;

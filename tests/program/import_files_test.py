@@ -118,6 +118,13 @@ class Compose(unittest.TestCase):
             self.assertIn(f"takes settings from {name}, so they are unknown", done.stdout)
             self.assertNotRegex(done.stdout, "Checked|COUNT|app.env")
 
+    def test_a_broker_that_only_extends_another_is_not_ignored(self):
+        for base in ("node-0", "{file: base.yml, service: kafka}"):
+            text = compose("apache/kafka", "") + f"  fourth:\n    extends: {base}\n"
+            done = self.run_import({"compose.yml": text}, "--lose", "any=2")
+            self.assertEqual(done.returncode, 2)
+            self.assertIn("service fourth takes settings from another", done.stdout)
+
 
 if __name__ == "__main__":
     unittest.main()
