@@ -159,7 +159,10 @@ void MapPicture::paintReplica(QPainter& p, const QRectF& rect, const Mark& m, Br
   fonts_.draw(p, m.leads ? FontRole::small_bold : FontRole::small, rect.topLeft() + QPointF(4, 0), QString::fromStdString(part.name));
   const QRectF cell = rect.adjusted(0, line, 0, -2);
   constexpr canvas::Level kLevel = canvas::Level::middle;
-  canvas::paintCell(p, fonts_, *r, canvas::layoutCell(part, *r, cell, kLevel, canvas::offsetScale(part, cell, kLevel, fonts_), fonts_), kLevel);
+  canvas::ViewState view;
+  view.details = true;
+  const canvas::CellNote note = canvas::cellNoteOf(*snapshot_, view, part, *r);
+  canvas::paintCell(p, fonts_, *r, canvas::layoutCell(part, *r, cell, kLevel, canvas::offsetScale(part, cell, kLevel, fonts_), fonts_, 0, note), kLevel);
 }
 
 /// More replicas than can be seen: as much of the height as there are of each kind, and never less than a line of what is wrong.

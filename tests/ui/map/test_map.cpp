@@ -59,6 +59,14 @@ class TestMap : public QObject, private HandWindow {
     QCOMPARE(map::census(*s).tiles.size(), std::size_t{3});
   }
 
+  void aLaggingFollowerIsNotCalledInSync() {
+    after({"cluster brokers=2", "topic create t assignment=0:1", "producer start p topic=t rate=20/s", "advance 2s", "lag broker 1 5s", "advance 4s"}, {});
+    window_->views().choose(Views::View::map);
+    QStringList texts;
+    for (const PaintedText& painted : paintedTexts(window_->map())) texts << painted.text;
+    QVERIFY2(texts.join('|').contains("Lagging") && !texts.contains("In sync"), qPrintable(texts.join('|')));
+  }
+
   void racksAreDealtInTurn() {
     const auto s = after({"cluster brokers=5 racks=a,b"}, {});
     QStringList racks;
