@@ -12,20 +12,25 @@ PYTHON = ("kafka-python==3.0.13", "aiokafka==0.15.0", "confluent-kafka==2.16.2")
 PYTHON_CODECS = ("python-snappy", "lz4", "zstandard", "cramjam")
 NODE = ("kafkajs@2.2.4", "kafkajs-snappy", "lz4js", "@bokuweb/zstd-wasm")
 SETUP = pathlib.Path(__file__).resolve().parents[2] / ".ci" / "setup.sh"
-# The Debian packages of each registry's client, in the format of setup.sh. Debian 12's Go is too old for the Go clients.
-PACKAGES = {"mvn": "default-jdk-headless Java 17 or newer\nmaven Maven", "npm": "npm Node.js and npm"}
+# The Debian packages of each program, in the format of setup.sh. Debian 12's Go is too old for the Go clients.
+JDK, NPM = "default-jdk-headless Java 17 or newer", "npm Node.js and npm"
+PACKAGES = {"java": JDK, "javac": JDK, "mvn": f"{JDK}\nmaven Maven", "node": NPM, "npm": NPM}
 
 
 class Unreachable(Exception):
     """The text says what cannot be had, in one line."""
 
 
+def need(program):
+    if not shutil.which(program) and program in PACKAGES:
+        subprocess.run(["/bin/sh", "-c", '. "$0"; need_packages "$1"', SETUP, PACKAGES[program]], check=False)
+    if not shutil.which(program):
+        raise Unreachable(f"{program} is not installed")
+
+
 def quick(words, registry, seconds=40):
     """One short request to the registry: whether it is within reach."""
-    if not shutil.which(words[0]) and words[0] in PACKAGES:
-        subprocess.run(["sh", "-c", '. "$0"; need_packages "$1"', SETUP, PACKAGES[words[0]]], check=False)
-    if not shutil.which(words[0]):
-        raise Unreachable(f"{words[0]} is not installed")
+    need(words[0])
     try:
         result = subprocess.run(words, capture_output=True, text=True, timeout=seconds, stdin=subprocess.DEVNULL, check=False, cwd="/")
     except subprocess.TimeoutExpired:
@@ -70,8 +75,7 @@ def kafka(folder, version="4.1.2"):
                         "org.apache.kafka.tools.TopicCommand", "--bootstrap-server", "127.0.0.1:1", "--command-config", "/dev/null", "--version"],
                        cwd=folder, capture_output=True, stdin=subprocess.DEVNULL, timeout=120, check=False)
 
-    if not shutil.which("java"):
-        raise Unreachable("java is not installed")
+    need("java")
     once(folder, make)
     return folder / "libs"
 
@@ -84,8 +88,7 @@ def streams(folder, programs=()):
         shutil.copy(POM.with_name("pom-streams.xml"), folder / "pom.xml")
         fetch(["mvn", "-q", "-B", "dependency:copy-dependencies", "-DoutputDirectory=libs"], folder)
 
-    if not shutil.which("javac"):
-        raise Unreachable("javac is not installed")
+    need("javac")
     once(folder, make)
     if programs:
         command(["javac", "-nowarn", "-Xlint:none", "-cp", f"{folder}/libs/*", "-d", folder / "classes", *programs], folder)
@@ -114,8 +117,7 @@ def node(folder):
         (folder / "package.json").write_text(json.dumps({"name": "clients", "private": True}))
         fetch(["npm", "install", "--silent", "--ignore-scripts", "--no-audit", "--no-fund", *NODE], folder)
 
-    if not shutil.which("node"):
-        raise Unreachable("node is not installed")
+    need("node")
     once(folder, make)
     return folder / "node_modules"
 

@@ -1,0 +1,27 @@
+"""A client suite installs its language on a machine that lacks it."""
+
+import pathlib
+import sys
+import tempfile
+import unittest
+from unittest import mock
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "clients"))
+import install
+
+
+class MissingTools(unittest.TestCase):
+    def test_a_suite_asks_for_its_package_before_it_is_skipped(self):
+        for prepare, package in ((install.kafka, "default-jdk"), (install.streams, "default-jdk"), (install.node, "npm")):
+            with (
+                self.subTest(prepare.__name__),
+                tempfile.TemporaryDirectory() as folder,
+                mock.patch("shutil.which", return_value=None),
+                mock.patch("subprocess.run") as run,
+            ):
+                self.assertRaises(install.Unreachable, prepare, pathlib.Path(folder))
+                self.assertIn(package, run.call_args.args[0][-1])
+
+
+if __name__ == "__main__":
+    unittest.main()
