@@ -38,6 +38,8 @@ constexpr std::size_t kJsonPrefixMax = 200;
 // A part has 16,384 bytes, less those of a character that the split would cut.
 constexpr std::size_t kDockerPartBytesMin = 16380;
 constexpr std::size_t kJoinedLineBytesMax = std::size_t{16} << 20;
+constexpr TextId kLongLine = "replay.input.long_line"_msg;
+constexpr TextId kBadLine = "replay.input.bad_line"_msg;
 // A spreadsheet can have a title above its header.
 constexpr std::int64_t kCsvHeaderLineMax = 5;
 
@@ -87,7 +89,7 @@ bool LogExport::join_parts(std::string& text, bool is_part) {
   if (!is_part && parts_.empty()) return true;
   parts_ += text;
   if (is_part && parts_.size() < kJoinedLineBytesMax) return false;
-  if (is_part) report_damage_(in_.line_number());
+  if (is_part) report_damage_(in_.line_number(), kLongLine);
   text = std::exchange(parts_, {});
   return true;
 }
@@ -102,6 +104,16 @@ bool LogExport::join_runtime_parts(std::string_view& line) {
   if (!join_parts(joined_, is_part)) return false;
   line = joined_;
   return true;
+}
+
+bool LogExport::join_pieces(std::string_view& line) {
+  std::string whole(line);
+  for (std::optional<std::string_view> piece; in_.line_is_unterminated() && (piece = in_.next_log_line());)
+    if (whole.size() <= kJoinedLineBytesMax) whole += *piece;
+  joined_ = std::move(whole);
+  line = joined_;
+  if (line.size() > kJoinedLineBytesMax) report_damage_(in_.line_number(), kLongLine);
+  return line.size() <= kJoinedLineBytesMax;
 }
 
 void LogExport::add_event(const Fields& fields, std::string_view outer_stream, std::int64_t number, int depth) {
@@ -161,7 +173,7 @@ bool LogExport::take_indented_json(std::string_view line) {
   if (!open_object_.empty() && !member.is_discarded()) flatten(member, open_object_, 0, open_event_, none);
   if (!had_message) message_line_ = in_.line_number();
   if (member.is_discarded() && !line.ends_with('{') && !line.ends_with('[') && has_substring(line, "\":"))
-    report_damage_(in_.line_number());
+    report_damage_(in_.line_number(), kBadLine);
   return true;
 }
 
@@ -175,7 +187,7 @@ bool LogExport::take_csv(std::string_view line) {
   }
   const std::optional<std::vector<std::string>> values = csv_fields(row, separator_);
   if (!values || values->size() != columns_.size()) {
-    if (!trim(row).empty()) report_damage_(number);
+    if (!trim(row).empty()) report_damage_(number, kBadLine);
     return true;
   }
   Fields fields;
@@ -192,11 +204,13 @@ std::optional<ExportedLine> LogExport::next() {
     // Docker Compose and kubectl put their prefix before a JSON line too.
     const std::size_t brace = line->starts_with("[{\"") ? 0 : line->substr(0, kJsonPrefixMax).find("{\"");
     if (brace == std::string_view::npos || read_log_line(line->substr(0, brace))) return ExportedLine{*line, {}, in_.line_number()};
+    // Some tools write a whole export as one line.
+    if (brace == 0 && in_.line_is_unterminated() && !join_pieces(*line)) continue;
     if (take_json(line->substr(brace), container_of(line->substr(0, brace)), 0)) continue;
     if (brace > 0 || trim(*line).ends_with('}')) return ExportedLine{*line, {}, in_.line_number()};
-    report_damage_(in_.line_number());
+    report_damage_(in_.line_number(), kBadLine);
   }
-  if (pending_.empty() && !std::exchange(parts_, {}).empty()) report_damage_(in_.line_number());
+  if (pending_.empty() && !std::exchange(parts_, {}).empty()) report_damage_(in_.line_number(), kBadLine);
   if (pending_.empty() && has_message(open_event_)) add_event(std::exchange(open_event_, {}), {}, message_line_, 1);
   if (pending_.empty()) return std::nullopt;
   current_ = std::move(pending_.front());

@@ -27,8 +27,9 @@ struct ExportedLine {
 /// Reads JSON with one event per line, indented JSON, and CSV with a header. Any other line passes unchanged.
 class LogExport {
  public:
-  /// `report_damage` gets the number of each line that begins an event but is incomplete.
-  LogExport(InputStream& in, std::function<void(std::int64_t)> report_damage) : in_(in), report_damage_(std::move(report_damage)) {}
+  /// Gets the number of a line that begins an event but is unreadable, and a message that takes the file and that number.
+  using ReportDamage = std::function<void(std::int64_t, TextId)>;
+  LogExport(InputStream& in, ReportDamage report_damage) : in_(in), report_damage_(std::move(report_damage)) {}
 
   std::optional<ExportedLine> next();
 
@@ -47,6 +48,8 @@ class LogExport {
   /// Each returns whether the line is whole now, and keeps it otherwise.
   bool join_parts(std::string& text, bool is_part);
   bool join_runtime_parts(std::string_view& line);
+  /// Reads the rest of a line that the stream returns in pieces. Returns false if it is too long.
+  bool join_pieces(std::string_view& line);
   /// Each returns whether the line was of its format.
   bool take_part_of_document(std::string_view& line);
   bool take_json(std::string_view line, std::string_view prefix, int depth);
@@ -55,7 +58,7 @@ class LogExport {
   void add_event(const Fields& fields, std::string_view outer_stream, std::int64_t number, int depth);
 
   InputStream& in_;
-  std::function<void(std::int64_t)> report_damage_;
+  ReportDamage report_damage_;
   std::deque<Pending> pending_;
   Pending current_;
   std::string scratch_;

@@ -44,7 +44,7 @@ class BrokerLogReader {
       : in_(in), file_(file), collected_(collected), tracker_(file, collected) {}
 
   bool read() {
-    LogExport lines(in_, [this](std::int64_t number) { report_bad_line(number); });
+    LogExport lines(in_, [this](std::int64_t number, TextId problem) { report_bad_line(number, problem); });
     // In Kafka's default layout, each line ends with the logger's name in parentheses.
     bool lines_end_with_logger = false;
     bool is_cut = false;
@@ -88,9 +88,9 @@ class BrokerLogReader {
     std::vector<HeldLine> held;
   };
 
-  void report_bad_line(std::int64_t number) {
+  void report_bad_line(std::int64_t number, TextId problem = "replay.input.bad_line"_msg) {
     if (std::exchange(bad_line_, number) != number)
-      collected_.add_damage(file_, Text::of("replay.input.bad_line"_msg, collected_.file_name(file_), number));
+      collected_.add_damage(file_, Text::of(problem, collected_.file_name(file_), number));
   }
 
   void count_unread(std::int64_t number) {

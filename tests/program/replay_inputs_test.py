@@ -12,7 +12,7 @@ import unittest
 import zipfile
 
 from replay_coverage_test import LogCase, created, line, recorded_events, said, start
-from replay_test import KRAFT, METADATA, SECRET, history, new_batch, texts
+from replay_test import KRAFT, METADATA, SECRET, history, new_batch, run, texts
 
 LOG = (start(0) + created(10)).encode()
 
@@ -139,6 +139,16 @@ class Exports(LogCase):
                 for node, time, text in self.lines()
             )
         )
+
+    def test_an_export_on_one_line_is_read_up_to_its_limit(self):
+        def export(padding):
+            events = [{"logStream": node, "timestamp": time, "message": text} for node, time, text in self.lines()]
+            return json.dumps({"searchedLogStreams": "x" * padding, "events": events})
+
+        self.assert_like_recording(export(3 << 20))
+        code, _, errors = run("replay", "--text", self.write("export.json", export(17 << 20)))
+        self.assertEqual(code, 2)
+        self.assertIn("export.json:1: the line is longer than 16 MiB", errors)
 
     def test_a_title_above_the_header_of_a_table(self):
         table = io.StringIO()
