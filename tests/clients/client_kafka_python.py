@@ -40,6 +40,8 @@ class Consumer:
                                           auto_offset_reset="earliest", session_timeout_ms=10000, heartbeat_interval_ms=500,
                                           request_timeout_ms=15000, max_poll_records=1 if one_by_one else 500,
                                           isolation_level="read_committed" if committed else "read_uncommitted")
+        # kafka-python 3.0 loses its assignment if a join completes between two polls. Without metadata, it joins again just then.
+        self.client.partitions_for_topic(topic)
 
     def poll(self, seconds):
         got = self.client.poll(timeout_ms=int(seconds * 1000))
