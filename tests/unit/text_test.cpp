@@ -60,5 +60,11 @@ TEST(MessageText, TheFormerOutputOfAScenarioMatchesOnlyTheSameFacts) {
   EXPECT_FALSE(matches("broker 1 is running already"));
 }
 
+TEST(MessageText, AnOutputThatDiffersFromTheSimulationDoesNotPassThroughIt) {
+  const Result<scenario::Scenario> file =
+      scenario::parse_scenario("a.hw", "cluster brokers=3\ntopic create t\nproduce t-0\n----\nacknowledged 1, failed 0");
+  EXPECT_FALSE(scenario::FormerOutput(file.value()).matches(2, "acknowledged 0, failed 1"));
+}
+
 }  // namespace
 }  // namespace hw

@@ -12,11 +12,12 @@
 namespace hw::scenario {
 namespace {
 
-/// Releases 0.2.0 and 0.3.0 explained two kinds of loss inaccurately. A file that recorded this still tests the loss itself.
+/// Releases 0.2.0 and 0.3.0 explained some events inaccurately. A file that recorded this still tests the events themselves.
 std::string with_former_explanations(std::string out) {
   constexpr auto kCorrected = std::to_array<std::pair<std::string_view, std::string_view>>({
       {"did not have the records when they were lost", "had not replicated the records"},
       {"a requested unclean election allows", "unclean.leader.election.enable allows"},
+      {"a partition that it led is offline", "leadership moved to other brokers"},
   });
   for (const auto& [today, former] : kCorrected) {
     for (std::size_t at = out.find(today); at != std::string::npos; at = out.find(today, at)) out.replace(at, today.size(), former);
@@ -64,10 +65,15 @@ bool FormerOutput::matches(std::size_t index, const std::string& output) {
            output_matches(expected, without_later_additions(shorter));
   };
   if (output_matches(expected, output) || matches_former(output) || matches_former(with_former_explanations(output))) return true;
-  const FormerWording former;
+  std::string current_output;
   std::string former_output;
-  for (; next_ <= index; ++next_) former_output = session_.execute(scenario_.steps[next_].commands).output;
-  return matches_former(former_output);
+  for (; next_ <= index; ++next_) {
+    current_output = current_.execute(scenario_.steps[next_].commands).output;
+    const FormerWording former;
+    former_output = former_.execute(scenario_.steps[next_].commands).output;
+  }
+  // The output may be that of Apache Kafka or of real clients, and the simulation's wording says nothing about another result.
+  return output_matches(current_output, output) && matches_former(former_output);
 }
 
 std::string without_later_additions(const std::string& output) {

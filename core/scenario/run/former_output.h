@@ -9,8 +9,8 @@
 
 namespace hw::scenario {
 
-/// Runs the scenario a second time, in the former wording of its messages. It runs only as far as it is asked, so a file in the
-/// current wording costs nothing.
+/// Runs the scenario again, in the current and the former wording of its messages. It runs only as far as it is asked, so a file
+/// in the current wording costs nothing.
 class FormerOutput {
  public:
   explicit FormerOutput(const Scenario& scenario) : scenario_(scenario) {}
@@ -20,7 +20,8 @@ class FormerOutput {
 
  private:
   const Scenario& scenario_;
-  Session session_;
+  Session current_;
+  Session former_;
   std::size_t next_ = 0;
 };
 
