@@ -126,7 +126,13 @@ void is_up(World& world, Broker& b, TextId because) {
   fetcher::kick_all(world, b);
 }
 
-TextId stop_reason(bool led_nothing) { return led_nothing ? "broker.stopped.led_nothing"_msg : "broker.stopped.leadership_moved"_msg; }
+TextId stop_reason(const World& world, const Broker& b, bool led_nothing) {
+  if (led_nothing) return "broker.stopped.led_nothing"_msg;
+  const bool left_offline = std::ranges::any_of(world.meta.partitions(), [&b](const Partition& p) {
+    return !p.deleted && p.last_leader == b.id && p.now().leader == kNoBroker;
+  });
+  return left_offline ? "broker.stopped.left_offline"_msg : "broker.stopped.leadership_moved"_msg;
+}
 
 void on_heartbeat_answer(World& world, Broker& b, const msg::HeartbeatAnswer& a) {
   b.heartbeat_corr = 0;
@@ -140,7 +146,7 @@ void on_heartbeat_answer(World& world, Broker& b, const msg::HeartbeatAnswer& a)
   b.fenced = a.fenced;
   apply_metadata(world, b, a.metadata);
   if (b.state == ProcessState::shutting_down && a.should_shutdown) {
-    finish_stop(world, b, ProcessState::stopped, true, EventReason::stopped, stop_reason(a.led_nothing));
+    finish_stop(world, b, ProcessState::stopped, true, EventReason::stopped, stop_reason(world, b, a.led_nothing));
     return;
   }
   if (!a.fenced && b.state == ProcessState::starting) is_up(world, b, "broker.up.unfenced"_msg);
@@ -148,7 +154,7 @@ void on_heartbeat_answer(World& world, Broker& b, const msg::HeartbeatAnswer& a)
 
 void on_controlled_shutdown_answer(World& world, Broker& b, const msg::ControlledShutdownAnswer& a) {
   if (b.state == ProcessState::shutting_down && a.error == ErrorCode::NONE && a.remaining == 0)
-    finish_stop(world, b, ProcessState::stopped, true, EventReason::stopped, stop_reason(a.led_nothing));
+    finish_stop(world, b, ProcessState::stopped, true, EventReason::stopped, stop_reason(world, b, a.led_nothing));
 }
 
 /// The controller, a broker itself, tells what it has decided.
