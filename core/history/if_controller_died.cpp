@@ -8,6 +8,7 @@
 
 namespace hw::history {
 Result<IfControllerDied> if_controller_died(const Cluster& cluster, std::int32_t controller) {
+  if (cluster.world().zookeeper.exists) return Error{ErrorCode::INVALID_REQUEST, "console.whatif.controller.zookeeper"_msg};
   Cluster base = unwatched(cluster);
   IfControllerDied out;
   out.controller = controller;

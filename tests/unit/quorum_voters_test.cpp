@@ -195,6 +195,12 @@ TEST(BeforeThePreVote, AControllerBeginsAnEpochWithEachTry) {
   }
 }
 
+TEST(IfAControllerDied, WithZookeeperTheQuestionIsRejected) {
+  scenario::Session session;
+  run(session, "cluster brokers=3 preset=2.8");
+  EXPECT_THAT(session.execute(cmd::WhatIf{.controller = 0}).output, HasSubstr("Use what-if broker N"));
+}
+
 TEST(IfAControllerDied, TheLastMajorityIsNamed) {
   scenario::Session session = begun("controllers=3");
   EXPECT_THAT(run(session, "what-if controller 102"), HasSubstr("the active controller would not change"));
