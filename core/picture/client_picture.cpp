@@ -90,12 +90,6 @@ void fill_lost(const World& world, std::vector<ProducerView>& producers) {
   for (ProducerView& p : producers) std::reverse(p.lost.begin(), p.lost.end());
 }
 
-/// How far consumers can read now; -1 while nobody leads the partition.
-Offset high_watermark(const World& world, TopicPartition tp) {
-  const PartitionLog* log = log_of_leader(world, tp);
-  return log == nullptr ? kNoOffset : log->high_watermark();
-}
-
 /// Where read_committed stops for an open transaction; -1: none is open.
 Offset held_at(const World& world, TopicPartition tp) {
   const PartitionLog* log = log_of_leader(world, tp);
@@ -138,13 +132,14 @@ std::int64_t held_records(const World& world, const std::string& group, const st
 }
 
 /// Of a share group: what the leaders have, without what is done. What nobody read yet is not counted.
-std::int64_t share_lag(const World& world, const std::string& group) {
-  std::int64_t out = 0;
+/// It is unknown while no leader has loaded the group's state.
+std::optional<std::int64_t> share_lag(const World& world, const std::string& group) {
+  std::optional<std::int64_t> out;
   for (const Broker& b : world.brokers) {
     if (!b.process_alive()) continue;
     for (const auto& [key, p] : b.shares.partitions)
       if (key.first == group && p.step == share::Partition::Step::active)
-        out += std::max<std::int64_t>(0, high_watermark(world, key.second) - p.start - share::completed(p));
+        out = out.value_or(0) + std::max<std::int64_t>(0, high_watermark(world, key.second) - p.start - share::completed(p));
   }
   return out;
 }
@@ -176,10 +171,15 @@ GroupView group_picture(const World& world, const coordinator::Group& g, BrokerI
   v.share = g.type == coordinator::GroupType::share;
   if (v.share) {
     v.held = held_records(world, g.id, {});
-    v.lag = share_lag(world, g.id);
+    const std::optional<std::int64_t> lag = share_lag(world, g.id);
+    v.lag = lag.value_or(0);
+    v.lag_known = lag.has_value();
   }
-  for (const auto& [tp, offset] : g.offsets)
-    v.lag += v.committed_lags.emplace_back(tp, std::max<std::int64_t>(0, high_watermark(world, tp) - offset.offset)).second;
+  for (const auto& [tp, offset] : g.offsets) {
+    const Offset end = high_watermark(world, tp);
+    if (end == kNoOffset) v.lag_known = false;
+    else v.lag += v.committed_lags.emplace_back(tp, std::max<std::int64_t>(0, end - offset.offset)).second;
+  }
   show_group_lag(world, &g, v);
   return v;
 }

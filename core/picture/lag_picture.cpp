@@ -186,10 +186,10 @@ Offset show_owner(const Consumer* owner, GroupPartitionView& row) {
 }
 
 /// A group has no lag of 0 in a partition where it has no offset.
-void show_unknown_lag(const std::vector<PartitionFlow>& flows, GroupView& view) {
+void show_unknown_lag(const World& world, const std::vector<PartitionFlow>& flows, GroupView& view) {
   for (std::size_t i = 0; i < flows.size(); ++i) {
     const PartitionLog* log = flows[i].log;
-    const bool has_records = log != nullptr && log->high_watermark() > log->start();
+    const bool has_records = log != nullptr && high_watermark(world, view.partitions[i].partition) > log->start();
     if (has_records && view.partitions[i].group_offset.v < 0) view.offsets_missing = true;
     if (log == nullptr || (has_records && view.traffic && flows[i].next.v < 0)) view.lag_known = false;
   }
@@ -200,12 +200,23 @@ void show_group_totals(const World& world, const GroupProgress* progress, GroupV
   if (const GroupTraffic* traffic = real_groups::find(world, view.id)) view.traffic = real_groups::totals(*traffic);
 }
 
+const Replica* replica_of_leader(const World& world, TopicPartition tp) {
+  const Slot slot = world.meta.live_slot_of(tp);
+  return slot.v < 0 ? nullptr : world.replica(world.meta.partition(slot).now().leader, slot);
+}
+
 }  // namespace
 
 const PartitionLog* log_of_leader(const World& world, TopicPartition tp) {
-  const Slot slot = world.meta.live_slot_of(tp);
-  const Replica* replica = slot.v < 0 ? nullptr : world.replica(world.meta.partition(slot).now().leader, slot);
+  const Replica* replica = replica_of_leader(world, tp);
   return replica == nullptr ? nullptr : &replica->log;
+}
+
+Offset high_watermark(const World& world, TopicPartition tp) {
+  const Replica* replica = replica_of_leader(world, tp);
+  if (replica == nullptr) return kNoOffset;
+  const Offset own = replica->log.high_watermark();
+  return replica->role == Replica::Role::none ? std::max(own, replica->hw_at_exit) : own;
 }
 
 void show_poll_loop(const World& world, const Consumer& c, ConsumerView& view) {
@@ -223,7 +234,7 @@ void show_poll_loop(const World& world, const Consumer& c, ConsumerView& view) {
     shown.position = consumer::next_to_process(c, c.assigned[i]);
     const PartitionLog* log = log_of_leader(world, shown.partition);
     // A busy or disconnected consumer receives no fetch responses, so the high watermark that it knows is out of date.
-    shown.high_watermark = log == nullptr ? kNoOffset : log->high_watermark();
+    shown.high_watermark = high_watermark(world, shown.partition);
     view.lag_known = view.lag_known && log != nullptr;
     // Records that retention has deleted are not lag, as in show_group_lag().
     const bool known = log != nullptr && shown.position.v >= 0;
@@ -257,14 +268,14 @@ void show_group_lag(const World& world, const coordinator::Group* group, GroupVi
     row.group_offset = committed_offset(group, tp);
     if (flow.log == nullptr || flow.next.v < 0) continue;
     flow.next = std::max(flow.next, flow.log->start());
-    row.lag = std::max<std::int64_t>(0, flow.log->high_watermark() - flow.next);
+    row.lag = std::max<std::int64_t>(0, high_watermark(world, tp) - flow.next);
     const bool works = flow.owner != nullptr && flow.owner->settings.work.us > 0;
     if (works || row.lag > 0) flow.produced_per_s = produce_rate(*flow.log, world.now());
     if (!works || row.blocked_at) continue;
     loads[row.owner].lag += row.lag;
     loads[row.owner].produced_per_s += flow.produced_per_s;
   }
-  show_unknown_lag(flows, view);
+  show_unknown_lag(world, flows, view);
   if (group != nullptr) show_absent_owners(world, *group, view.partitions);
   for (std::size_t i = 0; i < flows.size(); ++i) {
     GroupPartitionView& row = view.partitions[i];

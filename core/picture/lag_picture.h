@@ -9,6 +9,8 @@ namespace hw::api {
 
 /// The log that consumers read now, or null while nobody leads the partition.
 const PartitionLog* log_of_leader(const World& world, TopicPartition tp);
+/// -1 while nobody leads the partition. A dead leader's log has only its last checkpoint, so this is the value at its exit.
+Offset high_watermark(const World& world, TopicPartition tp);
 
 /// Fills `poll_loop` and the lag of a simulated member of a consumer group. Records that it has fetched but not processed count as
 /// lag.

@@ -148,7 +148,11 @@ void add_logs(Page& page, const api::Snapshot& s) {
       for (const api::ReplicaView& r : p->replicas)
         if (r.leader) page.line(r.leo.v, fmt::format("topic=\"{}\",partition=\"{}\"", quoted(t->name), p->id.partition.v));
   page.begin("kafka_consumergroup_lag", "gauge", "Records that a group has not read yet.");
-  for (const api::GroupView& g : s.groups) page.line(g.lag, fmt::format("consumergroup=\"{}\"", quoted(g.id)));
+  for (const api::GroupView& g : s.groups) {
+    // A test that waits for a lag of 0 must not pass because the lag is unknown.
+    const bool hides_lag = !g.lag_known && !g.offsets_missing && g.lag == 0;
+    if (!hides_lag) page.line(g.lag, fmt::format("consumergroup=\"{}\"", quoted(g.id)));
+  }
   // These series have a name of their own, because sum(kafka_consumergroup_lag) would otherwise count each record twice.
   page.begin("kafka_consumergroup_group_lag", "gauge", "The high watermark minus the group's committed offset.");
   for (const api::GroupView& g : s.groups)

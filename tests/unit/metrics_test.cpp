@@ -39,6 +39,29 @@ TEST(Metrics, HaveKafkasNamesAndTheClustersNumbers) {
   EXPECT_GT(counts.of(EventKind::isr_shrunk), 0);
 }
 
+/// The metrics of a group that has read nothing since 4 records were written, after the given commands.
+std::string metrics_of_lag(const std::string& consumer, const std::vector<std::string>& commands) {
+  scenario::Session session = tests::session({"cluster brokers=3 offsets.topic.num.partitions=1", "topic create t assignment=2", "produce t-0"});
+  tests::run(session, "consumer start c group=g topic=t " + consumer);
+  for (const char* line : {"advance 20s", "consumer stop c", "advance 1s", "produce t-0 count=4"}) tests::run(session, line);
+  for (const std::string& line : commands) tests::run(session, line);
+  tests::CoreByHand core(std::move(session), {.paused = true});
+  return metrics_text(*core.latest(), Counts());
+}
+
+TEST(Metrics, LagDoesNotFallToZeroWhenTheLeaderIsKilled) {
+  const std::string text = metrics_of_lag("", {"kill broker 2", "advance 1s"});
+  EXPECT_THAT(text, HasSubstr("kafka_consumergroup_lag{consumergroup=\"g\"} 4\n"));
+  EXPECT_THAT(text, HasSubstr("kafka_consumergroup_group_lag{group=\"g\",topic=\"t\",partition=\"0\"} 4\n"));
+}
+
+TEST(Metrics, AnUnknownLagHasNoSeries) {
+  const std::string offline = metrics_of_lag("", {"kill broker 2", "advance 20s"});
+  EXPECT_THAT(offline, testing::Not(HasSubstr("_lag{")));
+  const std::string not_loaded = metrics_of_lag("share=true", {"kill broker 2", "start broker 2", "advance 30s"});
+  EXPECT_THAT(not_loaded, testing::Not(HasSubstr("_lag{")));
+}
+
 std::string ask(std::int32_t port, const std::string& request) {
   namespace asio = boost::asio;
   asio::io_context context;

@@ -1,3 +1,4 @@
+#include "core/api/log_landmarks.h"
 #include "ui/models/cluster_models.h"
 #include "ui/shared/other_failures.h"
 #include "ui/shared/text.h"
@@ -129,7 +130,7 @@ QVariant PartitionModel::cell(int at, int column, int role) const {
       return role == ToneRole ? tone(text::troubleTone(p)) : QVariant();
     case min_isr: return plainNumber(role, p.min_isr);
     case leo: return plainNumber(role, lead ? lead->leo.v : -1);
-    case hw: return plainNumber(role, lead ? lead->hw.v : -1);
+    case hw: return plainNumber(role, lead ? api::landmarks_of(p).high_watermark : -1);
     case would_lose:
       // Without a new leader, the loss depends on which replica returns first.
       if (p.heir_known && p.heir == kNoBroker && p.would_lose == 0 && role == Qt::DisplayRole) return tr("goes offline");

@@ -365,6 +365,16 @@ class TestDocks : public QObject {
     QCOMPARE(offlineAfter("kill broker 2"), QStringLiteral("0 known"));
   }
 
+  void inspectorKeepsTheHighWatermarkOfAKilledLeader() {
+    tests::CoreByHand core(tests::session({"cluster brokers=3", "topic create t assignment=1:0:2", "produce t-0 count=20", "kill broker 1"}),
+                           {.paused = true});
+    HostBridge bridge(core);
+    const api::Snapshot& s = *bridge.current();
+    std::unique_ptr<InspectorPage> page(makePage(Selection::ofPartition(s.topics[0]->partitions[0]->id), bridge, nullptr));
+    page->refresh(s);
+    QCOMPARE(page->findChild<KeyValueForm*>()->value(QStringLiteral("high watermark")), QStringLiteral("20"));
+  }
+
   void inspectorSendsCommands() {
     tests::CoreByHand core(test::trouble(), {.paused = true});
     HostBridge bridge(core);

@@ -1,6 +1,7 @@
 #include "ui/canvas/layout/incident_tips.h"
 
 #include "core/api/client_views.h"
+#include "core/api/log_landmarks.h"
 #include "ui/canvas/layout/layout.h"
 #include "ui/shared/client_words.h"
 #include "ui/shared/incident_words.h"
@@ -15,9 +16,9 @@ Html offsetsTip(const api::Snapshot& snapshot, const api::GroupPartitionView& re
   const api::ReplicaView* leader = partition ? findReplica(*partition, partition->leader) : nullptr;
   if (!leader || read.next.v < 0) return {};
   const QString group_offset = read.group_offset.v < 0 ? CanvasText::tr("none yet") : offsetText(read.group_offset.v);
-  return lineBreak() +
-         element("i", CanvasText::tr("group offset %1, position %2, high watermark %3, log end %4")
-                          .arg(group_offset, offsetText(read.next.v), offsetText(leader->hw.v), offsetText(leader->leo.v)));
+  return lineBreak() + element("i", CanvasText::tr("group offset %1, position %2, high watermark %3, log end %4")
+                                        .arg(group_offset, offsetText(read.next.v),
+                                             offsetText(api::landmarks_of(*partition).high_watermark), offsetText(leader->leo.v)));
 }
 
 Html partitionLagsTip(const api::Snapshot& snapshot, const api::GroupView& group, ConsumerIndex owner) {

@@ -7,6 +7,7 @@
 #include <map>
 #include <utility>
 
+#include "core/api/log_landmarks.h"
 #include "core/api/settings.h"
 #include "ui/docks/inspector/page.h"
 #include "ui/models/event_model.h"
@@ -180,7 +181,8 @@ class PartitionPage : public InspectorPage {
     form_->set(tr("min ISR"), text::knownNumber(p->min_isr), p->under_min_isr ? Tone::trouble : Tone::text);
     if (const auto* lead = findReplica(*p, p->leader)) {
       form_->set(tr("log end offset"), text::knownNumber(lead->leo.v));
-      form_->set(tr("high watermark"), text::knownNumber(lead->hw.v), lead->hw < lead->leo ? Tone::high_watermark : Tone::text);
+      const std::int64_t high_watermark = api::landmarks_of(*p).high_watermark;
+      form_->set(tr("high watermark"), text::knownNumber(high_watermark), high_watermark < lead->leo.v ? Tone::high_watermark : Tone::text);
       form_->setOrHide(tr("compacted records"), p->compacted == 0 ? QString() : text::number(p->compacted));
       form_->setOrHide(tr("last stable offset"), p->last_stable.v < 0 ? QString() : tr("%1: a transaction is open").arg(p->last_stable.v), Tone::notice);
     }
