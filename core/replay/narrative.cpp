@@ -269,11 +269,8 @@ class Narrator {
     const std::vector<PartitionState>& states = topic.partitions[static_cast<std::size_t>(step.partition)];
     const auto led =
         std::find_if(states.rend() - step.index, states.rend(), [](const PartitionState& state) { return state.leader >= 0; });
-    // With eligible leader replicas, Kafka falls back to the last leader by itself.
-    if (led == states.rend() || led->leader == leader) {
-      const bool is_last_known = incident_.lists.has(timeline_.state_before(step).last_known_elr, leader);
-      return is_last_known ? "replay.story.unclean.last_known"_msg : "replay.story.unclean.unknown"_msg;
-    }
+    if (timeline_.elects_last_known_leader(step)) return "replay.story.unclean.last_known"_msg;
+    if (led == states.rend() || led->leader == leader) return "replay.story.unclean.unknown"_msg;
     // The last leader may be among the states that are missing.
     const bool is_whole =
         std::none_of(states.rend() - step.index - 1, led, [](const PartitionState& state) { return state.after_gap; });

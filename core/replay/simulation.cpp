@@ -139,7 +139,8 @@ class ScenarioWriter {
 
   void add_action(std::size_t index) {
     const Step& step = timeline_.steps()[index];
-    if (step.kind == Step::Kind::leader && timeline_.state_of(step).unclean) add_unclean_election(step);
+    if (step.kind == Step::Kind::leader && timeline_.state_of(step).unclean && !timeline_.elects_last_known_leader(step))
+      add_unclean_election(step);
     if (step.kind != Step::Kind::broker || !timeline_.broker_change(step).sets_status()) return;
     const BrokerChange& change = timeline_.broker_change(step);
     const Silence* silence = timeline_.silence_of(step);
@@ -163,8 +164,7 @@ class ScenarioWriter {
     const auto topic =
         std::find_if(layout_.topics.begin(), layout_.topics.end(), [&name](const auto& t) { return t.name == name; });
     if (topic == layout_.topics.end() || topic->settings.contains(kUncleanSetting)) return;
-    assumptions_.insert(
-        fmt::format("An unclean election that was requested by hand is repeated by setting {} for a second.", kUncleanSetting));
+    assumptions_.insert(fmt::format("An unclean election is repeated by setting {} for a second.", kUncleanSetting));
     if (incident_.is_kraft()) layout_.settings["unclean.leader.election.interval.ms"] = "500";
     actions_.push_back({step.ms, cmd::SetTopic{name, kUncleanSetting, "true"}});
     actions_.push_back({step.ms + 1000, cmd::SetTopic{name, kUncleanSetting, std::nullopt}});

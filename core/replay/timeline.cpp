@@ -193,6 +193,14 @@ const PartitionState& Timeline::state_before(const Step& step) const {
   return topic(step.topic).partitions[static_cast<std::size_t>(step.partition)][static_cast<std::size_t>(step.index) - 1];
 }
 
+bool Timeline::elects_last_known_leader(const Step& step) const {
+  const std::int32_t leader = state_of(step).leader;
+  const std::vector<PartitionState>& states = topic(step.topic).partitions[static_cast<std::size_t>(step.partition)];
+  const auto led =
+      std::find_if(states.rend() - step.index, states.rend(), [](const PartitionState& state) { return state.leader >= 0; });
+  return (led == states.rend() || led->leader == leader) && incident_.lists.has(state_before(step).last_known_elr, leader);
+}
+
 Source Timeline::source_of(const Step& step) const {
   switch (step.kind) {
     case Step::Kind::broker:

@@ -69,6 +69,8 @@ class Timeline {
   /// These apply to the steps of a partition. Nothing is known of the state before the first.
   const PartitionState& state_of(const Step& step) const;
   const PartitionState& state_before(const Step& step) const;
+  /// With eligible leader replicas, Kafka falls back to the last leader by itself.
+  bool elects_last_known_leader(const Step& step) const;
   const BrokerChange& broker_change(const Step& step) const {
     return incident_.broker_changes[static_cast<std::size_t>(step.index)];
   }

@@ -110,6 +110,15 @@ class RecordedOutages(ReplayCase):
                     code, out, errors = run("play", scenario)
                     self.assertEqual((code, "quorum leader" in out), (0, "crash-during-restart" in folder.name), errors)
 
+    def test_a_simulation_leaves_the_election_of_the_last_known_leader_to_the_controller(self):
+        scenario = self.folder / "a.hw"
+        logs = next(folder for folder in OUTAGES if folder.name == "crash-during-restart") / "logs"
+        self.assertIn("the controller chose the last known leader", said(self.replay(logs), "story"))
+        self.assertEqual(run("replay", logs, "--simulate", scenario)[0], 0)
+        self.assertNotIn("unclean", scenario.read_text())
+        scenario.write_text(scenario.read_text() + "events kind=leader_unclean\n")
+        self.assertRegex(run("play", scenario)[1], r"leader_unclean +clicks-1")
+
     def test_a_log_whose_cluster_id_is_only_in_vote_requests_is_not_merged_into_another_cluster(self):
         ours, theirs = OUTAGES[0] / "logs", OUTAGES[1] / "logs" / "node-2" / "server.log.gz"
         replay = self.replay(ours, theirs, status=2)
