@@ -88,7 +88,7 @@ void SessionKeeper::saveIfMoved() {
   const api::Snapshot& s = *bridge_.current();
   // Only what a person did is worth keeping; a cluster that runs by itself is made again by its seed.
   if (passes_ || bridge_.inSandbox() || !s.time.recorded || s.time.real_clients || (s.time.undo.empty() && s.time.branches.size() < 2)) return;
-  if (s.steps == saved_steps_ && s.cluster == saved_cluster_ && s.time.branch.v == saved_branch_) return;
+  if (s.time.moment == saved_) return;
   saveNow();
 }
 
@@ -98,10 +98,7 @@ void SessionKeeper::saveNow() {
   const auto s = bridge_.current();
   last_save_ = bridge_.saveSession(path_, this, [this, s](const api::CommandResult& r) {
     saving_ = false;
-    if (!r.ok) return;
-    saved_steps_ = s->steps;
-    saved_cluster_ = s->cluster;
-    saved_branch_ = s->time.branch.v;
+    if (r.ok) saved_ = s->time.moment;
   });
 }
 

@@ -29,6 +29,7 @@ class SessionKeeper : public QObject {
   QStringList leftBehind() const;
   void forget(const QString& path);
   void saveNow();
+  void saveIfMoved();
   /// Leaves the file where it is, as a crash would.
   void abandon();
 
@@ -49,7 +50,6 @@ class SessionKeeper : public QObject {
   void setPassing(bool passing) { passing_ = passing; }
 
  private:
-  void saveIfMoved();
   void follow(const api::Snapshot& snapshot);
   QString runPath(const QDateTime& left, std::size_t brokers, Duration length) const;
   void adoptLeft();
@@ -59,9 +59,7 @@ class SessionKeeper : public QObject {
   QString folder_, path_, left_path_;
   std::unique_ptr<QLockFile> lock_;
   QTimer timer_;
-  qint64 saved_steps_ = -1;
-  quint64 saved_cluster_ = 0;
-  int saved_branch_ = -1;
+  api::Moment saved_;
   api::CommandId last_save_ = 0;
   bool saving_ = false, abandoned_ = false, passing_ = false;
   bool passes_ = false;  // the run that goes on

@@ -267,6 +267,22 @@ class TestTime : public QObject, private TimeWindow {
     QVERIFY(shown().time.recorded);
   }
 
+  void anActionWhilePausedIsSaved() {
+    QTemporaryDir folder;
+    open();
+    run("kill broker 1");
+    SessionKeeper keeper(window_->bridge(), folder.path());
+    const auto saves = [&] {
+      keeper.saveIfMoved();
+      settle();
+      return QFile::remove(keeper.path());
+    };
+    QVERIFY(saves());
+    QVERIFY(!saves());
+    run("kill broker 2");
+    QVERIFY(saves());
+  }
+
   void whatWasNotSavedIsOfferedAgain() {
     QTemporaryDir folder;
     QString path;
