@@ -1,7 +1,10 @@
 #include "core/verify/fault_run.h"
 
+#include <algorithm>
+
 #include <fmt/format.h>
 
+#include "core/cluster/apis/shared/wire.h"
 #include "core/scenario/words/command_text.h"
 
 namespace hw::verify {
@@ -12,6 +15,15 @@ constexpr Duration kWeakWriteWait = secs(3);
 bool is_commit_request(const wire::Request& request) {
   return request.api == protocol::ApiKey::offset_commit || request.api == protocol::ApiKey::txn_offset_commit ||
          request.api == protocol::ApiKey::end_txn;
+}
+
+/// A fault may inject into the API of each group protocol, and an older preset serves only the first.
+bool is_unserved_alternative(const World& world, const Command& command) {
+  const auto* inject = get_if<cmd::Inject>(&command);
+  if (inject == nullptr || world.injections.rules.empty()) return false;
+  const auto apis = protocol::all_apis();
+  const auto api = std::ranges::find(apis, std::string_view(inject->api), &protocol::ApiInfo::name);
+  return api != apis.end() && !wire::served_versions(*api, world.preset);
 }
 
 /// Whether a held request is what the step waits for.
@@ -139,6 +151,7 @@ bool FaultRun::run_command(const FaultStep& step, engine::Engine& engine, bool a
   }
   begin(cluster.world());
   for (const Command& command : commands.value()) {
+    if (is_unserved_alternative(cluster.world(), command)) continue;
     if (const scenario::Answer answer = engine.perform(command); !answer.ok) return finish(answer);
   }
   return true;
