@@ -128,7 +128,8 @@ class Tool {
         out_ << *same;
         return 0;
       }
-    if (const std::vector<Difference> differ = differences(found_); !differ.empty() && options_.take == 0) {
+    const bool has_chosen = options_.take > 0 && options_.take <= found_.accounts.size();
+    if (const std::vector<Difference> differ = differences(found_); !differ.empty() && !has_chosen) {
       (is_quiet() ? errors_ : out_) << '\n' << told(differ, found_);
       remarks_.push_back({Remark::Kind::error, {}, told(differ, found_)});
       return kFaulty;

@@ -409,6 +409,16 @@ TEST(ImportForm, AfterAPlanOnlyTheRowsThatItMovesAreOthers) {
   EXPECT_TRUE(printed(entities, "reassignment", {"drain=4"}).starts_with("{\"version\":1"));
 }
 
+TEST(ImportForm, AnInputThatDoesNotExistCannotBeTaken) {
+  ToolOptions options;
+  options.files = {file("06-describe-before-after.txt")};
+  options.take = 9;
+  std::istringstream in;
+  std::ostringstream out, errors;
+  EXPECT_EQ(run_tool(options, in, out, errors), 2);
+  EXPECT_NE(out.str().find("--take 2 "), std::string::npos) << out.str();
+}
+
 TEST(ImportForm, AnOlderLookAndAPlanInTheTextStayAsTheyAre) {
   ToolOptions options;
   options.files = {file("06-describe-before-after.txt")};
