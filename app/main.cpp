@@ -275,7 +275,7 @@ constexpr const char* kLanguages = "en, zh_TW or zh_CN (default: the desktop's l
 CLI::Option* add_window_options(CLI::App& app, WindowArguments& window) {
   app.add_option("FILE", window.file, "A scenario (.hw), a session (.hwsession), a saved replay (.hwreplay) or a link (highwater:...) to open in the window");
   app.add_flag("--from-desktop", window.from_desktop, "Accepts a file: URL as FILE, and shows file errors in the window");
-  app.add_option("--speed", window.speed, "Initial speed outside lessons, in virtual seconds per real second")->check(CLI::Range(0.01, 1000.0));
+  app.add_option("--speed", window.speed, "Initial speed outside lessons and replays, in virtual seconds per real second")->check(CLI::Range(0.01, 1000.0));
   app.add_flag("--paused", window.paused, "Starts with the simulation paused. A scenario still runs");
   app.add_flag("--full-screen", window.options.full_screen, "Starts in full-screen mode");
   app.add_flag("--large-text", window.options.large_text, "Uses larger text, for presentations");
@@ -283,7 +283,7 @@ CLI::Option* add_window_options(CLI::App& app, WindowArguments& window) {
                                         "picks any free ports")
       ->check(CLI::Range(0, 65535))->capture_default_str();
   app.add_flag("--no-ports", window.no_ports, "Opens no client ports at startup");
-  app.add_flag("--fresh", window.fresh, "Ignores the saved layout, theme and language, and does not save them");
+  app.add_flag("--fresh", window.fresh, "Ignores saved settings and lesson progress, saves neither, and disables autosave");
   app.add_option("--language", window.options.language, "en, zh_TW or zh_CN (default: the saved preference, or the desktop's language)")->check(CLI::IsMember({"en", "zh_TW", "zh_CN"}));
   return app.add_option("--theme", window.theme, "desktop, light or dark")->check(CLI::IsMember({"desktop", "light", "dark"}));
 }

@@ -57,7 +57,7 @@ void add_import_options(CLI::App& import, importer::ToolOptions& options) {
   import.add_option("--take", options.take, "Selects among conflicting inputs, by the reported number. --as can still print all")
       ->check(CLI::Range(1, 100000));
   import.add_flag("--as-meant", options.as_meant, "Strips trailing comments from broker.rack in properties files");
-  import.add_flag("--json", options.json, "Prints the result as JSON, unless --as is given");
+  import.add_flag("--json", options.json, "Prints the result as JSON, without the plan, unless --as is given");
 }
 
 void add_attach_options(CLI::App& attach, attach::ToolOptions& options) {
@@ -69,7 +69,7 @@ void add_attach_options(CLI::App& attach, attach::ToolOptions& options) {
   attach.add_option("--name", options.name, "Display name of the cluster, which `unlock` asks for (default: its addresses)");
   attach.add_flag("--read-only", options.read_only, "Disallows all changes to the cluster");
   attach.add_flag("!--forget", options.keep, "Does not save the observed history");
-  attach.add_option("--pace", options.pace_ms, "Poll interval in milliseconds")->check(CLI::Range(50, 3600000))->capture_default_str();
+  attach.add_option("--pace", options.pace_ms, "Metadata poll interval in milliseconds")->check(CLI::Range(50, 3600000))->capture_default_str();
 }
 
 void add_lab_options(CLI::App& lab, lab::ToolOptions& options) {
@@ -171,7 +171,7 @@ void add_steering_options(CLI::App& serve, server::ServeOptions& options) {
   serve.add_option("--ready-file", options.ready_file, "Writes the cluster's addresses to this file when clients can connect. "
                                                        "A normal exit deletes it");
   serve.add_flag("--json", options.json, "Prints JSON lines: ports, ids and racks, then each response to standard input");
-  serve.add_flag("--end-with-stdin", options.end_with_stdin, "Exits when standard input closes, for example when the parent process exits")->excludes(exec);
+  serve.add_flag("--end-with-stdin", options.end_with_stdin, "Exits as soon as standard input closes, without waiting for pending responses")->excludes(exec);
   CLI::Option* control = serve.add_option("--control", options.control_port, "Control port for `ctl`, with no authentication. 0 picks any free port. Default: "
                                                                              "none with --tls or --sasl, any free port with --exec or --ready-file, otherwise "
                                                                              "9089, if free, when the first broker uses 9092")->check(CLI::Range(0, 65535));

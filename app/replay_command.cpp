@@ -22,7 +22,7 @@ void add_replay_options(CLI::App& command, replay::ToolOptions& options) {
       command.add_option("--simulate", options.simulate, "Writes a scenario (.hw) that repeats the broker failures, for `compare`");
   command
       .add_option("--at", options.at,
-                  "Moment at which that scenario starts, such as 14:03:07 (UTC) or 12s (default: just before the chosen "
+                  "Moment at which that scenario starts, such as 14:03:07 (as displayed) or 12s (default: just before the chosen "
                   "or worst incident's first failure)")
       ->needs(simulate);
   command

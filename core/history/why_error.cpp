@@ -196,8 +196,6 @@ constexpr Explanation kHeldUp{
     "why.producer.waiting_for_isr"_msg,
     {Advice{"why.producer.fix.restore_stalled_follower"_msg, nullptr, "", FixScope::isr_followers}}};
 
-/// Of a consumer: {0} the coordinator, {1} the group, {2} its state, {3} its generation, {4} the consumer, {5} the partition of
-/// __consumer_offsets, {6} session.timeout.ms, {7} max.poll.interval.ms, {8} heartbeat.interval.ms, {9} auto.offset.reset.
 /// What a consumer does without help, unless it has been stopped. A real one may only have lost its connection.
 constexpr Advice automatic(TextId recovery) {
   return {recovery, [](const World&, const ToldError& told) { return told.consumer->running || told.consumer->real; }};
@@ -209,6 +207,8 @@ bool precedes_offsets_topic(const World& world, const ToldError& told) {
   const Event* created = topic == nullptr ? nullptr : world.event(topic->event);
   return created != nullptr && told.at < created->time + told.consumer->settings.retry_backoff;
 }
+/// Of a consumer: {0} the coordinator, {1} the group, {2} its state, {3} its generation, {4} the consumer, {5} the partition of
+/// __consumer_offsets, {6} session.timeout.ms, {7} max.poll.interval.ms, {8} heartbeat.interval.ms, {9} auto.offset.reset.
 constexpr Explanation kConsumer[] = {
     {ErrorCode::COORDINATOR_NOT_AVAILABLE, "why.consumer.offsets_topic_new"_msg, {kFindsAgain}, precedes_offsets_topic},
     {ErrorCode::NOT_COORDINATOR,

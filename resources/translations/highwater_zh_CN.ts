@@ -4989,8 +4989,8 @@ Type its name to continue: %1</source>
         <translation>点击可显示机架的操作和链路。</translation>
     </message>
     <message>
-        <source>Click to show the packet&apos;s fields. Right-click to delay or drop it.</source>
-        <translation>点击可显示数据包的字段。右键单击可延迟或丢弃数据包。</translation>
+        <source>Double-click to show the packet&apos;s fields. Right-click to delay or drop it.</source>
+        <translation>双击可显示数据包的字段。右键单击可延迟或丢弃数据包。</translation>
     </message>
     <message>
         <source>Click to show these records.</source>

@@ -4989,8 +4989,8 @@ Type its name to continue: %1</source>
         <translation>按一下可顯示機架的操作和鏈路。</translation>
     </message>
     <message>
-        <source>Click to show the packet&apos;s fields. Right-click to delay or drop it.</source>
-        <translation>點一下可顯示封包的欄位。按右鍵可延遲或丟棄封包。</translation>
+        <source>Double-click to show the packet&apos;s fields. Right-click to delay or drop it.</source>
+        <translation>按兩下可顯示封包的欄位。按右鍵可延遲或丟棄封包。</translation>
     </message>
     <message>
         <source>Click to show these records.</source>

@@ -220,7 +220,7 @@ constexpr ConfigDef kConsumerConfigs[] = {
     {.name = "auto.commit.interval.ms", .type = T::int32, .standard = "5000", .min = 0, .about = "How often poll() can auto-commit.",
      .write_consumer = into<&C::commit_interval>},
     {.name = "auto.offset.reset", .type = T::text, .standard = "latest",
-     .about = "Where to start when there is no committed offset: earliest, latest, or none (fail with an error).", .write_consumer = read_offset_reset},
+     .about = "Where to start without a valid committed offset: earliest, latest, or none (fail with an error).", .write_consumer = read_offset_reset},
     {.name = "client.rack", .type = T::text, .standard = "", .about = "The consumer's rack. The consumer prefers an in-sync replica there if the "
                                                                       "broker allows it.",
      .write_consumer = read_rack},

@@ -55,7 +55,7 @@ void Syntax::read(Reader& reader, Commands& out) const {
   for (const Form& form : forms) {
     if (reader.peek() != nullptr && !form.second.empty() && reader.peek()->is_in_any_case(form.second)) return form.read(reader, out);
     if (form.second.empty()) other = &form;
-    expected.push_back(form.expected);
+    if (std::ranges::find(expected, form.expected) == expected.end()) expected.push_back(form.expected);
   }
   // Forms of one command alone: it says best what is missing.
   if (other == nullptr && std::all_of(forms.begin(), forms.end(), [&](const Form& f) { return f.read == forms.front().read; })) other = &forms.front();

@@ -52,7 +52,7 @@ Html CanvasImpl::tipAt(QPointF at) {
       if (p.error != 0) out += lineBreak() + CanvasText::tr("error %1").arg(p.error);
       if (p.held) out += lineBreak() + CanvasText::tr("Blocked by a cut link.");
       if (p.kind == api::PacketKind::disconnect) return out + lineBreak() + afterDisconnect(p, *snapshot);
-      return out + lineBreak() + CanvasText::tr("Click to show the packet's fields. Right-click to delay or drop it.");
+      return out + lineBreak() + CanvasText::tr("Double-click to show the packet's fields. Right-click to delay or drop it.");
     }
   }
   for (const LegendEntry& e : scene.legend)
