@@ -237,7 +237,8 @@ class Command(VerifyTest):
 
     def test_a_rebalance_is_judged_on_a_preset_without_kip_848(self):
         script = CONSUME_KEYS.replace(" -u ", " -u -X auto.offset.reset=earliest ")
-        self.assertEqual(self.runs("--preset 2.8 --only rebalance --feed orders", script, status=0)["rebalance"]["result"], "passed")
+        runs = self.runs("--preset 2.8 --only rebalance --feed orders", script, status=0)
+        self.assertEqual(runs["rebalance"]["result"], "passed")
 
     def test_no_output_replaces_an_input_or_another_output(self):
         self.verify("--only baseline", f"echo a | {PRODUCE}; echo line", status=0)
