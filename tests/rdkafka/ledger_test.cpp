@@ -92,7 +92,8 @@ TEST_F(LedgerOfClient, DoesNotCountAsAcknowledgedWhatWasRefused) {
 
 TEST_F(LedgerOfClient, CountsWhatWasAcknowledgedAndThenLost) {
   Serve serve(quick({"t:1:3:min.insync.replicas=1"}));
-  Producer producer(serve.bootstrap(), named({{"acks", "1"}}));
+  // With sparse connections, librdkafka tries one random broker per second, and can miss the only live one for a long time.
+  Producer producer(serve.bootstrap(), named({{"acks", "1"}, {"enable.sparse.connections", "false"}}));
   const PartitionView view = look(producer, "t", 0);
   for (int i = 0; i < 10; ++i) producer.send("t", 0, "kept");
   ASSERT_TRUE(producer.flush());
