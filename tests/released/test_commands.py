@@ -10,7 +10,7 @@ from xml.etree import ElementTree
 
 from released import TIMEOUT_S, ReleasedTest, for_each_release, json_of, lines_of, releases_with, shape
 
-NEEDS_WINDOW = re.compile(r"shot|report|compare --html|- --(?!help|version)")
+NEEDS_WINDOW = re.compile(r"shot|report|export|compare --html|- --(?!help|version)")
 
 
 def options_in(manual):

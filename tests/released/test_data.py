@@ -1,9 +1,11 @@
 """Files that released versions have stored open whole, and give the results that they gave then."""
 
+import base64
 import json
 import re
 import shutil
 import unittest
+import zlib
 
 from released import HERE, ReleasedTest, for_each_release, json_of, lines_of
 
@@ -36,6 +38,19 @@ def results_in(replay):
         yield from (f"{name} {json.dumps([entry[key] for key in keys])}" for entry in replay[name])
     for name, keys in REPLAY_RESULTS_OF_VERSION_2.items():
         yield from (f"{name} {json.dumps({key: entry[key] for key in keys})}" for entry in replay[name])
+
+
+def lesson_in(player):
+    """One line for the title, and for each pause, question and choice of an exported HTML player."""
+    yield from (f"title: {title}" for title in re.findall(r"<title>([^<]*)", player))
+    (film,) = re.findall(r'id="player-film"[^>]*>([^<]*)', player)
+    for frame in json.loads(zlib.decompress(base64.b64decode(film)))["frames"]:
+        if frame["rests"]:
+            yield " ".join([frame["clock"], *frame["explanation"].split()])
+        if question := frame.get("question"):
+            yield f"question: {question['text']}"
+            for place, choice in enumerate(question["choices"]):
+                yield f"{'right' if place == question['right'] else 'wrong'}: {choice}"
 
 
 class Data(ReleasedTest):
@@ -88,6 +103,15 @@ class Data(ReleasedTest):
             with self.subTest(file.name):
                 replay = json.loads(self.output("highwater", "replay", file.name, "--json"))
                 self.assert_still_offered(lines_of(self.folder / f"{file.name}.expected"), results_in(replay))
+
+    @for_each_release("data/lessons/*.hw")
+    def test_own_lessons_keep_their_content(self, release):
+        """test_scenarios.py checks the output of their commands."""
+        for file in sorted(release.glob("data/lessons/*.hw")):
+            with self.subTest(file.name):
+                self.output("highwater", "export", file, "--out", "lesson.html")
+                player = (self.folder / "lesson.html").read_text(encoding="utf-8")
+                self.assert_still_offered(lines_of(file.with_suffix(".hw.expected")), lesson_in(player))
 
     @for_each_release("data/faults/*.hw")
     def test_fault_files_are_read(self, release):

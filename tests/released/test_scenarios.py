@@ -9,7 +9,7 @@ from released import HERE, ReleasedTest, releases_with
 
 def frozen_scenarios():
     """Each file, with the value of `--rules` for its release."""
-    for folder in ("scenarios", "lessons", "accidents", "examples", "rules"):
+    for folder in ("scenarios", "lessons", "demos", "accidents", "examples", "rules", "data/lessons"):
         for release in releases_with(f"{folder}/*.hw"):
             yield from ((file, release.name.rpartition(".")[0]) for file in sorted(release.glob(f"{folder}/*.hw")))
 

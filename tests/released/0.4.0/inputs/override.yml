@@ -1,0 +1,17 @@
+services:
+  kafka:
+    image: apache/kafka:3.9.0
+    command: kafka-server-start.sh config/server.properties --override broker.rack=right
+    environment:
+      KAFKA_NODE_ID: 1
+      KAFKA_BROKER_RACK: left
+  kafka-2:
+    image: apache/kafka:3.9.0
+    environment:
+      KAFKA_NODE_ID: 2
+      KAFKA_BROKER_RACK: middle
+  kafka-3:
+    image: apache/kafka:3.9.0
+    environment:
+      KAFKA_NODE_ID: 3
+      KAFKA_BROKER_RACK: middle
