@@ -137,7 +137,7 @@ class Injection(unittest.TestCase):
         self.ctl("inject Metadata error=LEADER_NOT_AVAILABLE topic=t")
         listing = self.kcat("-L", "-t", "t")
         self.assertIn(" 3 brokers:", listing)
-        self.assertRegex(listing, r'topic "t" .*Leader not available')
+        self.assertRegex(listing, r'topic "t" with 0 partitions: .*Leader not available')
 
     def test_a_wait_that_times_out_names_the_state(self):
         self.assertIn("the high watermark of t-0 is 0", self.ctl("wait offset t-0 1 timeout=100ms", status=1))

@@ -5,6 +5,7 @@
 
 #include "core/cluster/world/injected.h"
 #include "core/cluster/world/views.h"
+#include "core/protocol/generated/cluster.h"
 #include "core/protocol/generated/data.h"
 
 namespace hw::injection {
@@ -95,6 +96,14 @@ int depth_of_error(const InjectionRule& rule) {
 
 std::string injected_message(const InjectionRule& rule) { return english("console.injection.error_message"_msg, rule.id); }
 
+/// Kafka lists no partitions for a topic with an error (KafkaApis.getTopicMetadata), and librdkafka 2.8 crashes if there are any.
+std::shared_ptr<const void> without_partitions_of_failed_topics(const void* body) {
+  auto response = std::make_shared<protocol::MetadataResponse>(*static_cast<const protocol::MetadataResponse*>(body));
+  for (auto& topic : response->topics)
+    if (topic.error_code != 0) topic.partitions.clear();
+  return response;
+}
+
 void set_wire_error(const World& world, msg::WireAnswer& response, const InjectionRule& rule) {
   if (response.answer->body == nullptr) return;
   protocol::ResponseError error{rule.command.error, injected_message(rule), {}, depth_of_error(rule)};
@@ -105,6 +114,7 @@ void set_wire_error(const World& world, msg::WireAnswer& response, const Injecti
   }
   wire::Answer answer = *response.answer;
   answer.body = protocol::with_error(rule.api, answer.request->version, answer.body.get(), error);
+  if (rule.api == ApiKey::metadata) answer.body = without_partitions_of_failed_topics(answer.body.get());
   response.answer = std::make_shared<const wire::Answer>(std::move(answer));
 }
 
