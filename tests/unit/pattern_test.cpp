@@ -44,7 +44,7 @@ TEST(Pattern, KnowsWhatPeopleWrite) {
 }
 
 TEST(Pattern, SaysWhatItDoesNotKnow) {
-  for (const char* bad : {"(", ")", "a)", "[a", "[z-a]", "*", "a{3,2}", "a{1001}", "\\", "\\q", "(?=a)", "(?<n>a)"})
+  for (const char* bad : {"(", ")", "a)", "[a", "[z-a]", "*", "a{3,2}", "a{1001}", "\\", "\\q", "(?=a)", "(?<=a)b"})
     EXPECT_FALSE(Pattern::parse(bad).ok()) << bad;
 }
 
