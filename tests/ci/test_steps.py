@@ -56,7 +56,8 @@ class Steps(unittest.TestCase):
     def test_ci_requires_the_tests_the_linters_and_the_sanitizers(self):
         plan = (ROOT / ".ci/run").read_text().split("nightly)")[0]
         self.assertEqual(
-            re.findall(r"^(?:required|background) +(.*)", plan, re.MULTILINE), ["./test", ".ci/sanitize", "./test lint"]
+            re.findall(r"^(?:required|background) +(.*)", plan, re.MULTILINE),
+            ["./test", "./test alone", ".ci/sanitize", "./test lint"],
         )
 
     def test_a_background_step_runs_beside_earlier_steps_at_the_lowest_priority(self):

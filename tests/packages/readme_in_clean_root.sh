@@ -1,0 +1,17 @@
+#!/bin/sh
+# Runs the README's two commands on the committed sources, in a root that has only apt: readme_in_clean_root.sh RELEASE FOLDER
+# It needs root. The folder is kept if a command fails.
+set -eu
+sources=$(CDPATH='' cd -- "$(dirname -- "$0")/../.." && pwd -P)
+clean=$2
+rm -rf --one-file-system "$clean"
+mkdir -p "$clean"
+mmdebstrap --variant=apt "$1" "$clean" || exit 77
+cp /etc/hosts /etc/resolv.conf "$clean/etc"
+git -C "$sources" archive --prefix=highwater/ HEAD | tar -C "$clean" -x
+# The mounts end with their namespace.
+# shellcheck disable=SC2016
+unshare --pid --kill-child --mount-proc="$clean/proc" sh -ec 'mount --rbind /dev "$1/dev"; exec chroot "$@"' sh "$clean" \
+  env -i PATH=/usr/bin:/usr/sbin HOME=/root LANG=C.UTF-8 ${http_proxy:+"http_proxy=$http_proxy"} \
+  sh -ec 'cd /highwater; ./run shot --out /tmp/window.png; test -s /tmp/window.png; ./test'
+rm -rf --one-file-system "$clean"
