@@ -17,7 +17,7 @@ inline constexpr Duration kUsualWait = secs(1);
 inline constexpr std::size_t kValueBytesMax = 1024;
 
 /// What a producer's overdue records wait for.
-enum class Awaited : std::uint8_t { unknown, brokers, leader, min_isr };
+enum class Awaited : std::uint8_t { unknown, brokers, leader, min_isr, high_watermark };
 
 /// Records of a producer that are not safe yet. The few milliseconds that healthy replication takes do not count.
 struct PendingRecordsView {

@@ -307,7 +307,7 @@ struct ProducerStart {
   std::string topic;
   Settings settings;
 };
-/// From the next batch on.
+/// It also applies to queued records and retries.
 struct ProducerSet {
   static constexpr Sort sort = Sort::act;
   static constexpr Row rows[] = {{"producer set P key=value ...", ""}};

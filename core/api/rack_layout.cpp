@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/api/settings.h"
+
 namespace hw::api {
 
 RackLayout layout_of(LayoutPreset preset) {
@@ -33,6 +35,7 @@ std::vector<Command> commands_of(const RackLayout& layout, cmd::CreateCluster cl
     cluster.racks.insert(cluster.racks.end(), static_cast<std::size_t>(rack.brokers), rack.name);
     cluster.controller_racks.insert(cluster.controller_racks.end(), static_cast<std::size_t>(rack.controllers), rack.name);
   }
+  cluster.settings.merge(small_cluster_settings(std::ssize(cluster.ids), cluster.preset));
   std::vector<Command> commands{std::move(cluster)};
   const auto has_nodes = [&layout](std::size_t rack) { return layout.racks[rack].brokers + layout.racks[rack].controllers > 0; };
   for (const auto& [racks, delay] : layout.delays) {

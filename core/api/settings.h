@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -24,5 +25,7 @@ struct SettingView {
 };
 /// By name; of a broker's those that do something.
 std::vector<SettingView> settings_of(SettingOf whose, const std::string& preset);
+/// The broker settings without which a cluster of one or two brokers cannot create its internal topics, and so has no coordinators.
+std::map<std::string, std::string> small_cluster_settings(std::int64_t brokers, const std::string& preset);
 
 }  // namespace hw::api

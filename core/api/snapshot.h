@@ -219,6 +219,7 @@ struct PartitionView {
   Offset last_stable{-1};             // read_committed ends there while a transaction is open; -1: none is
   Offset last_high_watermark{-1};     // That of the last leader when its process ended. -1 while it runs, or if it is not known.
   std::int64_t compacted = 0;         // offsets of the leader's log whose records compaction took
+  bool high_watermark_is_stale = false;  // The leader could commit more, but checks that only at an append, a follower's progress or an ISR change.
   bool operator==(const PartitionView&) const = default;
 };
 
@@ -270,6 +271,7 @@ struct ProducerView {
   Duration longest_ack_wait;                          // Of a simulated producer, from the creation of a batch.
   Duration ack_latency;                               // The recent mean of that time. Zero if it is not known.
   std::string rack;                                   // client.rack
+  std::int64_t draining = 0;                          // Records of `unanswered` that are in flight with its previous acks. `waits_since` ignores them.
 
   /// Without sequences, only the reordering that retries cause can be seen, so a count of 0 says nothing.
   bool order_known() const { return !real || idempotent || ledger.out_of_order > 0; }
@@ -394,6 +396,12 @@ struct OperationView {
   std::optional<std::int64_t> throttle_bytes_per_s;
 };
 
+/// A task that the controller runs at a fixed interval.
+struct PeriodicCheck {
+  Duration interval;
+  Time next;
+};
+
 struct ListenerView {
   BrokerId broker;
   std::string address;  // "127.0.0.1:9092"
@@ -428,8 +436,10 @@ struct Snapshot {
   std::uint64_t seed = 0;
   bool elr = true;                    // eligible leader replicas in force
   bool caps_min_isr = true;           // The min ISR in force is at most the number of replicas.
+  bool min_isr_holds_high_watermark = false;  // It does not advance under min ISR. False if that is not known.
   Duration lag_time_max;              // replica.lag.time.max.ms
   Duration isr_check_interval;        // How often a leader looks for followers that exceed it. Zero if that is not known.
+  std::optional<PeriodicCheck> unclean_check, preferred_check;  // For elections. They are not set if they are off or not known.
   std::int64_t lag_messages_max = -1; // replica.lag.max.messages (preset 0.8), else -1
   std::vector<std::shared_ptr<const BrokerView>> brokers;   // by id
   std::vector<ControllerView> controllers;                  // where there are several; a simulation's

@@ -18,7 +18,8 @@ bool has_overdue_record(const Producer& producer, Time now) {
     const auto queue = producer.partitions.find(number);
     if (queue == producer.partitions.end()) return false;
     const auto is_overdue = [&](const auto& batches) {
-      return !batches.empty() && now - batches.front().created - producer.settings->linger >= explain::kLagLimit;
+      const auto oldest = std::ranges::find(batches, false, &ProducerBatch::draining);
+      return oldest != batches.end() && now - oldest->created - producer.settings->linger >= explain::kLagLimit;
     };
     return is_overdue(queue->second.flying) || is_overdue(queue->second.waiting);
   });

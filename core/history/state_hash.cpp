@@ -36,8 +36,9 @@ class Hash : public ValueHash<Hash> {
       for (const TransferQueue* queue : {&b.sending, &b.receiving})
         for (const TransferQueue::Transfer& transfer : queue->waiting) add_message(transfer.message);
     for (const Producer& p : producers)
-      for (const ClientConnection& c : p.net.connections)
-        for (const MessagePlace place : c.requests.waiting) add_message(place);
+      for (const auto* connections : {&p.net.connections, &p.net.draining})
+        for (const ClientConnection& c : *connections)
+          for (const MessagePlace place : c.requests.waiting) add_message(place);
     for (const ControllerNode& c : quorum.controllers)
       for (const MessagePlace place : c.inbox) add_message(place);
     for (const MessagePlace place : zookeeper.inbox) add_message(place);
@@ -58,7 +59,7 @@ class Hash : public ValueHash<Hash> {
     number(static_cast<std::uint64_t>(meta.offset().v));
     add(meta.topics()), add(meta.partitions()), add(meta.brokers);
     add(meta.dynamic_defaults), add(meta.dynamic_brokers), add(meta.dynamic_groups);
-    add(meta.client_metrics);
+    add(meta.client_metrics), add(meta.replaced_broker_settings);
   }
   void struct_(const ProducerStates& states) {
     add(states.all()), add(states.transactional()), add(states.first_unstable());
@@ -179,7 +180,7 @@ class Hash : public ValueHash<Hash> {
             producer_epoch, init_not_before, transaction, last_error, last_error_text, last_error_at, event, error_event, told_acked,
             told_failed, longest_ack_wait, ack_latency, acked_at, failures, wake)
   HW_FIELDS(ProducerBatch, id, numbers, size_bytes, memory, created, closed, settings, sealed, sequence_reset, attempts, not_before,
-            tried_epoch, tried, last_error, last_text)
+            tried_epoch, tried, last_error, last_text, draining)
   HW_FIELDS(ProducerPartition, waiting, flying, producer_id, producer_epoch, next_sequence, last_acked, unresolved, reported,
             reported_failure, reported_at)
   HW_FIELDS(ProducerSettings, acks, batch_size, buffer_memory, max_request_size, linger, retries, retry_backoff, retry_backoff_max, request_timeout,
@@ -189,7 +190,8 @@ class Hash : public ValueHash<Hash> {
   HW_FIELDS(ProducerState::Sent, first_seq, last_seq, base)
   HW_FIELDS(RecordRecipe, key, serializer, key_count, key_text, seed, tombstones, value_text)
   HW_FIELDS(RemoteReplica, broker, end, caught_up, last_fetch, leader_end_at_last_fetch, log_start, end_changed)
-  HW_FIELDS(Topic, index, name, id, internal, deleted, created, removed, config, slots, event, config_event)
+  HW_FIELDS(Topic, index, name, id, internal, deleted, created, removed, config, slots, event, config_event, replaced_configs)
+  HW_FIELDS(ReplacedBrokerSettings, defaults, brokers)
   HW_FIELDS(TopicConfig, overrides, min_isr, unclean, max_message_bytes, unpacked_record_max_bytes, log_append, compact, deletes, before_max_ms,
             after_max_ms, retention_ms, retention_bytes, segment_bytes, segment_ms, dirty_ratio, compaction_lag_min_ms, compaction_lag_max_ms,
             delete_retention_ms)
@@ -346,10 +348,10 @@ class Hash : public ValueHash<Hash> {
   void struct_(const txn::LookForSilence&) {}
   void struct_(const txn::LookForTimeouts&) {}
   void struct_(const txn::Nothing&) {}
-  HW_FIELDS(ClientConnection, broker, state, failures, not_before, generation, requests)
+  HW_FIELDS(ClientConnection, broker, state, failures, not_before, generation, requests, instance)
   HW_FIELDS(ClientNetwork, self, next_corr, request_timeout, retry_backoff, retry_backoff_max, metadata_max_age, auto_create, connections,
-            pending, given_up, turn, topics, known, refresh, metadata_corr, refreshed, refresh_not_before, fruitless)
-  HW_FIELDS(ClientRequest, corr, to, what, sent, deadline, batches)
+            pending, given_up, turn, topics, known, refresh, metadata_corr, refreshed, refresh_not_before, fruitless, instance, draining)
+  HW_FIELDS(ClientRequest, corr, to, what, sent, deadline, batches, instance)
   HW_FIELDS(PollLoop, active, step, batch, batch_records, polled_at, record_started_at, draining, commit_sent, commit_deadline, target,
             revocation_committed, member_ids, overran, settings_event, overrun_event)
   HW_FIELDS(RecordRun, tp, first, end, epoch, has_records)
@@ -424,7 +426,7 @@ class Hash : public ValueHash<Hash> {
   HW_FIELDS(FaultPeriod, event, until)
   HW_FIELDS(FaultPeriods, recent)
   HW_FIELDS(Broker, id, rack, state, paused_from, state_since, generation, clean_shutdown, start_again, lose_on_start, state_event, fault_event,
-            power_loss, start_event, outages, slowdowns, replica_faults, registered, fenced, epoch, applied, next_corr, next_wait, controller, controller_epoch, controllers_tried, asked_controller,
+            power_loss, start_event, outages, slowdowns, replica_faults, registered, fenced, epoch, applied, settings_applied, next_corr, next_wait, controller, controller_epoch, controllers_tried, asked_controller,
             heartbeat_corr, heartbeat_sent, config, faults, disk_free, replicas, replica_of_slot, fetchers, waiting_fetches, purgatory,
             purgatory_watched, inbox, blocked_produces, deferred, topics_asked, groups, transactions, shares, sessions, deletes, logger_levels,
             forwards, disks, quotas, sending, receiving, compaction)

@@ -6,6 +6,7 @@
 
 #include "core/base/words.h"
 #include "core/cluster/broker/broker.h"
+#include "core/cluster/world/broker_settings.h"
 #include "core/cluster/world/causes.h"
 #include "core/cluster/controller/controller.h"
 #include "core/cluster/clients/producer_parts.h"
@@ -114,7 +115,7 @@ Sentences sentences_of(const World& world, const HeldUp& held, Texts& args) {
     if (broker.working()) return {"why.wait.link_slow_or_cut"_msg, "why.wait.fix.heal_link"_msg, FixScope::links};
     return {"why.wait.broker_not_responding"_msg, "why.wait.fix.restore_broker"_msg, FixScope::leader};
   }
-  const std::int32_t least = effective_min_isr(world, world.meta.topic(held.tp.topic), state.replicas.size());
+  const std::int32_t least = broker_settings::min_isr(world, broker, *leader);
   args[4] = join(leader->isr);
   args[5] = std::to_string(least);
   if (world.preset.has(Rule::holds_hw_below_min_isr) && static_cast<std::int32_t>(leader->isr.size()) < least) {
@@ -122,6 +123,7 @@ Sentences sentences_of(const World& world, const HeldUp& held, Texts& args) {
     return {"why.wait.under_min_isr"_msg,
             "why.wait.fix.restore_isr"_msg, FixScope::missing_replicas};
   }
+  if (replica::high_watermark_is_stale(world, broker, *leader)) return {"why.wait.stale_high_watermark"_msg, "why.wait.fix.append"_msg};
   const auto lacks = [&](BrokerId id) {
     const auto remote = std::find_if(leader->remotes.begin(), leader->remotes.end(), [id](const RemoteReplica& r) { return r.broker == id; });
     return remote != leader->remotes.end() && remote->end < held.needs;

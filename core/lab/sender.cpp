@@ -44,8 +44,8 @@ awaitable<void> Sender::run() {
     while (linger.us > 0 && next_batch() == due_.size() && Clock::now() < due_.front().made + std::chrono::microseconds(linger.us)) co_await pause(std::min(linger, kMoreMayCome));
     const std::size_t count = next_batch();
     const auto size = static_cast<std::int64_t>(count);
-    const bool asks = common_->settings->acks != 0;
     const Answer answer = co_await send(count);
+    const bool asks = answer.acks != 0;
     if (answer.error.code == ErrorCode::NONE) {
       if (asks && answer.offset >= 0) lane_.written.push_back({lane_.answered, size, Offset{answer.offset}, answer.epoch, leader_id_});
       if (asks) common_->acked_at = Clock::now();
@@ -86,13 +86,15 @@ std::string Sender::batch_of(std::size_t count) const {
 }
 
 awaitable<Sender::Answer> Sender::send(std::size_t count) {
-  const std::shared_ptr<const ProducerSettings> s = common_->settings;
   const Clock::time_point made = due_.front().made;
-  Duration wait = s->retry_backoff;
+  Duration wait = common_->settings->retry_backoff;
   Error last = kWell;  // that a broker told
   for (std::int64_t attempt = 0;; ++attempt) {
     Answer answer;
     answer.error = co_await reach_leader();
+    // A retry uses the settings of the moment. A producer that becomes idempotent again starts a new sequence.
+    const std::shared_ptr<const ProducerSettings> s = common_->settings;
+    if (!s->idempotence) producer_id_ = -1;
     if (answer.error.code == ErrorCode::NONE && s->idempotence && producer_id_ < 0) answer.error = co_await begin_sequence();
     if (answer.error.code == ErrorCode::NONE) {
       answer = co_await try_once(batch_of(count));
@@ -150,6 +152,7 @@ awaitable<Sender::Answer> Sender::try_once(const std::string& batch) {
   part.index = log_->partition;
   part.records = protocol::Records(protocol::Slice::copy(batch));
   Answer out;
+  out.acks = acks;
   out.epoch = place == nullptr ? LeaderEpoch{-1} : place->epoch;
   if (acks == 0) {
     const Status sent = co_await leader_->tell(std::move(request));

@@ -56,6 +56,7 @@ class Sender : public std::enable_shared_from_this<Sender> {
     Error error{ErrorCode::NONE, {}};  // that is: written
     std::int64_t offset = -1;
     LeaderEpoch epoch{-1};
+    std::int8_t acks = -1;  // of the request
   };
   boost::asio::awaitable<Answer> send(std::size_t count);
   boost::asio::awaitable<Answer> try_once(const std::string& batch);

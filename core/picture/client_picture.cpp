@@ -31,7 +31,8 @@ void show_waiting(const Producer& p, ProducerView& v) {
     if (found == p.partitions.end()) continue;
     for (const auto* batches : {&found->second.flying, &found->second.waiting}) {
       for (const ProducerBatch& b : *batches) {
-        v.waits_since = std::min(v.waits_since.value_or(b.created), b.created);
+        if (b.draining) v.draining += b.sealed->count;
+        else v.waits_since = std::min(v.waits_since.value_or(b.created), b.created);
         v.unanswered += b.sealed ? b.sealed->count : std::ssize(b.numbers);  // Sealing moves the numbers into the batch.
       }
     }

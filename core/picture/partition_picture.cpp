@@ -10,6 +10,7 @@
 #include "core/cluster/model/group_record.h"
 #include "core/cluster/model/share_record.h"
 #include "core/cluster/model/streams_state.h"
+#include "core/cluster/replica/replica.h"
 #include "core/cluster/world/batch_bytes.h"
 #include "core/cluster/world/throttles.h"
 #include "core/history/follower_conditions.h"
@@ -309,6 +310,8 @@ PartitionPicture picture_of(const World& world, const std::vector<Standing>& sta
   view.adding = s.adding;
   view.removing = s.removing;
   view.min_isr = min_isr_of(world, topic);
+  if (const Replica* led = world.replica(s.leader, slot))
+    view.high_watermark_is_stale = replica::high_watermark_is_stale(world, *world.broker(s.leader), *led);
   const Broker* lead = world.broker(s.leader);
   if (const Replica* r = world.replica(s.leader, slot); r != nullptr && r->log.last_stable_offset() < r->log.high_watermark()) view.last_stable = r->log.last_stable_offset();
   view.recovering = s.recovering;

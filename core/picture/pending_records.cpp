@@ -4,7 +4,8 @@
 #include <set>
 
 #include "core/api/client_views.h"
-#include "core/cluster/world/topic_rules.h"
+#include "core/cluster/replica/replica.h"
+#include "core/cluster/world/broker_settings.h"
 #include "core/history/follower_conditions.h"
 
 namespace hw::api {
@@ -51,7 +52,7 @@ class Blockers {
     const BatchFate* fate = batch.id < 0 ? nullptr : world_.ledger.find(batch.id);
     const bool in_log = fate != nullptr && fate->copies > 0;
     if (in_log) in_log_ += fate->count;
-    if (world_.now() - batch.created <= kUsualWait) return;
+    if (batch.draining || world_.now() - batch.created <= kUsualWait) return;
     const BrokerId asked = in_flight ? batch.tried : world_.meta.partition(slot).now().leader;
     const Broker* broker = world_.broker(asked);
     if (broker == nullptr)
@@ -78,8 +79,9 @@ class Blockers {
     const Partition& partition = world_.meta.partition(slot);
     const Replica* leader = hosted_replica(world_, partition.now().leader, slot);
     if (leader == nullptr || leader->log.high_watermark() >= needed) return;
-    if (std::ssize(leader->isr) < effective_min_isr(world_, world_.meta.topic(partition.tp.topic), partition.now().replicas.size()))
-      return note(Awaited::min_isr, since);
+    const Broker& host = *world_.broker(partition.now().leader);
+    if (std::ssize(leader->isr) < broker_settings::min_isr(world_, host, *leader)) return note(Awaited::min_isr, since);
+    if (replica::high_watermark_is_stale(world_, host, *leader)) return note(Awaited::high_watermark, since);
     for (const RemoteReplica& follower : leader->remotes) {
       if (follower.end >= needed || !contains(leader->isr, follower.broker)) continue;
       // A batch that has waited elsewhere is no reason to blame a follower that keeps up.
@@ -228,7 +230,7 @@ void PendingRecords::show(const World& world, std::vector<ProducerView>& produce
     add(first_is_longer ? uncommitted : on_one_broker, &PendingRecordsView::acked_at_risk);
   }
   for (ProducerView& producer : producers) {
-    if (producer.waits_since && world.now() - *producer.waits_since > kUsualWait)
+    if (producer.draining > 0 || (producer.waits_since && world.now() - *producer.waits_since > kUsualWait))
       show_blockers(world, world.producers[static_cast<std::size_t>(producer.index.v)], views[producer.index]);
     if (const auto view = views.find(producer.index); view != views.end())
       producer.pending = std::make_shared<const PendingRecordsView>(std::move(view->second));

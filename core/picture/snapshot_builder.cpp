@@ -112,6 +112,16 @@ std::vector<LinkView> link_pictures(const World& world) {
   return out;
 }
 
+void show_election_checks(const World& world, Snapshot& out) {
+  // These timers run from the start of the cluster.
+  const auto every = [&world](Duration interval) { return PeriodicCheck{interval, Time{} + interval * (world.now().us / interval.us + 1)}; };
+  out.unclean_check = every(world.config.unclean_interval);
+  if (!world.config.auto_rebalance) return;
+  if (!world.zookeeper.exists) out.preferred_check = every(world.config.imbalance_check);
+  for (const ZookeeperSession& host : world.zookeeper.sessions)
+    if (host.broker == world.zookeeper.controller && host.hosted.rebalance != kNever) out.preferred_check = {world.config.imbalance_check, host.hosted.rebalance};
+}
+
 void show_operations(const World& world, Snapshot& out) {
   if (const auto& restart = world.operations.restart) {
     const auto begun = static_cast<std::int32_t>(restart->begun);
@@ -419,6 +429,7 @@ std::shared_ptr<Snapshot> SnapshotBuilder::build(World& world, const Detail& det
   out->seed = world.seed;
   out->elr = world.preset.has(Rule::elr);
   out->caps_min_isr = world.preset.has(Rule::min_isr_within_replicas);
+  out->min_isr_holds_high_watermark = world.preset.has(Rule::holds_hw_below_min_isr);
   out->lag_time_max = world.config.lag_time_max;
   out->isr_check_interval = world.config.lag_time_max / (world.preset.has(Rule::isr_checked_twice) ? 2 : 1);
   out->lag_messages_max = world.preset.has(Rule::lag_by_messages) ? world.config.lag_messages_max : -1;
@@ -437,6 +448,7 @@ std::shared_ptr<Snapshot> SnapshotBuilder::build(World& world, const Detail& det
   out->links = links_;
   out->isolations = world.rack_links.isolations();
   show_operations(world, *out);
+  show_election_checks(world, *out);
   for (const InjectionRule& rule : world.injections.rules)
     out->injections.push_back({rule.id, scenario::format_command(rule.command), rule.command.client.value_or(""), rule.hits, rule.active()});
   for (const auto& [tp, records] : world.ledger.lost_now()) out->lost.push_back({tp, records});

@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "core/api/settings.h"
 #include "core/base/command_input.h"
 #include "core/base/secrets.h"
 #include "core/base/strings.h"
@@ -121,22 +122,13 @@ Result<std::vector<std::string>> serve_lines(const ServeOptions& options) {
   if (const Status told = check_advertised(options.listen.advertise); !told) return told.error();
   // Brokers on one machine answer each other faster than those of a data centre, which the window draws.
   std::string ids, racks = racks_in_command(options.racks), settings;
-  const auto unless_given = [&](std::string_view name, std::int32_t value) {
+  const auto unless_given = [&](std::string_view name, std::string_view value) {
     const std::string begin = fmt::format("{}=", name);
     if (std::none_of(options.settings.begin(), options.settings.end(), [&](const std::string& s) { return s.starts_with(begin); }))
       settings += fmt::format(" {}{}", begin, value);
   };
-  unless_given("highwater.link.delay.us", 200);
-  if (options.brokers < 3) {
-    // Without this no group and no transaction would find its coordinator. The files that Kafka comes with, for one broker, do the same.
-    unless_given("offsets.topic.replication.factor", options.brokers);
-    unless_given("transaction.state.log.replication.factor", options.brokers);
-    unless_given("transaction.state.log.min.isr", 1);
-    if (const std::optional<Preset> preset = find_preset(options.preset); preset && preset->has(Rule::share_groups)) {
-      unless_given("share.coordinator.state.topic.replication.factor", options.brokers);
-      unless_given("share.coordinator.state.topic.min.isr", 1);
-    }
-  }
+  unless_given("highwater.link.delay.us", "200");
+  for (const auto& [name, value] : api::small_cluster_settings(options.brokers, options.preset)) unless_given(name, value);
   for (std::int32_t i = 1; i <= options.brokers; ++i) ids += (i > 1 ? "," : "") + std::to_string(i);
   if (options.controllers > 0) racks += fmt::format(" controllers={}", options.controllers);
   for (const std::string& setting : options.settings) {

@@ -46,6 +46,12 @@ std::string slow_follower(const Preset& p) {
   return "Isr " + join(state(*lab).isr);
 }
 
+std::string isr_after_a_return(const Preset& p) {
+  auto lab = lab_of(p, "cluster ids=1,2,17");
+  for (const char* line : {"topic create t assignment=2:17:1", "stop broker 17", "advance 12s", "start broker 17", "advance 12s"}) lab->say(line);
+  return join(state(*lab).isr);
+}
+
 std::string isr_interval(const Preset& p) {
   auto lab = lab_of(p);
   return shown(replica::isr_check_interval(lab->world(), lab->world().brokers[0]));
@@ -413,6 +419,7 @@ const std::map<Rule, Sides>& sides() {
       {Rule::controllers_join, {observer_that_joins, "1 of 2 vote", "2 of 2 vote"}},
       {Rule::share_groups,
        {[](const Preset& p) { return std::string(read_consumer_settings(p, {{"share", "true"}}).ok() ? "taken" : "refused"); }, "refused", "taken"}},
+      {Rule::isr_in_hash_order, {isr_after_a_return, "2,1,17", "1,17,2"}},
       {Rule::reassigned_unless_fewer, {[](const Preset& p) { return reassigned(p, "0,1,3"); }, "pending", "over"}},
       {Rule::groups_begin_at_one, {epochs_after_a_visit, "group 2, assignment 1", "group 3, assignment 2"}},
       {Rule::speaks_of_cordons, {refusal_behind("topic create t replication=2", "are registered"), ".", " or some brokers have all their log directories cordoned."}},

@@ -26,6 +26,7 @@
 #include "core/cluster/txn/transactions.h"
 #include "core/cluster/world/bandwidth.h"
 #include "core/cluster/world/bookkeeping.h"
+#include "core/cluster/world/broker_settings.h"
 #include "core/cluster/world/causes.h"
 #include "core/cluster/world/controllers.h"
 #include "core/cluster/world/ports.h"
@@ -84,6 +85,7 @@ void lose_unflushed(World& world, Broker& b) {
 
 /// What a process that has just begun is told of all partitions.
 void apply_all(World& world, Broker& b) {
+  broker_settings::apply(world, b);
   for (std::size_t i = 0; i < world.meta.partitions().size(); ++i) replica::apply_state(world, b, Slot{static_cast<std::int32_t>(i)});
 }
 
@@ -372,13 +374,16 @@ void apply_metadata(World& world, Broker& b, MetadataOffset upto) {
   if (const auto count = static_cast<std::size_t>(own.second - own.first); count > 2 * b.replicas.size()) b.replicas.reserve(b.replicas.size() + count);
   for (auto it = own.first; it != own.second; ++it) {
     // With ZooKeeper a broker that stops is told to leave the replicas that it follows with alone (StopReplica), not to follow anew.
-    const Replica* r = world.zookeeper.exists && b.state == ProcessState::shutting_down ? b.replica(it->second) : nullptr;
+    Replica* r = world.zookeeper.exists && b.state == ProcessState::shutting_down ? b.replica(it->second) : nullptr;
     if (r == nullptr || r->role != Replica::Role::follower) replica::apply_state(world, b, it->second);
+    else if (!world.preset.has(FormerRule::fetches_while_stopping)) fetcher::follow(world, b, r->slot, r->leader, kNoBroker);
   }
   const std::set<std::int32_t>& configured = changes->configured;
-  if (!configured.empty())
+  if (!configured.empty()) {
+    broker_settings::apply(world, b);
     for (const Replica& r : b.replicas)
       if (r.role == Replica::Role::leader && (configured.contains(-1) || configured.contains(r.tp.topic.v))) replica::min_isr_changed(world, r.slot);
+  }
   for (TopicIndex topic : changes->gone) coordinator::on_topic_deleted(world, b, topic);
   if (!b.deletes.empty()) replica::check_deletes(world, b);
   if (own.first != own.second || !configured.empty()) cleaner::plan(world, b);

@@ -1,6 +1,7 @@
 #include "core/cluster/clients/client_network.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "core/cluster/world/producer_requests.h"
 #include "core/cluster/world/world.h"
@@ -53,6 +54,17 @@ bool same_leaders(const msg::TopicMetadata& a, const msg::TopicMetadata& b) {
   return a.topic == b.topic && std::equal(a.parts.begin(), a.parts.end(), b.parts.begin(), b.parts.end(), same);
 }
 
+/// Moves the requests of one connection to `lost`.
+void give_up_all(ClientNetwork& net, BrokerId broker, std::int32_t instance, std::vector<ClientRequest>& lost) {
+  std::erase_if(net.pending, [&](const ClientRequest& r) {
+    if (r.to != broker || r.instance != instance) return false;
+    if (r.corr == net.metadata_corr) net.metadata_corr = 0;
+    if (!r.batches.empty()) give_up(net, r);
+    lost.push_back(r);
+    return true;
+  });
+}
+
 }  // namespace
 
 void open(World& world, ClientNetwork& net, NodeId self) {
@@ -72,6 +84,34 @@ void open(World& world, ClientNetwork& net, NodeId self) {
   net.metadata_corr = 0;
   net.refresh_not_before = world.now();
   net.fruitless = 0;
+}
+
+void replace_connections(World& world, ClientNetwork& net) {
+  std::erase_if(net.pending, [](const ClientRequest& r) { return r.what != ClientAsk::produce; });
+  for (ClientConnection& c : net.connections) {
+    c.instance = net.instance;
+    net.draining.push_back(std::exchange(c, {.broker = c.broker}));
+  }
+  ++net.instance;
+  net.metadata_corr = 0;
+  net.refresh = true;
+  net.refresh_not_before = world.now();
+}
+
+std::vector<ClientRequest> close_drained(World& world, ClientNetwork& net, const ClientRequest* broken) {
+  std::vector<ClientRequest> lost;
+  for (auto c = net.draining.begin(); c != net.draining.end();) {
+    const auto is_on_it = [&c](const ClientRequest& r) { return r.to == c->broker && r.instance == c->instance; };
+    const auto has_timed_out = [&](const ClientRequest& r) { return is_on_it(r) && r.deadline <= world.now(); };
+    if (std::ranges::none_of(net.pending, is_on_it) || std::ranges::any_of(net.pending, has_timed_out) || (broken != nullptr && is_on_it(*broken))) {
+      producer_requests::on_closed(world, *c);
+      give_up_all(net, c->broker, c->instance, lost);
+      c = net.draining.erase(c);
+    } else {
+      ++c;
+    }
+  }
+  return lost;
 }
 
 void know(ClientNetwork& net, BrokerId broker) {
@@ -108,6 +148,7 @@ std::int64_t request(World& world, ClientNetwork& net, BrokerId to, ClientAsk wh
   r.sent = world.now();
   r.deadline = world.now() + timeout.value_or(net.request_timeout);
   r.batches = std::move(batches);
+  r.instance = net.instance;
   r.corr = ask(world, net.self, node(to), std::move(body));
   net.pending.push_back(std::move(r));
   return net.pending.back().corr;
@@ -141,7 +182,7 @@ bool asking(const ClientNetwork& net, ClientAsk what) {
 
 std::size_t in_flight(const ClientNetwork& net, BrokerId broker) {
   return static_cast<std::size_t>(
-      std::count_if(net.pending.begin(), net.pending.end(), [broker](const ClientRequest& r) { return r.to == broker; }));
+      std::count_if(net.pending.begin(), net.pending.end(), [&](const ClientRequest& r) { return r.to == broker && r.instance == net.instance; }));
 }
 
 void connected_now(const World& world, ClientNetwork& net, BrokerId broker) {
@@ -161,13 +202,7 @@ std::vector<ClientRequest> disconnect(World& world, ClientNetwork& net, BrokerId
     c->not_before = world.now() + client_backoff(kReconnect, kReconnectMax, c->failures);
   }
   std::vector<ClientRequest> lost;
-  std::vector<ClientRequest> kept;
-  for (ClientRequest& r : net.pending) (r.to == broker ? lost : kept).push_back(std::move(r));
-  net.pending = std::move(kept);
-  for (const ClientRequest& r : lost) {
-    if (r.corr == net.metadata_corr) net.metadata_corr = 0;
-    if (!r.batches.empty()) give_up(net, r);
-  }
+  give_up_all(net, broker, net.instance, lost);
   // Kafka's client asks where leaders are now whenever a connection breaks.
   net.refresh = true;
   return lost;

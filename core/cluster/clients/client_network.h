@@ -30,6 +30,10 @@ void configure(ClientNetwork& net, const Settings& settings) {
 }
 /// Prepares the connections of a client that starts now.
 void open(World& world, ClientNetwork& net, NodeId self);
+/// Continues on new connections. Produce requests in flight finish on the old ones, and other requests are forgotten.
+void replace_connections(World& world, ClientNetwork& net);
+/// Closes each old connection that is finished, has timed out, or carried `broken`, and returns the requests that were still on it.
+std::vector<ClientRequest> close_drained(World& world, ClientNetwork& net, const ClientRequest* broken = nullptr);
 /// There is one more broker.
 void know(ClientNetwork& net, BrokerId broker);
 /// Whether a request can be sent to the broker now; begins to connect where it is not connected.

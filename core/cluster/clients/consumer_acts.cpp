@@ -10,6 +10,7 @@
 #include "core/cluster/clients/consumer_parts.h"
 #include "core/cluster/clients/consumer_progress.h"
 #include "core/cluster/clients/refusals.h"
+#include "core/cluster/settings/former_rules.h"
 
 namespace hw {
 
@@ -120,6 +121,15 @@ Result<std::vector<std::string>> check_topics(const std::vector<std::string>& gi
   return topics;
 }
 
+/// Refuses a change that would have no effect.
+Status check_change(const World& world, const Consumer& c, const ConsumerSettings& next) {
+  if (world.preset.has(FormerRule::ignored_client_settings)) return Done{};
+  if (next.share && next.max_poll_interval != c.settings.max_poll_interval) return refused("consumer.error.share_poll_interval"_msg);
+  const std::string& poisoned = next.poison_partition;
+  if (poisoned.empty() || poisoned == c.settings.poison_partition || std::ranges::count(c.topics, poisoned.substr(0, poisoned.rfind('-'))) > 0) return Done{};
+  return refused(Text::of("consumer.error.poison_not_subscribed"_msg, c.name, poisoned, fmt::format("{}", fmt::join(c.topics, ", "))));
+}
+
 }  // namespace
 
 Consumer* find(World& world, const std::string& name) {
@@ -194,6 +204,7 @@ Status set(World& world, const cmd::ConsumerSet& command) {
   }
   auto settings = read_consumer_settings(world.preset, given);
   if (!settings) return settings.error();
+  if (Status ok = check_change(world, *c, settings.value()); !ok) return ok;
   c->given = std::move(given);
   c->settings = settings.value();
   Event e;

@@ -18,19 +18,6 @@ using client::refused;
 constexpr client::Refusals kRefusals{"producer.error.not_found"_msg, "producer.error.not_running"_msg,
                                      "producer.error.already_running"_msg};
 
-std::shared_ptr<const ProducerSettings> seeded(const World& world, ProducerSettings settings, ProducerIndex index) {
-  seed_keys(settings, world.seed, index);
-  return std::make_shared<const ProducerSettings>(std::move(settings));
-}
-
-void use_settings(World& world, Producer& p, cmd::Settings given, ProducerSettings read) {
-  p.given = std::move(given);
-  p.settings = seeded(world, std::move(read), p.index);
-  client::configure(p.net, *p.settings);
-  for (std::int32_t partition : p.active)
-    if (auto& waiting = p.partitions.at(partition).waiting; !waiting.empty()) waiting.back().closed = true;
-}
-
 void wake_at(World& world, Producer& p, Time when) {
   // An earlier wake-up stays: too early does no harm, and one timer is enough.
   if (when >= p.wake) return;
@@ -58,10 +45,14 @@ void end_if_done(World& world, Producer& p) {
              {p.name, std::to_string(p.told_acked), std::to_string(p.told_failed), std::to_string(p.made)});
 }
 
+void time_out(World& world, Producer& p, const std::vector<ClientRequest>& requests) {
+  for (const ClientRequest& r : requests)
+    request_lost(world, p, r, ErrorCode::REQUEST_TIMED_OUT, fmt::format("Disconnected from node {} due to timeout", r.to.v));
+}
+
 void run(World& world, Producer& p) {
-  for (BrokerId broker : client::timed_out(world, p.net))
-    for (const ClientRequest& r : client::disconnect(world, p.net, broker))
-      request_lost(world, p, r, ErrorCode::REQUEST_TIMED_OUT, fmt::format("Disconnected from node {} due to timeout", broker.v));
+  if (!p.net.draining.empty()) time_out(world, p, client::close_drained(world, p.net));
+  for (BrokerId broker : client::timed_out(world, p.net)) time_out(world, p, client::disconnect(world, p.net, broker));
   expire(world, p);
   make_records(world, p);
   resolve_sequences(world, p);
@@ -74,14 +65,14 @@ void run(World& world, Producer& p) {
   if (next != kNever) wake_at(world, p, next);
 }
 
-EventSeq report_set(World& world, const Producer& p, const cmd::Settings& settings) {
+EventSeq report_set(World& world, const Producer& p, const cmd::Settings& settings, bool hands_over) {
   std::string all;
   for (const auto& [key, value] : settings) all += fmt::format("{}{}={}", all.empty() ? "" : " ", key, value);
   Event e;
   e.kind = EventKind::config_changed;
   e.client = p.index;
   e.title = "producer.config_changed"_msg;
-  e.because = "producer.config_changed.next_batch"_msg;
+  e.because = hands_over ? "producer.config_changed.handover"_msg : "producer.config_changed.next_batch"_msg;
   e.args = {p.name, std::move(all)};
   return report(world, std::move(e));
 }
@@ -197,8 +188,8 @@ Status set(World& world, const cmd::ProducerSet& command) {
   }
   auto read = read_producer_settings(world.preset, given);
   if (!read) return read.error();
-  if (read.value().transactional_id != p->settings->transactional_id) return refused("producer.error.transactional_id_immutable"_msg);
-  p->event = report_set(world, *p, command.settings);
+  if (Status ok = check_change(world, *p, read.value()); !ok) return ok;
+  p->event = report_set(world, *p, command.settings, needs_handover(world, *p, read.value()));
   const double rate = p->settings->rate;
   use_settings(world, *p, std::move(given), read.value());
   if (p->settings->rate != rate && !p->one_shot) {
@@ -281,7 +272,7 @@ void on_message(World& world, const msg::Message& m) {
     if (!request) return;
     for (std::int64_t id : request->batches) world.ledger.at_large(id, false);
     // acks=0: the broken connection is all that is ever heard of it.
-    if (gone && client::connected(p.net, from))
+    if (gone && request->instance == p.net.instance && client::connected(p.net, from))
       for (const ClientRequest& r : client::disconnect(world, p.net, from))
         request_lost(world, p, r, ErrorCode::NETWORK_EXCEPTION, fmt::format("Disconnected from node {}", from.v));
     run(world, p);
@@ -291,7 +282,8 @@ void on_message(World& world, const msg::Message& m) {
     for (std::int64_t id : request->batches) world.ledger.at_large(id, false);
     const std::string text = fmt::format("Disconnected from node {}", from.v);
     request_lost(world, p, *request, ErrorCode::NETWORK_EXCEPTION, text);
-    for (const ClientRequest& r : client::disconnect(world, p.net, from))
+    const bool was_draining = request->instance != p.net.instance;
+    for (const ClientRequest& r : was_draining ? client::close_drained(world, p.net, &*request) : client::disconnect(world, p.net, from))
       request_lost(world, p, r, ErrorCode::NETWORK_EXCEPTION, text);
   } else if (const auto* metadata = get_if<msg::MetadataAnswer>(&m.body)) {
     if (request->what == ClientAsk::connect) client::connected_now(world, p.net, from);

@@ -1,5 +1,6 @@
 // What becomes of a batch that was sent (Sender.completeBatch, canRetry, failBatch; TransactionManager.handleFailedBatch).
 #include <algorithm>
+#include <utility>
 
 #include "core/api/answers.h"
 #include "core/base/sort.h"
@@ -72,7 +73,10 @@ void refuse(World& world, Producer& p, std::int32_t partition, ProducerBatch bat
   batch.last_text = text;
   const bool gap = batch.has_sequence() && error == ErrorCode::OUT_OF_ORDER_SEQUENCE_NUMBER;
   const bool bump = gap ? gap_needs_epoch(q, batch) : batch.has_sequence() && error == ErrorCode::UNKNOWN_PRODUCER_ID;
-  bool again = is_retriable(error) || gap || bump;
+  // The sequences of an earlier instance do not concern the one that retries.
+  const bool old_sequence = batch.draining && (error == ErrorCode::OUT_OF_ORDER_SEQUENCE_NUMBER || error == ErrorCode::UNKNOWN_PRODUCER_ID);
+  update_settings(world, p, batch);
+  bool again = is_retriable(error) || gap || bump || old_sequence;
   again = again && expiry_of(batch) > world.now() && batch.attempts - 1 < batch.settings->retries;
   if (!again) {
     fail(world, p, partition, batch, error, text, why);
@@ -130,6 +134,8 @@ void release(Producer& p, const ProducerBatch& batch) {
 
 void reenqueue(ProducerPartition& q, ProducerBatch batch) {
   auto at = q.waiting.begin();
+  if (std::exchange(batch.draining, false))
+    while (at != q.waiting.end() && at->sealed && (at->has_sequence() || at->id < batch.id)) ++at;
   if (batch.has_sequence())
     while (at != q.waiting.end() && at->has_sequence() && at->sealed->base_sequence < batch.sealed->base_sequence) ++at;
   q.waiting.insert(at, std::move(batch));

@@ -60,6 +60,16 @@ Time next_ending(const World& world, const Producer& p);
 void fenced(World& world, Producer& p);
 void on_transacted(World& world, Producer& p, const msg::Transacted& answer);
 
+// --- producer_settings.cpp ---
+/// Whether the change hands unacknowledged records over to a new instance of the producer.
+bool needs_handover(const World& world, const Producer& p, const ProducerSettings& next);
+/// Refuses a change that would have no effect.
+Status check_change(const World& world, const Producer& p, const ProducerSettings& next);
+/// The settings also apply to the records that are queued.
+void use_settings(World& world, Producer& p, cmd::Settings given, ProducerSettings read);
+/// Gives the producer's current settings to a batch that is not in flight.
+void update_settings(const World& world, const Producer& p, ProducerBatch& batch);
+
 // --- producer_acts.cpp ---
 bool has_batches(const Producer& p);
 void wake_now(World& world, Producer& p);

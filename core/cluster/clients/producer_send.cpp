@@ -40,9 +40,9 @@ std::int32_t first_sequence(const ProducerPartition& q) {
 // RecordAccumulator.shouldStopDrainBatchesForPartition.
 bool held_by_order(const Producer& p, const ProducerPartition& q) {
   const ProducerBatch& b = q.waiting.front();
-  if (b.settings->max_in_flight == 1 && !q.flying.empty()) return true;
+  if (b.settings->max_in_flight == 1 && !std::ranges::all_of(q.flying, &ProducerBatch::draining)) return true;
   if (!b.has_sequence()) {
-    if (!b.settings->idempotence || b.sealed) return false;
+    if (!b.settings->idempotence) return false;
     if (p.producer_id < 0) return true;
     const bool stale = q.producer_id != p.producer_id || q.producer_epoch != p.producer_epoch;
     // New batches wait while older ones of another epoch, or of a fate not known, are under way.
@@ -123,6 +123,7 @@ void ship(World& world, Producer& p, BrokerId leader, const Shipment& shipment) 
   silent.what = ClientAsk::produce;
   silent.sent = world.now();
   silent.batches = std::move(ids);
+  silent.instance = p.net.instance;
   silent.corr = ask(world, p.net.self, node(leader), std::move(request));
   client::give_up(p.net, std::move(silent));
 }
@@ -181,17 +182,22 @@ void expire_partition(World& world, Producer& p, std::int32_t partition) {
 }  // namespace
 
 void seal(World& world, Producer& p, std::int32_t partition, ProducerBatch& batch) {
-  if (batch.sealed) return;
+  // A batch that an earlier instance of the producer has sent gets a sequence of this one.
+  const bool is_new = !batch.sealed;
+  const bool needs_sequence = !batch.has_sequence() && batch.settings->idempotence && p.producer_id >= 0 && expiry_of(batch) > world.now();
+  if (!is_new && !needs_sequence) return;
   ProducerPartition& q = p.partitions.at(partition);
-  auto b = std::make_shared<RecordBatch>();
-  b->id = batch.id = world.next_batch++;
-  b->count = static_cast<std::int32_t>(batch.numbers.size());
-  b->size_bytes = static_cast<std::int32_t>(batch.size_bytes);
-  b->origin = p.index;
-  b->numbers = std::move(batch.numbers);
-  b->recipe = batch.settings->recipe;
-  b->created = batch.created;
-  if (batch.settings->idempotence && p.producer_id >= 0 && expiry_of(batch) > world.now()) {
+  auto b = is_new ? std::make_shared<RecordBatch>() : std::make_shared<RecordBatch>(*batch.sealed);
+  if (is_new) {
+    b->id = batch.id = world.next_batch++;
+    b->count = static_cast<std::int32_t>(batch.numbers.size());
+    b->size_bytes = static_cast<std::int32_t>(batch.size_bytes);
+    b->origin = p.index;
+    b->numbers = std::move(batch.numbers);
+    b->recipe = batch.settings->recipe;
+    b->created = batch.created;
+  }
+  if (needs_sequence) {
     if (q.producer_id != p.producer_id || q.producer_epoch != p.producer_epoch) {
       q.producer_id = p.producer_id;
       q.producer_epoch = p.producer_epoch;
@@ -206,7 +212,7 @@ void seal(World& world, Producer& p, std::int32_t partition, ProducerBatch& batc
   b->transactional = is_transactional(p) && b->producer_id >= 0;
   batch.closed = true;
   batch.sealed = std::move(b);
-  world.ledger.sent(p.index, tp_of(p, partition), *batch.sealed);
+  if (is_new) world.ledger.sent(p.index, tp_of(p, partition), *batch.sealed);
 }
 
 void expire(World& world, Producer& p) {

@@ -145,6 +145,12 @@ void on_heartbeat(World& world, const msg::Message& m, const msg::Heartbeat& h) 
   schedule_fence_check(world);
 }
 
+/// The member that an expansion adds. The leader can list it anywhere.
+BrokerId joiner_of(const msg::AlterPartition& a, const PartitionState& s) {
+  const auto added = std::ranges::find_if(a.new_isr, [&s](BrokerId id) { return !contains(s.isr, id); });
+  return added != a.new_isr.end() ? *added : a.new_isr.back();
+}
+
 ErrorCode check_alter(const World& world, const PartitionState& s, BrokerId sender, const msg::AlterPartition& a) {
   const BrokerRegistration* b = world.meta.broker(sender);
   const bool written = !world.preset.has(Rule::isr_through_controller);  // by the leader: ZooKeeper compares versions, and nothing else
@@ -158,7 +164,7 @@ ErrorCode check_alter(const World& world, const PartitionState& s, BrokerId send
     if (world.meta.in_offline_dir(id, world.meta.slot_of(a.tp))) return ErrorCode::INELIGIBLE_REPLICA;
   }
   // It has started anew since it caught up, and may have lost what it had.
-  if (world.preset.has(Rule::joins_under_its_epoch) && a.joiner_epoch.v >= 0 && a.joiner_epoch != world.meta.broker(a.new_isr.back())->epoch)
+  if (world.preset.has(Rule::joins_under_its_epoch) && a.joiner_epoch.v >= 0 && a.joiner_epoch != world.meta.broker(joiner_of(a, s))->epoch)
     return ErrorCode::INELIGIBLE_REPLICA;
   return ErrorCode::NONE;
 }
@@ -195,7 +201,7 @@ void on_alter(World& world, const msg::Message& m, const msg::AlterPartition& a)
     how.acceptable = may_lead(world);
     LeaderEpoch before = old.leader_epoch;
     const bool shrinks = a.new_isr.size() < old.isr.size();
-    const BrokerId who = shrinks ? kNoBroker : a.new_isr.back();
+    const BrokerId who = shrinks ? kNoBroker : joiner_of(a, world.meta.partition(slot).now());
     Because because = shrinks ? Because("isr.shrunk.lag_time_exceeded"_msg, EventReason::lag_time_exceeded)
                                   : "isr.expanded.caught_up"_msg;
     Texts args{std::to_string(shrinks ? sender.v : who.v),

@@ -12,21 +12,14 @@
 #include "core/cluster/controller/controller_parts.h"
 #include "core/cluster/replica/replica.h"
 #include "core/cluster/settings/config_catalog.h"
-#include "core/cluster/world/throttles.h"
+#include "core/cluster/settings/former_rules.h"
+#include "core/cluster/world/broker_settings.h"
+#include "core/cluster/world/causes.h"
 #include "core/cluster/world/views.h"
 
 namespace hw::controller {
 
 namespace {
-
-// A broker keeps settings that it does not know, too.
-void put_in_force(BrokerConfig& config, const Preset& preset, const cmd::Settings& settings) {
-  for (const auto& [key, value] : settings) {
-    if (!is_known_broker_config(key)) continue;
-    Status fine = set_broker_config(config, preset, key, value);
-    HW_CHECK(fine.ok(), "dynamic settings were checked when they were set");
-  }
-}
 
 cmd::Settings with_changes(cmd::Settings settings, const SettingChanges& changes) {
   for (const auto& [key, value] : changes) {
@@ -54,7 +47,7 @@ void tell_elr_cleared(World& world, Slot slot, EventSeq cause) {
 }
 
 // A changed min ISR clears the ELR and the last known leader, whether or not somebody leads (KIP-966, CLEAR_ELR_RECORD; recorded in
-// min-isr-changed-without-a-leader.txt), and may set the high watermark free.
+// min-isr-changed-without-a-leader.txt).
 void min_isr_changed(World& world, Slot slot, EventSeq cause) {
   const PartitionState& s = world.meta.partition(slot).now();
   if (world.preset.has(Rule::elr) && (!s.elr.empty() || !s.last_known_elr.empty())) {
@@ -66,6 +59,16 @@ void min_isr_changed(World& world, Slot slot, EventSeq cause) {
     world.meta.change_partition(slot, std::move(next), MetadataOffset{0});
   }
   replica::min_isr_changed(world, slot);
+}
+
+/// Whether a ZooKeeper controller reacts to the setting. KRaft waits for its periodic check (recorded-rules/unclean-enabled-while-offline.txt).
+constexpr Since<bool> kElectsWhenEnabled[] = {{true, {2, 8}}};
+
+void elect_if_enabled(World& world, Slot slot, EventSeq setting) {
+  if (world.preset.has(Rule::kraft) || !at_age(kElectsWhenEnabled, world.preset) || world.preset.has(FormerRule::unclean_setting_waits)) return;
+  const Partition& p = world.meta.partition(slot);
+  if (p.now().leader == kNoBroker && allowed_election(world, p.tp) == Election::unclean)
+    change(world, slot, {.election = Election::unclean, .acceptable = may_lead(world)}, "election.cause.unclean_enabled"_msg, {}, causes::newest(p.leader_event, setting));
 }
 
 EventSeq tell_changes(World& world, Event e, const SettingChanges& changes, const Text& who) {
@@ -112,15 +115,13 @@ const cmd::Settings& dynamic_settings(const World& world, std::optional<BrokerId
 
 void refresh_defaults(World& world) {
   BrokerConfig config = world.config;
-  put_in_force(config, world.preset, world.meta.dynamic_defaults);
+  broker_settings::put_in_force(config, world.preset, world.meta.dynamic_defaults);
   world.min_isr_default = config.min_isr;
   world.unclean_default = config.unclean;
   for (Broker& b : world.brokers) {
-    b.config = config;
-    put_in_force(b.config, world.preset, dynamic_settings(world, b.id));
+    broker_settings::apply(world, b);
     if (b.disks.dirs.empty()) b.disks.dirs = configured_log_dirs(world, b.id);
   }
-  throttles::configure(world);
 }
 
 Status set_topic(World& world, const cmd::SetTopic& how) {
@@ -144,6 +145,7 @@ Status alter_topic(World& world, const std::string& name, const SettingChanges& 
   if (topic == nullptr) return Error{ErrorCode::UNKNOWN_TOPIC_OR_PARTITION, fmt::format("The topic '{}' does not exist.", name)};
   if (check_only) return Done{};
   const std::optional<std::int32_t> min_isr_before = topic->config.min_isr;
+  broker_settings::keep_topic_config(world, *topic);
   topic->config = std::move(config.value());
   world.meta.append({MetadataRecord::Kind::config, topic->index.v});
   Event e;
@@ -152,6 +154,7 @@ Status alter_topic(World& world, const std::string& name, const SettingChanges& 
   for (Slot slot : topic->slots) {
     touch(world, world.meta.partition(slot).tp);
     if (topic->config.min_isr != min_isr_before) min_isr_changed(world, slot, topic->config_event);
+    elect_if_enabled(world, slot, topic->config_event);
   }
   return Done{};
 }
@@ -227,6 +230,7 @@ Status alter_broker(World& world, std::optional<BrokerId> broker, const SettingC
   if (fine) fine = check_min_isr_rules(world, broker.has_value(), changes);
   if (fine) fine = check_lengths(changes);
   if (!fine || check_only) return fine;
+  broker_settings::keep_dynamic_settings(world);
   if (broker)
     store_settings(world.meta.dynamic_brokers, *broker, std::move(next));
   else
@@ -250,6 +254,7 @@ Status alter_broker(World& world, std::optional<BrokerId> broker, const SettingC
     if (world.meta.partitions()[i].deleted) continue;
     touch(world, world.meta.partitions()[i].tp);
     if (min_isr) min_isr_changed(world, Slot{static_cast<std::int32_t>(i)}, seq);
+    elect_if_enabled(world, Slot{static_cast<std::int32_t>(i)}, seq);
   }
   return Done{};
 }

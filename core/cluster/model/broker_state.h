@@ -177,6 +177,7 @@ struct Broker {
   bool registered = false, fenced = true;
   BrokerEpoch epoch{-1};
   MetadataOffset applied{0};
+  MetadataOffset settings_applied{0};  // It follows `applied`, because a broker applies settings after the partitions of the same update.
   std::int64_t next_corr = 1;       // of what it asks others
   std::int64_t next_wait = 1;       // of what waits in it
   // where there are several controllers: the one that leads as this broker knows, and what it has asked for and no answer has come to

@@ -68,6 +68,8 @@ struct Topic {
   std::vector<Slot> slots;  // by partition number
   EventSeq event{0};         // its creation
   EventSeq config_event{0};  // newest change of a setting of its own
+  /// What `config` was before each change that a broker may not have applied yet, oldest first.
+  std::vector<std::pair<MetadataOffset, TopicConfig>> replaced_configs;
 };
 
 /// What the controller knows of a broker. `since` lets a broker's older view be answered.
@@ -110,6 +112,12 @@ const cmd::Settings& settings_under(const std::map<Owner, cmd::Settings>& all, c
   const auto found = all.find(owner);
   return found == all.end() ? kNone : found->second;
 }
+
+/// The dynamic broker settings before a change.
+struct ReplacedBrokerSettings {
+  cmd::Settings defaults;
+  std::map<BrokerId, cmd::Settings> brokers;
+};
 
 class Metadata {
  public:
@@ -173,6 +181,8 @@ class Metadata {
   std::map<BrokerId, cmd::Settings> dynamic_brokers;    // of single brokers
   std::map<std::string, cmd::Settings> dynamic_groups;  // of single groups (consumer.session.timeout.ms, ...)
   std::map<std::string, cmd::Settings> client_metrics;  // subscriptions to clients' metrics (KIP-714)
+  /// One entry for each change that a broker may not have applied yet, oldest first.
+  std::vector<std::pair<MetadataOffset, ReplacedBrokerSettings>> replaced_broker_settings;
 
  private:
   std::vector<MetadataRecord> log_;

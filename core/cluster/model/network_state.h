@@ -29,6 +29,7 @@ struct ClientRequest {
   ClientAsk what = ClientAsk::metadata;
   Time sent, deadline;
   std::vector<std::int64_t> batches;  // a producer's: what it carries
+  std::int32_t instance = 0;          // ClientNetwork::instance when it was sent
 };
 
 struct ClientConnection {
@@ -38,6 +39,7 @@ struct ClientConnection {
   Time not_before{INT64_MIN / 2};     // reconnect.backoff.ms
   std::int64_t generation = -1;       // of the process it is connected to
   RequestQueue<MessagePlace> requests;  // Those that have reached the broker: core/cluster/world/producer_requests.h.
+  std::int32_t instance = 0;            // Of a draining connection: ClientNetwork::instance when it was in use.
 };
 
 struct ClientNetwork {
@@ -57,6 +59,9 @@ struct ClientNetwork {
   Time refreshed{INT64_MIN / 2};              // last answer
   Time refresh_not_before{INT64_MIN / 2};
   std::int32_t fruitless = 0;                 // refreshes in a row that still left something to be asked
+  /// A change of acks replaces the producer with a new instance. Earlier ones keep their connections until their requests have finished.
+  std::int32_t instance = 0;
+  std::vector<ClientConnection> draining;
 };
 
 namespace client {

@@ -25,7 +25,7 @@ struct ProducerBatch {
   std::int64_t memory = 0;              // of buffer.memory
   Time created;
   bool closed = false;                  // takes no more records
-  std::shared_ptr<const ProducerSettings> settings;  // as they were when it was begun
+  std::shared_ptr<const ProducerSettings> settings;  // Its producer's, with the recipe of its records. A request in flight keeps them.
   BatchRef sealed;                      // what is sent; its sequence stands in there
   bool sequence_reset = false;          // it got another sequence since it was last sent
   std::int64_t attempts = 0;
@@ -34,6 +34,7 @@ struct ProducerBatch {
   BrokerId tried{-1};
   ErrorCode last_error = ErrorCode::NONE;
   std::string last_text;
+  bool draining = false;                // An earlier instance of the producer has it in flight (ClientNetwork::instance).
   bool has_sequence() const { return sealed && sealed->base_sequence >= 0; }
 };
 

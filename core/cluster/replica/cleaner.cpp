@@ -6,11 +6,12 @@
 #include "core/cluster/replica/cleaning.h"
 #include "core/cluster/replica/idle.h"
 #include "core/cluster/replica/retention.h"
+#include "core/cluster/world/broker_settings.h"
 
 namespace hw::cleaner {
 namespace {
 
-LogConfig config_of(const World& world, const Broker& broker, const Replica& r) { return log_config(broker.config, world.meta.topic(r.tp.topic).config); }
+LogConfig config_of(const World& world, const Broker& broker, const Replica& r) { return broker_settings::of_log(world, broker, r.tp.topic); }
 
 /// Part of it is closed and was never looked at.
 bool is_dirty(const World& world, const Replica& r) {

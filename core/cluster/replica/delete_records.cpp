@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "core/cluster/replica/retention.h"
+#include "core/cluster/world/broker_settings.h"
 #include "core/cluster/world/reply.h"
 #include "core/cluster/world/views.h"
 #include "core/protocol/generated/logs.h"
@@ -43,7 +44,7 @@ PendingDelete::Part start_delete(World& world, Broker& broker, const std::string
   if (known.internal) return refuse(ErrorCode::INVALID_TOPIC_EXCEPTION);
   Replica* r = broker.replica(world.meta.slot_of(part.tp));
   if (r == nullptr || r->role != Replica::Role::leader) return refuse(broker.wrong_role_error(r));
-  if (!log_config(broker.config, known.config).deletes) return refuse(ErrorCode::POLICY_VIOLATION);
+  if (!broker_settings::of_log(world, broker, known.index).deletes) return refuse(ErrorCode::POLICY_VIOLATION);
   part.wanted = asked.offset == -1 ? r->log.high_watermark() : Offset{asked.offset};
   if (part.wanted.v < 0 || part.wanted > r->log.high_watermark()) return refuse(ErrorCode::OFFSET_OUT_OF_RANGE);
   retention::move_start(world, broker, *r, part.wanted, "log.records_deleted.client_request"_msg, {});

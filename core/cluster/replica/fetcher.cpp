@@ -11,6 +11,7 @@
 #include "core/cluster/replica/replica.h"
 #include "core/cluster/replica/replica_leader.h"
 #include "core/cluster/settings/former_rules.h"
+#include "core/cluster/world/broker_settings.h"
 #include "core/cluster/world/throttles.h"
 
 namespace hw::fetcher {
@@ -66,7 +67,7 @@ void take(World& world, Broker& broker, Replica& r, const msg::FetchedPart& part
     return;
   }
   bool changed = false;
-  const LogConfig config = log_config(broker.config, world.meta.topic(r.tp.topic).config);
+  const LogConfig config = broker_settings::of_log(world, broker, r.tp.topic);
   for (const LogEntry& entry : part.entries) {
     // A log that begins inside a batch begins with all of it (Partition.appendRecordsToFollowerOrFutureReplica); its start is set below.
     if (r.log.start() == r.log.end() && entry.base < r.log.end() && entry.end() > r.log.end()) r.log.reset_to(entry.base);
@@ -116,6 +117,14 @@ msg::Fetch empty_request(const Broker& broker, const Fetcher& f) {
   request.max_bytes_each = broker.config.fetch_bytes;
   request.parts.reserve(f.slots.size());
   return request;
+}
+
+/// A fetch that fails as a whole delays all of its partitions (recorded-rules/long-lag.txt).
+void back_off(const World& world, Broker& broker, const Fetcher& f) {
+  for (Slot slot : f.slots) {
+    Replica& r = *broker.replica(slot);
+    r.not_before = std::max(r.not_before, world.now() + broker.config.fetch_backoff);
+  }
 }
 
 }  // namespace
@@ -204,6 +213,8 @@ void on_answer(World& world, Broker& broker, const msg::Message& m, const msg::F
     Replica* r = broker.replica(world.meta.slot_of(part.tp));
     // What was asked under an older role or epoch does not count any more.
     if (r == nullptr || r->role != Replica::Role::follower || r->leader != f->leader || r->epoch != part.current_epoch || r->frozen) continue;
+    // A broker in controlled shutdown has removed the partition from its fetcher.
+    if (broker.state == ProcessState::shutting_down && std::ranges::find(f->slots, r->slot) == f->slots.end()) continue;
     take(world, broker, *r, part);
   }
   kick(world, broker, BrokerId{m.from.id});
@@ -225,10 +236,7 @@ void on_disconnected(World& world, Broker& broker, const msg::Message& m) {
   Fetcher* f = find(broker, BrokerId{m.from.id});
   if (f == nullptr || f->corr != m.corr) return;
   f->corr = 0;
-  for (Slot slot : f->slots) {
-    Replica& r = *broker.replica(slot);
-    r.not_before = std::max(r.not_before, world.now() + broker.config.fetch_backoff);
-  }
+  back_off(world, broker, *f);
   kick(world, broker, f->leader);
 }
 
@@ -261,6 +269,7 @@ void on_timeout(World& world, Broker& broker, BrokerId leader) {
   const Time over = idle::last_sent(world, broker, *f) + broker.config.request_timeout;
   if (over <= world.now()) {
     f->corr = 0;
+    if (!world.preset.has(FormerRule::no_backoff_after_timeout)) back_off(world, broker, *f);
     kick(world, broker, leader);
   } else {
     f->watched = true;

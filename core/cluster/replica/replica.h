@@ -37,8 +37,10 @@ void forget_reader(World& world, Broker& broker, NodeId reader);
 /// The periodic look at who fell out of sync, and how often it is done.
 void check_isr(World& world, Broker& broker);
 Duration isr_check_interval(const World& world, const Broker& broker);
-/// min.insync.replicas of the partition changed: the high watermark may be free to move.
+/// min.insync.replicas of the partition may have changed. That alone does not move the high watermark (recorded-rules/min-isr-lowered.txt).
 void min_isr_changed(World& world, Slot slot);
+/// Whether the leader could advance its high watermark, and only waits for an append, a follower's progress or an ISR change to do so.
+bool high_watermark_is_stale(const World& world, const Broker& broker, const Replica& r);
 
 /// Cuts a follower's log and reports it. `because` as in Event, with its arguments. Where it was no election that led to it but a
 /// power loss, `power_loss` is that one's event.

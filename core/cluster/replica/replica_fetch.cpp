@@ -9,6 +9,7 @@
 #include "core/cluster/replica/idle.h"
 #include "core/cluster/replica/replica.h"
 #include "core/cluster/replica/replica_leader.h"
+#include "core/cluster/settings/former_rules.h"
 #include "core/cluster/world/throttles.h"
 #include "core/cluster/world/views.h"
 
@@ -34,7 +35,8 @@ void heard_from(World& world, Broker& broker, Replica& r, const msg::Fetch& requ
     remote->caught_up = std::max(remote->caught_up, world.now());
   else if (remote->leader_end_at_last_fetch.v >= 0 && offset >= remote->leader_end_at_last_fetch)
     remote->caught_up = std::max(remote->caught_up, remote->last_fetch);
-  if (remote->end != offset) {
+  const bool progressed = remote->end != offset;
+  if (progressed) {
     remote->end_changed = world.now();
     touch(world, r.tp);
   }
@@ -42,7 +44,7 @@ void heard_from(World& world, Broker& broker, Replica& r, const msg::Fetch& requ
   remote->last_fetch = world.now();
   remote->leader_end_at_last_fetch = leader_end;
   leader::maybe_expand_isr(world, broker, r, *remote, request.replica_epoch);
-  leader::advance(world, broker, r);
+  if (progressed || world.preset.has(FormerRule::eager_high_watermark)) leader::advance(world, broker, r);
   if (!broker.deletes.empty()) check_deletes(world, broker);
 }
 

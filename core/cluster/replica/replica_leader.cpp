@@ -6,29 +6,20 @@
 #include "core/cluster/replica/fetcher.h"
 #include "core/cluster/replica/idle.h"
 #include "core/cluster/replica/replica.h"
+#include "core/cluster/settings/former_rules.h"
+#include "core/cluster/world/broker_settings.h"
 #include "core/cluster/world/ports.h"
-#include "core/cluster/world/topic_rules.h"
 
 namespace hw::replica {
 
 // A shrink may be refused, so until it is granted the old ISR counts.
 const std::vector<BrokerId>& maximal_isr(const Replica& r) { return r.pending_isr && r.pending_isr->expand ? r.pending_isr->proposed : r.isr; }
 
-std::int32_t min_isr_known(const World& world, const Broker& broker, const Replica& r) {
-  const std::int32_t now = effective_min_isr(world, world.meta.topic(r.tp.topic), r.remotes.size() + 1);
-  for (MetadataOffset at = broker.applied; at < world.meta.offset(); at = MetadataOffset{at.v + 1}) {
-    const MetadataRecord& record = world.meta.record(at);
-    const bool concerns = record.kind == MetadataRecord::Kind::config && (record.index < 0 || record.index == r.tp.topic.v);
-    if (concerns) return std::max(now, static_cast<std::int32_t>(r.remotes.size()) + 1);
-  }
-  return now;
-}
-
 namespace leader {
 namespace {
 
 bool under_min_isr(const World& world, const Broker& broker, const Replica& r) {
-  return static_cast<std::int32_t>(r.isr.size()) < min_isr_known(world, broker, r);
+  return static_cast<std::int32_t>(r.isr.size()) < broker_settings::min_isr(world, broker, r);
 }
 
 bool caught_up(const World& world, const Broker& broker, const Replica& r, const RemoteReplica& remote) {
@@ -37,8 +28,8 @@ bool caught_up(const World& world, const Broker& broker, const Replica& r, const
 
 bool may_join(const World& world, const Broker& broker, BrokerId id) { return world.meta.alive_seen(id, broker.applied); }
 
-bool increment(World& world, Broker& broker, Replica& r) {
-  if (world.preset.has(Rule::holds_hw_below_min_isr) && under_min_isr(world, broker, r)) return false;
+Offset committable_end(const World& world, const Broker& broker, const Replica& r) {
+  if (world.preset.has(Rule::holds_hw_below_min_isr) && under_min_isr(world, broker, r)) return r.log.high_watermark();
   Offset to = r.log.end();
   const std::vector<BrokerId>& isr = maximal_isr(r);
   for (const RemoteReplica& remote : r.remotes) {
@@ -48,6 +39,11 @@ bool increment(World& world, Broker& broker, Replica& r) {
       counts = caught_up(world, broker, r, remote) && may_join(world, broker, remote.broker);
     if (counts) to = remote.end;
   }
+  return to;
+}
+
+bool increment(World& world, Broker& broker, Replica& r) {
+  const Offset to = committable_end(world, broker, r);
   if (to <= r.log.high_watermark()) return false;
   r.log.set_high_watermark(to);
   touch(world, r.tp);
@@ -78,7 +74,18 @@ void ask_controller(World& world, Broker& broker, Replica& r) {
   if (world.preset.has(Rule::isr_through_controller)) schedule(world, kAnswerTimeout, timer::alter_timeout(world.place_of(broker.id), r.slot));
 }
 
+// The proposal passes through a Scala hash set, whose table starts smaller for an expansion (recorded-rules/isr-order.txt).
+void sort_by_hash(std::vector<BrokerId>& isr, bool expand) {
+  std::size_t buckets = expand ? 8 : 16;
+  while (isr.size() * 4 >= buckets * 3) buckets *= 2;
+  std::ranges::sort(isr, {}, [buckets](BrokerId id) {
+    const auto hash = static_cast<std::size_t>(id.v ^ (id.v >> 16));
+    return std::pair(hash % buckets, hash);
+  });
+}
+
 void propose(World& world, Broker& broker, Replica& r, std::vector<BrokerId> isr, bool expand, BrokerEpoch joiner_epoch = BrokerEpoch{-1}) {
+  if (world.preset.has(Rule::isr_in_hash_order) && !world.preset.has(FormerRule::isr_in_joining_order)) sort_by_hash(isr, expand);
   r.pending_isr = PendingIsr{expand, std::move(isr), kToAskAgain, world.now(), joiner_epoch};
   ask_controller(world, broker, r);
 }
@@ -111,7 +118,7 @@ void answer_waiting(World& world, Broker& broker, Replica& r) {
   if (done == 0) return;
   std::vector<WaitingAck> ready(r.waiting.begin(), r.waiting.begin() + static_cast<std::ptrdiff_t>(done));
   r.waiting.erase(r.waiting.begin(), r.waiting.begin() + static_cast<std::ptrdiff_t>(done));
-  const bool enough = static_cast<std::int32_t>(maximal_isr(r).size()) >= min_isr_known(world, broker, r);
+  const bool enough = static_cast<std::int32_t>(maximal_isr(r).size()) >= broker_settings::min_isr(world, broker, r);
   for (const WaitingAck& w : ready)
     finish_part(world, broker, w, enough ? ErrorCode::NONE : ErrorCode::NOT_ENOUGH_REPLICAS_AFTER_APPEND);
 }
@@ -235,7 +242,13 @@ void on_alter_timeout(World& world, Broker& broker, Slot slot) {
   leader::ask_controller(world, broker, *r);
 }
 
+bool high_watermark_is_stale(const World& world, const Broker& broker, const Replica& r) {
+  return r.role == Replica::Role::leader && leader::committable_end(world, broker, r) > r.log.high_watermark();
+}
+
 void min_isr_changed(World& world, Slot slot) {
+  touch(world, world.meta.partition(slot).tp);
+  if (!world.preset.has(FormerRule::eager_high_watermark)) return;
   for (Broker& broker : world.brokers) {
     Replica* r = broker.replica(slot);
     if (r != nullptr && r->role == Replica::Role::leader && broker.working()) leader::advance(world, broker, *r);

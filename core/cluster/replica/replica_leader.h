@@ -3,14 +3,6 @@
 
 #include "core/cluster/world/world.h"
 
-namespace hw::replica {
-
-/// min.insync.replicas as a leader goes by it. One that has not heard of a change yet (it was cut off, or its process hung) does not know the new
-/// value: only a full ISR is surely enough then. Else a leader that was replaced long ago could confirm by a rule that came after it.
-std::int32_t min_isr_known(const World& world, const Broker& broker, const Replica& r);
-
-}  // namespace hw::replica
-
 namespace hw::replica::leader {
 
 RemoteReplica* remote_of(Replica& r, BrokerId id);

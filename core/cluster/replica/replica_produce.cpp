@@ -12,6 +12,7 @@
 #include "core/cluster/replica/replica_leader.h"
 #include "core/cluster/settings/former_rules.h"
 #include "core/cluster/world/bookkeeping.h"
+#include "core/cluster/world/broker_settings.h"
 #include "core/cluster/world/injected.h"
 #include "core/cluster/world/ports.h"
 #include "core/cluster/world/topic_rules.h"
@@ -52,7 +53,7 @@ Replica* leader_for(World& world, Broker& broker, TopicPartition tp, std::int8_t
     why = refuse(tp, broker.wrong_role_error(r));
     return nullptr;
   }
-  const std::int32_t min_isr = min_isr_known(world, broker, *r);
+  const std::int32_t min_isr = broker_settings::min_isr(world, broker, *r);
   // min.insync.replicas bites only with acks=all.
   if (acks != -1 || static_cast<std::int32_t>(r->isr.size()) >= min_isr) return r;
   why = refuse(tp, ErrorCode::NOT_ENOUGH_REPLICAS,
@@ -70,7 +71,7 @@ msg::ProducedPart try_append(World& world, Broker& broker, TopicPartition tp, co
   out.tp = tp;
   Replica* r = leader_for(world, broker, tp, acks, out);
   if (r == nullptr) return out;
-  const LogConfig config = log_config(broker.config, world.meta.topic(tp.topic).config);
+  const LogConfig config = broker_settings::of_log(world, broker, tp.topic);
   validator::Verdict verdict;
   verdict.batch = batch;
   // A marker goes in whatever a topic says of sizes: without it the transaction would never end.

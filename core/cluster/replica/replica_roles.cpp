@@ -7,6 +7,7 @@
 #include "core/cluster/replica/idle.h"
 #include "core/cluster/replica/log_dirs.h"
 #include "core/cluster/replica/replica_leader.h"
+#include "core/cluster/settings/former_rules.h"
 #include "core/cluster/world/bookkeeping.h"
 #include "core/cluster/world/causes.h"
 #include "core/cluster/world/ports.h"
@@ -90,7 +91,10 @@ void become_follower(World& world, Broker& broker, Replica& r, const PartitionSt
     r.must_query_epoch = world.preset.has(Rule::truncates_by_epoch) && !world.preset.has(Rule::truncates_on_fetch) &&
                          !r.log.epochs().empty();
   }
-  fetcher::follow(world, broker, r.slot, before, s.leader);
+  // recorded-rules/fetching-in-controlled-shutdown.txt
+  const bool stops_fetching = broker.state == ProcessState::shutting_down && !contains(s.isr, broker.id) && world.preset.has(Rule::kraft) &&
+                              !world.preset.has(FormerRule::fetches_while_stopping);
+  fetcher::follow(world, broker, r.slot, before, stops_fetching ? kNoBroker : s.leader);
 }
 
 void give_up_role(World& world, Broker& broker, Replica& r) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/cluster/replica/idle.h"
+#include "core/cluster/world/broker_settings.h"
 #include "core/cluster/world/causes.h"
 
 namespace hw::retention {
@@ -62,7 +63,7 @@ void drop(World& world, Broker& broker, Replica& r, std::size_t segments, TextId
 
 // What one look deletes: segments below the log's start, then by retention.bytes, then by retention.ms.
 void clean_up(World& world, Broker& broker, Replica& r) {
-  const LogConfig config = log_config(broker.config, world.meta.topic(r.tp.topic).config);
+  const LogConfig config = broker_settings::of_log(world, broker, r.tp.topic);
   drop(world, broker, r, below_start(r.log), "", 0);
   if (!config.deletes) return;
   drop(world, broker, r, too_large(r.log, config), "log.records_deleted.retention_bytes"_msg, config.retention_bytes);

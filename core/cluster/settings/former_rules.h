@@ -4,6 +4,7 @@
 
 #include <array>
 #include <cstdint>
+#include <optional>
 #include <string_view>
 
 #include "core/cluster/settings/rules.h"
@@ -32,6 +33,14 @@ enum class FormerRule : std::uint8_t {
   no_fetch_before_registration,
   refused_vote_resets_timer,
   retried_join_adds_member,
+  settings_per_batch,
+  ignored_client_settings,
+  eager_high_watermark,
+  no_backoff_after_timeout,
+  shared_settings,
+  fetches_while_stopping,
+  isr_in_joining_order,
+  unclean_setting_waits,
   count
 };
 
@@ -45,7 +54,7 @@ struct FormerRuleRow {
 };
 
 /// Oldest first. The last is this release. A patch release corrects no rule.
-inline constexpr auto kReleases = std::to_array<std::string_view>({"0.1", "0.2", "0.3", "0.4"});
+inline constexpr auto kReleases = std::to_array<std::string_view>({"0.1", "0.2", "0.3", "0.4", "0.5"});
 
 /// In the order of FormerRule. tests/released has a session for each, which the release before `ended` saved.
 inline constexpr auto kFormerRules = std::to_array<FormerRuleRow>({
@@ -89,6 +98,22 @@ inline constexpr auto kFormerRules = std::to_array<FormerRuleRow>({
      "election"},
     {FormerRule::retried_join_adds_member, "retried-join-adds-member", "0.4",
      "A simulated consumer that repeats its first JoinGroup request becomes a second member"},
+    {FormerRule::settings_per_batch, "settings-per-batch", "0.5",
+     "After `producer set`, queued records and retries keep their previous settings, including acks"},
+    {FormerRule::ignored_client_settings, "ignored-client-settings", "0.5",
+     "`producer set` and `consumer set` accept changes that have no effect"},
+    {FormerRule::eager_high_watermark, "eager-high-watermark", "0.5",
+     "A change of settings, or a fetch without progress, advances the high watermark"},
+    {FormerRule::no_backoff_after_timeout, "no-backoff-after-timeout", "0.5",
+     "A follower whose fetch timed out does not wait for replica.fetch.backoff.ms"},
+    {FormerRule::shared_settings, "shared-settings", "0.5",
+     "A changed setting applies to all brokers at once, and a leader that has not received the change requires a full ISR"},
+    {FormerRule::fetches_while_stopping, "fetches-while-stopping", "0.5",
+     "A broker in controlled shutdown keeps fetching after it has left the ISR"},
+    {FormerRule::isr_in_joining_order, "isr-in-joining-order", "0.5",
+     "From Kafka 4.2, a leader that changes an ISR still keeps the order of its members"},
+    {FormerRule::unclean_setting_waits, "unclean-setting-waits", "0.5",
+     "In Kafka 2.8, enabling unclean elections does not elect a leader until a periodic check"},
 });
 
 static_assert(

@@ -19,6 +19,17 @@ std::span<const ConfigDef> rows_of(SettingOf whose) {
 
 }  // namespace
 
+std::map<std::string, std::string> small_cluster_settings(std::int64_t brokers, const std::string& preset) {
+  if (brokers >= 3) return {};
+  // Kafka's own example files for one broker do the same.
+  const std::string replicas = std::to_string(brokers);
+  std::map<std::string, std::string> out{
+      {"offsets.topic.replication.factor", replicas}, {"transaction.state.log.replication.factor", replicas}, {"transaction.state.log.min.isr", "1"}};
+  if (find_preset(preset).value_or(Preset{}).has(Rule::share_groups))
+    out.insert({{"share.coordinator.state.topic.replication.factor", replicas}, {"share.coordinator.state.topic.min.isr", "1"}});
+  return out;
+}
+
 std::vector<SettingView> settings_of(SettingOf whose, const std::string& preset) {
   const Preset age = find_preset(preset).value_or(Preset{});
   std::vector<SettingView> out;

@@ -8,6 +8,7 @@
 #include "core/cluster/replica/retention.h"
 #include "core/cluster/shares/parts.h"
 #include "core/cluster/world/batch_bytes.h"
+#include "core/cluster/world/broker_settings.h"
 #include "core/cluster/world/group_settings.h"
 #include "core/cluster/world/views.h"
 #include "core/protocol/batch_build.h"
@@ -156,7 +157,7 @@ void send_letters(World& world, Broker& broker, std::int64_t tag) {
   const TopicPartition tp{topic->index, PartitionIndex{posting.key.second.partition.v % static_cast<std::int32_t>(topic->slots.size())}};
   const PartitionState* s = seen(world, broker, tp);
   if (s == nullptr || s->leader.v < 0 || !world.meta.alive_seen(s->leader, broker.applied)) return post_later(world, broker, tag);
-  const std::int64_t most_bytes = std::min<std::int64_t>(log_config(broker.config, topic->config).max_message_bytes, protocol::kUnpackedMax);
+  const std::int64_t most_bytes = std::min<std::int64_t>(broker_settings::of_log(world, broker, topic->index).max_message_bytes, protocol::kUnpackedMax);
   BatchRef batch = next_letters(world, broker, posting, most_bytes);
   retention::after_write(world, batch->size_bytes);
   posting.to = s->leader;

@@ -2,6 +2,8 @@
 
 #include "core/cluster/clients/producer.h"
 #include "core/cluster/quorum/quorum.h"
+#include "core/cluster/replica/replica.h"
+#include "core/cluster/settings/former_rules.h"
 #include "core/cluster/world/controllers.h"
 #include "core/cluster/world/topic_rules.h"
 #include "core/cluster/zookeeper/zookeeper.h"
@@ -31,6 +33,7 @@ bool partition_settled(const World& world, Slot slot, const Partition& p, Time b
   const Topic& topic = world.meta.topic(p.tp.topic);
   bool held = deaf || (world.preset.has(Rule::holds_hw_below_min_isr) &&
                        static_cast<std::int32_t>(s.isr.size()) < effective_min_isr(world, topic, s.replicas.size()));
+  held = held || (replica::high_watermark_is_stale(world, lead, *l) && !world.preset.has(FormerRule::eager_high_watermark));
   for (BrokerId id : s.isr) {
     const Broker& b = *world.broker(id);
     const Replica* r = b.replica(slot);

@@ -8,6 +8,7 @@
 
 #include "core/cluster/settings/config_catalog.h"
 #include "core/cluster/settings/former_rules.h"
+#include "core/cluster/world/broker_settings.h"
 #include "core/cluster/world/causes.h"
 
 namespace hw::throttles {
@@ -25,11 +26,11 @@ const ReplicationQuota& quota_of(const Broker& broker, Side side) {
 constexpr Since<bool> kDefaultRateApplies[] = {{true, {3, 9}}};
 
 /// Kafka takes the rates from dynamic settings only.
-std::optional<std::int64_t> configured_rate(const World& world, BrokerId broker, Side side) {
+std::optional<std::int64_t> configured_rate(const World& world, const Broker& broker, Side side) {
   const char* key = rate_key(side);
-  const cmd::Settings& own = settings_under(world.meta.dynamic_brokers, broker);
+  const cmd::Settings& own = broker_settings::own(world, broker);
   const bool default_applies = at_age(kDefaultRateApplies, world.preset) || world.preset.has(FormerRule::default_throttle_rate);
-  const cmd::Settings& settings = own.contains(key) || !default_applies ? own : world.meta.dynamic_defaults;
+  const cmd::Settings& settings = own.contains(key) || !default_applies ? own : broker_settings::cluster_defaults(world, broker);
   if (!settings.contains(key)) return std::nullopt;
   return config_number(broker_configs(), settings, key);
 }
@@ -45,7 +46,7 @@ bool names_replica(std::string_view list, PartitionIndex partition, BrokerId bro
 }
 
 bool is_listed(const World& world, const Broker& broker, Side side, TopicPartition tp) {
-  const cmd::Settings& settings = world.meta.topic(tp.topic).config.overrides;
+  const cmd::Settings& settings = broker_settings::of_topic(world, broker, tp.topic).overrides;
   const auto list =
       settings.find(side == Side::leader ? "leader.replication.throttled.replicas" : "follower.replication.throttled.replicas");
   return list != settings.end() && names_replica(list->second, tp.partition, broker.id);
@@ -124,15 +125,11 @@ std::int64_t counted_bytes(const msg::FetchedPart& part, std::int64_t fetch_byte
 
 }  // namespace
 
-void configure(World& world) {
-  const std::int64_t windows = config_number(broker_configs(), world.static_settings, "replication.quota.window.num");
-  const Duration window = secs(config_number(broker_configs(), world.static_settings, "replication.quota.window.size.seconds"));
-  for (Broker& broker : world.brokers) {
-    broker.quotas.windows = windows;
-    broker.quotas.window = window;
-    broker.quotas.leader.rate = configured_rate(world, broker.id, Side::leader);
-    broker.quotas.follower.rate = configured_rate(world, broker.id, Side::follower);
-  }
+void configure(const World& world, Broker& broker) {
+  broker.quotas.windows = config_number(broker_configs(), world.static_settings, "replication.quota.window.num");
+  broker.quotas.window = secs(config_number(broker_configs(), world.static_settings, "replication.quota.window.size.seconds"));
+  broker.quotas.leader.rate = configured_rate(world, broker, Side::leader);
+  broker.quotas.follower.rate = configured_rate(world, broker, Side::follower);
 }
 
 std::optional<std::int64_t> rate_of(const World& world, const Broker& broker, Side side, TopicPartition tp) {

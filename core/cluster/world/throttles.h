@@ -11,8 +11,8 @@ namespace hw::throttles {
 
 enum class Side : std::uint8_t { leader, follower };
 
-/// Reads the rates and the quota windows into each broker. Call this when broker settings have changed.
-void configure(World& world);
+/// Reads the rates and the quota windows into the broker. Call this when its settings have changed.
+void configure(const World& world, Broker& broker);
 
 /// False if no throttle can apply to the broker on that side. This is the cheap test for every fetch.
 inline bool may_apply(const World& world, const Broker& broker, Side side) {

@@ -22,6 +22,7 @@ QString awaitedWords(const api::PendingRecordsView& pending, Time now) {
     case api::Awaited::unknown: return {};
     case api::Awaited::leader: return CanvasText::tr("Waiting %1 s for a leader").arg(seconds);
     case api::Awaited::min_isr: return CanvasText::tr("Waiting %1 s: under min ISR").arg(seconds);
+    case api::Awaited::high_watermark: return CanvasText::tr("Waiting %1 s for the high watermark").arg(seconds);
     case api::Awaited::brokers: break;
   }
   if (brokers.size() == 1) return CanvasText::tr("Waiting %1 s for broker %2").arg(seconds).arg(brokers.front().v);
