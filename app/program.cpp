@@ -224,6 +224,8 @@ void add_play_options(CLI::App& play, PlayArguments& arguments) {
       // `--version` prints three numbers, and a patch release corrects no rule.
       ->transform([](const std::string& name) { return std::ranges::count(name, '.') == 2 ? name.substr(0, name.rfind('.')) : name; });
   play.add_flag("--json", arguments.options.json, "Prints results as JSON lines");
+  play.add_flag("--exact", arguments.options.exact, "Requires exactly the expected output. By default, output that an earlier release "
+                                                    "recorded may have its wording, and lack the lines that were added since");
   play.add_flag("--record", arguments.options.record, "Rewrites the files' expected output instead of comparing it");
   arguments.junit.add_to(play);
   play.add_option("--on", arguments.on, "kafka:DIR runs the scenario on real brokers, using the Apache Kafka release in DIR. "

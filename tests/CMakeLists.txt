@@ -1,6 +1,6 @@
 # The tests, found by where they lie: a new file needs no change here. Folders may be empty or absent.
 #   unit/ sim/ protocol/   *.cpp, GoogleTest; one program for each folder
-#   scenarios/             *.hw, one test for each: `highwater play` must find its output as expected. resources/ too: lessons
+#   scenarios/             *.hw, one test for each: `highwater play --exact` must find its output as expected. resources/ too: lessons
 #   ui/                    tests of the window, in one program
 #   rdkafka/ kcat/ clients/   real clients against `highwater serve`, each by its own CMakeLists.txt
 #   verify/                `highwater verify`, and applications with planted bugs
@@ -74,7 +74,7 @@ list(FILTER scenarios EXCLUDE REGEX "^resources/(faults|failures)/")
 foreach(scenario ${scenarios})
   string(REGEX REPLACE "^(tests/scenarios|resources)/(.*)\\.hw$" "scenario.\\2" name ${scenario})
   # Run at the top so that a failure names the file as a person would.
-  add_test(NAME ${name} COMMAND highwater play ${scenario} WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
+  add_test(NAME ${name} COMMAND highwater play --exact ${scenario} WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
   set_tests_properties(${name} PROPERTIES LABELS scenario)
   hw_timeout(60 ${name})
 endforeach()

@@ -59,6 +59,7 @@ std::string without_further_lines(std::string output, const std::string& expecte
 
 bool FormerOutput::matches(std::size_t index, const std::string& output) {
   const std::string expected = scenario_.steps[index].expected.value_or("");
+  if (expected.empty()) return output_matches(expected, output);
   const auto matches_former = [&expected](const std::string& text) {
     const std::string shorter = without_further_lines(text, expected);
     return output_matches(expected, without_later_additions(text)) || output_matches(expected, shorter) ||

@@ -126,7 +126,8 @@ class Player {
         complain(fmt::format("{}:{}: {}\n", scenario_.name, step.line, answer.error.text));
         return kFaulty;
       }
-      const bool matches = !step.expected || options_.record || former.matches(outputs_.size() - 1, outputs_.back());
+      const bool matches = !step.expected || options_.record ||
+                           (options_.exact ? output_matches(*step.expected, outputs_.back()) : former.matches(outputs_.size() - 1, outputs_.back()));
       if (options_.json) print_json(step, answer, matches);
       else if (!step.expected && !answer.output.empty()) out_ << printable_lines(answer.output) << '\n';
       if (!answer.ok && !known_form) refuse(step, answer);
@@ -140,7 +141,7 @@ class Player {
     }
     executor_->finish();
     if (options_.record) return record();
-    if (code_ != kAsExpected && !names_rules && !options_.always_live) complain(older_rules_hint(scenario_, code_ == kFaulty));
+    if (code_ != kAsExpected && !names_rules && !options_.always_live && !options_.exact) complain(older_rules_hint(scenario_, code_ == kFaulty));
     return code_;
   }
 
