@@ -13,6 +13,7 @@
 #include "core/api/link.h"
 #include "core/base/printable.h"
 #include "core/base/strings.h"
+#include "core/scenario/run/older_rules.h"
 #include "core/scenario/run/session_file.h"
 #include "core/scenario/run/output_paths.h"
 #include "core/scenario/run/play.h"
@@ -133,10 +134,15 @@ bool names_session(const std::string& file) {
   return !hw::replay::is_incident_path(file) && (file.ends_with(".hwsession") || hw::scenario::is_session_file(file));
 }
 
+void tell_rules(const hw::Text& notice) {
+  if (!notice.empty()) std::cerr << "highwater: " << notice.english() << '\n';
+}
+
 hw::Result<Session> session_of(const std::string& file, std::optional<hw::Time> at) {
   if (!file.empty()) {
     hw::Result<hw::scenario::Scenario> scenario = hw::scenario::load_scenario(file);
     if (!scenario.ok()) return scenario.error();
+    tell_rules(hw::scenario::fall_back_to_older_rules(scenario.value()));
     return hw::scenario::run_scenario(scenario.value(), at);
   }
   Session session = Session::article();
@@ -196,6 +202,7 @@ hw::Result<Session> session_for_export(const ExportArguments& arguments, hw::ui:
   const bool is_picture = options.format == Format::png || options.format == Format::svg;
   if (is_picture && (options.at || !lesson.value().lesson.automatic)) return session_of(arguments.file, options.at);
   if (options.at) return hw::Error{hw::ErrorCode::INVALID_REQUEST, "--at: a lesson is exported whole. Use it with .png or .svg"};
+  tell_rules(hw::api::fall_back_to_older_rules(lesson.value()));
   options.lesson = std::move(lesson.value());
   return Session();
 }

@@ -130,7 +130,7 @@ Result<scenario::Session> copy_of(const remote::Seen& seen, const std::optional<
 
 std::string scenario_of(const remote::Seen& seen) {
   std::string out;
-  for (const Command& command : importer::commands_of(layout_of(seen))) out += scenario::format_with_preset(command) + '\n';
+  for (const Command& command : importer::commands_of(layout_of(seen))) out += scenario::format_with_rules(command) + '\n';
   return out;
 }
 

@@ -177,7 +177,7 @@ class ScenarioWriter {
       if (holds_alternative<cmd::ReplicaFreeze>(command)) continue;
       if (auto* cluster = get_if<cmd::CreateCluster>(&command); cluster != nullptr && !incident_.preset.empty())
         cluster->preset = incident_.preset;
-      text += scenario::format_with_preset(command) + '\n';
+      text += scenario::format_with_rules(command) + '\n';
     }
     if (incident_.preset.empty()) assumptions_.insert("The Kafka version is unknown, so the newest rules apply.");
     if (layout_.topics.size() > kProducersMax)

@@ -28,6 +28,7 @@ bool ScenarioRunner::start(const QString& path, QString* error) {
   }
   if (running()) stop();
   else stood_ = bridge_.current()->paused;
+  if (const Text rules = bridge_.current()->source ? Text() : api::fall_back_to_older_rules(read.value()); !rules.empty()) emit warned(coreSaid(rules));
   name_ = name;
   lines_ = std::move(read.value().commands);
   at_ = 0;

@@ -23,6 +23,8 @@ class ScenarioRunner : public QObject {
 
  signals:
   void ran(const QString& line, quint64 id);
+  /// The file does not fit today's rules.
+  void warned(const QString& sentence);
   /// The answer to the command in that line of the file.
   void answered(int line, const hw::api::CommandResult& result);
   /// Time goes on as before, or stands.

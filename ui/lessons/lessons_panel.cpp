@@ -226,7 +226,9 @@ void LessonsPanel::start(int number) {
 bool LessonsPanel::openFile(const QString& path, QString* error) {
   api::LessonFile lesson;
   if (!LessonLibrary::read(path, &lesson, error)) return false;
+  const Text rules = player_->real() ? Text() : api::fall_back_to_older_rules(lesson);
   open(std::move(lesson));
+  if (!rules.empty()) page_->setNote(coreSaid(rules));
   page_->setEditable(!player_->real());
   return true;
 }
@@ -235,7 +237,9 @@ std::optional<api::LessonFile> LessonsPanel::shownLesson() const {
   if (!editor_->isOpen()) return active() ? std::optional(*player_->lesson()) : std::nullopt;
   api::LessonFile saved;
   QString error;
-  return LessonLibrary::read(editor_->path(), &saved, &error) ? std::optional(std::move(saved)) : std::nullopt;
+  if (!LessonLibrary::read(editor_->path(), &saved, &error)) return std::nullopt;
+  api::fall_back_to_older_rules(saved);
+  return saved;
 }
 
 void LessonsPanel::makeLesson() {
@@ -254,6 +258,8 @@ void LessonsPanel::edit(const QString& source, const QString& path) {
   Result<api::LessonFile> read = api::read_script(path.toStdString(), bytes.toStdString());
   if (!read) return emit complained(coreSaid(read.error().text));
   if (read.value().commands.empty()) return emit complained(tr("%1 has no commands.").arg(source));
+  api::fall_back_to_older_rules(read.value());
+  api::name_rules(read.value());
   open(LessonEditor::wholeRun(read.value()));
   player_->skip();
   // The comments of a saved scenario are about that scenario.

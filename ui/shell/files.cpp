@@ -45,6 +45,7 @@ Files::Files(QMainWindow& window, HostBridge& bridge, Panels& panels, Work& work
         return QProcess::startDetached(qEnvironmentVariable("HIGHWATER_LAUNCHER", QCoreApplication::applicationFilePath()), arguments);
       }) {
   connect(runner_, &ScenarioRunner::ran, &panels, &Panels::echo);
+  connect(runner_, &ScenarioRunner::warned, this, [this](const QString& sentence) { panels_.console().note(sentence, Tone::notice); });
   connect(runner_, &ScenarioRunner::finished, this, [this](const QString& sentence, bool ok) {
     panels_.console().note(sentence, ok ? Tone::good : Tone::trouble);
     emit messageRequested(sentence);

@@ -8,6 +8,7 @@
 #include "core/base/strings.h"
 #include "core/base/text_lines.h"
 #include "core/scenario/run/lesson_variables.h"
+#include "core/scenario/run/older_rules.h"
 #include "core/scenario/run/play.h"
 
 namespace hw::api {
@@ -49,6 +50,24 @@ Result<LessonFile> read_lesson(std::string name, std::string_view text) {
   Result<LessonFile> read = read_script(std::move(name), text);
   if (!read.ok() || !read.value().lesson.steps.empty()) return read;
   return Error{ErrorCode::INVALID_REQUEST, fmt::format("{}: this scenario is not a lesson. A lesson must begin with @lesson", read.value().name)};
+}
+
+Text fall_back_to_older_rules(LessonFile& file) {
+  scenario::Scenario played{.name = file.name};
+  if (!file.lesson.steps.empty()) played.lesson = file.lesson;
+  for (const LessonCommand& line : file.commands) played.steps.push_back({line.line, line.text, line.commands, line.expected});
+  Text notice = scenario::fall_back_to_older_rules(played);
+  for (std::size_t i = 0; i < file.commands.size(); ++i) file.commands[i].commands = std::move(played.steps[i].commands);
+  return notice;
+}
+
+void name_rules(LessonFile& file) {
+  for (LessonCommand& line : file.commands) {
+    const auto* cluster = line.commands.empty() ? nullptr : get_if<cmd::CreateCluster>(&line.commands.front());
+    if (cluster == nullptr || has_substring(line.text, "rules=")) continue;
+    // A comment would hide what follows it.
+    line.text.insert(std::min(line.text.find(" #"), line.text.size()), " rules=" + (cluster->rules.empty() ? scenario::release_names().back() : cluster->rules));
+  }
 }
 
 }  // namespace hw::api

@@ -15,4 +15,8 @@ std::vector<std::string> release_names();
 /// Real clients are left out. `rejected` says that a command failed, which recording the output again does not repair.
 std::string older_rules_hint(const Scenario& scenario, bool rejected);
 
+/// If the scenario names no rules, and its expected output or its pauses hold only under those of an earlier release, applies them.
+/// Returns what to tell the user, which is empty if today's rules fit.
+Text fall_back_to_older_rules(Scenario& scenario);
+
 }  // namespace hw::scenario

@@ -11,7 +11,7 @@ namespace hw::scenario {
 std::string scenario_of(const history::Timeline& timeline, const cmd::CreateCluster& made_by, BranchId branch,
                         history::Place upto) {
   const cmd::CreateCluster* own = timeline.made_by(branch);
-  std::string out = format_with_preset(own != nullptr ? *own : made_by) + "\n";
+  std::string out = format_with_rules(own != nullptr ? *own : made_by) + "\n";
   Time clock;
   bool clients = false;
   const auto advance_to = [&](Time when) {
