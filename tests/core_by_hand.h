@@ -74,6 +74,7 @@ class CoreByHand final : public api::SimulationHost {
   void resume() override { act(&engine::Engine::resume); }
   void step() override { act(&engine::Engine::step); }
   void go_to_before(Time when) override { act(&engine::Engine::go_to_before, when); }
+  void skip_to(Time when) override { act(&engine::Engine::skip_to, when); }
   void set_speed(double factor) override { act(&engine::Engine::set_speed, factor); }
   void set_stops(bool on) override { act(&engine::Engine::set_stops, on); }
   void set_pacing(api::Pacing pacing) override { act(&engine::Engine::set_pacing, pacing); }
@@ -84,6 +85,7 @@ class CoreByHand final : public api::SimulationHost {
   void go_live() override { act(&engine::Engine::go_live); }
   void undo() override { act(&engine::Engine::undo); }
   void redo() override { act(&engine::Engine::redo); }
+  api::CommandId start_over() override { return ask(&engine::Engine::start_over); }
   void switch_branch(BranchId branch) override { act(&engine::Engine::switch_branch, branch); }
   void compare_with(BranchId branch) override { act(&engine::Engine::compare_with, branch); }
   void rename_branch(BranchId branch, std::string name) override { act(&engine::Engine::rename_branch, branch, std::move(name)); }

@@ -37,6 +37,8 @@ class Forecasts {
   virtual ~Forecasts() = default;
   /// Runs as fast as possible to just before that moment, and pauses. It does nothing if the moment is past.
   virtual void go_to_before(Time when) = 0;
+  /// Runs as fast as possible to a second before that moment, and plays on from there.
+  virtual void skip_to(Time when) = 0;
   /// Time then pauses before each decisive event, with Snapshot::caption, and long waits before it are skipped. Host::resume lets
   /// the event happen in slow motion. It has no effect while the history is shown.
   virtual void set_stops(bool on) = 0;
@@ -55,9 +57,13 @@ class Branches {
   virtual CommandId submit_all(std::vector<Command> commands) = 0;
   /// Continues from the past moment that is shown. What came after it stays as a branch if it took any input.
   virtual void go_on_here() = 0;
-  /// Goes to just before the newest command before the moment shown.
+  /// Removes the newest action before the moment shown, and continues from its moment. The setup of the cluster is no action.
   virtual void undo() = 0;
+  /// Restores the action that was removed last, at its moment, unless there has been another action since.
   virtual void redo() = 0;
+  /// Replaces the run with a healthy cluster that has the layout, settings and clients of the moment shown. undo() restores the
+  /// run.
+  virtual CommandId start_over() = 0;
   /// That branch continues from its newest state. Nothing happens if it does not exist.
   virtual void switch_branch(BranchId branch) = 0;
   /// Shows that branch beside the current one, at the same moment. -1 closes it.

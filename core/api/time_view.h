@@ -48,6 +48,9 @@ struct OpeningCaption {
   std::string headline, explanation;
 };
 
+/// What TimeView::undo and TimeView::redo say for Branches::start_over.
+inline constexpr const char* kStartOver = "start over";
+
 /// Which moment of which branch the picture shows, and where one can go from there.
 struct TimeView {
   bool recorded = false;             // false: nothing is recorded, and the rest says nothing
@@ -59,7 +62,8 @@ struct TimeView {
   BranchId beside{-1};               // compared with; see Snapshot::beside. -1: none
   Time begin, end;                   // of the branch shown
   std::vector<BranchView> branches;  // in the order in which they were made
-  std::string undo, redo;            // the commands that undo() and redo() would pass; empty: none
+  std::string undo, redo;            // the commands that undo() and redo() would remove and restore; empty: none
+  bool actions_follow = false;       // The branch has an action after the moment shown.
   std::shared_ptr<const history::Story>
       story;              // The timeline's lanes for the branch shown, with its ancestors' part. It may be null.
   std::int64_t acts = 0;  // The actions since the run began or was opened, without the lines of scenarios.

@@ -56,13 +56,13 @@ bool Aside::survey(Travel& travel) {
 
 history::FutureRef Aside::future_of(const Travel& travel) const {
   const api::Moment moment = travel.moment();
-  return ahead_of_ == Course{moment.cluster, moment.branch, moment.inputs} && moment.at >= ahead_from_ ? future() : nullptr;
+  return ahead_of_ == Course{moment.cluster, moment.branch, moment.inputs, travel.course_number()} && moment.at >= ahead_from_ ? future() : nullptr;
 }
 
 void Aside::follow(const Travel& travel, bool stands, Clock::time_point now) {
   if (!travel.has_cluster()) return;
   const api::Moment moment = travel.moment();
-  const Course course{moment.cluster, moment.branch, moment.inputs};
+  const Course course{moment.cluster, moment.branch, moment.inputs, travel.course_number()};
   if (options_.future) follow_future(travel, course);
   if (options_.future) follow_remedies(travel, course, now);
   if (options_.deaths && travel.timeline()) follow_deaths(travel, course, stands, now);

@@ -64,6 +64,7 @@ class Aside {
     std::uint64_t cluster = 0;
     BranchId branch{-1};
     std::int64_t inputs = 0;
+    std::uint64_t number = 0;  // After an Undo, another action has the same count of inputs.
     bool operator==(const Course&) const = default;
   };
   void follow_future(const Travel& travel, const Course& course);

@@ -42,18 +42,6 @@ void Engine::go_live() {
   travel_.go_live();
 }
 
-void Engine::undo() {
-  arrive();
-  travel_.undo();
-  follow_turn();
-}
-
-void Engine::redo() {
-  arrive();
-  travel_.redo();
-  follow_turn();
-}
-
 // --- branches -------------------------------------------------------------------------------------------------------------
 
 void Engine::go_on_here() {

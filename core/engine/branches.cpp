@@ -86,8 +86,12 @@ void Travel::go_on_here() {
   if (!past_ || clients_) return;
   if (past_is_over()) return leave_past();
   const Cluster moment = past_->replay.cluster();
-  const BranchId from = timeline_->current();
-  if (!timeline_->rewind(moment)) timeline_->fork(from, moment, session_.cluster());
+  undo_.undone.clear();
+  return_to(moment, timeline_->rewind(moment));
+}
+
+void Travel::return_to(const Cluster& moment, bool is_cut_back) {
+  if (!is_cut_back) timeline_->fork(timeline_->current(), moment, session_.cluster());
   const EventSeq next{moment.world().first_event + static_cast<std::int64_t>(moment.world().events.size())};
   turned("timeline.cancelled.rewound"_msg, next, true);
   go_on_from(moment);
@@ -97,6 +101,7 @@ void Travel::switch_branch(BranchId branch) {
   if (!timeline_ || !timeline_->has(branch) || clients_) return;
   const BranchId before = timeline_->current();
   if (branch == before) return go_live();
+  undo_.undone.clear();
   timeline_->moved(session_.cluster());
   turned("timeline.cancelled.branch_switched"_msg, parting(*timeline_, before, branch));
   go_on_from(timeline_->switch_to(branch, session_.cluster()));
@@ -134,6 +139,7 @@ Status Travel::adopt(Rerun run) {
   turned("timeline.cancelled.branch_switched"_msg, parting(*timeline_, before, made));
   go_on_from(run.course.cluster());
   compare_with(run.from);  // that is what it was made for
+  undo_.undone.clear();
   count_act();
   return Done{};
 }

@@ -80,10 +80,14 @@ void Engine::run(api::CommandId id, std::vector<Command> line, bool watched) {
   arrive();
   if (!paced_) pace_.pause();  // with ports open only a person stops it
   publisher_.touch();
-  if (line.size() == 1) return carry_out(id, line.front(), watched ? As::watched : As::scenario);
-  std::string text;
-  for (const Command& command : line) text += (text.empty() ? "" : ", ") + scenario::format_command(command);
-  answer(id, std::move(text), line.empty() ? scenario::Answer{} : act([&] { return session_.execute(line); }));
+  if (line.size() == 1) {
+    carry_out(id, line.front(), watched ? As::watched : As::scenario);
+  } else {
+    std::string text;
+    for (const Command& command : line) text += (text.empty() ? "" : ", ") + scenario::format_command(command);
+    answer(id, std::move(text), line.empty() ? scenario::Answer{} : act([&] { return session_.execute(line); }));
+  }
+  if (travel_.has_cluster()) travel_.undo_state().scripted_until = history::place_of(travel_.live().world());
 }
 
 void Engine::carry_out(api::CommandId id, const Command& command, As as) {
@@ -144,6 +148,7 @@ scenario::Answer Engine::act(const std::function<scenario::Answer()>& do_it) {
   publisher_.touch();
   guide_.acted(wall());
   scenario::Answer given = travel_.act(do_it);
+  if (given.ok) travel_.undo_state().undone.clear();
   follow_turn();
   follow_guide(wall());  // what follows at once may matter
   return given;
@@ -194,6 +199,16 @@ void Engine::go_to_before(Time when) {
   // What is asked for is what comes if nobody acts; what was done after a moment of the past is not that.
   go_on_here();
   jobs_.add(0, {}, Command{cmd::Advance{last - travel_.shown().now()}}, true);
+}
+
+void Engine::skip_to(Time when) {
+  arrive();
+  if (!travel_.has_cluster() || travel_.clients() || jobs_.any()) return;
+  const Duration skipped = when - travel_.shown().now() - secs(1);
+  if (skipped.us <= 0) return;
+  go_on_here();
+  resume();
+  jobs_.add(0, {}, Command{cmd::Advance{skipped}}, false);
 }
 
 void Engine::set_speed(double factor) {

@@ -55,6 +55,7 @@ class Engine {
   void resume();
   void step();
   void go_to_before(Time when);
+  void skip_to(Time when);
   void set_speed(double factor);
   void set_stops(bool on);
   void set_pacing(api::Pacing pacing) { guide_.set_pacing(pacing); }
@@ -70,6 +71,7 @@ class Engine {
   void go_live();
   void undo();
   void redo();
+  void start_over(api::CommandId id);
   void switch_branch(BranchId branch);
   void compare_with(BranchId branch);
   void rename_branch(BranchId branch, std::string name);
@@ -127,6 +129,9 @@ class Engine {
   void begin_cluster();
   /// Another run takes the place of the one there is; it stands still.
   void take_over(scenario::Session session, std::optional<history::Timeline> timeline);
+  /// The same for Start over and its Undo: time goes on as before, and Undo and Redo keep their lists.
+  void switch_run(scenario::Session session, std::optional<history::Timeline> timeline, UndoState state);
+  Status start_fresh_run();
   /// Of a run that a person has acted in, where another is to take its place; empty: there is nothing to keep.
   std::optional<scenario::SessionContents> what_is_left() const;
   void keep(std::optional<scenario::SessionContents> left);

@@ -18,7 +18,8 @@ void Jobs::add(api::CommandId id, std::string text, scenario::Wait wait, bool st
 void Jobs::add_notice() { jobs_.push_back(Job{.events = kStepEventsMax}); }
 
 bool Jobs::may_keep_pace() const {
-  if (!any() || !jobs_.front().command) return false;
+  // A job without an id skips a wait.
+  if (!any() || !jobs_.front().command || jobs_.front().id == 0) return false;
   const Command& command = *jobs_.front().command;
   return holds_alternative<cmd::Advance>(command) || holds_alternative<cmd::Settle>(command) || holds_alternative<cmd::WaitFor>(command);
 }

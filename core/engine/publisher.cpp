@@ -185,16 +185,19 @@ api::TimeView Publisher::time_view(Travel& travel) {
   out.end = timeline.branch(out.branch).end.at;
   for (const auto& [id, branch] : timeline.branches()) out.branches.push_back(branch_view(travel, branch));
   const history::Place here = history::place_of(travel.shown().world());
-  const auto text_of = [](const history::UserAction& action) {
+  const auto text_of = [](const auto& action, auto command_of) {
     constexpr std::size_t kNamed = 4;
     std::string text;
-    for (std::size_t i = 0; i < action.size() && i < kNamed; ++i) text += (i == 0 ? "" : ", ") + scenario::format_command(get<Command>(action[i]->input));
+    for (std::size_t i = 0; i < action.size() && i < kNamed; ++i) text += (i == 0 ? "" : ", ") + scenario::format_command(command_of(action[i]));
     return action.size() > kNamed ? text + ", …" : text;
   };
   const api::Moment course{out.moment.cluster, out.branch, {}, out.moment.inputs};
-  if (undo_.moment != course || undo_.acts != out.acts) undo_ = {course, out.acts, text_of(history::action_before(timeline, out.branch, here))};
-  out.undo = undo_.text;
-  if (travel.in_past()) out.redo = text_of(history::action_from(timeline, out.branch, here));
+  if (undo_.moment != course || undo_.acts != out.acts)
+    undo_ = {course, out.acts, text_of(travel.action_to_undo(), [](const history::Entry* e) { return get<Command>(e->input); })};
+  const UndoState& state = travel.undo_state();
+  out.undo = undo_.text.empty() && !state.replaced_runs.empty() ? api::kStartOver : undo_.text;
+  if (!state.undone.empty()) out.redo = state.undone.back().commands.empty() ? api::kStartOver : text_of(state.undone.back().commands, std::identity());
+  out.actions_follow = travel.in_past() && timeline.command_from(out.branch, here) != nullptr;
   return out;
 }
 

@@ -5,7 +5,6 @@
 #include <type_traits>
 
 #include "core/base/words.h"
-#include "core/history/user_action.h"
 #include "core/picture/notice.h"
 
 namespace hw::engine {
@@ -29,12 +28,14 @@ void Travel::begin() {
     if (timeline_) timeline_->moved(session_.cluster());
     record_story();
   }
+  forget_undo();
   anchor();
 }
 
 void Travel::begin(std::optional<history::Timeline> timeline) {
   begin();
   timeline_ = std::move(timeline);
+  forget_undo();
   gauges_.begin(cluster_);
   record_story();
 }
@@ -328,18 +329,6 @@ void Travel::go_live() {
   leave_past();
   pace_.go_as(live);
   anchor();
-}
-
-void Travel::undo() {
-  if (!can_travel()) return;
-  const history::UserAction action = history::action_before(*timeline_, timeline_->current(), history::place_of(shown().world()));
-  if (!action.empty()) go_to(action.front()->before);
-}
-
-void Travel::redo() {
-  if (!past_) return;
-  const history::UserAction action = history::action_from(*timeline_, past_->replay.branch(), past_->replay.place());
-  if (!action.empty()) go_to(history::place_after(*action.back()));
 }
 
 bool Travel::turn_back() {

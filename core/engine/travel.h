@@ -13,7 +13,9 @@
 #include "core/engine/gauges.h"
 #include "core/engine/pace.h"
 #include "core/engine/rerun.h"
+#include "core/engine/undo.h"
 #include "core/history/timeline.h"
+#include "core/history/user_action.h"
 #include "core/scenario/run/session.h"
 
 namespace hw::engine {
@@ -100,8 +102,6 @@ class Travel {
   bool seek_to(const api::Moment& wanted);
   void step_back();
   void go_live();
-  void undo();
-  void redo();
   /// Enters the past at the moment shown, to go backwards from there. False where nothing is recorded.
   bool turn_back();
   /// Goes on towards the moment that was asked for, for about a slice; whether it came on. `pictured`: when the last picture was made.
@@ -123,6 +123,14 @@ class Travel {
   void follow_beside();
   /// A run with other settings becomes the branch that goes on, with the one it was made from beside it.
   Status adopt(Rerun run);
+
+  // --- Undo and Redo (undo.cpp) ---------------------------------------------------------------------------------------------------
+  UndoState& undo_state() { return undo_; }
+  /// It is empty if this run has no action before the moment shown.
+  history::UserAction action_to_undo() const;
+  /// Returns false if there is no such action.
+  bool undo();
+  void redo(const UndoneAction& action);
 
   /// A moment that is not found sooner is shown on the way.
   static constexpr std::chrono::milliseconds kSeekShown{250};
@@ -157,6 +165,9 @@ class Travel {
   void run_goal(Clock::time_point deadline);
   void turned(Text because, EventSeq events_from = EventSeq{INT64_MAX}, bool forgotten = false);
   void go_on_from(Cluster cluster);
+  /// Continues from an earlier moment. Unless the branch has been cut back to it, a new one starts there.
+  void return_to(const Cluster& moment, bool is_cut_back);
+  void forget_undo();
   /// The cluster that goes on has run, or has taken an input.
   void record_story();
 
@@ -172,6 +183,7 @@ class Travel {
   Gauges gauges_;
   std::function<bool(const Cluster&)> enough_;
   std::optional<Turn> turn_;
+  UndoState undo_;
 };
 
 /// Why real clients' cluster stays as it is.

@@ -78,18 +78,28 @@ void describe_under_min_isr(Outage& outage, const PartitionList& partitions, con
       return of_topic && (root->kind == EventKind::topic_created || root->reason == EventReason::min_isr_changed);
     };
     if (shrunk.contains(partition->id) || std::ranges::any_of(chain.roots, sets_minimum)) ++outage.from_chain;
-    for (const api::ProducerView& producer : snapshot.producers)
+    for (const api::ProducerView& producer : snapshot.producers) {
       outage.holds_earlier_writes = outage.holds_earlier_writes || waits_in_log(producer, *partition, snapshot);
+      if (producer.running && producer.acks != api::Acks::all &&
+          api::topic_in(snapshot, partition->id.topic)->name == producer.topic)
+        outage.accepts_other_acks = true;
+    }
   }
   const auto is_timeout = [](const Event& event) {
     const auto* refusal = event.knows<fact::Refusal>();
     return refusal != nullptr && refusal->error == ErrorCode::REQUEST_TIMED_OUT;
   };
   if (recent.latest(is_timeout) != nullptr) outage.holds_earlier_writes = true;
+  outage.hides_accepted_writes = outage.accepts_other_acks && snapshot.min_isr_holds_high_watermark;
   outage.brokers = brokers_out_of_isr(partitions);
 }
 
 }  // namespace
+
+bool lacks_controller(const api::Snapshot& snapshot) {
+  return snapshot.zookeeper ? !snapshot.zookeeper->runs
+                            : !snapshot.controllers.empty() && (snapshot.controller < 0 || snapshot.failures_tolerated < 0);
+}
 
 Outage outage_of(const api::Snapshot& snapshot, const CausalChain& chain, const RecentEvents& recent) {
   Outage outage;
@@ -104,9 +114,7 @@ Outage outage_of(const api::Snapshot& snapshot, const CausalChain& chain, const 
   if (outage.status == PartitionStatus::unreachable_leader) describe_unreachable(outage, partitions, snapshot, chain);
   if (outage.status == PartitionStatus::under_min_isr) describe_under_min_isr(outage, partitions, snapshot, chain, recent);
   if (chain.roots.empty()) outage.from_chain = outage.partitions;
-  outage.no_controller = snapshot.zookeeper
-                             ? !snapshot.zookeeper->runs
-                             : !snapshot.controllers.empty() && (snapshot.controller < 0 || snapshot.failures_tolerated < 0);
+  outage.no_controller = lacks_controller(snapshot);
   return outage;
 }
 

@@ -29,8 +29,12 @@ struct Outage {
   bool no_controller = false;
   /// Writes with acks=all were appended before the ISR shrank, and wait or have timed out since.
   bool holds_earlier_writes = false;
+  /// A producer with acks=0 or acks=1 writes to a partition under min ISR, and whether its records stay above the high watermark.
+  bool accepts_other_acks = false;
+  bool hides_accepted_writes = false;
 };
 
+bool lacks_controller(const api::Snapshot& snapshot);
 Outage outage_of(const api::Snapshot& snapshot, const CausalChain& chain, const RecentEvents& recent);
 
 struct UnderReplication {

@@ -85,7 +85,8 @@ Situation situation_of(const api::Snapshot& snapshot, const RecentEvents& recent
   Situation now{.chain = most_serious_chain(recent),
                 .incident = incident_of(snapshot, recent),
                 .stall = stall_of(snapshot),
-                .split = split_of(snapshot)};
+                .split = split_of(snapshot),
+                .waits = waits_of(snapshot)};
   now.outage = outage_of(snapshot, now.chain, recent);
   prefer_cause_of_outage(now, snapshot, recent);
   drop_unrelated_incident_or_chain(now, snapshot, recent);
@@ -96,6 +97,10 @@ Situation situation_of(const api::Snapshot& snapshot, const RecentEvents& recent
   });
   now.loss = loss_of(now.chain, recent, snapshot);
   now.stall_comes_first = stall_comes_first(now, snapshot, recent);
+  // The balance of leaders matters only once writes work.
+  const bool is_blocked = now.outage.partitions > 0 || now.stall.exists();
+  if (now.waits.election && (now.split.exists() || (is_blocked && now.waits.election->kind == cmd::ElectionKind::preferred)))
+    now.waits.election.reset();
   now.under_replication = under_replication_of(snapshot, now.stall_comes_first ? CausalChain{} : now.chain);
   now.election = election_to_explain(now);
   if (const Event* subject = subject_of(now, snapshot, recent)) now.subject = subject->seq;

@@ -5,6 +5,7 @@
 #include "core/explain/outage.h"
 #include "core/explain/racks.h"
 #include "core/explain/stall.h"
+#include "core/explain/waits.h"
 
 namespace hw::explain {
 
@@ -21,6 +22,7 @@ struct Situation {
   Stall stall;
   /// A split matters more than anything else.
   Split split;
+  Waits waits;
   /// Whether the stall matters more than the chain.
   bool stall_comes_first = false;
   /// The chain's election to explain: an unclean one, or else that of the first partition. It may be null.

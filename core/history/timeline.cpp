@@ -33,10 +33,14 @@ std::size_t at_most(std::size_t usual, std::int64_t replicas_in_all, std::int64_
   return std::min(usual, std::max(kFewestKept, static_cast<std::size_t>(replicas_in_all / replicas)));
 }
 
-std::int64_t bytes_of(const Input& input) {
+const external::Received* request_of(const Input& input) {
   const auto* from_client = get_if<external::Input>(&input);
-  if (from_client == nullptr) return 0;
-  const auto* received = get_if<external::Received>(from_client);
+  return from_client == nullptr ? nullptr : get_if<external::Received>(from_client);
+}
+
+std::int64_t bytes_of(const Input& input) {
+  if (holds_alternative<Command>(input)) return 0;
+  const external::Received* received = request_of(input);
   return static_cast<std::int64_t>(sizeof(Entry)) + (received != nullptr ? received->request->size_bytes : 0);
 }
 
@@ -165,12 +169,19 @@ const cmd::CreateCluster* Timeline::made_by(BranchId id) const {
   return nullptr;
 }
 
-bool Timeline::rewind(const Cluster& at) {
+bool Timeline::rewind(const Cluster& at) { return at.world().inputs == branch(current_).end.inputs && truncate(at); }
+
+bool Timeline::truncate(const Cluster& at) {
   Branch& b = branches_.at(current_);
   const Place place = place_of(at.world());
-  if (place < b.checkpoints.front().place || place.inputs != b.end.inputs) return false;
+  if (place < b.checkpoints.front().place) return false;
   for (const auto& [id, other] : branches_)
     if (other.parent == current_ && other.fork > place) return false;
+  const auto first = std::partition_point(b.journal.begin(), b.journal.end(), [&](const Entry& e) { return e.before < place; });
+  if (std::any_of(first, b.journal.end(), [](const Entry& e) { return request_of(e.input) != nullptr; })) return false;
+  std::for_each(first, b.journal.end(), [this](const Entry& e) { journal_bytes_ -= bytes_of(e.input); });
+  b.journal.erase(first, b.journal.end());
+  while (!b.commands.empty() && b.commands.back() >= b.forgotten + std::ssize(b.journal)) b.commands.pop_back();
   std::erase_if(b.checkpoints, [&](const Checkpoint& c) { return c.place > place; });
   std::erase_if(passed_, [&](const Passed& p) { return p.branch == current_ && p.checkpoint.place > place; });
   b.end = place;

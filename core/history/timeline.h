@@ -120,6 +120,8 @@ class Timeline {
   /// The current branch goes on from `at`, a moment of its own after which it took no input: what it ran since is forgotten. False,
   /// and nothing done, where an input or another branch's beginning would be lost.
   bool rewind(const Cluster& at);
+  /// The same, but it also forgets the commands since. False, and nothing done, where a real client's request would be lost.
+  bool truncate(const Cluster& at);
   /// Makes `to` the current one; the answer is the state it goes on from. `tip`: the state of the branch left.
   Cluster switch_to(BranchId to, const Cluster& tip);
   void rename(BranchId id, std::string name) { branches_.at(id).name = std::move(name); }

@@ -380,6 +380,8 @@ void CoreThread::step() { impl_->post(&Engine::step); }
 
 void CoreThread::go_to_before(Time when) { impl_->post(&Engine::go_to_before, when); }
 
+void CoreThread::skip_to(Time when) { impl_->post(&Engine::skip_to, when); }
+
 void CoreThread::set_speed(double factor) { impl_->post(&Engine::set_speed, factor); }
 
 void CoreThread::set_pacing(api::Pacing pacing) { impl_->post(&Engine::set_pacing, pacing); }
@@ -399,6 +401,8 @@ void CoreThread::go_live() { impl_->post(&Engine::go_live); }
 void CoreThread::undo() { impl_->post(&Engine::undo); }
 
 void CoreThread::redo() { impl_->post(&Engine::redo); }
+
+api::CommandId CoreThread::start_over() { return impl_->ask(&Engine::start_over); }
 
 void CoreThread::switch_branch(BranchId branch) { impl_->post(&Engine::switch_branch, branch); }
 

@@ -61,6 +61,7 @@ class CoreThread final : public api::SimulationHost {
   void resume() override;
   void step() override;
   void go_to_before(Time when) override;
+  void skip_to(Time when) override;
   void set_speed(double factor) override;
   void set_stops(bool on) override;
   void set_pacing(api::Pacing pacing) override;
@@ -71,6 +72,7 @@ class CoreThread final : public api::SimulationHost {
   void go_live() override;
   void undo() override;
   void redo() override;
+  api::CommandId start_over() override;
   void switch_branch(BranchId branch) override;
   void compare_with(BranchId branch) override;
   void rename_branch(BranchId branch, std::string name) override;

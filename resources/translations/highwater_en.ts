@@ -254,6 +254,13 @@
         </translation>
     </message>
     <message numerus="yes">
+        <source>Min ISR is met, but the high watermark of %n partition(s) moves only with the next write, retry or ISR change.</source>
+        <translation>
+            <numerusform>Min ISR is met, but the high watermark of %n partition moves only with the next write, retry or ISR change.</numerusform>
+            <numerusform>Min ISR is met, but the high watermark of %n partitions moves only with the next write, retry or ISR change.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>Of %n divergent record(s): %1.</source>
         <translation>
             <numerusform>Of %n divergent record: %1.</numerusform>
@@ -289,6 +296,13 @@
         </translation>
     </message>
     <message numerus="yes">
+        <source>Producer %1 still has %n record(s) in flight with its previous settings.</source>
+        <translation>
+            <numerusform>Producer %1 still has %n record in flight with its previous settings.</numerusform>
+            <numerusform>Producer %1 still has %n records in flight with its previous settings.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>Reassigning %n partition(s).</source>
         <translation>
             <numerusform>Reassigning %n partition.</numerusform>
@@ -300,6 +314,13 @@
         <translation>
             <numerusform>Rebalance storm: %n rebalance.</numerusform>
             <numerusform>Rebalance storm: %n rebalances.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The ISR keeps %1 on %n partition(s) without new records.</source>
+        <translation>
+            <numerusform>The ISR keeps %1 on %n partition without new records.</numerusform>
+            <numerusform>The ISR keeps %1 on %n partitions without new records.</numerusform>
         </translation>
     </message>
     <message numerus="yes">

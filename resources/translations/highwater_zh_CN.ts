@@ -1894,6 +1894,16 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>无法确定 broker %1 当选 %3 的 Leader 是否为 Unclean 选举。</translation>
     </message>
     <message>
+        <source>Leaders do not move back by themselves.</source>
+        <translation>Leader 不会自动移回。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Min ISR is met, but the high watermark of %n partition(s) moves only with the next write, retry or ISR change.</source>
+        <translation>
+            <numerusform>已满足 min ISR，但 %n 个分区的高水位要等到下一次写入、重试或 ISR 变更才会前进。</numerusform>
+        </translation>
+    </message>
+    <message>
         <source>New acks=all writes get NOT_ENOUGH_REPLICAS. Those already in the log wait until REQUEST_TIMED_OUT.</source>
         <translation>新的 acks=all 写入会收到 NOT_ENOUGH_REPLICAS，已在日志中的则会等到 REQUEST_TIMED_OUT。</translation>
     </message>
@@ -1958,6 +1968,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>分区 %1</translation>
     </message>
     <message>
+        <source>Preferred leaders wait for the controller&apos;s check, in %1 s (every %2 s).</source>
+        <translation>首选 Leader 要等控制器检查，还有 %1 秒（每 %2 秒一次）。</translation>
+    </message>
+    <message>
         <source>Producer %1 got %2.</source>
         <translation>生产者 %1 收到 %2。</translation>
     </message>
@@ -1977,6 +1991,12 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <source>Producer %1 is stalled: %n record(s) waiting, for up to %2.</source>
         <translation>
             <numerusform>生产者 %1 停滞：%n 条消息在等待，最久的已等了 %2。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Producer %1 still has %n record(s) in flight with its previous settings.</source>
+        <translation>
+            <numerusform>生产者 %1 仍有 %n 条记录以先前的设置发送中。</numerusform>
         </translation>
     </message>
     <message>
@@ -2022,6 +2042,12 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message>
         <source>The ISR and the ELR of %3 were empty, so broker %1, the last known leader, was elected.</source>
         <translation>%3 的 ISR 和 ELR 都为空，所以选出最后已知的 Leader：broker %1。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The ISR keeps %1 on %n partition(s) without new records.</source>
+        <translation>
+            <numerusform>%n 个分区没有新记录，因此 %1 仍留在其 ISR 中。</numerusform>
+        </translation>
     </message>
     <message numerus="yes">
         <source>The ISR keeps %n replica(s), enough for min ISR %1, so commits resume.</source>
@@ -2135,6 +2161,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
             <numerusform>%2 在 broker %1 上的新副本受到限速，滞后 %n 条消息。</numerusform>
         </translation>
     </message>
+    <message>
+        <source>The unclean election waits for the controller&apos;s check, in %1 s (every %2 s).</source>
+        <translation>Unclean 选举要等控制器检查，还有 %1 秒（每 %2 秒一次）。</translation>
+    </message>
     <message numerus="yes">
         <source>Then %n partition(s) will be under min ISR and reject acks=all.</source>
         <translation>
@@ -2178,6 +2208,14 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message>
         <source>Writes with acks=all can commit on %1.</source>
         <translation>%1都能提交 acks=all 的写入。</translation>
+    </message>
+    <message>
+        <source>acks=0 and acks=1 still write, but consumers cannot read those records yet.</source>
+        <translation>acks=0 和 acks=1 仍可写入，但消费者还读不到这些记录。</translation>
+    </message>
+    <message>
+        <source>acks=0 and acks=1 still write.</source>
+        <translation>acks=0 和 acks=1 仍可写入。</translation>
     </message>
     <message>
         <source>acks=1 continues.</source>
@@ -2683,8 +2721,8 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>以 acks=all 重放(&amp;A)</translation>
     </message>
     <message>
-        <source>Settings (from the next batch)</source>
-        <translation>设置（自下一个批次起生效）</translation>
+        <source>Settings</source>
+        <translation>设置</translation>
     </message>
     <message>
         <source>The producer is stopped. Its delivery report is kept.</source>
@@ -4121,6 +4159,10 @@ Type its name to continue: %1</source>
         <translation>真实集群(&amp;L)</translation>
     </message>
     <message>
+        <source>Real clients are connected, and cannot go back in time. Disconnect them first.</source>
+        <translation>真实客户端已连接，无法回到过去。请先断开其连接。</translation>
+    </message>
+    <message>
         <source>Record&amp;s of one partition</source>
         <translation>一个分区的消息(&amp;S)</translation>
     </message>
@@ -4259,6 +4301,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Start &amp;consumer…</source>
         <translation>启动消费者(&amp;C)…</translation>
+    </message>
+    <message>
+        <source>Start &amp;over</source>
+        <translation>重新开始(&amp;O)</translation>
     </message>
     <message>
         <source>Start &amp;producer…</source>
@@ -4989,10 +5035,6 @@ Type its name to continue: %1</source>
         <translation>点击可显示机架的操作和链路。</translation>
     </message>
     <message>
-        <source>Double-click to show the packet&apos;s fields. Right-click to delay or drop it.</source>
-        <translation>双击可显示数据包的字段。右键单击可延迟或丢弃数据包。</translation>
-    </message>
-    <message>
         <source>Click to show these records.</source>
         <translation>单击以显示这些消息。</translation>
     </message>
@@ -5147,6 +5189,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Disk offline</source>
         <translation>磁盘离线</translation>
+    </message>
+    <message>
+        <source>Double-click to show the packet&apos;s fields. Right-click to delay or drop it.</source>
+        <translation>双击可显示数据包的字段。右键单击可延迟或丢弃数据包。</translation>
     </message>
     <message>
         <source>Down</source>
@@ -6587,6 +6633,10 @@ Type its name to continue: %1</source>
         <translation>等待 broker %2 已 %1 秒</translation>
     </message>
     <message>
+        <source>Waiting %1 s for the high watermark</source>
+        <translation>等待高水位 %1 秒</translation>
+    </message>
+    <message>
         <source>Waiting %1 s: under min ISR</source>
         <translation>已等待 %1 秒：低于最小 ISR</translation>
     </message>
@@ -7642,12 +7692,28 @@ Type its name to continue: %1</source>
         <translation>继续（空格键）</translation>
     </message>
     <message>
+        <source>Elect now</source>
+        <translation>立即选举</translation>
+    </message>
+    <message>
         <source>Exit presentation</source>
         <translation>结束放映</translation>
     </message>
     <message>
         <source>Replay</source>
         <translation>重播</translation>
+    </message>
+    <message>
+        <source>Runs the election at once, as kafka-leader-election does</source>
+        <translation>立即进行选举，如同 kafka-leader-election</translation>
+    </message>
+    <message>
+        <source>Runs the simulation to the end of this wait</source>
+        <translation>将模拟运行到这段等待结束</translation>
+    </message>
+    <message>
+        <source>Skip ahead</source>
+        <translation>跳过等待</translation>
     </message>
     <message>
         <source>Spreads replicas and leaders evenly, with the fewest moves</source>
@@ -11269,14 +11335,6 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>关闭并列视图(&amp;B)</translation>
     </message>
     <message>
-        <source>Go to just after: %1</source>
-        <translation>到这个命令刚执行后：%1</translation>
-    </message>
-    <message>
-        <source>Go to just before: %1</source>
-        <translation>到这个命令即将执行前：%1</translation>
-    </message>
-    <message>
         <source>Go to the latest state of this branch (End)</source>
         <translation>转到这个分支的最新状态（End）</translation>
     </message>
@@ -11325,6 +11383,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>重做</translation>
     </message>
     <message>
+        <source>Redo: %1</source>
+        <translation>重做：%1</translation>
+    </message>
+    <message>
         <source>Replay with &amp;other settings…</source>
         <translation>以其他设置重新运行(&amp;O)…</translation>
     </message>
@@ -11351,6 +11413,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>Start of the recording.</source>
         <translation>记录的起点。</translation>
+    </message>
+    <message>
+        <source>Start over</source>
+        <translation>重新开始</translation>
     </message>
     <message>
         <source>Step back</source>
@@ -11387,6 +11453,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>Undo</source>
         <translation>撤销</translation>
+    </message>
+    <message>
+        <source>Undo: %1</source>
+        <translation>撤销：%1</translation>
     </message>
     <message>
         <source>first</source>
@@ -11451,8 +11521,8 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>Bootstrap 服务器：%1</translation>
     </message>
     <message>
-        <source>Bootstrap servers: %1–%2</source>
-        <translation>Bootstrap 服务器：%1–%2</translation>
+        <source>Bootstrap servers: %1</source>
+        <translation>Bootstrap 服务器：%1</translation>
     </message>
     <message>
         <source>Copied</source>
@@ -11525,6 +11595,14 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>Speed</source>
         <translation>速度</translation>
+    </message>
+    <message>
+        <source>Start a healthy cluster with the same layout and settings. Undo restores this run.</source>
+        <translation>以相同的布局和设置启动健康的集群。“撤销”可回到这次运行。</translation>
+    </message>
+    <message>
+        <source>Start over</source>
+        <translation>重新开始</translation>
     </message>
     <message>
         <source>Step</source>

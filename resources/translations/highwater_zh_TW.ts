@@ -1894,6 +1894,16 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>無法確定 broker %1 當選 %3 的 Leader 是否為 Unclean 選舉。</translation>
     </message>
     <message>
+        <source>Leaders do not move back by themselves.</source>
+        <translation>Leader 不會自動移回。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Min ISR is met, but the high watermark of %n partition(s) moves only with the next write, retry or ISR change.</source>
+        <translation>
+            <numerusform>已符合 min ISR，但 %n 個分割區的高水位要等到下一次寫入、重試或 ISR 變更才會前進。</numerusform>
+        </translation>
+    </message>
+    <message>
         <source>New acks=all writes get NOT_ENOUGH_REPLICAS. Those already in the log wait until REQUEST_TIMED_OUT.</source>
         <translation>新的 acks=all 寫入會收到 NOT_ENOUGH_REPLICAS，已在日誌中的則會等到 REQUEST_TIMED_OUT。</translation>
     </message>
@@ -1958,6 +1968,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>分割區 %1</translation>
     </message>
     <message>
+        <source>Preferred leaders wait for the controller&apos;s check, in %1 s (every %2 s).</source>
+        <translation>偏好 Leader 要等控制器檢查，還有 %1 秒（每 %2 秒一次）。</translation>
+    </message>
+    <message>
         <source>Producer %1 got %2.</source>
         <translation>生產者 %1 收到 %2。</translation>
     </message>
@@ -1977,6 +1991,12 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <source>Producer %1 is stalled: %n record(s) waiting, for up to %2.</source>
         <translation>
             <numerusform>生產者 %1 停滯：%n 則訊息在等待，最久的已等了 %2。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Producer %1 still has %n record(s) in flight with its previous settings.</source>
+        <translation>
+            <numerusform>生產者 %1 仍有 %n 筆記錄以先前的設定傳送中。</numerusform>
         </translation>
     </message>
     <message>
@@ -2022,6 +2042,12 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message>
         <source>The ISR and the ELR of %3 were empty, so broker %1, the last known leader, was elected.</source>
         <translation>%3 的 ISR 和 ELR 都是空的，所以選出最後已知的 Leader：broker %1。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The ISR keeps %1 on %n partition(s) without new records.</source>
+        <translation>
+            <numerusform>%n 個分割區沒有新記錄，因此 %1 仍留在其 ISR 中。</numerusform>
+        </translation>
     </message>
     <message numerus="yes">
         <source>The ISR keeps %n replica(s), enough for min ISR %1, so commits resume.</source>
@@ -2135,6 +2161,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
             <numerusform>%2 在 broker %1 上的新副本受到限速，落後 %n 則訊息。</numerusform>
         </translation>
     </message>
+    <message>
+        <source>The unclean election waits for the controller&apos;s check, in %1 s (every %2 s).</source>
+        <translation>Unclean 選舉要等控制器檢查，還有 %1 秒（每 %2 秒一次）。</translation>
+    </message>
     <message numerus="yes">
         <source>Then %n partition(s) will be under min ISR and reject acks=all.</source>
         <translation>
@@ -2178,6 +2208,14 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message>
         <source>Writes with acks=all can commit on %1.</source>
         <translation>%1都能提交 acks=all 的寫入。</translation>
+    </message>
+    <message>
+        <source>acks=0 and acks=1 still write, but consumers cannot read those records yet.</source>
+        <translation>acks=0 和 acks=1 仍可寫入，但消費者還讀不到這些記錄。</translation>
+    </message>
+    <message>
+        <source>acks=0 and acks=1 still write.</source>
+        <translation>acks=0 和 acks=1 仍可寫入。</translation>
     </message>
     <message>
         <source>acks=1 continues.</source>
@@ -2683,8 +2721,8 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>以 acks=all 重播(&amp;A)</translation>
     </message>
     <message>
-        <source>Settings (from the next batch)</source>
-        <translation>設定（自下一個批次起生效）</translation>
+        <source>Settings</source>
+        <translation>設定</translation>
     </message>
     <message>
         <source>The producer is stopped. Its delivery report is kept.</source>
@@ -4121,6 +4159,10 @@ Type its name to continue: %1</source>
         <translation>真實叢集(&amp;L)</translation>
     </message>
     <message>
+        <source>Real clients are connected, and cannot go back in time. Disconnect them first.</source>
+        <translation>真實用戶端已連線，無法回到過去。請先中斷其連線。</translation>
+    </message>
+    <message>
         <source>Record&amp;s of one partition</source>
         <translation>一個分割區的訊息(&amp;S)</translation>
     </message>
@@ -4259,6 +4301,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Start &amp;consumer…</source>
         <translation>啟動消費者(&amp;C)…</translation>
+    </message>
+    <message>
+        <source>Start &amp;over</source>
+        <translation>重新開始(&amp;O)</translation>
     </message>
     <message>
         <source>Start &amp;producer…</source>
@@ -4989,10 +5035,6 @@ Type its name to continue: %1</source>
         <translation>按一下可顯示機架的操作和鏈路。</translation>
     </message>
     <message>
-        <source>Double-click to show the packet&apos;s fields. Right-click to delay or drop it.</source>
-        <translation>按兩下可顯示封包的欄位。按右鍵可延遲或丟棄封包。</translation>
-    </message>
-    <message>
         <source>Click to show these records.</source>
         <translation>按一下以顯示這些訊息。</translation>
     </message>
@@ -5147,6 +5189,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Disk offline</source>
         <translation>磁碟離線</translation>
+    </message>
+    <message>
+        <source>Double-click to show the packet&apos;s fields. Right-click to delay or drop it.</source>
+        <translation>按兩下可顯示封包的欄位。按右鍵可延遲或丟棄封包。</translation>
     </message>
     <message>
         <source>Down</source>
@@ -6587,6 +6633,10 @@ Type its name to continue: %1</source>
         <translation>等待 broker %2 已 %1 秒</translation>
     </message>
     <message>
+        <source>Waiting %1 s for the high watermark</source>
+        <translation>等待高水位 %1 秒</translation>
+    </message>
+    <message>
         <source>Waiting %1 s: under min ISR</source>
         <translation>已等待 %1 秒：低於最小 ISR</translation>
     </message>
@@ -7642,12 +7692,28 @@ Type its name to continue: %1</source>
         <translation>繼續（空白鍵）</translation>
     </message>
     <message>
+        <source>Elect now</source>
+        <translation>立即選舉</translation>
+    </message>
+    <message>
         <source>Exit presentation</source>
         <translation>結束簡報</translation>
     </message>
     <message>
         <source>Replay</source>
         <translation>重播</translation>
+    </message>
+    <message>
+        <source>Runs the election at once, as kafka-leader-election does</source>
+        <translation>立即進行選舉，如同 kafka-leader-election</translation>
+    </message>
+    <message>
+        <source>Runs the simulation to the end of this wait</source>
+        <translation>將模擬執行到這段等待結束</translation>
+    </message>
+    <message>
+        <source>Skip ahead</source>
+        <translation>略過等待</translation>
     </message>
     <message>
         <source>Spreads replicas and leaders evenly, with the fewest moves</source>
@@ -11269,14 +11335,6 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>關閉並列檢視(&amp;B)</translation>
     </message>
     <message>
-        <source>Go to just after: %1</source>
-        <translation>到這個命令剛執行後：%1</translation>
-    </message>
-    <message>
-        <source>Go to just before: %1</source>
-        <translation>到這個命令即將執行前：%1</translation>
-    </message>
-    <message>
         <source>Go to the latest state of this branch (End)</source>
         <translation>前往這個分支的最新狀態（End）</translation>
     </message>
@@ -11325,6 +11383,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>重做</translation>
     </message>
     <message>
+        <source>Redo: %1</source>
+        <translation>重做：%1</translation>
+    </message>
+    <message>
         <source>Replay with &amp;other settings…</source>
         <translation>以其他設定重新執行(&amp;O)…</translation>
     </message>
@@ -11351,6 +11413,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>Start of the recording.</source>
         <translation>記錄的起點。</translation>
+    </message>
+    <message>
+        <source>Start over</source>
+        <translation>重新開始</translation>
     </message>
     <message>
         <source>Step back</source>
@@ -11387,6 +11453,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>Undo</source>
         <translation>復原</translation>
+    </message>
+    <message>
+        <source>Undo: %1</source>
+        <translation>復原：%1</translation>
     </message>
     <message>
         <source>first</source>
@@ -11451,8 +11521,8 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>Bootstrap 伺服器：%1</translation>
     </message>
     <message>
-        <source>Bootstrap servers: %1–%2</source>
-        <translation>Bootstrap 伺服器：%1–%2</translation>
+        <source>Bootstrap servers: %1</source>
+        <translation>Bootstrap 伺服器：%1</translation>
     </message>
     <message>
         <source>Copied</source>
@@ -11525,6 +11595,14 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>Speed</source>
         <translation>速度</translation>
+    </message>
+    <message>
+        <source>Start a healthy cluster with the same layout and settings. Undo restores this run.</source>
+        <translation>以相同的配置和設定啟動健康的叢集。「復原」可回到這次執行。</translation>
+    </message>
+    <message>
+        <source>Start over</source>
+        <translation>重新開始</translation>
     </message>
     <message>
         <source>Step</source>

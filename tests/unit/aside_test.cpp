@@ -94,7 +94,9 @@ TEST(Aside, EachCommandHasAnotherFuture) {
   EXPECT_THAT(core.latest()->future->coming, IsEmpty()) << "nobody acts: the kill is not done again";
   core.redo();
   ASSERT_THAT(core.latest()->future->coming, SizeIs(1));
-  core.undo();
+  api::Moment before_kill = killed->time.moment;
+  --before_kill.inputs;
+  core.seek_to(before_kill);
   core.submit_line("kill broker 1");
   ASSERT_THAT(core.latest()->future->coming, SizeIs(1));
   EXPECT_EQ(core.latest()->future->coming[0].broker, BrokerId{1});

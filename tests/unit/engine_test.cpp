@@ -215,8 +215,8 @@ TEST(Engine, AMomentIsTheSameHoweverItIsComeTo) {
   EXPECT_FALSE(now->time.live);
   EXPECT_EQ(now->steps, four->steps);
   EXPECT_EQ(now->producers[0].ledger.acked, four->producers[0].ledger.acked);
-  EXPECT_EQ(now->time.redo, "kill broker 0");
-  core.redo();
+  EXPECT_TRUE(now->time.actions_follow);
+  core.seek(four->now);
   EXPECT_EQ(core.latest()->brokers[0]->state, api::BrokerState::killed);
   core.seek(Time{2000000});
   core.set_speed(-1);

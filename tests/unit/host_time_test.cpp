@@ -74,7 +74,8 @@ std::string text_of(const api::Snapshot& s) {
 TEST(HostTime, AnyMomentIsShownAgainAndLiveReturns) {
   Desk desk;
   desk.run("advance 5s");
-  const std::string five = text_of(*desk.at(Time{5000000}));
+  const auto calm = desk.at(Time{5000000});
+  const std::string five = text_of(*calm);
   desk.run("kill broker 2");
   desk.run("advance 15s");
   const auto end = desk.at(Time{20000000});
@@ -86,8 +87,8 @@ TEST(HostTime, AnyMomentIsShownAgainAndLiveReturns) {
   const auto past = desk.until([](const api::Snapshot& s) { return !s.time.live && !s.time.seeking; });
   EXPECT_EQ(past->now, Time{5000000});
   EXPECT_EQ(past->brokers[2]->state, api::BrokerState::killed) << "the kill came at that moment, too";
-  desk.core().undo();
-  const auto before = desk.until([](const api::Snapshot& s) { return !s.time.seeking && s.time.redo == "kill broker 2"; });
+  desk.core().seek_to(calm->time.moment);
+  const auto before = desk.until([](const api::Snapshot& s) { return !s.time.seeking && s.time.actions_follow; });
   EXPECT_EQ(text_of(*before), five);
   EXPECT_TRUE(before->paused);
   EXPECT_EQ(before->time.end, Time{20000000}) << "the future is still there";
@@ -162,7 +163,7 @@ TEST(HostTime, MomentsOfOneInstantAreToldApart) {
     EXPECT_EQ(shown(calm)->brokers[2]->state, api::BrokerState::running);
     const auto after = shown(killed);
     EXPECT_EQ(after->brokers[2]->state, api::BrokerState::killed);
-    EXPECT_EQ(after->time.redo, "freeze replica test_repli-0 1");
+    EXPECT_TRUE(after->time.actions_follow);
     EXPECT_TRUE(after->paused);
   }
   EXPECT_TRUE(shown(end)->time.live) << "the newest moment is live";

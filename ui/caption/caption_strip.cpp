@@ -70,6 +70,10 @@ CaptionStrip::CaptionStrip(QWidget* outlook, QWidget* parent)
     setAccessibleName(tr("Caption"));
     button(Button::proceed)->setText(tr("Continue"));
     button(Button::proceed)->setToolTip(tr("Continue (Space)"));
+    button(Button::skip)->setText(tr("Skip ahead"));
+    button(Button::skip)->setToolTip(tr("Runs the simulation to the end of this wait"));
+    button(Button::elect)->setText(tr("Elect now"));
+    button(Button::elect)->setToolTip(tr("Runs the election at once, as kafka-leader-election does"));
     button(Button::balance)->setText(tr("Balance"));
     button(Button::balance)->setToolTip(tr("Spreads replicas and leaders evenly, with the fewest moves"));
     button(Button::throttle)->setText(tr("Throttle"));

@@ -18,7 +18,9 @@ class CaptionStrip : public QWidget {
  public:
   enum class Button : std::uint8_t {
     proceed,
-    // It comes and goes, and must not move the buttons to its right.
+    // These three come and go, and must not move the buttons to their right.
+    skip,
+    elect,
     why,
     balance,
     throttle,
@@ -54,7 +56,7 @@ class CaptionStrip : public QWidget {
   QLabel* headline_;
   QLabel* explanation_;
   QWidget* outlook_;
-  std::array<QPushButton*, 9> buttons_{};
+  std::array<QPushButton*, 11> buttons_{};
 };
 
 }  // namespace hw::ui

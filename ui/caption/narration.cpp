@@ -11,6 +11,7 @@
 #include "ui/caption/outage.h"
 #include "ui/caption/split_words.h"
 #include "ui/caption/stalls.h"
+#include "ui/caption/wait_words.h"
 #include "ui/language/core_text.h"
 #include "ui/shared/coming.h"
 #include "ui/shared/text.h"
@@ -36,8 +37,8 @@ class Narrator {
   Q_DECLARE_TR_FUNCTIONS(Narrator)
 
  public:
-  Narrator(const api::Snapshot& snapshot, const explain::RecentEvents& recent)
-      : snapshot_(snapshot), recent_(recent), now_(explain::situation_of(snapshot, recent)) {}
+  Narrator(const api::Snapshot& snapshot, const explain::RecentEvents& recent, const explain::Situation& situation)
+      : snapshot_(snapshot), recent_(recent), now_(situation) {}
 
   CaptionText text() const {
     if (snapshot_.brokers.empty()) return {{tr("No brokers are known yet.")}, {}};
@@ -93,6 +94,9 @@ class Narrator {
   CaptionText stallCaption() const {
     QStringList explanation = QStringList{faultSentence(now_.stall.fault, snapshot_)} + stallConsequences(now_.stall, snapshot_);
     explanation.insert(std::min<qsizetype>(explanation.size(), 3), underReplicationSentence(now_, snapshot_));
+    explanation.insert(1, isrDespiteLagSentence(now_.waits));
+    explanation.insert(1, drainingSentence(now_.waits));
+    explanation.prepend(staleHighWatermarkSentence(now_.waits));
     return {shortenedForms({stallHeadline(now_.stall, snapshot_), soleCopySentence(snapshot_)}), shortenedForms(explanation),
             CaptionText::Mood::notice, now_.subject};
   }
@@ -128,16 +132,20 @@ class Narrator {
   }
 
   QStringList chainExplanation() const {
-    QStringList sentences{incidentExplanation(), lossBreakdown(), sessionSentence(now_.chain, snapshot_)};
+    QStringList sentences{incidentExplanation(), lossBreakdown(), staleHighWatermarkSentence(now_.waits),
+                          sessionSentence(now_.chain, snapshot_)};
     sentences += outageExplanation(now_, snapshot_);
-    sentences << registrationSentence(snapshot_);
+    sentences << registrationSentence(snapshot_) << drainingSentence(now_.waits);
     const bool available = now_.outage.partitions == 0;
+    const QString preferred = pendingElectionSentence(now_.waits, cmd::ElectionKind::preferred, snapshot_.now);
+    // After a restart, the question is why the broker leads nothing.
+    if (now_.election == nullptr && now_.chain.latest(EventKind::isr_expanded) != nullptr) sentences << preferred;
     sentences << reason() << newController();
     if (available) sentences << stallHeadline(now_.stall, snapshot_) << faultSentence(now_.stall.fault, snapshot_);
     sentences << soleCopySentence(snapshot_) << logCleanup();
     const bool complete = available && !now_.stall.exists() && now_.under_replication.partitions == 0;
     sentences << (complete ? health() : underReplicationSentence(now_, snapshot_));
-    sentences << earlierLoss();
+    sentences << isrDespiteLagSentence(now_.waits) << earlierLoss() << preferred;
     return sentences;
   }
 
@@ -262,13 +270,17 @@ class Narrator {
 
   const api::Snapshot& snapshot_;
   const explain::RecentEvents& recent_;
-  const explain::Situation now_;
+  const explain::Situation& now_;
 };
 
 }  // namespace
 
 CaptionText narrate(const api::Snapshot& snapshot, const explain::RecentEvents& recent) {
-  return Narrator(snapshot, recent).text();
+  return narrate(snapshot, recent, explain::situation_of(snapshot, recent));
+}
+
+CaptionText narrate(const api::Snapshot& snapshot, const explain::RecentEvents& recent, const explain::Situation& situation) {
+  return Narrator(snapshot, recent, situation).text();
 }
 
 CaptionText narrate(const api::Caption& caption, const api::Snapshot& snapshot) { return Narrator::text(caption, snapshot); }

@@ -4,6 +4,7 @@
 #include <QStringList>
 
 #include "core/explain/recent_events.h"
+#include "core/explain/situation.h"
 
 namespace hw::ui {
 
@@ -22,6 +23,7 @@ struct CaptionText {
 
 /// Describes the most serious recent effects with their causes, or what is stalled, and the state of the partitions.
 CaptionText narrate(const api::Snapshot& snapshot, const explain::RecentEvents& recent);
+CaptionText narrate(const api::Snapshot& snapshot, const explain::RecentEvents& recent, const explain::Situation& situation);
 /// Describes the event that the cluster paused for, or the step of a record's path.
 CaptionText narrate(const api::Caption& caption, const api::Snapshot& snapshot);
 

@@ -4,6 +4,7 @@
 #include <set>
 
 #include "ui/caption/cause_words.h"
+#include "ui/caption/wait_words.h"
 
 namespace hw::ui {
 namespace {
@@ -26,13 +27,16 @@ QStringList offlineExplanation(const explain::Situation& now, const api::Snapsho
   if (outage.election_pending) return {CaptionWords::tr("The controller has not elected a new leader yet.")};
   QStringList sentences{CaptionWords::tr("No in-sync replica is available.")};
   if (outage.no_controller) return sentences << noControllerSentence();
+  const QString pending = pendingElectionSentence(now.waits, cmd::ElectionKind::unclean, snapshot.now);
+  if (!pending.isEmpty()) sentences.prepend(pending);
   if (!outage.brokers.empty()) {
     sentences << (outage.shutdowns_unknown ? CaptionWords::tr("An election waits for %1.")
                                            : CaptionWords::tr("A clean election waits for %1."))
                      .arg(brokersInCaption(outage.brokers));
   }
   if (outage.unclean_enabled) {
-    sentences << CaptionWords::tr("Unclean election is enabled, so any replica that returns first is elected.");
+    if (pending.isEmpty())
+      sentences << CaptionWords::tr("Unclean election is enabled, so any replica that returns first is elected.");
   } else if (outage.unclean_only > 0) {
     sentences << CaptionWords::tr(
                      "After an unclean shutdown, %n partition(s) can only get an unclean election, which waits for %1.", nullptr,
@@ -57,6 +61,11 @@ QStringList minIsrExplanation(const explain::Outage& outage) {
       outage.holds_earlier_writes
           ? CaptionWords::tr("New acks=all writes get NOT_ENOUGH_REPLICAS. Those already in the log wait until REQUEST_TIMED_OUT.")
           : CaptionWords::tr("Producers with acks=all get NOT_ENOUGH_REPLICAS.")};
+  if (outage.accepts_other_acks) {
+    sentences.prepend(outage.hides_accepted_writes
+                          ? CaptionWords::tr("acks=0 and acks=1 still write, but consumers cannot read those records yet.")
+                          : CaptionWords::tr("acks=0 and acks=1 still write."));
+  }
   if (!outage.brokers.empty()) sentences << CaptionWords::tr("The ISR lacks %1.").arg(brokersInCaption(outage.brokers));
   return sentences;
 }

@@ -180,7 +180,7 @@ void LessonPlayer::followTurn(const api::Snapshot& s) {
     if (stale && s.time.moment.branch != acted_at_.branch) return;
     const std::size_t own = current().reveal;
     const auto inputs = static_cast<std::int64_t>(lesson_->commands[own].commands.size());
-    // After a wrong action and an undo, the right action is on a new branch, and the lesson continues there.
+    // After a wrong action and an undo, the right action may be on a new branch, and the lesson continues there.
     const bool alone = !stale && acted_at_.cluster == here_.cluster && (real() || acted_at_.at == here_.at) && acted_at_.inputs == here_.inputs + inputs;
     if (!alone) return reveal();
     forgetFrom(own);
@@ -266,7 +266,7 @@ void LessonPlayer::resumeLesson() {
     bridge_.host().seek_to(here_);
     // Whoever only watched left nothing to keep.
     still([this] {
-      if (sameMoment(seen_, here_) && bridge_.current()->time.redo.empty()) bridge_.host().tell(&api::Branches::go_on_here);
+      if (sameMoment(seen_, here_) && !bridge_.current()->time.actions_follow) bridge_.host().tell(&api::Branches::go_on_here);
       next();
     });
   } else {

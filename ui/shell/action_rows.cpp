@@ -86,11 +86,22 @@ void Actions::addTime() {
        .help = tr("Pause just before an election, a rejected write or data loss, and skip long waits")});
   add({.id = "time.step_back", .menu = menu, .text = tr("Step &back"), .plain = {Qt::Key_Left}, .does = [this] { parts_.time.stepBack(); },
        .help_keys = tr("Left, Page Up"), .help = tr("Step back to just before the previous notable event")});
+  const auto why_not_rewind = [this] {
+    return parts_.bridge.current()->time.real_clients ? tr("Real clients are connected, and cannot go back in time. Disconnect them first.") : QString();
+  };
   add({.id = "time.undo", .menu = menu, .text = tr("&Undo"), .keys = QKeySequence::Undo,
        .does = [this] { parts_.bridge.host().tell(&api::Branches::undo); },
-       .why_not = [this] { return parts_.bridge.current()->time.undo.empty() ? tr("There is no command to undo") : QString(); }, .needs = anyOf<&api::HostParts::branches>, .line_before = true});
+       .why_not = [this, why_not_rewind] { return parts_.bridge.current()->time.undo.empty() ? tr("There is no command to undo") : why_not_rewind(); }, .needs = anyOf<&api::HostParts::branches>, .line_before = true});
   add({.id = "time.redo", .menu = menu, .text = tr("&Redo"), .keys = QKeySequence::Redo, .does = [this] { parts_.bridge.host().tell(&api::Branches::redo); },
-       .why_not = [this] { return parts_.bridge.current()->time.redo.empty() ? tr("There is no command to redo") : QString(); }, .needs = anyOf<&api::HostParts::branches>});
+       .why_not = [this, why_not_rewind] { return parts_.bridge.current()->time.redo.empty() ? tr("There is no command to redo") : why_not_rewind(); }, .needs = anyOf<&api::HostParts::branches>});
+  add({.id = "time.start_over", .menu = menu, .text = tr("Start &over"),
+       .does = [this] {
+         if (parts_.demos.demo()) return parts_.demos.replay();
+         parts_.demos.stop();
+         parts_.bridge.request(&api::Branches::start_over);
+       },
+       .why_not = [this, why_not_rewind] { return parts_.panels.lessons().active() ? tr("Leave the lesson first.") : why_not_rewind(); },
+       .needs = anyOf<&api::HostParts::branches>});
   add({.id = "time.live", .menu = menu, .text = tr("&Live"), .does = [this] { parts_.bridge.host().go_live(); }});
   add({.id = "time.backwards", .menu = InMenu::rerun, .text = tr("Play back&wards"), .does = [this] { parts_.time.playBackwards(); }, .needs = anyOf<&api::HostParts::playback>});
   add({.id = "time.acks_all", .menu = InMenu::rerun, .text = tr("Replay with acks=&all"),

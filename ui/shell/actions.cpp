@@ -58,7 +58,7 @@ Actions::Actions(QMenuBar* menu, const Parts& parts) : QObject(&parts.window), p
 /// A button does what its row does, as the menu, the palette and the keys do.
 void Actions::bindButtons() {
   const std::pair<QAbstractButton*, const char*> all[] = {
-      {parts_.top.playButton(), "time.pause"},        {parts_.top.stepButton(), "time.step"},
+      {parts_.top.playButton(), "time.pause"},        {parts_.top.stepButton(), "time.step"},           {parts_.top.startOverButton(), "time.start_over"},
       {parts_.top.lessonsButton(), "help.lessons"},   {parts_.top.presentButton(), "view.stage"},
       {parts_.time.undoButton(), "time.undo"},        {parts_.time.redoButton(), "time.redo"},         {parts_.time.liveButton(), "time.live"}};
   for (const auto& [button, id] : all) connect(button, &QAbstractButton::clicked, this, [this, name = id] { run(std::string_view(name)); });

@@ -28,6 +28,14 @@ Captions::Captions(CaptionStrip& strip, HostBridge& bridge, const EventModel& ev
     bridge_.setPaused(false);
   });
   on_click(Button::why, [this] { emit whyRequested(narration_.subject); });
+  on_click(Button::skip, [this] {
+    if (const auto end = explain::end_of_long_wait(*bridge_.current(), election_))
+      bridge_.host().tell(&api::Forecasts::skip_to, *end);
+  });
+  on_click(Button::elect, [this] {
+    // Submitting may narrate again, so the commands are copied.
+    if (const std::optional<explain::PendingElection> election = election_) bridge_.submitAll(election->commands);
+  });
   on_click(Button::balance, [this] { bridge_.submit(cmd::Balance{}); });
   on_click(Button::throttle, [this] { openThrottleMenu(); });
   on_click(Button::cancel_operation, [this] {
@@ -83,7 +91,9 @@ void Captions::updateNarration(const api::Snapshot& snapshot) {
   if (!log_changed && age < (snapshot.paused ? micros(1) : kNarrationInterval)) return;
   narrated_at_ = snapshot.now;
   const explain::RecentEvents recent = explain::recent_events_of(events_.log(), snapshot);
-  narration_ = narrate(snapshot, recent);
+  const explain::Situation situation = explain::situation_of(snapshot, recent);
+  narration_ = narrate(snapshot, recent, situation);
+  election_ = situation.waits.election;
   const BrokerId empty = api::has(snapshot, api::Capability::simulation_commands) ? explain::empty_broker_of(snapshot) : kNoBroker;
   offers_balance_ = empty != kNoBroker && std::ranges::count(recent.actions, empty, &Event::broker) > 0;
   if (!log_changed) return;
@@ -132,6 +142,8 @@ void Captions::refresh() {
   // While a lesson asks what will happen, the explanation would give the answer away.
   if (bridge_.futureHidden()) return strip_.present({narration_.headline, {}, narration_.mood}, true, buttons);
   if (narration_.subject.v > 0 && !presenting_) buttons.insert(Button::why);
+  if (!in_lesson_ && election_) buttons.insert(Button::elect);
+  if (!in_lesson_ && explain::end_of_long_wait(*snapshot, election_)) buttons.insert(Button::skip);
   strip_.present(narration_, true, buttons);
 }
 

@@ -22,6 +22,8 @@ class Captions : public QObject {
   /// Brings the strip up to date with the current snapshot.
   void refresh();
   void setPresenting(bool presenting);
+  /// A lesson has its own pace and actions, so the strip offers none.
+  void setInLesson(bool in_lesson) { in_lesson_ = in_lesson; }
 
  signals:
   void recentChangesChanged(std::shared_ptr<const hw::explain::RecentChanges> changes);
@@ -37,6 +39,8 @@ class Captions : public QObject {
   const EventModel& events_;
   Demos& demos_;
   bool presenting_ = false;
+  bool in_lesson_ = false;
+  std::optional<explain::PendingElection> election_;
   /// The last action added a broker, which is still empty.
   bool offers_balance_ = false;
   CaptionText narration_;

@@ -342,6 +342,7 @@ void MainWindow::showAll() {
   time_->apply(s);
   plots_->apply(s);
   panels_->apply(s);
+  captions_->setInLesson(panels_->lessons().active());
   captions_->refresh();
   work_->apply(*s);
   actions_->update();

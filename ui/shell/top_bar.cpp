@@ -7,6 +7,7 @@
 #include <QMenuBar>
 #include <QToolTip>
 #include <cmath>
+#include <utility>
 
 #include "core/api/source.h"
 #include "ui/language/language.h"
@@ -71,6 +72,7 @@ TopBar::TopBar(QWidget* parent) : QWidget(parent) {
   box->addWidget(speed_text_);
   clock_ = new QLabel(this);
   box->addWidget(clock_);
+  start_over_ = addButton();
   box->addStretch(1);
 
   demos_label_ = roleLabel({}, "dim", this);
@@ -126,6 +128,8 @@ void TopBar::retranslate() {
   name(clock_, tr("Virtual time"), tr("Virtual time since the cluster started"));
   demos_label_->setText(tr("Demos"));
   for (const Demo demo : kDemos) name(demoButton(demo), demoTitle(demo), demoSummary(demo));
+  start_over_->setText(tr("Start over"));
+  name(start_over_, start_over_->text(), tr("Start a healthy cluster with the same layout and settings. Undo restores this run."));
   lessons_->setText(tr("Lessons"));
   name(lessons_, tr("Lessons"), tr("Show or hide the lessons (F2)"));
   present_->setText(tr("Present"));
@@ -228,24 +232,31 @@ void TopBar::apply(const api::Snapshot& s) {
     if (changed || layout()->minimumSize().width() > width()) fitTexts();
   };
   if (s.listeners.empty()) return fit(!had);
-  QStringList servers;
-  for (const auto& l : s.listeners)
-    if (findBroker(s, l.broker)) servers << text::qs(l.address);
-  if (servers.isEmpty()) servers << text::qs(s.listeners.front().address);
-  const QString first = servers.first();
-  const QString last = servers.last().section(QLatin1Char(':'), -1);
-  // Free ports that the system chose are not a range.
-  const bool range = servers.size() > 1 && last.toInt() - first.section(QLatin1Char(':'), -1).toInt() == servers.size() - 1;
-  copy_->setProperty("servers", servers.join(QLatin1Char(',')));
-  const QString address = !range ? tr("Bootstrap server: %1").arg(first) : tr("Bootstrap servers: %1–%2").arg(first, last);
-  if (address != listen_text_->text()) {
-    listen_text_->setText(address);
-    listeners_->updateGeometry();  // else the bar would measure it as it was before it had this text
+  QStringList servers, listening;
+  for (const auto& l : s.listeners) {
+    if (!findBroker(s, l.broker)) continue;
+    servers << text::qs(l.address);
+    if (l.listening) listening << servers.last();
   }
-  fit(had);
+  if (servers.isEmpty()) servers << text::qs(s.listeners.front().address);
+  if (listening.isEmpty()) listening = servers;
+  copy_->setProperty("servers", servers.join(QLatin1Char(',')));
+  // People type what they see, so a list that leaves brokers out has only those that run.
+  constexpr int kShown = 3;
+  const auto label = [](const QStringList& list) {
+    return (list.size() == 1 ? tr("Bootstrap server: %1") : tr("Bootstrap servers: %1")).arg(list.join(QLatin1Char(',')));
+  };
+  const QStringList addresses{label(servers.size() <= kShown ? servers : listening.mid(0, kShown)), label(listening.mid(0, 1))};
+  fit(std::exchange(addresses_, addresses) != addresses || had);
 }
 
 void TopBar::fitTexts() {
+  for (const QString& address : std::as_const(addresses_)) {
+    listen_text_->setText(address);
+    listeners_->updateGeometry();  // else the bar would measure it as it was before it had this text
+    menu_row_->layout()->invalidate();
+    if (menu_row_->sizeHint().width() + scaled(16) <= width()) break;
+  }
   // From roomy to tight; the first that fits is taken.
   for (int tier = 0; tier < 6; ++tier) {
     for (const Demo demo : kDemos) demoButton(demo)->setText(tier < 2 ? demoTitle(demo) : demoShortTitle(demo));
@@ -254,6 +265,7 @@ void TopBar::fitTexts() {
     if (tier == 4) speed_text_->hide();
     demos_label_->setVisible(tier < 3);
     preset_->setVisible(!real_);
+    start_over_->setVisible(!real_ && (tier < 4 || !presenting_) && tier < 5);
     controls_->invalidate();
     layout()->invalidate();
     layout()->activate();

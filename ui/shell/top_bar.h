@@ -35,6 +35,7 @@ class TopBar : public QWidget {
   QSlider* speedSlider() const { return speed_; }
   QMenuBar* menuBar() const { return menu_bar_; }
   QPushButton* demoButton(Demo demo) const { return demos_.at(static_cast<std::size_t>(demo)); }
+  QPushButton* startOverButton() const { return start_over_; }
   QPushButton* lessonsButton() const { return lessons_; }
   QPushButton* presentButton() const { return present_; }
   /// Shown while the run follows the rules of an earlier release.
@@ -68,7 +69,8 @@ class TopBar : public QWidget {
   QLabel *speed_text_, *clock_, *preset_, *demos_label_, *listen_text_;
   QWidget* listeners_;
   std::array<QPushButton*, kDemos.size()> demos_{};
-  QPushButton *lessons_, *present_;
+  QPushButton *start_over_, *lessons_, *present_;
+  QStringList addresses_;  // The bootstrap servers in a long and a short form.
   QBoxLayout* controls_;
   QElapsedTimer touched_;
   bool paused_ = false;

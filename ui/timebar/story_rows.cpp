@@ -16,7 +16,7 @@ constexpr std::size_t kOwnerColours = 64;
 
 /// After an action that is recorded later than the moment shown, the forecast of that moment does not come true.
 std::shared_ptr<const api::Future> drawnForecast(const api::Snapshot& snapshot) {
-  const bool applies = snapshot.time.live || snapshot.time.redo.empty();
+  const bool applies = !snapshot.time.actions_follow;
   return applies && snapshot.future && snapshot.future->story && snapshot.future->until > snapshot.time.end ? snapshot.future
                                                                                                             : nullptr;
 }

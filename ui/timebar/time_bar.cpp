@@ -68,7 +68,7 @@ TimeBar::TimeBar(HostBridge& bridge, QWidget* parent) : QWidget(parent), bridge_
   row->addLayout(buttons);
   row->addWidget(track_, 1);
   row->addWidget(live_, 0, Qt::AlignTop);
-  // These two appear only in the history. They keep their space, so that the track does not move.
+  // These two come and go. They keep their space, so that the track does not move.
   for (QWidget* button : std::initializer_list<QWidget*>{redo_, live_}) {
     QSizePolicy policy = button->sizePolicy();
     policy.setRetainSizeWhenHidden(true);
@@ -141,8 +141,9 @@ void TimeBar::apply(const std::shared_ptr<const api::Snapshot>& snapshot) {
   undo_->setVisible(time.acts > 0 || !time.live || time.branches.size() > 1);
   redo_->setVisible(redo_->isEnabled());
   live_->setVisible(live_->isEnabled());
-  name(undo_, tr("Undo"), time.undo.empty() ? tr("There is no command to undo") : tr("Go to just before: %1").arg(text::qs(time.undo)));
-  name(redo_, tr("Redo"), time.redo.empty() ? tr("There is no command to redo") : tr("Go to just after: %1").arg(text::qs(time.redo)));
+  const auto named = [](const std::string& action) { return action == api::kStartOver ? tr("Start over") : text::qs(action); };
+  name(undo_, tr("Undo"), time.undo.empty() ? tr("There is no command to undo") : tr("Undo: %1").arg(named(time.undo)));
+  name(redo_, tr("Redo"), time.redo.empty() ? tr("There is no command to redo") : tr("Redo: %1").arg(named(time.redo)));
   say();
 }
 

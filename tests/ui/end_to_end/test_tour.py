@@ -65,17 +65,24 @@ def follow_tour(desktop):
 
     desktop.click("min.insync.replicas=3")
     desktop.find("6 partitions under min ISR.")
+    desktop.click("acks 1 for producer")
+    desktop.find("acks=0 and acks=1 still write")
     desktop.click("Start broker 1")
     desktop.find("All replicas are in sync.")
 
+    desktop.click("Undo")
+    desktop.find("under min ISR.")
+    desktop.click("Redo")
+    desktop.click("Elect now")
+    desktop.find("2 new leaders")
+    desktop.click("Start over")
+    desktop.find("3 brokers · 6 partitions")
+    desktop.click("Undo")
+    desktop.find("2 new leaders")
+
     run_demo(desktop, "acks 0 / 1 / all")
     desktop.click("Back to my cluster")
-    desktop.find("Broker 1 joined the ISR of 6 partitions.")
-
-    desktop.click("Undo")
-    desktop.find("6 partitions under min ISR.")
-    desktop.click("Live")
-    desktop.find("All replicas are in sync.")
+    desktop.find("2 new leaders")
 
     desktop.click("Show or hide the Console panel")
     desktop.find("Console input")

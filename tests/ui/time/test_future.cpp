@@ -72,9 +72,10 @@ class TestFuture : public QObject, private TimeWindow {
     open(true);
     run("kill broker 2");
     run("advance 1s");
+    const api::Moment before_start = shown().time.moment;
     run("start broker 2");
     run("advance 20s");
-    core_->undo();
+    core_->seek_to(before_start);
     QVERIFY(becomes([](const Snapshot& s) { return !s.time.live && s.now == Time{1000000}; }));
     QVERIFY2(bar().nextLine()->words().startsWith(QStringLiteral("Without further actions, in ")), qPrintable(bar().nextLine()->words()));
     const Time fenced = firstComes();

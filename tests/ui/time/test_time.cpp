@@ -179,7 +179,7 @@ class TestTime : public QObject, private TimeWindow {
              qPrintable(window_->sideBySide().differenceLabel()->text()));
   }
 
-  void undoAndRedoAreMovesInTime() {
+  void undoAndRedoReturnToTheMomentOfTheAction() {
     open();
     run("advance 2s");
     run("lag broker 1 200ms");

@@ -44,7 +44,7 @@ class ProducerPage : public ClientPage {
     again_ = button(tr("Replay with acks=&all"), [this] {
       bridge().replayWith(QStringLiteral("acks"), QStringLiteral("all"), this, [this](const api::CommandResult& r) { refused_ = r.ok ? QString() : coreSaid(r.error); });
     });
-    own_ = section(tr("Settings (from the next batch)"));
+    own_ = section(tr("Settings"));
     settings_ = add(new ProducerForm(this));
     apply_ = button(tr("&Apply"), [this] {
       emit commandRequested(cmd::ProducerSet{name_, settings_->changes()});

@@ -1,0 +1,74 @@
+#include "core/explain/waits.h"
+
+#include <algorithm>
+
+#include "core/api/snapshot_lookup.h"
+#include "core/api/source.h"
+#include "core/explain/outage.h"
+#include "core/explain/outlook.h"
+
+namespace hw::explain {
+namespace {
+
+constexpr Duration kLongWait = secs(10);
+
+bool awaits_election(cmd::ElectionKind kind, const api::TopicView& topic, const api::PartitionView& partition) {
+  // The controller would also elect a dead broker that it has not fenced yet.
+  if (kind == cmd::ElectionKind::preferred)
+    return partition.can_elect_preferred == api::WhyNot::possible && partition.replicas.front().online;
+  return topic.unclean_enabled && partition.can_elect_unclean == api::WhyNot::possible &&
+         std::ranges::any_of(partition.replicas, &api::ReplicaView::online);
+}
+
+std::optional<PendingElection> pending_election(cmd::ElectionKind kind, const api::Snapshot& snapshot) {
+  PendingElection election{kind, 0, kind == cmd::ElectionKind::unclean ? snapshot.unclean_check : snapshot.preferred_check};
+  const api::TopicView* last = nullptr;
+  api::for_each_user_partition(snapshot, [&](const api::TopicView& topic, const api::PartitionView& partition) {
+    if (!awaits_election(kind, topic, partition)) return;
+    ++election.partitions;
+    if (last != &topic) election.commands.emplace_back(cmd::Elect{kind, topic.name});
+    last = &topic;
+  });
+  return election.partitions > 0 ? std::optional(std::move(election)) : std::nullopt;
+}
+
+}  // namespace
+
+Waits waits_of(const api::Snapshot& snapshot) {
+  Waits waits;
+  if (!api::has(snapshot, api::Capability::internals)) return waits;
+  if (!lacks_controller(snapshot)) {
+    waits.election = pending_election(cmd::ElectionKind::unclean, snapshot);
+    if (!waits.election && !snapshot.rolling_restart && !snapshot.balancing)
+      waits.election = pending_election(cmd::ElectionKind::preferred, snapshot);
+  }
+  api::for_each_user_partition(snapshot, [&](const api::TopicView&, const api::PartitionView& partition) {
+    if (partition.high_watermark_is_stale) ++waits.stale_high_watermarks;
+    bool keeps_slow_member = false;
+    for (const api::ReplicaView& replica : partition.replicas) {
+      if (replica.leader || !replica.in_isr || !replica.online || replica.behind != 0) continue;
+      if (replica.replication.delay <= snapshot.lag_time_max) continue;
+      waits.caught_up_despite_lag.insert(replica.broker);
+      keeps_slow_member = true;
+    }
+    if (keeps_slow_member) ++waits.isrs_despite_lag;
+  });
+  for (const api::ProducerView& producer : snapshot.producers)
+    if (producer.draining > 0) waits.draining_producer = &producer;
+  return waits;
+}
+
+std::optional<Time> end_of_long_wait(const api::Snapshot& snapshot, const std::optional<PendingElection>& election) {
+  if (snapshot.time.real_clients) return std::nullopt;
+  std::optional<Time> end;
+  const auto consider = [&](Time at) {
+    if (at - snapshot.now > kLongWait) end = std::min(end.value_or(at), at);
+  };
+  const Outlook outlook = outlook_of(snapshot);
+  for (const api::Coming* event : {outlook.next, outlook.loss, outlook.recovery})
+    if (event != nullptr) consider(event->at);
+  if (election && election->check) consider(election->check->next);
+  return end;
+}
+
+}  // namespace hw::explain
