@@ -25,8 +25,11 @@ Remaining isrs_after_next(const std::vector<const api::Coming*>& expected) {
   for (const TopicPartition id : expected.front()->out_of_isr) isrs[id];
   for (const api::Coming* event : expected) {
     if (event->at > expected.front()->at + kSettlingTime) break;
-    for (const auto& [id, size] : event->isr_sizes)
-      if (isrs.contains(id)) isrs[id].size = size;
+    for (const auto& [id, size] : event->isr_sizes) {
+      if (!isrs.contains(id)) continue;
+      // A lagging follower that returns at once will leave again.
+      if (event->kind != EventKind::isr_expanded || !isrs[id].leaving.contains(event->broker)) isrs[id].size = size;
+    }
     for (const TopicPartition id : event->out_of_isr)
       if (isrs.contains(id)) isrs[id].leaving.insert(event->broker);
   }

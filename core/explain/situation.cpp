@@ -70,6 +70,14 @@ const Event* election_to_explain(const Situation& now) {
   return found;
 }
 
+bool joined_while_lagging(const CausalChain& chain, const api::Snapshot& snapshot) {
+  const Event* expanded = chain.latest(EventKind::isr_expanded);
+  const api::PartitionView* partition = expanded == nullptr ? nullptr : api::partition_in(snapshot, expanded->partition);
+  return partition != nullptr && std::ranges::any_of(partition->replicas, [&snapshot](const api::ReplicaView& replica) {
+           return replica.in_isr && replica.behind > 0 && replica.replication.delay > snapshot.lag_time_max;
+         });
+}
+
 const Event* subject_of(const Situation& now, const api::Snapshot& snapshot, const RecentEvents& recent) {
   if (now.stall_comes_first) return event_of(now.stall.fault, recent.log, snapshot);
   for (const EventKind kind : {EventKind::records_lost, EventKind::leader_none, EventKind::leader_unclean,
@@ -102,6 +110,7 @@ Situation situation_of(const api::Snapshot& snapshot, const RecentEvents& recent
   if (now.waits.election && (now.split.exists() || (is_blocked && now.waits.election->kind == cmd::ElectionKind::preferred)))
     now.waits.election.reset();
   now.under_replication = under_replication_of(snapshot, now.stall_comes_first ? CausalChain{} : now.chain);
+  now.joined_while_lagging = joined_while_lagging(now.chain, snapshot);
   now.election = election_to_explain(now);
   if (const Event* subject = subject_of(now, snapshot, recent)) now.subject = subject->seq;
   return now;

@@ -25,6 +25,8 @@ struct Situation {
   Waits waits;
   /// Whether the stall matters more than the chain.
   bool stall_comes_first = false;
+  /// The chain's newest ISR member lags beyond the limit, and only reached a high watermark that stood still.
+  bool joined_while_lagging = false;
   /// The chain's election to explain: an unclean one, or else that of the first partition. It may be null.
   const Event* election = nullptr;
   /// The event that the user most likely wants explained. It is 0 if there is none.

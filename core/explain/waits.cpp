@@ -43,7 +43,7 @@ Waits waits_of(const api::Snapshot& snapshot) {
       waits.election = pending_election(cmd::ElectionKind::preferred, snapshot);
   }
   api::for_each_user_partition(snapshot, [&](const api::TopicView&, const api::PartitionView& partition) {
-    if (partition.high_watermark_is_stale) ++waits.stale_high_watermarks;
+    if (partition.high_watermark_is_stale && !partition.under_min_isr) ++waits.stale_high_watermarks;
     bool keeps_slow_member = false;
     for (const api::ReplicaView& replica : partition.replicas) {
       if (replica.leader || !replica.in_isr || !replica.online || replica.behind != 0) continue;

@@ -310,8 +310,11 @@ PartitionPicture picture_of(const World& world, const std::vector<Standing>& sta
   view.adding = s.adding;
   view.removing = s.removing;
   view.min_isr = min_isr_of(world, topic);
-  if (const Replica* led = world.replica(s.leader, slot))
+  if (const Replica* led = world.replica(s.leader, slot); led != nullptr && led->log.high_watermark() < led->log.end()) {
     view.high_watermark_is_stale = replica::high_watermark_is_stale(world, *world.broker(s.leader), *led);
+    // A follower outside the ISR stops counting as time passes.
+    out.undecided = led->isr.size() <= led->remotes.size();
+  }
   const Broker* lead = world.broker(s.leader);
   if (const Replica* r = world.replica(s.leader, slot); r != nullptr && r->log.last_stable_offset() < r->log.high_watermark()) view.last_stable = r->log.last_stable_offset();
   view.recovering = s.recovering;

@@ -1788,6 +1788,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>Follower 追上 Leader 後會加入 ISR。</translation>
     </message>
     <message>
+        <source>A follower joins the ISR when it reaches the high watermark, even if it still lags.</source>
+        <translation>Follower 只要到達高水位就會加入 ISR，即使仍然落後。</translation>
+    </message>
+    <message>
         <source>About to happen: %1</source>
         <translation>即將發生：%1</translation>
     </message>
@@ -2000,6 +2004,14 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         </translation>
     </message>
     <message>
+        <source>Producers with acks=0 or acks=1 still write, but consumers cannot read those records yet.</source>
+        <translation>acks=0 或 acks=1 的生產者仍可寫入，但消費者還讀不到這些記錄。</translation>
+    </message>
+    <message>
+        <source>Producers with acks=0 or acks=1 still write.</source>
+        <translation>acks=0 或 acks=1 的生產者仍可寫入。</translation>
+    </message>
+    <message>
         <source>Producers with acks=all get NOT_ENOUGH_REPLICAS.</source>
         <translation>使用 acks=all 的生產者會收到 NOT_ENOUGH_REPLICAS。</translation>
     </message>
@@ -2208,14 +2220,6 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message>
         <source>Writes with acks=all can commit on %1.</source>
         <translation>%1都能提交 acks=all 的寫入。</translation>
-    </message>
-    <message>
-        <source>acks=0 and acks=1 still write, but consumers cannot read those records yet.</source>
-        <translation>acks=0 和 acks=1 仍可寫入，但消費者還讀不到這些記錄。</translation>
-    </message>
-    <message>
-        <source>acks=0 and acks=1 still write.</source>
-        <translation>acks=0 和 acks=1 仍可寫入。</translation>
     </message>
     <message>
         <source>acks=1 continues.</source>
@@ -4303,12 +4307,12 @@ Type its name to continue: %1</source>
         <translation>啟動消費者(&amp;C)…</translation>
     </message>
     <message>
-        <source>Start &amp;over</source>
-        <translation>重新開始(&amp;O)</translation>
-    </message>
-    <message>
         <source>Start &amp;producer…</source>
         <translation>啟動生產者(&amp;P)…</translation>
+    </message>
+    <message>
+        <source>Start over</source>
+        <translation>重新開始</translation>
     </message>
     <message>
         <source>Step &amp;back</source>

@@ -57,7 +57,7 @@ TEST(Metadata, NamesBrokersLeadersReplicasAndIsr) {
   EXPECT_THAT((std::vector<std::int32_t>{1, 2, 3}), Contains(rd_kafka_controllerid(client.raw(), 5000)));
 }
 
-TEST(Metadata, AStoppedBrokerLeavesEveryIsrAndReturnsToItsEnd) {
+TEST(Metadata, AStoppedBrokerLeavesEveryIsrAndReturnsInOrder) {
   Serve serve(quick({"m:6:3"}));
   const Producer client(serve.bootstrap());
   const int port = serve.port(2);
@@ -74,7 +74,7 @@ TEST(Metadata, AStoppedBrokerLeavesEveryIsrAndReturnsToItsEnd) {
   const ClusterView back = look(client);
   EXPECT_EQ(back.brokers.at(2), port);
   for (const auto& [number, partition] : back.topics.at("m")) {
-    EXPECT_EQ(partition.isr.back(), 2) << number;
+    EXPECT_EQ(partition.isr, (decltype(partition.isr){1, 2, 3})) << number;
     // Leaders return by a preferred election only.
     EXPECT_EQ(partition.leader, without.topics.at("m").at(number).leader) << number;
   }

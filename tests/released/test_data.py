@@ -94,8 +94,8 @@ class Data(ReleasedTest):
                 self.assertEqual(self.output("highwater", "link", link), (HERE / original).read_text(encoding="utf-8"))
 
     @for_each_release("data/scenario.link")
-    def test_links_open(self, _release):
-        self.output("highwater", "play", (self.folder / "scenario.link").read_text().strip())
+    def test_links_open(self, release):
+        self.output("highwater", "play", "--rules", release.name, (self.folder / "scenario.link").read_text().strip())
 
     @for_each_release("data/*.hwreplay")
     def test_saved_replays_give_their_results(self, release):

@@ -97,21 +97,20 @@ class Player {
   Sequence start() const { return {start_.cluster(), {}}; }
 
   /// Plays every sequence that continues with this click.
-  void play_all(Sequence sequence, const Click& click, int short_gaps = 0) {
+  void play_all(Sequence sequence, const Click& click) {
     if (!press(sequence, click)) return;
-    const auto clicks = static_cast<int>(sequence.clicks.size());
-    const auto go_on = [this](const Sequence& from, int gaps) {
+    const bool is_complete = sequence.clicks.size() == kClicksMax;
+    const auto go_on = [this](const Sequence& from) {
       judge_undo(from);
-      for (const Click& next : next_clicks(from)) play_all(from, next, gaps);
+      for (const Click& next : next_clicks(from)) play_all(from, next);
     };
-    // Four clicks have only short or only long gaps. The sample mixes them.
-    if (clicks < 3 || (clicks == 3 && short_gaps == 2)) {
+    if (!is_complete) {
       Sequence hurried = sequence;
       hurried.cluster.advance_to(hurried.cluster.now() + kShortGap);
-      go_on(hurried, short_gaps + 1);
+      go_on(hurried);
     }
     if (!judge(sequence)) return;
-    if (clicks < 3 || (clicks == 3 && short_gaps == 0)) go_on(sequence, short_gaps);
+    if (!is_complete) go_on(sequence);
     judge_recovery(std::move(sequence));
   }
 

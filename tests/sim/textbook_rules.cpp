@@ -55,6 +55,7 @@ class Judge {
 
   std::string run() {
     const Time deadline = world_.now() + kUncleanCheck * 2;
+    Time settled = kNever;
     while (world_.now() < deadline) {
       cluster_.advance_to(world_.now() + millis(500));
       unmet_ = nullptr;
@@ -65,9 +66,12 @@ class Judge {
         judge_clients(rows_.at(partition_));
       }
       if (!broken_.empty()) return broken_;
-      if (unmet_ == nullptr) return judge_ledger();
+      if (unmet_ != nullptr) continue;
+      // The producer may still be sending its backlog.
+      settled = std::min(settled, world_.now());
+      if (std::string broken = judge_ledger(); broken.empty() || world_.now() - settled > kPrompt) return broken;
     }
-    return fmt::format("the cluster does not settle: {}", unmet_);
+    return fmt::format("the cluster does not settle: {}", unmet_ == nullptr ? judge_ledger() : unmet_);
   }
 
  private:
@@ -157,14 +161,19 @@ class Judge {
     const bool needs_isr = controls_.acks == -1;
     const bool is_rejected = needs_isr && !row.meets_min_isr;
     if (needs_isr && world_.now() - row.since < kDeliveryTimeout && waits_for_commit()) row.held_at[writing] = world_.now();
+    // Accepted records that share a request with a blocked partition get no response either.
+    if (needs_isr && world_.now() - row.since > kRequestTimeout && row.log->end() > row.log_end_at_change && waits_for_commit())
+      row.was_written = true;
     require(row, writing, is_rejected || row.was_written, kPrompt);
     // The leader learns of a change a moment after the controller. Seeing no write proves something only after a while.
     const Duration age = world_.now() - row.since;
     require(row, rejecting, !is_rejected || age < secs(1) || row.log->end() == row.log_end, {});
     if (is_rejected && age < secs(3)) unmet_ = kRuleTexts[rejecting];
     // After min ISR is lowered, the next append can be a retry after a timeout (recorded-rules/min-isr-lowered.txt).
+    // A follower that was fenced still counts until it exceeds the lag limit (recorded-rules/follower-outside-the-isr.txt).
+    const bool has_lagging_follower = std::ranges::any_of(row.state->replicas, [this](BrokerId id) { return lags(id); });
     require(row, committing, !row.meets_min_isr || !row.isr_keeps_up || row.log->high_watermark() >= row.log_end_at_change,
-            kRequestTimeout + kPrompt);
+            kRequestTimeout + kPrompt + (has_lagging_follower ? kLagLimit : Duration{}));
     Offset position{-1};
     for (const ConsumedPartition& read : world_.consumers.front().assigned)
       if (read.tp.partition.v == partition_) position = read.position;

@@ -102,8 +102,8 @@ TEST(ServeLines, FewBrokersHaveInternalTopicsThatFit) {
   const auto lines = serve_lines(options);
   ASSERT_TRUE(lines.ok()) << lines.error().text;
   EXPECT_THAT(lines.value(), ElementsAre("cluster ids=1 preset=4.4 seed=1 highwater.link.delay.us=200 offsets.topic.replication.factor=1 "
-                                         "transaction.state.log.replication.factor=1 share.coordinator.state.topic.replication.factor=1 "
-                                         "share.coordinator.state.topic.min.isr=1 transaction.state.log.min.isr=1"));
+                                         "share.coordinator.state.topic.min.isr=1 share.coordinator.state.topic.replication.factor=1 "
+                                         "transaction.state.log.replication.factor=1 transaction.state.log.min.isr=1"));
 }
 
 TEST(ServeLines, AFaultNamesItsOption) {

@@ -192,7 +192,7 @@ TEST(Story, LanesMatchSnapshotsAtRandomMomentsOfARandomRun) {
   int lag_seen = 0;
   int owners_seen = 0;
   std::size_t branches = 0;
-  for (std::uint64_t seed = 1; seed <= tests::seeds<std::uint64_t>(4, 60); ++seed) {
+  for (std::uint64_t seed = 1; seed <= tests::seeds<std::uint64_t>(6, 60); ++seed) {
     Random random{seed};
     Driven run({"cluster brokers=4", "topic create t partitions=3 replication=3", "producer start p topic=t acks=1 rate=6/s",
                 "consumer start c0 group=g topic=t", "advance 4s"});

@@ -63,7 +63,10 @@ class Fallback {
   std::string told(const ConfigDef& def, std::int32_t broker) {
     return shown(lab_.world(), *lab_.world().broker(BrokerId{broker}), *lab_.world().meta.find("t"), def.name);
   }
-  void say(const std::string& line) { lab_.say(line); }
+  void say(const std::string& line) {
+    lab_.say(line);
+    lab_.wait(millis(10));  // The change has to reach the brokers.
+  }
 
  private:
   Lab lab_;

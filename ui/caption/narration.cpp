@@ -240,7 +240,8 @@ class Narrator {
     const Event* shrunk = now_.chain.latest(EventKind::isr_shrunk);
     const Event* expanded = now_.chain.latest(EventKind::isr_expanded);
     if (expanded && (!shrunk || expanded->seq > shrunk->seq))
-      return tr("A follower joins the ISR when it has caught up with the leader.");
+      return now_.joined_while_lagging ? tr("A follower joins the ISR when it reaches the high watermark, even if it still lags.")
+                                       : tr("A follower joins the ISR when it has caught up with the leader.");
     if (!shrunk || text::because(*shrunk).isEmpty() || !incidentExplanation().isEmpty()) return {};
     // The headline or the sentence about the session has said these already.
     if (shrunk->reason == EventReason::broker_fenced || shrunk->reason == EventReason::controlled_shutdown) return {};

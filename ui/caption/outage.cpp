@@ -62,9 +62,11 @@ QStringList minIsrExplanation(const explain::Outage& outage) {
           ? CaptionWords::tr("New acks=all writes get NOT_ENOUGH_REPLICAS. Those already in the log wait until REQUEST_TIMED_OUT.")
           : CaptionWords::tr("Producers with acks=all get NOT_ENOUGH_REPLICAS.")};
   if (outage.accepts_other_acks) {
-    sentences.prepend(outage.hides_accepted_writes
-                          ? CaptionWords::tr("acks=0 and acks=1 still write, but consumers cannot read those records yet.")
-                          : CaptionWords::tr("acks=0 and acks=1 still write."));
+    sentences.insert(
+        outage.holds_earlier_writes ? 1 : 0,
+        outage.hides_accepted_writes
+            ? CaptionWords::tr("Producers with acks=0 or acks=1 still write, but consumers cannot read those records yet.")
+            : CaptionWords::tr("Producers with acks=0 or acks=1 still write."));
   }
   if (!outage.brokers.empty()) sentences << CaptionWords::tr("The ISR lacks %1.").arg(brokersInCaption(outage.brokers));
   return sentences;

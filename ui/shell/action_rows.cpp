@@ -94,7 +94,7 @@ void Actions::addTime() {
        .why_not = [this, why_not_rewind] { return parts_.bridge.current()->time.undo.empty() ? tr("There is no command to undo") : why_not_rewind(); }, .needs = anyOf<&api::HostParts::branches>, .line_before = true});
   add({.id = "time.redo", .menu = menu, .text = tr("&Redo"), .keys = QKeySequence::Redo, .does = [this] { parts_.bridge.host().tell(&api::Branches::redo); },
        .why_not = [this, why_not_rewind] { return parts_.bridge.current()->time.redo.empty() ? tr("There is no command to redo") : why_not_rewind(); }, .needs = anyOf<&api::HostParts::branches>});
-  add({.id = "time.start_over", .menu = menu, .text = tr("Start &over"),
+  add({.id = "time.start_over", .text = tr("Start over"),
        .does = [this] {
          if (parts_.demos.demo()) return parts_.demos.replay();
          parts_.demos.stop();

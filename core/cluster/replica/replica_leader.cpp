@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "core/base/sort.h"
 #include "core/cluster/replica/fetcher.h"
 #include "core/cluster/replica/idle.h"
 #include "core/cluster/replica/replica.h"
@@ -78,10 +79,11 @@ void ask_controller(World& world, Broker& broker, Replica& r) {
 void sort_by_hash(std::vector<BrokerId>& isr, bool expand) {
   std::size_t buckets = expand ? 8 : 16;
   while (isr.size() * 4 >= buckets * 3) buckets *= 2;
-  std::ranges::sort(isr, {}, [buckets](BrokerId id) {
+  const auto place = [buckets](BrokerId id) {
     const auto hash = static_cast<std::size_t>(id.v ^ (id.v >> 16));
     return std::pair(hash % buckets, hash);
-  });
+  };
+  stable_sort(isr, [&place](BrokerId a, BrokerId b) { return place(a) < place(b); });
 }
 
 void propose(World& world, Broker& broker, Replica& r, std::vector<BrokerId> isr, bool expand, BrokerEpoch joiner_epoch = BrokerEpoch{-1}) {

@@ -108,13 +108,19 @@ std::string older_rules_hint(const Scenario& scenario, bool rejected) {
       english(rejected ? "console.play.passes_under_older_rules.edit"_msg : "console.play.passes_under_older_rules.record"_msg);
   for (auto release = kReleases.rbegin() + 1; release != kReleases.rend(); ++release) {
     if (!passes_under(scenario, *release)) continue;
-    std::string hint = english("console.play.passes_under_older_rules"_msg, scenario.name, std::string(*release), repair) + '\n';
-    for (const FormerRuleRow& row : kFormerRules) {
-      const bool applies = (former_rules_of(*release).value_or(0) & bit_of(row.rule)) != 0;
-      if (applies && !passes_under(scenario, *release, bit_of(row.rule)))
-        hint += english("console.play.former_rule"_msg, std::string(row.ended), std::string(row.says)) + '\n';
+    std::string rules;
+    // Where either of two rules gives the former result, neither is necessary, so the second round names those that suffice.
+    for (const bool alone : {false, true}) {
+      for (const FormerRuleRow& row : kFormerRules) {
+        const std::uint64_t bit = former_rules_of(*release).value_or(0) & bit_of(row.rule);
+        if (bit != 0 && passes_under(scenario, *release, alone ? ~bit : bit) == alone)
+          rules += english("console.play.former_rule"_msg, std::string(row.ended), std::string(row.says)) + '\n';
+      }
+      if (!rules.empty()) break;
     }
-    return hint;
+    return english("console.play.passes_under_older_rules"_msg, scenario.name, std::string(*release), repair)
+        .append("\n")
+        .append(rules);
   }
   return {};
 }

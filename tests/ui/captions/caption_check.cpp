@@ -50,6 +50,7 @@ class CaptionChecker {
     addElectionRules();
     addOutageRules();
     addOutageDetailRules();
+    addWaitRules();
     addStallRules();
   }
 
@@ -405,6 +406,36 @@ class CaptionChecker {
              const Offset end = ui::findReplica(*earlier, earlier->leader)->leo;
              return std::ranges::any_of(partition.replicas, [end](const api::ReplicaView& replica) { return replica.leo < end; });
            }) > 0;
+  }
+
+  void addWaitRules() {
+    rule("preferred check", R"(Preferred leaders wait for the controller's check, in # s \(every 300 s\))", [this](const Words& w) {
+      return w[0].toInt() <= 300 &&
+             count([](const api::PartitionView& p) { return !p.replicas[0].leader && p.replicas[0].in_isr; }) > 0;
+    });
+    rule("unclean check", R"(The unclean election waits for the controller's check, in # s \(every 300 s\))",
+         [this](const Words& w) {
+           return w[0].toInt() <= 300 && count([](const api::PartitionView& p) {
+                                           return p.leader == kNoBroker &&
+                                                  std::ranges::any_of(p.replicas, &api::ReplicaView::online);
+                                         }) > 0;
+         });
+    rule("idle member", "The ISR keeps IDS on # partitions? without new records", [this](const Words& w) {
+      const auto is_idle = [&](const api::ReplicaView& r) { return idSetOf(w[0]).contains(r.broker) && r.in_isr && r.behind == 0; };
+      return w[1].toInt() <= count([&](const api::PartitionView& p) { return std::ranges::any_of(p.replicas, is_idle); });
+    });
+    rule("stale high watermark", "Min ISR is met, but the high watermark of # partitions? moves only with .*",
+         [this](const Words& w) {
+           const auto waits = [](const api::ReplicaView& r) { return r.leader && r.hw < r.leo; };
+           return w[0].toInt() <=
+                  count([&](const api::PartitionView& p) { return !p.under_min_isr && std::ranges::any_of(p.replicas, waits); });
+         });
+    rule("other acks", "Producers with acks=0 or acks=1 still write(, but consumers cannot read those records yet|)",
+         [this](const Words& w) { return w.value(0).isEmpty() == (now_.preset == "2.8"); });
+    rule("lagging joiner", "A follower joins the ISR when it reaches the high watermark, even if it still lags",
+         [this](const Words&) {
+           return !replicasWhere(isServed, [](const api::ReplicaView& r) { return r.in_isr && r.behind > 0; }).empty();
+         });
   }
 
   void addStallRules() {

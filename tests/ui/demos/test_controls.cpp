@@ -11,6 +11,7 @@
 #include "tests/ui/window_program.h"
 #include "ui/caption/caption_strip.h"
 #include "ui/dialogs/dialogs.h"
+#include "ui/language/language.h"
 #include "ui/lessons/lessons_panel.h"
 #include "ui/shell/top_bar.h"
 #include "ui/timebar/time_bar.h"
@@ -63,6 +64,10 @@ class TestControls : public QObject, private HandWindow {
   }
 
  private slots:
+  void init() {
+    Language::instance().choose("en");
+    applyStyle(*qApp, {});
+  }
   void cleanup() { closeAll(); }
 
   void acksOneWritesUnderMinIsr() {

@@ -244,7 +244,7 @@ class TestDemos : public QObject, private HandWindow {
     click(window_->topBar().demoButton(Demo::min_isr));
     playToTheEnd(1000);
     const QString explanation = strip().text().explanation.value(0);
-    QVERIFY2(explanation.endsWith("16 acknowledged records exist only on broker 0."), qPrintable(explanation));
+    QVERIFY2(explanation.endsWith("20 acknowledged records exist only on broker 0."), qPrintable(explanation));
   }
 
   void aRejectedCommandEndsOnlyItsOwnDemo() {

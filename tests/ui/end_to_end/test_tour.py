@@ -66,7 +66,7 @@ def follow_tour(desktop):
     desktop.click("min.insync.replicas=3")
     desktop.find("6 partitions under min ISR.")
     desktop.click("acks 1 for producer")
-    desktop.find("acks=0 and acks=1 still write")
+    desktop.find("acks=0 or acks=1 still write")
     desktop.click("Start broker 1")
     desktop.find("All replicas are in sync.")
 

@@ -150,7 +150,7 @@ class TestWindow : public QObject, private HandWindow {
     QVERIFY(!window_->topBar().listeners()->isVisible());
     openPorts();
     QVERIFY(window_->topBar().listeners()->isVisible());
-    QCOMPARE(window_->topBar().listeners()->findChild<QLabel*>()->text(), QString("Bootstrap servers: 127.0.0.1:9092–9094"));
+    QCOMPARE(window_->topBar().listeners()->findChild<QLabel*>()->text(), QString("Bootstrap servers: 127.0.0.1:9092,127.0.0.1:9093,127.0.0.1:9094"));
   }
 
   void clockSpeedAndPreset() {
