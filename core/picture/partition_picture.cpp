@@ -12,6 +12,7 @@
 #include "core/cluster/model/streams_state.h"
 #include "core/cluster/replica/replica.h"
 #include "core/cluster/world/batch_bytes.h"
+#include "core/cluster/world/broker_settings.h"
 #include "core/cluster/world/throttles.h"
 #include "core/history/follower_conditions.h"
 
@@ -184,13 +185,13 @@ std::optional<Time> appended_at(const PartitionLog& leader, std::int64_t behind)
   return entry == nullptr ? std::nullopt : std::optional(entry->appended);
 }
 
-bool commits_with_own_isr(const World& world, BrokerId id, const Replica& leader, const PartitionState& s) {
+bool commits_with_own_isr(const World& world, BrokerId id, const Replica& leader) {
   const auto follows = [&](BrokerId member) {
     const Replica* follower = world.replica(member, leader.slot);
     return member == id || (follower != nullptr && world.broker(member)->working() && follower->leader == id && !follower->frozen &&
                             are_linked(world, node(id), node(member)));
   };
-  return std::ssize(leader.isr) >= effective_min_isr(world, world.meta.topic(leader.tp.topic), s.replicas.size()) && std::ranges::all_of(leader.isr, follows);
+  return std::ssize(leader.isr) >= broker_settings::min_isr(world, *world.broker(id), leader) && std::ranges::all_of(leader.isr, follows);
 }
 
 ReplicaView replica_picture(const World& world, const std::vector<Standing>& standings, const PartitionState& s, BrokerId id,
@@ -209,7 +210,7 @@ ReplicaView replica_picture(const World& world, const std::vector<Standing>& sta
   const Replica* replica = broker == nullptr ? nullptr : broker->replica(slot);
   if (broker != nullptr && !r.leader) r.replication = history::replication_in(world, *broker, replica, leading, leader);
   // It may begin to lag although nothing else changes.
-  if (r.in_isr && !r.leader && !r.replication.lagging && leading != nullptr && leading->working() && leader != nullptr)
+  if (!r.leader && !r.replication.lagging && leading != nullptr && leading->working() && leader != nullptr)
     undecided = undecided || history::oldest_lacked_record(id, replica, *leader);
   if (replica == nullptr) {  // not made yet: its broker has not heard of the partition
     if (leader != nullptr && !r.leader) r.behind = leader->log.end() - leader->log.start();
@@ -220,7 +221,7 @@ ReplicaView replica_picture(const World& world, const std::vector<Standing>& sta
   r.online = r.online && !r.dir_offline;
   r.fenced = r.fenced && !r.dir_offline;
   r.stale_leader = r.fenced && !r.leader && replica->role == Replica::Role::leader;
-  r.stale_commits = r.stale_leader && commits_with_own_isr(world, id, *replica, s);
+  r.stale_commits = r.stale_leader && commits_with_own_isr(world, id, *replica);
   r.throttled = r.online && !r.in_isr && throttles::applies(world, replica->tp, id);
   r.frozen = replica->frozen;
   r.slow = replica->slow;
