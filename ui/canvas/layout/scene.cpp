@@ -6,6 +6,7 @@
 #include "core/api/source.h"
 #include "core/explain/replication_factor.h"
 #include "ui/canvas/layout/broker_notes.h"
+#include "ui/canvas/layout/cell_layout.h"
 #include "ui/canvas/layout/offset_motion.h"
 #include "ui/canvas/layout/records_layout.h"
 
