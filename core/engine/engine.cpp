@@ -80,6 +80,7 @@ void Engine::run(api::CommandId id, std::vector<Command> line, bool watched) {
   arrive();
   if (!paced_) pace_.pause();  // with ports open only a person stops it
   publisher_.touch();
+  const bool changes = std::ranges::any_of(line, [](const Command& c) { return !scenario::is_question(c) && !scenario::is_time(c); });
   if (line.size() == 1) {
     carry_out(id, line.front(), watched ? As::watched : As::scenario);
   } else {
@@ -87,7 +88,10 @@ void Engine::run(api::CommandId id, std::vector<Command> line, bool watched) {
     for (const Command& command : line) text += (text.empty() ? "" : ", ") + scenario::format_command(command);
     answer(id, std::move(text), line.empty() ? scenario::Answer{} : act([&] { return session_.execute(line); }));
   }
-  if (travel_.has_cluster()) travel_.undo_state().scripted_until = history::place_of(travel_.live().world());
+  if (!travel_.has_cluster()) return;
+  UndoState& undo = travel_.undo_state();
+  undo.scripted_until = history::place_of(travel_.live().world());
+  if (changes) undo.setup_inputs = undo.scripted_until.inputs;  // Undo removes only the user's own actions.
 }
 
 void Engine::carry_out(api::CommandId id, const Command& command, As as) {
@@ -147,8 +151,13 @@ void Engine::carry_out(api::CommandId id, const Command& command, As as) {
 scenario::Answer Engine::act(const std::function<scenario::Answer()>& do_it) {
   publisher_.touch();
   guide_.acted(wall());
+  const std::int64_t inputs = travel_.has_cluster() ? history::place_of(travel_.shown().world()).inputs : 0;
   scenario::Answer given = travel_.act(do_it);
-  if (given.ok) travel_.undo_state().undone.clear();
+  if (given.ok) {
+    UndoState& undo = travel_.undo_state();
+    undo.undone.clear();
+    undo.setup_inputs = std::min(undo.setup_inputs, inputs);  // An action in the past leaves the later lines of a script behind.
+  }
   follow_turn();
   follow_guide(wall());  // what follows at once may matter
   return given;

@@ -32,6 +32,12 @@ std::optional<PendingElection> pending_election(cmd::ElectionKind kind, const ap
   return election.partitions > 0 ? std::optional(std::move(election)) : std::nullopt;
 }
 
+bool delays_reassignment(const api::PartitionView& partition, const api::ReplicaView& replica) {
+  if (replica.in_isr || replica.removing || (replica.online && replica.replication.delay.us == 0)) return false;
+  // A reassignment that only removes replicas waits until those that remain are in sync.
+  return replica.adding || (partition.adding.empty() && !partition.removing.empty());
+}
+
 }  // namespace
 
 Waits waits_of(const api::Snapshot& snapshot) {
@@ -46,6 +52,7 @@ Waits waits_of(const api::Snapshot& snapshot) {
     if (partition.high_watermark_is_stale && !partition.under_min_isr) ++waits.stale_high_watermarks;
     bool keeps_slow_member = false;
     for (const api::ReplicaView& replica : partition.replicas) {
+      if (delays_reassignment(partition, replica)) waits.awaited_by_reassignment.insert(replica.broker);
       if (replica.leader || !replica.in_isr || !replica.online || replica.behind != 0) continue;
       if (replica.replication.delay <= snapshot.lag_time_max) continue;
       waits.caught_up_despite_lag.insert(replica.broker);
@@ -64,10 +71,15 @@ std::optional<Time> end_of_long_wait(const api::Snapshot& snapshot, const std::o
   const auto consider = [&](Time at) {
     if (at - snapshot.now > kLongWait) end = std::min(end.value_or(at), at);
   };
+  if (election && election->check) consider(election->check->next);
   const Outlook outlook = outlook_of(snapshot);
+  // The records that expire meanwhile would each be a stop on the way to the election.
+  if (election && election->kind == cmd::ElectionKind::unclean) {
+    if (outlook.recovery != nullptr) consider(outlook.recovery->at);
+    return end;
+  }
   for (const api::Coming* event : {outlook.next, outlook.loss, outlook.recovery})
     if (event != nullptr) consider(event->at);
-  if (election && election->check) consider(election->check->next);
   return end;
 }
 

@@ -2152,6 +2152,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>%3 的副本重分配移除了原来的 Leader，而 broker %1 是新列表中的同步副本。</translation>
     </message>
     <message>
+        <source>The reassignment waits for %1 to join the ISR.</source>
+        <translation>重分配正在等待 %1 加入 ISR。</translation>
+    </message>
+    <message>
         <source>The replica on broker %1 is frozen.</source>
         <translation>Broker %1 上的副本已冻结。</translation>
     </message>

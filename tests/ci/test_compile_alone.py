@@ -21,7 +21,9 @@ class CompileAlone(unittest.TestCase):
             unit.write_text(f'#include "{folder}/first.cpp"\n#include "{folder}/second.cpp"\n')
             entry = {"directory": name, "file": str(unit), "command": f"c++ -c {unit}"}
             (folder / "build/compile_commands.json").write_text(json.dumps([entry]))
-            done = subprocess.run([sys.executable, "-B", SCRIPT, folder / "build", "all"], capture_output=True, text=True, check=False)
+            done = subprocess.run(
+                [sys.executable, "-B", SCRIPT, folder / "build", "all"], capture_output=True, text=True, check=False
+            )
         self.assertEqual(done.returncode, 1)
         self.assertIn(f"FAILED {folder}/second.cpp", done.stdout)
         self.assertIn("1 passed, 1 failed", done.stdout)

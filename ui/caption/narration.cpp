@@ -96,6 +96,7 @@ class Narrator {
     explanation.insert(std::min<qsizetype>(explanation.size(), 3), underReplicationSentence(now_, snapshot_));
     explanation.insert(1, isrDespiteLagSentence(now_.waits));
     explanation.insert(1, drainingSentence(now_.waits));
+    explanation.insert(1, reassignmentWaitSentence(now_.waits));
     explanation.prepend(staleHighWatermarkSentence(now_.waits));
     return {shortenedForms({stallHeadline(now_.stall, snapshot_), soleCopySentence(snapshot_)}), shortenedForms(explanation),
             CaptionText::Mood::notice, now_.subject};
@@ -135,7 +136,7 @@ class Narrator {
     QStringList sentences{incidentExplanation(), lossBreakdown(), staleHighWatermarkSentence(now_.waits),
                           sessionSentence(now_.chain, snapshot_)};
     sentences += outageExplanation(now_, snapshot_);
-    sentences << registrationSentence(snapshot_) << drainingSentence(now_.waits);
+    sentences << registrationSentence(snapshot_) << reassignmentWaitSentence(now_.waits) << drainingSentence(now_.waits);
     const bool available = now_.outage.partitions == 0;
     const QString preferred = pendingElectionSentence(now_.waits, cmd::ElectionKind::preferred, snapshot_.now);
     // After a restart, the question is why the broker leads nothing.

@@ -29,6 +29,11 @@ QString isrDespiteLagSentence(const explain::Waits& waits) {
       .arg(brokersInCaption(waits.caught_up_despite_lag));
 }
 
+QString reassignmentWaitSentence(const explain::Waits& waits) {
+  if (waits.awaited_by_reassignment.empty()) return {};
+  return CaptionWords::tr("The reassignment waits for %1 to join the ISR.").arg(brokersInCaption(waits.awaited_by_reassignment));
+}
+
 QString drainingSentence(const explain::Waits& waits) {
   if (waits.draining_producer == nullptr) return {};
   return CaptionWords::tr("Producer %1 still has %n record(s) in flight with its previous settings.", nullptr,

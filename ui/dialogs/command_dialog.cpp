@@ -114,13 +114,22 @@ void CommandDialog::sendFrom(std::size_t index, const std::vector<Command>& all)
     bridge_.submit(all[index]);
     return sendFrom(index + 1, all);
   }
-  bridge_.submit(all[index], this, [this, index, all](const api::CommandResult& result) {
+  const auto proceed = [this, index, all](const api::CommandResult& result) {
     buttons_->button(QDialogButtonBox::Ok)->setEnabled(true);
     if (result.ok)
       sendFrom(index + 1, all);
     else
       showError(coreSaid(result.error));
-  });
+  };
+  const bool ends_setup = index > 0 && index + 1 == all.size() && holds_alternative<cmd::CreateCluster>(all.front());
+  if (!ends_setup) {
+    bridge_.submit(all[index], this, proceed);
+    return;
+  }
+  // Undo stops at a scenario's line, so it cannot dismantle the new cluster. Such a line also pauses the clock.
+  const bool was_paused = bridge_.current()->paused;
+  emit bridge_.submitted(all[index], bridge_.run({all[index]}, false, this, proceed));
+  if (!was_paused) bridge_.setPaused(false);
 }
 
 bool parseSettings(const QString& text, cmd::Settings* out, QString* error) {

@@ -8,6 +8,7 @@
 #include <QMenuBar>
 #include <QPainter>
 #include <QSettings>
+#include <QToolTip>
 #include <algorithm>
 #include <utility>
 
@@ -61,7 +62,13 @@ void Actions::bindButtons() {
       {parts_.top.playButton(), "time.pause"},        {parts_.top.stepButton(), "time.step"},           {parts_.top.startOverButton(), "time.start_over"},
       {parts_.top.lessonsButton(), "help.lessons"},   {parts_.top.presentButton(), "view.stage"},
       {parts_.time.undoButton(), "time.undo"},        {parts_.time.redoButton(), "time.redo"},         {parts_.time.liveButton(), "time.live"}};
-  for (const auto& [button, id] : all) connect(button, &QAbstractButton::clicked, this, [this, name = id] { run(std::string_view(name)); });
+  for (const auto& [button, id] : all)
+    connect(button, &QAbstractButton::clicked, this, [this, clicked = button, name = std::string_view(id)] {
+      const auto row = std::ranges::find(rows_, name, &Action::id);
+      if (row == rows_.end()) return;
+      if (const QString why = whyNot(*row); !why.isEmpty()) QToolTip::showText(clicked->mapToGlobal(clicked->rect().bottomLeft()), why, clicked);
+      run(*row);
+    });
   for (const Demo demo : kDemos) connect(parts_.top.demoButton(demo), &QAbstractButton::clicked, this, [this, demo] { run(std::string_view(demoId(demo))); });
 }
 

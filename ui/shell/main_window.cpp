@@ -14,6 +14,7 @@
 #include <QStatusBar>
 #include <QTableView>
 #include <QTimer>
+#include <QToolTip>
 #include <algorithm>
 #include <utility>
 
@@ -333,7 +334,10 @@ bool MainWindow::isMoreOfTheSame(const api::Snapshot& s) const {
 void MainWindow::showAll() {
   tells_.stop();
   const std::shared_ptr<const api::Snapshot> s = bridge_.current();
-  if (std::exchange(told_, s) == s) return;
+  const auto before = std::exchange(told_, s);
+  if (before == s) return;
+  const bool undone = before && !s->time.redo.empty() && s->time.redo != before->time.redo;
+  if (undone || (s->time.undo == api::kStartOver && before && before->cluster != s->cluster)) showLastCommand({}, {});
   source_->apply(*s);
   incident_->apply(*s);
   top_->apply(*s);
@@ -358,6 +362,8 @@ void MainWindow::onAnswer(const api::CommandResult& result) {
   }
   const QString error = coreSaid(result.error);
   showMessage(result.command.empty() ? error : QStringLiteral("%1: %2").arg(text::qs(result.command), error));
+  // The status bar is far from the control that was clicked.
+  if (canvas_->underMouse()) QToolTip::showText(QCursor::pos(), error, canvas_);
 }
 
 void MainWindow::onSubmitted(const Command& command, quint64 id) {

@@ -78,7 +78,7 @@ void update_settings(const World& world, const Producer& p, ProducerBatch& batch
   if (batch.settings->transactional_id != p.settings->transactional_id) return;
   auto settings = std::make_shared<ProducerSettings>(*p.settings);
   settings->recipe = batch.settings->recipe;
-  batch.settings = batch.sealed ? p.settings : std::move(settings);
+  batch.settings = batch.sealed ? p.settings : settings;
   batch.not_before = std::min(batch.not_before, world.now() + p.settings->retry_backoff_max);
 }
 

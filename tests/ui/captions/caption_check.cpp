@@ -430,6 +430,10 @@ class CaptionChecker {
            return w[0].toInt() <=
                   count([&](const api::PartitionView& p) { return !p.under_min_isr && std::ranges::any_of(p.replicas, waits); });
          });
+    rule("reassignment wait", "The reassignment waits for IDS to join the ISR", [this](const Words& w) {
+      const auto is_moving = [](const api::PartitionView& p) { return !p.adding.empty() || !p.removing.empty(); };
+      return std::ranges::includes(replicasWhere(is_moving, [](const api::ReplicaView& r) { return !r.in_isr; }), idSetOf(w[0]));
+    });
     rule("other acks", "Producers with acks=0 or acks=1 still write(, but consumers cannot read those records yet|)",
          [this](const Words& w) { return w.value(0).isEmpty() == (now_.preset == "2.8"); });
     rule("lagging joiner", "A follower joins the ISR when it reaches the high watermark, even if it still lags",

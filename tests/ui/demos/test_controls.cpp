@@ -5,9 +5,12 @@
 #include <QLabel>
 #include <QPushButton>
 #include <QSpinBox>
+#include <QStatusBar>
 #include <QTemporaryDir>
+#include <QToolTip>
 
 #include "core/scenario/run/play.h"
+#include "core/scenario/words/command_text.h"
 #include "tests/ui/window_program.h"
 #include "ui/caption/caption_strip.h"
 #include "ui/dialogs/dialogs.h"
@@ -133,6 +136,42 @@ class TestControls : public QObject, private HandWindow {
     QCOMPARE(shown().now.us / 1000000, 300);
   }
 
+  void oneSkipReachesAnUncleanElection() {
+    awaitUncleanElection();
+    press(button(Button::skip));
+    QVERIFY(until([&] { return partition(0).leader == BrokerId{0}; }, 3000));
+    QCOMPARE(shown().now.us / 1000000, 300);
+  }
+
+  void theCaptionNamesTheBrokerThatAReassignmentWaitsFor() {
+    open();
+    click("broker/1/kill", "12s");
+    run("reassign test_repli-0 replicas=1");
+    run("advance 5s");
+    QVERIFY2(caption().contains("The reassignment waits for broker 1 to join the ISR."), qPrintable(caption()));
+    click("broker/1/power", "12s");
+    QCOMPARE(partition(0).replicas.size(), std::size_t{1});
+  }
+
+  void aRefusedButtonSaysWhyBesideIt() {
+    open();
+    core_->engine().set_precise(true);
+    run("advance 1ms");
+    press(window_->topBar().startOverButton());
+    QVERIFY2(QToolTip::text().contains("client"), qPrintable(QToolTip::text()));
+  }
+
+  void undoKeepsTheLinesOfAScript() {
+    open();
+    window_->bridge().run(scenario::parse_line("kill broker 2").value(), false, this, [](const api::CommandResult&) {});
+    run("advance 1s");
+    click("broker/1/kill", "1s");
+    QVERIFY(hasLabel(*window_->statusBar(), "kill broker 1"));
+    press(window_->timeBar().undoButton());
+    QVERIFY(runs(1) && !runs(2) && shown().time.undo.empty());
+    QVERIFY(!hasLabel(*window_->statusBar(), "kill broker 1"));
+  }
+
   void undoRemovesTheActionAndRedoRestoresIt() {
     open();
     click("broker/1/kill", "20s");
@@ -220,10 +259,13 @@ class TestControls : public QObject, private HandWindow {
       NewClusterDialog dialog(window_->bridge(), nullptr);
       for (QSpinBox* box : dialog.findChildren<QSpinBox*>())
         if (box->accessibleName() == "Brokers in rack 1") box->setValue(brokers);
+      window_->bridge().setPaused(false);
+      QVERIFY(until([&] { return !shown().paused; }));
       dialog.send();
       QVERIFY(until([&] { return std::ssize(shown().brokers) == brokers && !shown().consumers.empty(); }));
       run("advance 10s");
       QVERIFY(shown().consumers.front().records_read > 0);
+      QVERIFY2(shown().time.undo.empty() && !shown().paused, "the setup is no action");
     }
   }
 

@@ -253,7 +253,7 @@ class TestDialogs : public QObject {
     QCOMPARE(bridge.current()->brokers.back()->id, BrokerId{3});
     QCOMPARE(core.all<cmd::TopicCreate>().size(), std::size_t{1});
     QCOMPARE(core.all<cmd::ProducerStart>().size(), std::size_t{1});
-    QCOMPARE(core.all<cmd::ConsumerStart>().size(), std::size_t{1});
+    QCOMPARE(bridge.current()->consumers.size(), std::size_t{1});
     QVERIFY(!dialog.isVisible());
   }
 
