@@ -11,6 +11,7 @@
 #include "ui/shell/stage.h"
 #include "ui/shell/top_bar.h"
 #include "ui/shell/views.h"
+#include "ui/theme/theme.h"
 #include "ui/timebar/time_bar.h"
 
 namespace test_matrix {

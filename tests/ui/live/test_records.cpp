@@ -13,6 +13,7 @@
 #include "ui/canvas/layout/routes.h"
 #include "ui/canvas/layout/scene.h"
 #include "ui/language/language.h"
+#include "ui/shell/views.h"
 
 namespace test_records {
 
