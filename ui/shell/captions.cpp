@@ -16,6 +16,20 @@ namespace {
 // In virtual time.
 constexpr Duration kNarrationInterval = millis(200);
 
+std::set<CaptionStrip::Button> operationButtons(const api::Snapshot& snapshot) {
+  using Button = CaptionStrip::Button;
+  if (snapshot.balancing) return {Button::throttle, Button::cancel_operation};
+  if (snapshot.rolling_restart) return {Button::cancel_operation};
+  return {};
+}
+
+std::set<CaptionStrip::Button> waitButtons(const api::Snapshot& snapshot, const std::optional<explain::PendingElection>& election) {
+  std::set<CaptionStrip::Button> buttons;
+  if (election) buttons.insert(CaptionStrip::Button::elect);
+  if (explain::end_of_long_wait(snapshot, election)) buttons.insert(CaptionStrip::Button::skip);
+  return buttons;
+}
+
 }  // namespace
 
 Captions::Captions(CaptionStrip& strip, HostBridge& bridge, const EventModel& events, Demos& demos, QObject* parent)
@@ -133,8 +147,7 @@ void Captions::refresh() {
   }
 
   if (offers_balance_) buttons.insert(Button::balance);
-  if (snapshot->balancing) buttons.insert(Button::throttle);
-  if (snapshot->balancing || snapshot->rolling_restart) buttons.insert(Button::cancel_operation);
+  buttons.merge(operationButtons(*snapshot));
   if (moment && moment->waits) buttons.insert(Button::proceed);
   // After a single step the core describes that step, unless leaders moved: the narration says more about those.
   if (moment && (moment->waits || moment->step > 0 || (snapshot->paused && changes_->leaders.empty())))
@@ -142,8 +155,7 @@ void Captions::refresh() {
   // While a lesson asks what will happen, the explanation would give the answer away.
   if (bridge_.futureHidden()) return strip_.present({narration_.headline, {}, narration_.mood}, true, buttons);
   if (narration_.subject.v > 0 && !presenting_) buttons.insert(Button::why);
-  if (!in_lesson_ && election_) buttons.insert(Button::elect);
-  if (!in_lesson_ && explain::end_of_long_wait(*snapshot, election_)) buttons.insert(Button::skip);
+  if (!in_lesson_) buttons.merge(waitButtons(*snapshot, election_));
   strip_.present(narration_, true, buttons);
 }
 
