@@ -82,6 +82,19 @@ std::vector<const Event*> roots_of_last_action(const RecentEvents& recent) {
   return roots;
 }
 
+/// One request reassigns many partitions, and only some of them may change their ISR or leader.
+std::vector<const Event*> with_whole_reassignment(std::vector<const Event*> roots, const RecentEvents& recent) {
+  if (roots.empty() || roots.back()->kind != EventKind::reassignment) return roots;
+  std::map<EventSeq, const Event*> found;
+  for (const Event* event : events_of_instant(*roots.back(), recent))
+    if (event->kind == EventKind::reassignment && event->tone == roots.back()->tone && root_of(*event, recent).seq == event->seq)
+      found[event->seq] = event;
+  for (const Event* root : roots) found[root->seq] = root;
+  roots.clear();
+  for (const auto& [seq, root] : found) roots.push_back(root);
+  return roots;
+}
+
 bool had_earlier_loss(const Event& loss, const EventLog& log) {
   for (std::size_t position = log.position_of(loss.seq); position-- > 0;)
     if (log.at(position).kind == EventKind::records_lost && log.at(position).partition == loss.partition) return true;
@@ -185,10 +198,12 @@ CausalChain chain_from(std::vector<const Event*> roots, const RecentEvents& rece
 
 }  // namespace
 
-CausalChain chain_of_last_action(const RecentEvents& recent) { return chain_from(roots_of_last_action(recent), recent); }
+CausalChain chain_of_last_action(const RecentEvents& recent) {
+  return chain_from(with_whole_reassignment(roots_of_last_action(recent), recent), recent);
+}
 
 CausalChain most_serious_chain(const RecentEvents& recent) {
-  std::vector<const Event*> roots = roots_of_worst_effects(recent);
+  std::vector<const Event*> roots = with_whole_reassignment(roots_of_worst_effects(recent), recent);
   return roots.empty() ? chain_of_last_action(recent) : chain_from(std::move(roots), recent);
 }
 

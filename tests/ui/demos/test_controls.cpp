@@ -153,6 +153,16 @@ class TestControls : public QObject, private HandWindow {
     QCOMPARE(partition(0).replicas.size(), std::size_t{1});
   }
 
+  void theCaptionCountsEveryReassignedPartition() {
+    for (const char* fault : {"kill broker 1", "lag broker 1 60s"}) {
+      open();
+      run(fault);
+      run("advance 80s");
+      click("topic/test_repli/replication/2", "3s");
+      QVERIFY2(caption().contains("6 partitions reassigned."), qPrintable(caption()));
+    }
+  }
+
   void aRefusedButtonSaysWhyBesideIt() {
     open();
     core_->engine().set_precise(true);
