@@ -98,7 +98,8 @@ class Judge {
   }
 
   void read_ledger() {
-    world_.ledger.fates().newest(40, [this](const BatchFate& batch) {
+    // After a failover, the first acknowledgement is for a batch from before the session timeout.
+    world_.ledger.fates().newest(200, [this](const BatchFate& batch) {
       if (!batch.taken_as_written() || batch.copies == 0 || batch.acks != controls_.acks) return;
       Row& row = rows_.at(batch.tp.partition.v);
       if (batch.told_at >= row.since) row.was_written = true;
