@@ -3,16 +3,14 @@
 A unit hides a missing include if an earlier file of it has that include. The options and precompiled headers are those of the unit.
 """
 
-import concurrent.futures
 import json
-import os
 import re
 import shlex
 import subprocess
 import sys
 from pathlib import Path
 
-from syntax_check import ROOT, check
+from syntax_check import ROOT, check_all
 
 DAY_S = 24 * 3600
 
@@ -53,13 +51,7 @@ def main() -> int:
     if not entries:
         print("No C++ source has changed.")
         return 0
-    failed = 0
-    with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
-        for output in filter(None, pool.map(check, entries)):
-            print(output, flush=True)
-            failed += 1
-    print(f"{len(entries) - failed} passed, {failed} failed")
-    return 1 if failed else 0
+    return check_all(entries)
 
 
 if __name__ == "__main__":

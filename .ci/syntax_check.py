@@ -70,6 +70,18 @@ def check(entry: dict[str, str]) -> str:
     return "" if done.returncode == 0 else f"FAILED {entry['file']}\n{done.stdout}"
 
 
+def check_all(*groups: list[dict[str, str]]) -> int:
+    """Finishes each group before the next, and returns the exit status."""
+    failed = 0
+    with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
+        for group in groups:
+            for output in filter(None, pool.map(check, group)):
+                print(output, flush=True)
+                failed += 1
+    print(f"{sum(map(len, groups)) - failed} passed, {failed} failed")
+    return 1 if failed else 0
+
+
 def main() -> int:
     preset = sys.argv[1]
     build = ROOT / "build" / preset
@@ -83,14 +95,7 @@ def main() -> int:
         entries = for_mingw(entries, build)
     headers = [entry for entry in entries if is_precompiled_header(entry)]
     units = [entry for entry in entries if not is_precompiled_header(entry) and not is_resource(entry)]
-    failed = 0
-    with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
-        for group in (headers, units):
-            for output in filter(None, pool.map(check, group)):
-                print(output, flush=True)
-                failed += 1
-    print(f"{len(headers) + len(units) - failed} passed, {failed} failed")
-    return 1 if failed else 0
+    return check_all(headers, units)
 
 
 if __name__ == "__main__":
