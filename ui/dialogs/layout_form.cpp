@@ -7,6 +7,7 @@
 #include <QPushButton>
 #include <QRadioButton>
 #include <QSpinBox>
+#include <algorithm>
 #include <set>
 
 #include "ui/shared/style.h"
@@ -20,6 +21,7 @@ namespace {
 /// Each rack adds a row and a column to the table.
 constexpr std::size_t kLayoutRacksMax = 5;
 constexpr int kFirstDelayColumn = 3;
+constexpr int kLayoutReplicasMax = 12;
 
 }  // namespace
 
@@ -39,6 +41,7 @@ LayoutForm::LayoutForm(QWidget* parent) : QWidget(parent) {
   rows->addLayout(presets);
   group->button(0)->setChecked(true);
   connect(group, &QButtonGroup::idClicked, this, [this](int id) { choose(static_cast<api::LayoutPreset>(id)); });
+  connect(this, &LayoutForm::changed, this, &LayoutForm::showReplicationFactor);
   choose(api::LayoutPreset::one_rack);
 }
 
@@ -129,25 +132,36 @@ void LayoutForm::rebuildTable() {
   last->addWidget(add);
   last->addStretch(1);
   last->addWidget(new QLabel(tr("Replication factor"), table_));
-  last->addWidget(countBox(layout_.replication_factor, 1, 12, tr("Replication factor")));
+  replication_ = countBox(layout_.replication_factor, 1, kLayoutReplicasMax, tr("Replication factor"));
+  last->addWidget(replication_);
   last->addSpacing(scaled(8));
   last->addWidget(new QLabel(tr("Min ISR"), table_));
-  last->addWidget(countBox(layout_.min_isr, 1, 12, tr("Min ISR")));
+  last->addWidget(countBox(layout_.min_isr, 1, kLayoutReplicasMax, tr("Min ISR")));
   grid->addLayout(last, grid->rowCount(), 0, 1, columns + 1);
   layout()->addWidget(table_);
   emit changed();
 }
 
+int LayoutForm::brokerCount() const {
+  int brokers = 0;
+  for (const api::RackLayout::Rack& rack : layout_.racks) brokers += rack.brokers;
+  return brokers;
+}
+
+void LayoutForm::showReplicationFactor() {
+  const QSignalBlocker keeps_choice(replication_);
+  replication_->setMaximum(std::clamp(brokerCount(), 1, kLayoutReplicasMax));
+  replication_->setValue(layout_.replication_factor);
+}
+
 QString LayoutForm::problem() const {
   std::set<std::string> names;
-  int brokers = 0;
   for (const api::RackLayout::Rack& rack : layout_.racks) {
-    brokers += rack.brokers;
     if (rack.name.empty() && layout_.racks.size() > 1) return tr("Each rack needs a name.");
     if (rack.name.find_first_of(",<>") != std::string::npos) return tr("A rack's name cannot contain a comma, < or >.");
     if (!names.insert(rack.name).second) return tr("Two racks have the name %1.").arg(text::qs(rack.name));
   }
-  return brokers == 0 ? tr("A cluster needs at least one broker.") : QString();
+  return brokerCount() == 0 ? tr("A cluster needs at least one broker.") : QString();
 }
 
 }  // namespace hw::ui

@@ -29,12 +29,16 @@ class LayoutForm : public QWidget {
   void choose(api::LayoutPreset preset);
   void addRack();
   void rebuildTable();
+  int brokerCount() const;
+  /// Kafka refuses more replicas than brokers. The chosen factor returns when there are enough brokers again.
+  void showReplicationFactor();
   void addRackRow(QGridLayout& grid, std::size_t rack);
   /// The box keeps `value` up to date.
   QSpinBox* countBox(int& value, int least, int most, const QString& name);
 
   api::RackLayout layout_;
   QWidget* table_ = nullptr;
+  QSpinBox* replication_ = nullptr;
 };
 
 }  // namespace hw::ui

@@ -269,6 +269,8 @@ class TestControls : public QObject, private HandWindow {
       NewClusterDialog dialog(window_->bridge(), nullptr);
       for (QSpinBox* box : dialog.findChildren<QSpinBox*>())
         if (box->accessibleName() == "Brokers in rack 1") box->setValue(brokers);
+      const auto boxes = dialog.findChildren<QSpinBox*>();
+      QCOMPARE((*std::ranges::find(boxes, QString("Replication factor"), &QSpinBox::accessibleName))->value(), brokers);
       window_->bridge().setPaused(false);
       QVERIFY(until([&] { return !shown().paused; }));
       dialog.send();
