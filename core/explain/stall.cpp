@@ -117,11 +117,17 @@ Stall stall_of_followers(const api::Snapshot& snapshot) {
   std::set<TopicPartition> stalled;
   for (const Follower& follower : followers) {
     stall.brokers.insert(follower.replica->broker);
-    stalled.insert(follower.partition->id);
     const Duration delay = follower.replica->replication.delay;
     stall.only_delays = stall.only_delays && delay >= kLagLimit && delay < snapshot.lag_time_max;
   }
-  stall.followers = static_cast<int>(followers.size());
+  // The cells also show the lag where no record is missing at this moment.
+  const auto lags_too = [&stall](const api::ReplicaView& replica) {
+    return stall.brokers.contains(replica.broker) && holds_up_commits(replica.status());
+  };
+  for (const Follower& follower : followers_where(snapshot, lags_too)) {
+    stalled.insert(follower.partition->id);
+    ++stall.followers;
+  }
   stall.partitions = static_cast<int>(stalled.size());
   add_producers(stall, stalled, snapshot);
   add_consumers(stall, stalled, snapshot);

@@ -452,10 +452,12 @@ class CaptionChecker {
     rule("followers", "IDS lags? on # partitions?, so new records are not committed there", [this, lags](const Words& w) {
       const Ids ids = idSetOf(w[0]);
       return std::ranges::includes(replicasWhere(isServed, lags), ids) &&
-             w[1].toInt() <= count([&](const api::PartitionView& partition) {
-               return std::ranges::any_of(partition.replicas, [&](const api::ReplicaView& replica) {
-                 return lags(replica) && ids.contains(replica.broker);
-               });
+             w[1].toInt() == count([&](const api::PartitionView& partition) {
+               return isServed(partition) && std::ranges::any_of(partition.replicas, [&](const api::ReplicaView& replica) {
+                        const bool cell_shows_it = replica.status() == api::ReplicaStatus::lagging ||
+                                                   replica.status() == api::ReplicaStatus::offline_in_isr;
+                        return cell_shows_it && ids.contains(replica.broker);
+                      });
              });
     });
     rule("sole copies", "# acknowledged records? exists? (?:only on broker #|on one broker only)", [this](const Words& w) {
