@@ -76,9 +76,13 @@ void update_settings(const World& world, const Producer& p, ProducerBatch& batch
   if (world.preset.has(FormerRule::settings_per_batch) || batch.settings == p.settings) return;
   // A stopped producer can be started again with another transactional id, but its records belong to their own transaction.
   if (batch.settings->transactional_id != p.settings->transactional_id) return;
-  auto settings = std::make_shared<ProducerSettings>(*p.settings);
-  settings->recipe = batch.settings->recipe;
-  batch.settings = batch.sealed ? p.settings : settings;
+  if (batch.sealed) {
+    batch.settings = p.settings;
+  } else {
+    auto settings = std::make_shared<ProducerSettings>(*p.settings);
+    settings->recipe = batch.settings->recipe;
+    batch.settings = std::move(settings);
+  }
   batch.not_before = std::min(batch.not_before, world.now() + p.settings->retry_backoff_max);
 }
 
