@@ -17,8 +17,6 @@ namespace hw::attach {
 namespace {
 
 constexpr std::size_t kEventsMost = 50000, kMarksMost = 5000, kEntriesMost = 200000, kBetweenKeys = 512;
-// A broker's end explains what its partitions do for so long.
-constexpr Duration kExplains = secs(60);
 
 explain::ObservedPartition observed(const remote::SeenPartition& p) {
   return {p.leader, p.epoch, p.replicas, p.isr, p.elr, p.adding, true, true, !p.adding.empty() || !p.removing.empty()};
@@ -172,7 +170,7 @@ void Course::tell(Time at, Duration between, const Change& change) {
     if (first || was == is->broker.alive) return;
     if (was) say(e, EventKind::broker_fenced, EventTone::loss, "attach.broker.down"_msg, {id});
     else say(e, EventKind::broker_unfenced, EventTone::good, "attach.broker.up"_msg, {id});
-    broker_events_[e.broker] = events_.back()->seq;
+    causes_.note(e.broker, !was, events_.back()->seq, at);
   } else if (const auto* topic = get_if<TopicIs>(&change)) {
     const auto old = seen_.topics.find(topic->name);
     const bool fresh = !indices_.contains(topic->name);
@@ -214,23 +212,11 @@ void Course::tell_partition(Event base, const PartitionIs& now, const remote::Se
   const bool quiet = own != seen_.topics.end() && own->second->internal && s.leader.v >= 0;
   base.partition = {index_of(now.topic), PartitionIndex{now.number}};
   base.args.push_back(fmt::format("{}-{}", now.topic, now.number));
-  const auto blame = [&](BrokerId broker) {
-    const auto found = broker_events_.find(broker);
-    const Event* cause = found == broker_events_.end() ? nullptr : event(found->second);
-    if (cause != nullptr && base.time - cause->time <= kExplains) base.cause = cause->seq;
-  };
   const explain::Transition transition{.before = observed(old), .after = observed(s), .leader_was_running = is_alive(seen_, s.leader)};
-  if (s.leader != old.leader) blame(old.leader);
   for (const explain::Aspect aspect : {explain::Aspect::leader, explain::Aspect::isr, explain::Aspect::reassignment}) {
     if (!explain::change_of(transition, aspect)) continue;
-    if (aspect == explain::Aspect::isr) {
-      // Changes that one broker causes in many partitions are reported together.
-      for (const BrokerId b : old.isr)
-        if (base.cause.v == 0 && !contains(s.isr, b)) blame(b);
-      for (const BrokerId b : s.isr)
-        if (base.cause.v == 0 && !contains(old.isr, b)) blame(b);
-    }
     Event e = base;
+    e.cause = causes_.cause_of(transition, aspect, base.time, base.time);
     explain::describe_change(transition, aspect, e);
     say(e, e.kind, quiet ? EventTone::quiet : e.tone, e.title, {}, e.facts);
   }

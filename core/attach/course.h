@@ -14,6 +14,7 @@
 #include "core/api/snapshot.h"
 #include "core/attach/changes.h"
 #include "core/attach/observed_story.h"
+#include "core/explain/transitions.h"
 
 namespace hw::attach {
 
@@ -80,7 +81,7 @@ class Course {
   std::map<std::string, TopicIndex> indices_;
   std::int32_t next_index_ = 0;
   std::set<std::string> fresh_topics_;  // of the changes that are being told
-  std::map<BrokerId, EventSeq> broker_events_;  // the newest that a broker came or went
+  explain::ObservedCauses causes_;
   ObservedStory story_;
   std::ofstream file_;
 };

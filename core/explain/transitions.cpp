@@ -112,4 +112,27 @@ void describe_change(const Transition& transition, Aspect aspect, Event& event) 
   if (before.isr_known) event.facts = fact::Isr{copy_of(before.isr), copy_of(after.isr)};
 }
 
+EventSeq ObservedCauses::cause_of(const Transition& transition, Aspect aspect, Time since, Time now) const {
+  // A broker's change explains what its partitions do for this long.
+  const Time earliest = now - secs(60);
+  const auto recent = [this](BrokerId broker, bool is_up, Time from) {
+    const auto found = newest_.find(broker);
+    return found != newest_.end() && found->second.is_up == is_up && found->second.at >= from ? found->second.event : EventSeq{0};
+  };
+  const ObservedPartition& before = transition.before;
+  const ObservedPartition& after = transition.after;
+  EventSeq cause{0};
+  if (transition.reported_unclean || aspect == Aspect::reassignment) return cause;
+  // The new leader's return explains the election only if the partition was waiting for it.
+  if (aspect == Aspect::leader)
+    return before.leader != kNoBroker ? recent(before.leader, false, earliest)
+                                      : recent(after.leader, true, std::max(since, earliest));
+  if (!before.isr_known) return cause;
+  for (const BrokerId broker : before.isr)
+    if (std::ranges::count(after.isr, broker) == 0) cause = std::max(cause, recent(broker, false, earliest));
+  for (const BrokerId broker : after.isr)
+    if (std::ranges::count(before.isr, broker) == 0) cause = std::max(cause, recent(broker, true, earliest));
+  return cause;
+}
+
 }  // namespace hw::explain

@@ -1,6 +1,7 @@
 // Turns two observed states of a real partition into events, for `attach` and `replay`.
 #pragma once
 
+#include <map>
 #include <optional>
 #include <span>
 
@@ -61,5 +62,23 @@ struct ObservedChange {
 std::optional<ObservedChange> change_of(const Transition& transition, Aspect aspect);
 /// Completes an event with that change. Its arguments so far must end with the name of the partition, at position 3.
 void describe_change(const Transition& transition, Aspect aspect, Event& event);
+
+/// Infers which change of a broker explains a change of a partition. A broker that went down explains only what it lost, and one
+/// that came up only what it gained.
+class ObservedCauses {
+ public:
+  void note(BrokerId broker, bool is_up, EventSeq event, Time at) { newest_[broker] = {is_up, event, at}; }
+  void forget(BrokerId broker) { newest_.erase(broker); }
+  /// Returns 0 if nothing that was observed explains it. The earlier state of the partition has held from `since` on.
+  EventSeq cause_of(const Transition& transition, Aspect aspect, Time since, Time now) const;
+
+ private:
+  struct BrokerChange {
+    bool is_up = false;
+    EventSeq event{0};
+    Time at;
+  };
+  std::map<BrokerId, BrokerChange> newest_;
+};
 
 }  // namespace hw::explain

@@ -5,26 +5,24 @@
 namespace hw::replay {
 namespace {
 
-// A broker's change explains what its partitions do for this long.
-constexpr std::int64_t kExplainsMs = 60000;
 // The timeline shows this much before the first change and after the last.
 constexpr std::int64_t kMarginMs = 2000;
 
 /// Finds the cause of each step while the steps go by in order.
 class CauseLinker {
  public:
-  explicit CauseLinker(const Timeline& timeline) : timeline_(timeline), lists_(timeline.incident().lists) {}
+  explicit CauseLinker(const Timeline& timeline) : timeline_(timeline) {}
 
   std::int32_t cause_of(const Step& step, std::int32_t number) {
     switch (step.kind) {
       case Step::Kind::broker:
-        if (timeline_.broker_change(step).sets_status()) broker_steps_[timeline_.broker_change(step).node] = number;
+        if (timeline_.broker_change(step).sets_status()) note_broker(step, number);
         return -1;
       case Step::Kind::leader:
         if (timeline_.state_of(step).unclean) unclean_steps_[{step.topic, step.partition}] = number;
-        return timeline_.state_of(step).unclean ? -1 : of_election(step);
+        return of_partition(step, explain::Aspect::leader);
       case Step::Kind::isr:
-        return timeline_.state_of(step).unclean ? -1 : of_isr_change(step);
+        return of_partition(step, explain::Aspect::isr);
       case Step::Kind::truncation: {
         const auto election = unclean_steps_.find({step.topic, step.partition});
         const Truncation& truncation = timeline_.truncation(step);
@@ -39,39 +37,21 @@ class CauseLinker {
   }
 
  private:
-  /// The broker's recent step, if it left the broker running or not as wanted.
-  std::int32_t recent_step(std::int32_t broker, bool running, UnixMs now) const {
-    const auto found = broker_steps_.find(broker);
-    if (found == broker_steps_.end()) return -1;
-    const Step& step = timeline_.steps()[static_cast<std::size_t>(found->second)];
-    const BrokerStatus status = timeline_.broker_change(step).status;
-    const bool fits = status != BrokerStatus::unknown && (status == BrokerStatus::running) == running;
-    return fits && now - step.ms <= kExplainsMs ? found->second : -1;
+  void note_broker(const Step& step, std::int32_t number) {
+    const BrokerChange& change = timeline_.broker_change(step);
+    if (change.status == BrokerStatus::unknown) return causes_.forget(BrokerId{change.node});
+    causes_.note(BrokerId{change.node}, change.status == BrokerStatus::running, EventSeq{std::int64_t{number} + 1},
+                 Time{} + millis(step.ms));
   }
 
-  std::int32_t of_election(const Step& step) const {
-    const PartitionState& before = timeline_.state_before(step);
-    if (before.leader != kNoLeader) return recent_step(before.leader, false, step.ms);
-    // The new leader's return explains the election only if the partition was waiting for it.
-    const std::int32_t back = recent_step(timeline_.state_of(step).leader, true, step.ms);
-    return back >= 0 && timeline_.steps()[static_cast<std::size_t>(back)].ms >= before.ms ? back : -1;
-  }
-
-  std::int32_t of_isr_change(const Step& step) const {
-    const ListId before = timeline_.state_before(step).isr;
-    const ListId after = timeline_.state_of(step).isr;
-    std::int32_t cause = -1;
-    if (before == kUnknownList) return cause;
-    for (const BrokerId broker : lists_[before])
-      if (!lists_.has(after, broker.v)) cause = std::max(cause, recent_step(broker.v, false, step.ms));
-    for (const BrokerId broker : lists_[after])
-      if (!lists_.has(before, broker.v)) cause = std::max(cause, recent_step(broker.v, true, step.ms));
-    return cause;
+  std::int32_t of_partition(const Step& step, explain::Aspect aspect) const {
+    const Time since = Time{} + millis(timeline_.state_before(step).ms);
+    return static_cast<std::int32_t>(causes_.cause_of(timeline_.transition_of(step), aspect, since, Time{} + millis(step.ms)).v -
+                                     1);
   }
 
   const Timeline& timeline_;
-  const BrokerLists& lists_;
-  std::map<std::int32_t, std::int32_t> broker_steps_;
+  explain::ObservedCauses causes_;
   std::map<std::pair<std::int32_t, std::int32_t>, std::int32_t> unclean_steps_;
   std::int32_t last_truncation_ = -1;
 };

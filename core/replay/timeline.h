@@ -84,6 +84,7 @@ class Timeline {
 
   Source source_of(const Step& step) const;
   bool is_failure(const Step& step) const;
+  explain::Transition transition_of(const Step& step) const;
   Event event(std::size_t index) const;
 
  private:
@@ -91,7 +92,6 @@ class Timeline {
   /// Adds a step for each aspect in which a state differs from the one before it.
   void add_partition_steps(const std::vector<PartitionState>& states, std::int32_t topic, std::int32_t partition);
   void add_replica_steps();
-  explain::Transition transition_of(const Step& step) const;
 
   Incident incident_;
   Coverage coverage_;

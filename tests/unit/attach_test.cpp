@@ -102,6 +102,18 @@ TEST(Attach, ABrokersEndExplainsWhatItsPartitionsDo) {
   EXPECT_EQ(why.why.front().event.v, 1);
 }
 
+TEST(Attach, ABrokersReturnDoesNotExplainThatItLeavesAnIsr) {
+  Course course(0);
+  course.look(Time{0}, {}, without_1());
+  course.look(Time{secs(5).us}, millis(250), cluster());
+  EXPECT_EQ(course.events().back()->cause.v, 1) << "it explains that the broker joins";
+  remote::Seen lagging = without_1();
+  lagging.brokers = cluster().brokers;
+  course.look(Time{secs(15).us}, millis(250), lagging);
+  EXPECT_EQ(course.events().back()->kind, EventKind::isr_shrunk);
+  EXPECT_EQ(course.events().back()->cause.v, 0);
+}
+
 TEST(Attach, ANewControllerIsNotedWithoutAnyOtherChange) {
   Course course(0);
   remote::Seen seen = cluster();
