@@ -1,8 +1,11 @@
 #include "app/program.h"
 
+#include <atomic>
+#include <future>
 #include <iostream>
 
 #include <CLI/CLI.hpp>
+#include <thread>
 #include <fmt/format.h>
 
 #include "app/manual.h"
@@ -117,6 +120,7 @@ int run_compare(const CompareArguments& arguments, Window* window) {
   }
   const Result<scenario::CompareTable> table = scenario::compare(scenario.value(), settings, arguments.seeds);
   if (!table) return fail(table.error().text);
+  if (!table.value().warning.empty()) std::cerr << "warning: " << table.value().warning.english() << '\n';
   if (const int code = arguments.html.empty() ? 0 : window->write_page(table.value(), arguments.html); code != 0) return code;
   std::cout << (arguments.json ? scenario::compared_json(table.value()) : scenario::show_compared(table.value())) << '\n';
   return 0;
@@ -267,7 +271,19 @@ void add_check_options(CLI::App& check, CheckArguments& arguments) {
   check.add_option("--acts", arguments.real.acts, "Number of actions per run, with --on")->check(CLI::Range(1, 1000))->capture_default_str()->needs("--on");
 }
 
+void on_all_cores(std::size_t count, const std::function<void(std::size_t)>& job) {
+  std::atomic<std::size_t> next = 0;
+  const auto work = [&] {
+    for (std::size_t i = next++; i < count; i = next++) job(i);
+  };
+  std::vector<std::future<void>> helpers;
+  while (helpers.size() + 1 < std::min<std::size_t>(count, std::thread::hardware_concurrency())) helpers.push_back(std::async(work));
+  work();
+  for (std::future<void>& helper : helpers) helper.get();
+}
+
 int run_checks(CheckArguments& arguments) {
+  arguments.options.in_parallel = on_all_cores;
   if (const Status allowed = arguments.junit.check({}); !allowed) return fail(allowed.error().text);
   arguments.options.verdicts = arguments.junit.wanted();
   if (arguments.real.kafka.empty()) return arguments.junit.end("highwater.check", scenario::run_check(arguments.options, std::cout));

@@ -1,5 +1,7 @@
 #include "core/api/broker_faults.h"
 
+#include <algorithm>
+
 #include <fmt/format.h>
 
 namespace hw {
@@ -10,6 +12,23 @@ std::string shown(ByteCount bytes) {
   std::size_t unit = 0;
   for (; amount >= 1024 && unit + 1 < kUnits.size(); ++unit) amount /= 1024;
   return amount < 100 ? fmt::format("{:.3g} {}", amount, kUnits[unit]) : fmt::format("{:.0f} {}", amount, kUnits[unit]);
+}
+
+std::array<FaultState, kBrokerFaultCount> states_of(const BrokerFaults& faults) {
+  std::array<FaultState, kBrokerFaultCount> states;
+  std::size_t row = 0;
+  cmd::for_each_broker_fault([&]<class C>(const C&) {
+    const auto value = faults.*C::fault.field;
+    FaultState& state = states.at(row++);
+    state = {.holds = value != BrokerFaults{}.*C::fault.field, .slows = C::fault.slows, .repair = C::fault.repair};
+    if constexpr (std::is_same_v<decltype(value), const Duration>) state.delay = value;
+  });
+  return states;
+}
+
+bool is_slowed(const BrokerFaults& faults, Slows roles) {
+  return faults.any() &&
+         std::ranges::any_of(states_of(faults), [roles](const FaultState& fault) { return fault.holds && fault.slows >= roles; });
 }
 
 }  // namespace hw

@@ -1,5 +1,5 @@
-// The faults that a broker can have, as one table. It feeds the commands, the broker's menu, `brokers`, `bring-back` and `check`.
-// Values; any thread.
+// The faults that a broker can have, as one table. It feeds the commands, the broker's menu, `brokers`, `bring-back`, `check`,
+// and the causes and repairs that `why` names. Values; any thread.
 #pragma once
 
 #include <array>
@@ -32,6 +32,9 @@ struct BrokerFaults {
   bool any() const { return *this != BrokerFaults{}; }
 };
 
+/// The roles in which a fault slows a broker.
+enum class Slows : std::uint8_t { nothing, follower, leader_and_follower };
+
 /// A row of the table. `Value` is Duration or ByteCount.
 template <class Value>
 struct BrokerFault {
@@ -45,8 +48,9 @@ struct BrokerFault {
   /// Event titles. Their arguments are the broker and the value.
   TextId set, cleared;
   TextId out_of_range;
-  /// Whether the fault explains why the broker's replicas fall behind.
-  bool slows_replication = true;
+  Slows slows = Slows::leader_and_follower;
+  /// The command that removes it, with {} for the broker.
+  std::string_view repair;
 };
 
 namespace cmd {
@@ -61,7 +65,9 @@ struct LagBroker {
                                                   .label = "fault.label.lag"_msg,
                                                   .set = "fault.broker_fetches_delayed"_msg,
                                                   .cleared = "fault.broker_fetch_delay_cleared"_msg,
-                                                  .out_of_range = "fault.error.lag_range"_msg};
+                                                  .out_of_range = "fault.error.lag_range"_msg,
+                                                  .slows = Slows::follower,
+                                                  .repair = "lag broker {} 0s"};
   BrokerId broker;
   Duration lag;
 };
@@ -76,7 +82,8 @@ struct SlowDisk {
                                                   .label = "fault.label.slow_disk"_msg,
                                                   .set = "fault.broker_disk_delayed"_msg,
                                                   .cleared = "fault.broker_disk_delay_cleared"_msg,
-                                                  .out_of_range = "fault.error.disk_delay_range"_msg};
+                                                  .out_of_range = "fault.error.disk_delay_range"_msg,
+                                                  .repair = "slow-disk broker {} 0s"};
   BrokerId broker;
   Duration delay;
 };
@@ -93,7 +100,8 @@ struct DiskSize {
       .set = "fault.broker_disk_size_set"_msg,
       .cleared = "fault.broker_disk_size_cleared"_msg,
       .out_of_range = "fault.error.disk_size_range"_msg,
-      .slows_replication = false};
+      .slows = Slows::nothing,
+      .repair = "disk-size broker {} 0"};
   BrokerId broker;
   ByteCount size;
 };
@@ -109,14 +117,15 @@ struct Bandwidth {
       .label = "fault.label.bandwidth"_msg,
       .set = "fault.broker_bandwidth_set"_msg,
       .cleared = "fault.broker_bandwidth_cleared"_msg,
-      .out_of_range = "fault.error.bandwidth_range"_msg};
+      .out_of_range = "fault.error.bandwidth_range"_msg,
+      .repair = "bandwidth broker {} 0"};
   BrokerId broker;
   ByteCount per_second;
 };
 
 /// Calls `visitor(command)` with an empty command of each fault. A command has two fields: the broker and the value.
 template <class Visitor>
-void for_each_broker_fault(Visitor visitor) {
+constexpr void for_each_broker_fault(Visitor visitor) {
   visitor(LagBroker{});
   visitor(SlowDisk{});
   visitor(DiskSize{});
@@ -133,12 +142,23 @@ struct FailDisk {
 
 }  // namespace cmd
 
-inline bool slows_replication(const BrokerFaults& faults) {
-  bool slows = false;
-  cmd::for_each_broker_fault([&]<class C>(const C&) {
-    slows = slows || (C::fault.slows_replication && faults.*C::fault.field != BrokerFaults{}.*C::fault.field);
-  });
-  return slows;
-}
+inline constexpr std::size_t kBrokerFaultCount = [] {
+  std::size_t count = 0;
+  cmd::for_each_broker_fault([&count](const auto&) { ++count; });
+  return count;
+}();
+
+/// A row of the table, as it applies to one broker.
+struct FaultState {
+  bool holds = false;
+  Slows slows = Slows::nothing;
+  /// It is zero if the fault has no fixed delay.
+  Duration delay;
+  std::string_view repair;
+};
+
+std::array<FaultState, kBrokerFaultCount> states_of(const BrokerFaults& faults);
+/// Whether a fault slows the broker in at least those roles.
+bool is_slowed(const BrokerFaults& faults, Slows roles);
 
 }  // namespace hw

@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "core/api/client_wait.h"
 #include "core/api/snapshot.h"
 
 namespace hw::api {
@@ -15,9 +16,6 @@ namespace hw::api {
 inline constexpr Duration kUsualWait = secs(1);
 /// The limit of the producer setting `value`.
 inline constexpr std::size_t kValueBytesMax = 1024;
-
-/// What a producer's overdue records wait for.
-enum class Awaited : std::uint8_t { unknown, brokers, leader, min_isr, high_watermark };
 
 /// Records of a producer that are not safe yet. The few milliseconds that healthy replication takes do not count.
 struct PendingRecordsView {
@@ -29,11 +27,6 @@ struct PendingRecordsView {
   std::int64_t acked_at_risk = 0;
   /// Records that a leader has appended and not acknowledged.
   std::int64_t in_log = 0;
-  Awaited awaited = Awaited::unknown;
-  /// The creation time of the oldest record that waits for this reason.
-  Time awaited_since;
-  /// For Awaited::brokers: in-sync followers that lack its records, and leaders that are down. They are sorted.
-  std::vector<BrokerId> awaited_brokers;
 };
 
 /// The record of a `produce` command with count=1.

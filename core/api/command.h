@@ -433,7 +433,7 @@ struct Commands
             KillLeader, Drain, BringBack, DropBelowMinIsr, LagBroker, SlowDisk, SlowController, DiskSize, FailDisk, Bandwidth,
             LinkDelay, LinkJitter, LinkLoss, LinkCut, Heal, RackLink, ClientLink, ReplicaFreeze, ReplicaSlow, DropPacket, HoldPacket, Inject, Injections, Uninject,
             Produce, ProducerStart, ProducerSet, ProducerSend, ProducerCommit, ProducerAbort, ProducerStop, ConsumerStart, ConsumerSet, ConsumerStop, Elect, Reassign,
-            ReassignList, ReassignPlan, Advance, Listen, Settle, Step, WaitFor, Describe, Topics, Offsets, Log, Groups, Ledger, Events, Why, WhatIf, Future, Brokers, LogDirs, Health, Quorum, Configs,
+            ReassignList, ReassignPlan, Advance, Listen, Settle, Step, WaitFor, Describe, Topics, Offsets, Log, Groups, Ledger, Latency, Events, Why, WhatIf, Future, Brokers, LogDirs, Health, Quorum, Configs,
             Packet, Transcript, Record, Transactions, Find, PreviewOffsets, Unlock, Lock, Help> {};
 using Command = Choice<Commands>;
 

@@ -46,6 +46,11 @@ struct Ledger {
   static constexpr Row rows[] = {{"ledger [PRODUCER]", "help.ledger"_msg}};
   std::optional<std::string> producer;
 };
+struct Latency {
+  static constexpr Sort sort = Sort::question;
+  static constexpr Row rows[] = {{"latency [CLIENT]", "help.latency"_msg}};
+  std::optional<std::string> client;
+};
 struct Events {
   static constexpr Sort sort = Sort::question;
   static constexpr Row rows[] = {{"events [since=12s] [kind=leader_changed,isr_shrunk]", "help.events"_msg}};

@@ -24,14 +24,16 @@ struct Fared {
   double lost = 0;              // after they were acknowledged
   double lost_unconfirmed = 0;  // sent with acks=0, which nobody acknowledges
   double refused = 0;           // given up by their producer, with an error
-  double waiting = 0;           // neither yet
+  double waiting = 0;           // neither yet, including those in the buffer
   double twice = 0, out_of_order = 0;
-  double no_writes_s = 0;       // time in which a partition took none of a running producer's records (looked at every 100 ms)
-  double p50_ms = 0, p99_ms = 0;  // from a batch's first record to its acknowledgement; 0 where none was acknowledged
+  double no_writes_s = 0;       // The time in which a producer was stalled.
+  double p50_ms = 0, p99_ms = 0;  // from send() to the acknowledgement; 0 where none was acknowledged
   // Sums over the groups of simulated consumers. They are measured only if the run uses the poll loop or varies a consumer setting.
   double rebalances = 0;
   double stopped_s = 0;         // The time in which a partition had no owner, summed over the partitions.
   double processed_twice = 0, skipped = 0;
+  double records_per_s = 0;     // Acknowledged, or sent with acks=0.
+  double no_reads_s = 0;        // The time in which a consumer was stalled.
 };
 
 /// Fared's fields, a row each: for sums, tables and JSON.
@@ -59,7 +61,12 @@ inline constexpr std::array kFaredColumns = std::to_array<FaredColumn>({
     {&Fared::stopped_s, "partitions_stopped_s", "compare.column.partitions_stopped"_msg, false, true, true},
     {&Fared::processed_twice, "processed_twice", "compare.column.processed_twice"_msg, false, true, true},
     {&Fared::skipped, "skipped", "compare.column.skipped"_msg, false, true, true},
+    {&Fared::records_per_s, "records_per_s", "compare.column.records_per_second"_msg, true},
+    {&Fared::no_reads_s, "no_reads_s", "compare.column.no_reads_seconds"_msg, false, true},
 });
+
+/// A run without acknowledgements has no latency.
+inline bool is_measured(const FaredColumn& column, double value) { return value > 0 || (column.field != &Fared::p50_ms && column.field != &Fared::p99_ms); }
 
 /// One combination.
 struct Compared {
@@ -75,6 +82,7 @@ struct CompareTable {
   std::int64_t seeds = 1;
   std::int64_t combinations = 0;    // so many rows there will be
   std::vector<Compared> rows;       // the last setting changes first
+  Text warning;                     // Names the settings that have no effect.
 };
 
 /// What Branches::compare is asked for.

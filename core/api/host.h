@@ -39,6 +39,7 @@ struct CommandResult {
   Moment moment;             // where what is shown stood when it was answered
   Text remark{};             // of a command that succeeded: `output` as a message, where it is one
   std::shared_ptr<const SessionWarning> session_warning{};  // Set if an opened session does not replay as it was saved.
+  Text warning{};            // The command succeeded, but a part of it has no effect.
 };
 
 /// A fault of the program itself, after which the core does nothing more: what it would show could be wrong.

@@ -16,7 +16,7 @@ enum class Metric : std::uint8_t {
   isr_shrinks,       // replicas that left an ISR since the sample before; so are elections and writes that failed counted
   elections,
   failed_produce,
-  produce_p50,       // microseconds from a batch's first record to its answer, of those answered since the sample before; -1: none was
+  produce_p50,       // microseconds from send() to the acknowledgement, of those answered since the sample before; -1: none was
   produce_p99,
   consumer_lag,      // records, of all groups together
   follower_lag,      // records, of the follower that is furthest behind

@@ -241,6 +241,7 @@ struct PendingRecordsView;  // client_views.h
 struct SentRecordView;
 struct LingeringMemberView;
 struct StalledReadsView;
+struct ClientWait;
 
 struct ProducerView {
   ProducerIndex index;
@@ -268,10 +269,11 @@ struct ProducerView {
   std::shared_ptr<const PendingRecordsView> pending;  // Its records that are overdue for replication. Null if there are none.
   std::shared_ptr<const SentRecordView> single;       // Set if `produce` made it for exactly one record.
   bool duplicates_known = true;                       // False if some retries of a real client could not be told from new records.
-  Duration longest_ack_wait;                          // Of a simulated producer, from the creation of a batch.
+  Duration longest_ack_wait;                          // Of a simulated producer, from send(). A record that still waits counts.
   Duration ack_latency;                               // The recent mean of that time. Zero if it is not known.
   std::string rack;                                   // client.rack
   std::int64_t draining = 0;                          // Records of `unanswered` that are in flight with its previous acks. `waits_since` ignores them.
+  std::shared_ptr<const ClientWait> wait;             // Set while it is slow or stalled.
 
   /// Without sequences, only the reordering that retries cause can be seen, so a count of 0 says nothing.
   bool order_known() const { return !real || idempotent || ledger.out_of_order > 0; }
@@ -311,6 +313,7 @@ struct ConsumerView {
   std::shared_ptr<const StalledReadsView> stalled;       // Set if it has read up to a high watermark that does not advance.
   std::string rack;                 // client.rack
   std::vector<std::string> topics;  // The subscription, if it is known. Unlike `assigned`, it outlasts a stop.
+  std::shared_ptr<const ClientWait> wait;  // Set while it is slow or stalled.
 };
 
 /// What GroupView::state says in Kafka's words.

@@ -30,6 +30,7 @@ struct WhyStep {
   TextId because;
   Texts args;
   bool is_action = false;   // A user did it, so Branches::replay_without can leave it out.
+  std::string commands{};   // Of a fix that commands can carry out: all of them, separated by "; ".
 };
 
 /// "event", "told", "rule", "copy", "remedy".

@@ -145,7 +145,11 @@ void Engine::compare(api::CommandId id, api::CompareWanted wanted) {
 
 void Engine::end_comparison() {
   if (!comparison_) return;
-  if (const std::optional<Status> ended = aside_.comparison().ended) say(*std::exchange(comparison_, std::nullopt), "compare", *ended);
+  const auto [table, ended] = aside_.comparison();
+  if (!ended) return;
+  const api::CommandId id = *std::exchange(comparison_, std::nullopt);
+  if (ended->ok() && table) answer(id, "compare", {.warning = table->warning});
+  else say(id, "compare", *ended);
 }
 
 // --- files ----------------------------------------------------------------------------------------------------------------

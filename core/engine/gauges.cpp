@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/cluster/model/client_record.h"
 #include "core/cluster/world/topic_rules.h"
 #include "core/picture/client_picture.h"
 
@@ -13,8 +14,6 @@ using api::Sample;
 
 // Measuring one more often would cost more than running it.
 constexpr std::int64_t kReplicasAtUsualPace = 4000;
-// Of a very fast producer the newest answers say enough.
-constexpr std::int64_t kBatchesMax = 4096;
 
 std::int64_t behind(const World& world, const Partition& p, const PartitionState& state) {
   const Broker* leads = world.broker(state.leader);
@@ -52,9 +51,10 @@ void count_events(const World& world, Time since, Sample& s) {
 
 void time_answers(const World& world, Time since, Sample& s) {
   std::vector<std::int64_t> took;
-  world.ledger.fates().newest(kBatchesMax, [&](const BatchFate& f) {
-    if (f.told == BatchFate::Told::acked && f.told_at > since && f.told_at <= world.now()) took.push_back((f.told_at - f.made).us);
-  });
+  if (world.client_records != nullptr) {
+    const auto& acks = world.client_records->recent_acks;
+    for (auto ack = acks.rbegin(); ack != acks.rend() && ack->first > since; ++ack) took.push_back(ack->second.us);
+  }
   std::sort(took.begin(), took.end());
   const auto at = [&](std::size_t percent) { return took.empty() ? -1 : took[std::min(took.size() - 1, took.size() * percent / 100)]; };
   s[Metric::produce_p50] = at(50);

@@ -57,7 +57,7 @@ void Publisher::follow(const Travel::Turn& turn, BranchId current) {
 
 void Publisher::answer(api::CommandId id, std::string text, const scenario::Answer& given, const api::Moment& moment,
                        std::shared_ptr<const api::SessionWarning> session_warning) {
-  mailbox_.add_result(api::CommandResult{id, given.ok, std::move(text), given.output, given.ok ? Text() : given.error.text, given.why, given.found, given.imported, moment, given.remark, std::move(session_warning)});
+  mailbox_.add_result(api::CommandResult{id, given.ok, std::move(text), given.output, given.ok ? Text() : given.error.text, given.why, given.found, given.imported, moment, given.remark, std::move(session_warning), given.warning});
 }
 
 void Publisher::collect_events(const World& live) {

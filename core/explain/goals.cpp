@@ -83,7 +83,7 @@ class GoalJudge {
   bool is_writing(const api::ProducerView& producer) const {
     const Time now = snapshot_.now;
     return producer.running && producer.acked_at >= std::max(start_, now - kPromptAcknowledgement * 2) &&
-           now - producer.waits_since.value_or(now) <= kPromptAcknowledgement && producer.last_error_at < producer.acked_at;
+           (!producer.wait || now - producer.wait->since <= kPromptAcknowledgement) && producer.last_error_at < producer.acked_at;
   }
 
   bool is_retired(BrokerId id) const {

@@ -158,7 +158,7 @@ Stall stall_of_producer(const api::Snapshot& snapshot) {
     if (stall.fault.kind == ReplicaFault::none && writes_to(*longest, topic, partition))
       stall.fault = fault_on_path(*longest, partition, snapshot);
   });
-  stall.producer_is_slow = stall.fault.kind == ReplicaFault::none && is_acknowledged_steadily(*longest, snapshot.now);
+  stall.producer_is_slow = longest->wait && !longest->wait->is_stall && !longest->wait->obstacle.blocks;
   return stall;
 }
 

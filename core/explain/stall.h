@@ -34,7 +34,7 @@ struct Stall {
 
   /// The follower fetches often enough to stay in the ISR, so records are committed late rather than not at all.
   bool only_delays = false;
-  /// The producer gets its acknowledgements, and waits no longer than they usually take.
+  /// The producer is only delayed, so its record has no stall.
   bool producer_is_slow = false;
   bool acks_all_waits = false;
   bool acks_all_timed_out = false;

@@ -4,6 +4,7 @@
 #include <limits>
 
 #include "core/cluster/quorum/quorum.h"
+#include "core/cluster/top/obstacles.h"
 #include "core/cluster/world/causes.h"
 #include "core/cluster/world/controllers.h"
 #include "core/cluster/world/topic_rules.h"
@@ -82,13 +83,11 @@ PartitionOutcome outcome_in(const World& world, Slot slot) {
   const PartitionState& state = partition.now();
   // Without a controller, a dead broker stays the leader.
   if (!works(world, state.leader)) return {};
-  const auto follows = [&](BrokerId id) {
-    const bool is_cut_off = !world.rack_links.rules.empty() && is_cut(world, node(id), node(state.leader));
-    return works(world, id) && !is_cut_off;
-  };
+  const bool has_controller =
+      quorum::can_decide(world) && zookeeper::can_decide(world) && controllers::is_heard(world, state.leader);
   return {state.leader,
           std::ssize(state.isr) - effective_min_isr(world, world.meta.topic(partition.tp.topic), state.replicas.size()),
-          !std::ranges::all_of(state.isr, follows)};
+          !has_controller && obstacles::lagging_followers(world, obstacles::direct_route(world, slot)).blocks};
 }
 
 /// Compares what the leaders held at the start, according to the ledger of `base`, with the log of the leader in `copy`.

@@ -101,31 +101,37 @@ void add_once(const std::string& command, std::vector<std::string>& commands) {
 
 std::string line_of(std::vector<std::string> commands) {
   if (std::ranges::find(commands, kRepairEverything) == commands.end()) return fmt::format("{}", fmt::join(commands, "; "));
-  std::erase_if(commands,
-                [](const std::string& command) { return !command.starts_with("set ") && !command.starts_with("elect "); });
+  std::erase_if(commands, [](const std::string& command) {
+    return !command.starts_with("set ") && !command.starts_with("elect ") && !command.starts_with("producer ");
+  });
   commands.insert(commands.begin(), kRepairEverything);
   return fmt::format("{}", fmt::join(commands, "; "));
+}
+
+void add_table_faults(const Broker& broker, Slows roles, std::vector<std::string>& commands) {
+  for (const FaultState& fault : states_of(broker.faults))
+    if (fault.holds && fault.slows >= roles) add_once(fmt::format(fmt::runtime(fault.repair), broker.id.v), commands);
 }
 
 void add_slowdowns(const World& world, const Broker& broker, Slot slot, std::vector<std::string>& commands) {
   const Replica* replica = broker.replica(slot);
   const std::string name = world.meta.name_of(world.meta.partition(slot).tp);
-  if (broker.faults.lag.us > 0) commands.push_back(fmt::format("lag broker {} 0s", broker.id.v));
+  add_table_faults(broker, Slows::follower, commands);
   if (replica != nullptr && replica->frozen) commands.push_back(fmt::format("thaw replica {} {}", name, broker.id.v));
   if (replica != nullptr && replica->slow.us > 0) commands.push_back(fmt::format("slow replica {} {} 0s", name, broker.id.v));
 }
 
-/// Whether a link between the producer, the controllers and those brokers has a fault that the fix does not remove.
-bool has_link_fault(const World& world, ProducerIndex producer, const std::vector<BrokerId>& brokers, const FixPlan& plan) {
+/// Whether a link between the client, the controllers and those brokers has a fault that the fix does not remove.
+bool has_link_fault(const World& world, ClientIndex client, const std::vector<BrokerId>& brokers, const FixPlan& plan) {
   const auto is_repaired = [&plan](NodeId end) {
     return end.kind == NodeKind::broker && plan.removes_slowdowns && contains(plan.brokers, BrokerId{end.id});
   };
   const auto matters = [&](NodeId end) {
     if (is_repaired(end)) return false;
-    if (end.kind == NodeKind::producer) return end == node(producer);
+    if (end.kind == NodeKind::producer) return end == node(client.producer);
     const bool hosts_controller = world.zookeeper.exists || !world.quorum.controllers.empty();
     if (end.kind == NodeKind::broker) return hosts_controller || contains(brokers, BrokerId{end.id});
-    return end.kind != NodeKind::consumer;
+    return end.kind != NodeKind::consumer || end == node(client.consumer);
   };
   return std::ranges::any_of(world.links.faults(), [&](const auto& link) {
     const auto [from, to] = link.first;
@@ -184,13 +190,42 @@ void add_broker_repairs(const World& world, Slot slot, const Broker& broker, con
   const bool covered = contains(plan.brokers, broker.id);
   const std::string restore = restore_command(broker);
   if (restore == kRepairEverything || !covered || !plan.restores_processes) add_once(restore, commands);
+  add_table_faults(broker, Slows::leader_and_follower, commands);
   // A leader does not fetch, but only the preferred one stays the leader.
   const bool stays_leader =
       broker.id == state.leader && broker.id == state.replicas.front() && restore.empty() && !is_isolated(world, broker);
   if (plan.needs_isr && !stays_leader && (!covered || !plan.removes_slowdowns)) add_slowdowns(world, broker, slot, commands);
 }
 
+/// The commands that the plan does not cover.
+std::vector<std::string> repairs_of(const World& world, ClientIndex client, Slot slot, const std::vector<BrokerId>& needed,
+                                    const FixPlan& plan, FixScope scope) {
+  const Partition& partition = world.meta.partition(slot);
+  std::vector<std::string> commands;
+  add_controllers(world, commands);
+  for (const BrokerId broker : needed) add_broker_repairs(world, slot, *world.broker(broker), plan, commands);
+  // An isolation also cuts the links to clients, which the fixes for a follower do not name.
+  if (scope != FixScope::links && (!world.rack_links.isolations().empty() || has_link_fault(world, client, needed, plan)))
+    commands.emplace_back("heal");
+  if (partition.now().leader.v < 0 && scope != FixScope::unclean_election && brokers_to_elect(world, partition.now()).empty())
+    commands.push_back("elect unclean " + world.meta.name_of(partition.tp));
+  return commands;
+}
+
 }  // namespace
+
+std::string repairs_of_partition(const World& world, ClientIndex client, TopicPartition partition, bool needs_isr) {
+  const Slot slot = world.meta.live_slot_of(partition);
+  std::vector<std::string> commands;
+  if (slot.v < 0) {
+    add_controllers(world, commands);
+  } else {
+    const FixPlan plan{.needs_isr = needs_isr, .needs_min_isr = needs_isr};
+    commands = repairs_of(world, client, slot, needed_brokers(world, world.meta.partition(slot), plan, FixScope::none), plan,
+                          FixScope::none);
+  }
+  return line_of(commands);
+}
 
 void add_further_repairs(const World& world, const Producer& producer, FixScope scope, WhySteps& steps) {
   const TopicPartition id = steps.back().partition;
@@ -206,18 +241,20 @@ void add_further_repairs(const World& world, const Producer& producer, FixScope 
     plan.restores_processes = true;
   }
 
-  std::vector<std::string> commands;
-  add_controllers(world, commands);
-  for (const BrokerId broker : needed) add_broker_repairs(world, slot, *world.broker(broker), plan, commands);
-  // An isolation also cuts the links to clients, which the fixes for a follower do not name.
-  if (scope != FixScope::links && (!world.rack_links.isolations().empty() || has_link_fault(world, producer.index, needed, plan)))
-    commands.emplace_back("heal");
-  if (state.leader.v < 0 && scope != FixScope::unclean_election && brokers_to_elect(world, state).empty())
-    commands.push_back("elect unclean " + world.meta.name_of(id));
-  const Topic& topic = world.meta.topic(id.topic);
-  const std::int64_t in_sync = std::max<std::int64_t>(1, std::ssize(state.isr));
-  if (scope == FixScope::lower_min_isr && in_sync < min_isr_of(world, topic) - 1)
-    commands.push_back(fmt::format("set topic {} min.insync.replicas={}", topic.name, in_sync));
+  std::vector<std::string> commands = repairs_of(world, producer.index, slot, needed, plan, scope);
+  std::vector<std::string> all = repairs_of(world, producer.index, slot, needed, {.needs_isr = plan.needs_isr}, scope);
+  if (scope == FixScope::links) all.emplace_back("heal");
+  if (scope == FixScope::unclean_election) all.push_back("elect unclean " + world.meta.name_of(id));
+  if (scope == FixScope::acks_1) all.push_back(fmt::format("producer set \"{}\" acks=1 enable.idempotence=false", producer.name));
+  if (scope == FixScope::lower_min_isr) {
+    const Topic& topic = world.meta.topic(id.topic);
+    const std::int64_t in_sync = std::max<std::int64_t>(1, std::ssize(state.isr));
+    all.push_back(fmt::format("set topic {} min.insync.replicas={}", topic.name, in_sync));
+    if (in_sync < min_isr_of(world, topic) - 1) commands.push_back(all.back());
+  }
+  steps.back().commands = line_of(all);
+  // There is nothing left to restore.
+  if (all.empty()) return steps.pop_back();
   if (commands.empty()) return;
   WhyStep step = steps.back();
   step.text = "why.fix.further_repairs"_msg;

@@ -27,8 +27,11 @@ enum class FixScope : std::uint8_t {
   unclean_election
 };
 
-/// Appends a step with the further commands that a fix needs, if there are any. `fix` is the last of `steps`.
+/// Fills WhyStep::commands of the last step, which is a fix. It appends a step with those that the fix does not name, if any.
 void add_further_repairs(const World& world, const Producer& producer, FixScope scope, WhySteps& steps);
+
+/// The commands that remove every fault between a client and a partition. Without a partition, they restore the controllers.
+std::string repairs_of_partition(const World& world, ClientIndex client, TopicPartition partition, bool needs_isr);
 
 /// The brokers that must return before an offline partition elects a leader. Of several alternatives, it is the first.
 std::vector<BrokerId> brokers_to_elect(const World& world, const PartitionState& state);

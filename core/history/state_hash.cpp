@@ -36,7 +36,7 @@ class Hash : public ValueHash<Hash> {
       for (const TransferQueue* queue : {&b.sending, &b.receiving})
         for (const TransferQueue::Transfer& transfer : queue->waiting) add_message(transfer.message);
     for (const Producer& p : producers)
-      for (const auto* connections : {&p.net.connections, &p.net.draining})
+      for (const auto* connections : {&p.net.connections, &p.net.draining, &p.net.closed})
         for (const ClientConnection& c : *connections)
           for (const MessagePlace place : c.requests.waiting) add_message(place);
     for (const ControllerNode& c : quorum.controllers)
@@ -94,8 +94,9 @@ class Hash : public ValueHash<Hash> {
     } else {
       add(static_cast<const State&>(w));
     }
-    const auto& [ledger, events, first_event, never_arrived, steps, next_message, failed_produce, touched, keep_told, told, trace_packets, trace, transcripts, group_traffic] =
+    const auto& [ledger, client_records, next_stall_check, events, first_event, never_arrived, steps, next_message, failed_produce, touched, keep_told, told, trace_packets, trace, transcripts, group_traffic] =
         static_cast<const Observers&>(w);
+    (void)client_records, (void)next_stall_check;
     (void)steps, (void)next_message, (void)failed_produce, (void)touched, (void)keep_told, (void)told, (void)trace_packets, (void)trace, (void)transcripts, (void)group_traffic;  // whoever looks takes them away
     add(ledger), add(first_event), add(never_arrived);
     number(events.size());
@@ -140,7 +141,7 @@ class Hash : public ValueHash<Hash> {
             txn_replication, txn_min_isr, txn_expiration, txn_expiration_check, txn_max_timeout, txn_abort_check,
             txn_verification, message_max_bytes, unpacked_record_max_bytes, log_append, cleanup_policy, before_max_ms, after_max_ms, retention_ms,
             retention_bytes, segment_bytes, segment_ms, retention_check, initial_task_delay, cleaner, cleaner_backoff, dirty_ratio,
-            compaction_lag_min_ms, compaction_lag_max_ms, delete_retention_ms, producer_expiration_ms,
+            compaction_lag_min_ms, compaction_lag_max_ms, delete_retention_ms, flush_messages, producer_expiration_ms,
             producer_expiration_check, delete_topics, rack_aware_reads, controlled_shutdown, link_delay, client_bytes_max, startup, quorum)
   HW_FIELDS(QuorumConfig, election_timeout, fetch_timeout, backoff_max, request_timeout, idle_max, snapshot_bytes, snapshot_interval, retention_bytes,
             retention_ms, auto_join)
@@ -176,13 +177,13 @@ class Hash : public ValueHash<Hash> {
   HW_FIELDS(ProduceContext, items, acks)
   HW_FIELDS(ProduceContext::Item, topic, part, tp, error, text, faults, batch, count, idempotent, append_ms)
   HW_FIELDS(Producer, index, name, topic, running, one_shot, real, software, connections, started, given, settings, net,
-            partitions, active, random, next_number, made, pace_from, paced, sticky, sticky_bytes, buffered, producer_id,
+            partitions, active, unparked, parked, random, next_number, made, pace_from, paced, blocked_since, sticky, sticky_bytes, buffered, producer_id,
             producer_epoch, init_not_before, transaction, last_error, last_error_text, last_error_at, event, error_event, told_acked,
-            told_failed, longest_ack_wait, ack_latency, acked_at, failures, wake)
-  HW_FIELDS(ProducerBatch, id, numbers, size_bytes, memory, created, closed, settings, sealed, sequence_reset, attempts, not_before,
+            told_failed, failures, wake)
+  HW_FIELDS(ProducerBatch, id, numbers, size_bytes, memory, created, first_send, later_sends, closed, settings, sealed, sequence_reset, attempts, not_before,
             tried_epoch, tried, last_error, last_text, draining)
   HW_FIELDS(ProducerPartition, waiting, flying, producer_id, producer_epoch, next_sequence, last_acked, unresolved, reported,
-            reported_failure, reported_at)
+            reported_failure, reported_at, parked_at)
   HW_FIELDS(ProducerSettings, acks, batch_size, buffer_memory, max_request_size, linger, retries, retry_backoff, retry_backoff_max, request_timeout,
             delivery_timeout, max_block, metadata_max_age, idempotence, max_in_flight, round_robin, transactional_id, transaction_timeout, rack, rate,
             partition, key_mode, tombstones, serializer, record_size, count, commit_every, recipe, value_text)
@@ -194,7 +195,7 @@ class Hash : public ValueHash<Hash> {
   HW_FIELDS(ReplacedBrokerSettings, defaults, brokers)
   HW_FIELDS(TopicConfig, overrides, min_isr, unclean, max_message_bytes, unpacked_record_max_bytes, log_append, compact, deletes, before_max_ms,
             after_max_ms, retention_ms, retention_bytes, segment_bytes, segment_ms, dirty_ratio, compaction_lag_min_ms, compaction_lag_max_ms,
-            delete_retention_ms)
+            delete_retention_ms, flush_messages)
   HW_FIELDS(TransactionRecord, id, tombstone, state, producer_id, previous_producer_id, next_producer_id, epoch, last_epoch,
             client_version, timeout, partitions, started, updated)
   HW_FIELDS(WaitingAck, needs, produce, part)
@@ -223,7 +224,7 @@ class Hash : public ValueHash<Hash> {
             preferred_read_replica, current_epoch, entries)
   HW_FIELDS(msg::HeartbeatAnswer, error, fenced, should_shutdown, led_nothing, metadata)
   HW_FIELDS(msg::InitProducerIdAnswer, error, producer_id, producer_epoch)
-  HW_FIELDS(msg::ListOffsets, parts, replica)
+  HW_FIELDS(msg::ListOffsets, parts, replica, read_committed)
   HW_FIELDS(msg::ListOffsetsAnswer, parts)
   HW_FIELDS(msg::ListOffsetsAnswer::Part, tp, error, offset)
   HW_FIELDS(msg::MarkersAnswer, parts)
@@ -269,7 +270,7 @@ class Hash : public ValueHash<Hash> {
   HW_FIELDS(msg::Produce, acks, timeout, transactional_id, version, parts)
   HW_FIELDS(msg::ProduceAnswer, parts)
   HW_FIELDS(msg::ProducePart, tp, batch)
-  HW_FIELDS(msg::ProducedPart, tp, error, text, told, faults, append_ms, base, batch, appended)
+  HW_FIELDS(msg::ProducedPart, tp, error, text, told, faults, append_ms, base, batch, appended, leader, leader_epoch)
   HW_FIELDS(msg::RecordFault, index, text)
   HW_FIELDS(msg::RegisterAnswer, error, epoch, metadata)
   HW_FIELDS(msg::RegisterBroker, incarnation, clean_start)
@@ -348,9 +349,12 @@ class Hash : public ValueHash<Hash> {
   void struct_(const txn::LookForSilence&) {}
   void struct_(const txn::LookForTimeouts&) {}
   void struct_(const txn::Nothing&) {}
-  HW_FIELDS(ClientConnection, broker, state, failures, not_before, generation, requests, instance)
+  HW_FIELDS(ClientConnection, broker, state, failures, not_before, generation, requests, instance, socket, listed)
+  HW_FIELDS(SocketBuffer, unread, written, deadline)
+  HW_FIELDS(SocketBuffer::Request, corr, written_before, partition, sent)
   HW_FIELDS(ClientNetwork, self, next_corr, request_timeout, retry_backoff, retry_backoff_max, metadata_max_age, auto_create, connections,
-            pending, given_up, turn, topics, known, refresh, metadata_corr, refreshed, refresh_not_before, fruitless, instance, draining)
+            pending, given_up, turn, topics, known, refresh, metadata_corr, refreshed, refresh_not_before, fruitless, instance, draining, closed, max_in_flight,
+            uses_socket_buffers)
   HW_FIELDS(ClientRequest, corr, to, what, sent, deadline, batches, instance)
   HW_FIELDS(PollLoop, active, step, batch, batch_records, polled_at, record_started_at, draining, commit_sent, commit_deadline, target,
             revocation_committed, member_ids, overran, settings_event, overrun_event)
@@ -364,7 +368,7 @@ class Hash : public ValueHash<Hash> {
   HW_FIELDS(msg::LeaveAnswer, error)
   HW_FIELDS(msg::LeaveGroup, group, member)
   HW_FIELDS(msg::MemberAssignment, member, partitions)
-  HW_FIELDS(msg::MemberSubscription, topics, owned, generation)
+  HW_FIELDS(msg::MemberSubscription, topics, owned, generation, rack)
   HW_FIELDS(msg::OffsetCommitAnswer, error)
   HW_FIELDS(msg::OffsetFetch, group, partitions)
   HW_FIELDS(msg::OffsetFetchAnswer, error, offsets)
@@ -414,7 +418,7 @@ class Hash : public ValueHash<Hash> {
   HW_FIELDS(ReplicationQuota, samples, rate)
   HW_FIELDS(ReplicationQuotas, leader, follower, second, windows, window)
   HW_FIELDS(BrokerFaults, lag, disk_delay, disk_size, bandwidth, failed_disks)
-  HW_FIELDS(AckLatency, mean, since, sum, batches)
+  HW_FIELDS(ParkedPartitions, partitions, expiry, has_waiting)
   HW_FIELDS(api::RackLinks, rules, members)
   HW_FIELDS(api::RackRule, from, to, faults, since, event)
   HW_FIELDS(api::LinkFaults, delay, jitter, loss, cut)
@@ -426,11 +430,11 @@ class Hash : public ValueHash<Hash> {
   HW_FIELDS(FaultPeriod, event, until)
   HW_FIELDS(FaultPeriods, recent)
   HW_FIELDS(Broker, id, rack, state, paused_from, state_since, generation, clean_shutdown, start_again, lose_on_start, state_event, fault_event,
-            power_loss, start_event, outages, slowdowns, replica_faults, registered, fenced, epoch, applied, settings_applied, next_corr, next_wait, controller, controller_epoch, controllers_tried, asked_controller,
+            power_loss, start_event, outages, fault_periods, replica_faults, registered, fenced, epoch, applied, settings_applied, next_corr, next_wait, controller, controller_epoch, controllers_tried, asked_controller,
             heartbeat_corr, heartbeat_sent, config, faults, disk_free, replicas, replica_of_slot, fetchers, waiting_fetches, purgatory,
             purgatory_watched, inbox, blocked_produces, deferred, topics_asked, groups, transactions, shares, sessions, deletes, logger_levels,
             forwards, disks, quotas, sending, receiving, compaction)
-  HW_FIELDS(Replica, tp, slot, log, hw_checkpoint, hw_at_exit, hosted, dir, role, leader, epoch, partition_epoch, epoch_start, isr, remotes, pending_isr, waiting,
+  HW_FIELDS(Replica, tp, slot, log, hw_checkpoint, hw_at_exit, flushed, hosted, dir, role, leader, epoch, partition_epoch, epoch_start, isr, remotes, pending_isr, waiting,
             readers, recovering, must_query_epoch, reached_leader_hw, throttle_reported, not_before, frozen, slow, fault_event, cut_event)
   HW_FIELDS(BrokerRegistration, id, rack, registered, fenced, shutting_down, epoch, incarnation, shutdown_offset, last_contact, has_session, reported,
             alive_versions, offline_replicas)

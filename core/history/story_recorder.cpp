@@ -5,7 +5,7 @@
 #include <string>
 #include <utility>
 
-#include "core/history/follower_conditions.h"
+#include "core/cluster/top/follower_conditions.h"
 
 namespace hw::history {
 namespace {

@@ -25,9 +25,8 @@ Result<WhySteps> why_event(const World& world, EventSeq event);
 /// `offset`: the run of lost records that holds it; absent: the newest. Errors: no such partition, nothing lost there.
 Result<WhySteps> why_lost(const World& world, const cmd::PartitionName& partition, std::optional<Offset> offset);
 
-/// Why a client (producer or consumer, by name) was told its newest error: the chain that led to it, the rule and the value it was
-/// decided from, what would change it. Of a producer that waits for an answer: what it waits for. Errors: no such client, or it was told
-/// none and waits for nothing.
+/// What a client waits for now, or else why it received its newest error: the chain that led to it, the rule with its values, and fixes.
+/// Errors: no such client, or it has had no error and waits for nothing. core/scenario/run/tried_fixes.h tries the fixes.
 Result<WhySteps> why_error(const World& world, const std::string& client);
 
 /// Why a broker does not lead a partition: what removed it from the ISR, the rule that excludes it, and what would let it lead.
@@ -61,6 +60,9 @@ struct ToldError {
 WhySteps explain(const World& world, const ToldError& told);
 /// What a producer waits for that has heard nothing for longer than a healthy answer takes, and what it will be told when; else nothing.
 WhySteps why_waits(const World& world, const Producer& producer);
+WhySteps why_waits(const World& world, const Consumer& c);
+/// The causes of a wait, and its obstacle. The arguments of `headline` are the client and the partition.
+WhySteps why_obstacle(const World& world, ClientIndex client, const api::ClientWait& wait, TextId headline);
 /// Why a simulated consumer makes no progress: it exceeds its poll interval, or a poison record blocks it. Empty if neither applies.
 WhySteps why_processing(const World& world, const Consumer& c);
 

@@ -12,6 +12,7 @@
 #include "core/cluster/controller/controller.h"
 #include "core/cluster/groups/coordinator_parts.h"
 #include "core/cluster/quorum/quorum.h"
+#include "core/cluster/top/obstacles.h"
 #include "core/cluster/world/causes.h"
 #include "core/history/repairs.h"
 #include "core/history/stuck.h"
@@ -66,9 +67,9 @@ std::vector<BrokerId> missing_because(const World& world, const ToldError& told,
 template <Absence kReason>
 bool some_are(const World& world, const ToldError& told) { return !missing_because(world, told, kReason).empty(); }
 /// A change of min.insync.replicas clears the ELR, which an offline partition needs for its next election.
-bool has_leader(const World& world, const ToldError& told) {
+bool can_lower_min_isr(const World& world, const ToldError& told) {
   const PartitionState* state = state_of(world, told);
-  return state == nullptr || state->leader.v >= 0;
+  return state != nullptr && state->leader.v >= 0 && min_isr_of(world, world.meta.topic(told.partition.topic)) > 1;
 }
 bool has_others(const World& world, const ToldError& told) {
   const PartitionState* state = state_of(world, told);
@@ -79,6 +80,10 @@ bool may_not_lead_uncleanly(const World& world, const ToldError& told) {
 }
 const ProducerSettings* settings_of(const ToldError& told) {
   return told.producer == nullptr || told.producer->real ? nullptr : told.producer->settings.get();
+}
+bool can_use_acks_1(const World&, const ToldError& told) {
+  const ProducerSettings* settings = settings_of(told);
+  return settings == nullptr || (settings->acks == -1 && settings->transactional_id.empty());
 }
 bool is_not_idempotent(const World&, const ToldError& told) {
   const ProducerSettings* settings = settings_of(told);
@@ -111,8 +116,8 @@ constexpr Explanation kProducer[] = {
       Advice{"why.producer.fix.finish_reassignment"_msg, some_are<Absence::being_added>},
       Advice{"why.producer.fix.let_followers_catch_up"_msg, some_are<Absence::behind>, "", FixScope::running_replicas},
       Advice{"why.producer.fix.add_replicas"_msg, has_too_few_replicas},
-      Advice{"why.producer.fix.lower_min_isr"_msg, has_leader, "why.cost.lower_min_isr"_msg, FixScope::lower_min_isr},
-      Advice{"why.producer.fix.use_acks_1"_msg, nullptr, "why.cost.acks_1"_msg, FixScope::acks_1}}},
+      Advice{"why.producer.fix.lower_min_isr"_msg, can_lower_min_isr, "why.cost.lower_min_isr"_msg, FixScope::lower_min_isr},
+      Advice{"why.producer.fix.use_acks_1"_msg, can_use_acks_1, "why.cost.acks_1"_msg, FixScope::acks_1}}},
     {ErrorCode::NOT_ENOUGH_REPLICAS_AFTER_APPEND,
      "why.producer.not_enough_replicas_after_append"_msg,
      {Advice{"why.producer.fix.restore_brokers"_msg, some_are<Absence::down>, "", FixScope::stopped_replicas},
@@ -397,16 +402,14 @@ EventSeq cause_of(const World& world, const Consumer& c) {
 Result<WhySteps> why_producer(const World& world, const Producer& p) {
   WhySteps waits = why_waits(world, p);
   if (p.error_event.v == 0 && waits.empty()) return Error{ErrorCode::INVALID_REQUEST, Text::of("why.error.producer_has_no_error"_msg, printable(p.name))};
-  if (p.error_event.v == 0) return waits;
-  Result<WhySteps> out = why_event(world, p.error_event);
-  // An error of before says nothing of what it waits for since.
-  if (out)
-    for (WhyStep& step : waits) out.value().push_back(std::move(step));
-  return out;
+  if (!waits.empty()) return waits;
+  return why_event(world, p.error_event);
 }
 
 Result<WhySteps> why_consumer(const World& world, const Consumer& c) {
   if (WhySteps stalled = why_processing(world, c); !stalled.empty()) return stalled;
+  const bool lacks_brokers = c.last_error == ErrorCode::COORDINATOR_NOT_AVAILABLE && home_of(world, c).v < 0 && !why_stuck(world, c.group).empty();
+  if (WhySteps waits = why_waits(world, c); !waits.empty() && !lacks_brokers) return waits;
   if (c.last_error == ErrorCode::NONE) return Error{ErrorCode::INVALID_REQUEST, Text::of("why.error.consumer_has_no_error"_msg, printable(c.name))};
   ToldError told;
   told.error = c.last_error;
@@ -419,10 +422,12 @@ Result<WhySteps> why_consumer(const World& world, const Consumer& c) {
   step.because = "{2}"_msg;
   out.push_back(std::move(step));
   // Without __consumer_offsets there is no coordinator to restore or to wait for.
-  const bool no_home = told.error == ErrorCode::COORDINATOR_NOT_AVAILABLE && home_of(world, c).v < 0;
-  if (const Text stuck = no_home ? why_stuck(world, c.group) : Text(); !stuck.empty()) {
+  if (lacks_brokers) {
+    const Text stuck = why_stuck(world, c.group);
     out.push_back(sentence(told, WhyRole::rule, stuck.id(), stuck.args()));
     out.push_back(sentence(told, WhyRole::remedy, "why.consumer.fix.add_brokers_for_offsets"_msg, {std::to_string(world.config.offsets_replication)}));
+    if (std::ranges::all_of(world.brokers, &Broker::working))
+      out.push_back(sentence(told, WhyRole::remedy, "why.consumer.fix.lower_offsets_replication"_msg, {std::to_string(world.brokers.size())}));
     return out;
   }
   for (WhyStep& more : explain(world, told)) out.push_back(std::move(more));
@@ -452,7 +457,8 @@ WhySteps explain(const World& world, const ToldError& told) {
                                               : std::any_of(std::begin(kProducer), std::end(kProducer), add);
   if (told.error == ErrorCode::REQUEST_TIMED_OUT && told.producer != nullptr && told.partition.topic.v >= 0) {
     const bool led = world.meta.state(told.partition).leader.v >= 0;
-    if (led && told.producer->settings != nullptr && told.producer->settings->acks == -1) say(kHeldUp);
+    const bool is_held_up = led && obstacles::lagging_followers(world, obstacles::direct_route(world, world.meta.slot_of(told.partition))).blocks;
+    if (is_held_up && told.producer->settings != nullptr && told.producer->settings->acks == -1) say(kHeldUp);
     for (const Explanation& row : kProducer)
       if (!led && row.error == ErrorCode::LEADER_NOT_AVAILABLE) say(row);
   }

@@ -1,4 +1,4 @@
-// Why a producer is told nothing: what holds up its records, since when, and what it will hear if nothing changes
+// Why a client waits: what holds up its records, since when, and what it will hear if nothing changes
 // (Partition.checkEnoughReplicasReachOffset, DelayedProduce of Kafka 4.1; request.timeout.ms and delivery.timeout.ms of its client).
 #include <algorithm>
 
@@ -6,6 +6,8 @@
 
 #include "core/base/words.h"
 #include "core/cluster/broker/broker.h"
+#include "core/cluster/top/client_waits.h"
+#include "core/cluster/top/obstacles.h"
 #include "core/cluster/world/broker_settings.h"
 #include "core/cluster/world/causes.h"
 #include "core/cluster/controller/controller.h"
@@ -17,8 +19,7 @@
 namespace hw::history {
 namespace {
 
-// A healthy answer may take as long as a follower's fetch waits (replica.fetch.wait.max.ms).
-constexpr Duration kSoon = millis(500);
+using api::StallReason;
 
 /// Records that were sent, or could not be, and whose producer has heard nothing.
 struct HeldUp {
@@ -45,37 +46,24 @@ void find_in_purgatory(const World& world, Asks asks, std::vector<HeldUp>& out) 
     }
 }
 
-void find_sent(const World& world, const Producer& p, std::vector<HeldUp>& out) {
-  for (const ClientRequest& r : p.net.pending) {
-    if (r.what != ClientAsk::produce) continue;
-    std::vector<HeldUp> written;
-    find_in_purgatory(world, [&](const PendingProduce& x) { return x.from == p.net.self && x.corr == r.corr; }, written);
-    for (const auto& [number, q] : p.partitions)
-      for (const ProducerBatch& b : q.flying) {
-        if (std::find(r.batches.begin(), r.batches.end(), b.id) == r.batches.end()) continue;
-        HeldUp held{producer::tp_of(p, number), r.to, r.sent, r.deadline, producer::expiry_of(b), b.sealed->count, Offset{-1}};
-        for (const HeldUp& w : written)
-          if (w.tp == held.tp) held.needs = w.needs;
-        out.push_back(held);
-      }
-  }
-}
-
-void find_unsent(const World& world, const Producer& p, std::vector<HeldUp>& out) {
-  for (const auto& [number, q] : p.partitions) {
-    const auto* part = client::part(p.net, producer::tp_of(p, number));
-    if (q.waiting.empty() || part == nullptr) continue;
-    // A refused connection is no error of a record. If there is such an error, it explains the wait.
-    const Broker* leader = world.broker(part->leader);
-    if (leader != nullptr && (leader->process_alive() || p.error_event.v > 0)) continue;
-    const ProducerBatch& b = q.waiting.front();
-    const auto records = b.sealed ? b.sealed->count : static_cast<std::int64_t>(b.numbers.size());
-    out.push_back({producer::tp_of(p, number), part->leader, b.created, producer::expiry_of(b), producer::expiry_of(b), records, Offset{-1}});
-  }
+void find_batches(const World& world, const Producer& p, TopicPartition tp, std::vector<HeldUp>& out) {
+  const auto queue = p.partitions.find(tp.partition.v);
+  if (queue == p.partitions.end()) return;
+  for (const ClientRequest& r : p.net.pending)
+    for (const ProducerBatch& b : queue->second.flying) {
+      if (b.draining || std::ranges::count(r.batches, b.id) == 0) continue;
+      std::vector<HeldUp> written;
+      find_in_purgatory(world, [&](const PendingProduce& x) { return x.from == p.net.self && x.corr == r.corr; }, written);
+      const auto part = std::ranges::find(written, tp, &HeldUp::tp);
+      out.push_back({tp, r.to, r.sent, r.deadline, producer::expiry_of(b), b.records(), part == written.end() ? kNoOffset : part->needs});
+    }
+  if (!out.empty() || queue->second.waiting.empty()) return;
+  const ProducerBatch& b = queue->second.waiting.front();
+  out.push_back({tp, producer::known_leader(p, tp.partition.v), b.created, producer::expiry_of(b), producer::expiry_of(b), b.records(), kNoOffset});
 }
 
 /// What it has waited for longest.
-std::optional<HeldUp> find(const World& world, const Producer& p) {
+std::optional<HeldUp> find(const World& world, const Producer& p, TopicPartition tp) {
   std::vector<HeldUp> all;
   if (p.real) {
     find_in_purgatory(world, [&](const PendingProduce& x) {
@@ -83,11 +71,11 @@ std::optional<HeldUp> find(const World& world, const Producer& p) {
       return c != world.external.connections.end() && c->second.producer == p.index;
     }, all);
   } else {
-    find_sent(world, p, all);
-    find_unsent(world, p, all);
+    find_batches(world, p, tp, all);
   }
+  std::erase_if(all, [tp](const HeldUp& held) { return held.tp != tp; });
   const auto first = std::min_element(all.begin(), all.end(), [](const HeldUp& a, const HeldUp& b) { return a.since < b.since; });
-  if (first == all.end() || world.now() - first->since < kSoon || first->tp.topic.v < 0) return std::nullopt;
+  if (first == all.end() || first->tp.topic.v < 0) return std::nullopt;
   return *first;
 }
 
@@ -99,7 +87,8 @@ struct Sentences {
   FixScope scope = FixScope::none;
 };
 
-Sentences sentences_of(const World& world, const HeldUp& held, Texts& args) {
+/// The rule is empty if the obstacle has no sentence of its own.
+Sentences sentences_of(const World& world, const HeldUp& held, const api::Obstacle& obstacle, Texts& args) {
   const Partition& partition = world.meta.partition(world.meta.slot_of(held.tp));
   const PartitionState& state = partition.now();
   const auto missing = [&](auto away) {
@@ -107,23 +96,26 @@ Sentences sentences_of(const World& world, const HeldUp& held, Texts& args) {
     std::copy_if(state.replicas.begin(), state.replicas.end(), std::back_inserter(out), away);
     return join(out);
   };
-  if (held.broker.v < 0) return {"why.wait.no_leader"_msg, "why.producer.fix.restore_isr_or_elr_broker"_msg, FixScope::eligible_replica};
+  if (obstacle.reason == StallReason::stale_leader || obstacle.reason == StallReason::earlier_request) return {};
+  if (obstacle.detail == StallReason::no_leader) return {"why.wait.no_leader"_msg, "why.producer.fix.restore_isr_or_elr_broker"_msg, FixScope::eligible_replica};
+  if (held.broker.v < 0) return {};
+  if (obstacle.detail == StallReason::link) return {"why.wait.link_slow_or_cut"_msg, "why.wait.fix.heal_link"_msg, FixScope::links};
   const Broker& broker = *world.broker(held.broker);
   const Replica* leader = held.needs.v < 0 ? nullptr : broker.replica(world.meta.slot_of(held.tp));
   if (leader == nullptr || !broker.working()) {
     args[6] = state_word(broker.state);
-    if (broker.working()) return {"why.wait.link_slow_or_cut"_msg, "why.wait.fix.heal_link"_msg, FixScope::links};
+    if (broker.working()) return {};
     return {"why.wait.broker_not_responding"_msg, "why.wait.fix.restore_broker"_msg, FixScope::leader};
   }
   const std::int32_t least = broker_settings::min_isr(world, broker, *leader);
   args[4] = join(leader->isr);
   args[5] = std::to_string(least);
-  if (world.preset.has(Rule::holds_hw_below_min_isr) && static_cast<std::int32_t>(leader->isr.size()) < least) {
+  if (obstacle.detail == StallReason::min_isr) {
     args[6] = missing([&](BrokerId id) { return !contains(leader->isr, id); });
     return {"why.wait.under_min_isr"_msg,
             "why.wait.fix.restore_isr"_msg, FixScope::missing_replicas};
   }
-  if (replica::high_watermark_is_stale(world, broker, *leader)) return {"why.wait.stale_high_watermark"_msg, "why.wait.fix.append"_msg};
+  if (obstacle.detail == StallReason::high_watermark) return {"why.wait.stale_high_watermark"_msg, "why.wait.fix.append"_msg};
   const auto lacks = [&](BrokerId id) {
     const auto remote = std::find_if(leader->remotes.begin(), leader->remotes.end(), [id](const RemoteReplica& r) { return r.broker == id; });
     return remote != leader->remotes.end() && remote->end < held.needs;
@@ -135,6 +127,8 @@ Sentences sentences_of(const World& world, const HeldUp& held, Texts& args) {
       return {"why.wait.isr_expansion_pending"_msg,
               "why.wait.fix.heal_link"_msg, FixScope::links};
   }
+  if (args[6].empty()) return {};
+  if (!obstacle.blocks) return {"why.wait.replication_pending"_msg};
   return {"why.wait.replication_pending"_msg,
           "why.producer.fix.restore_stalled_follower"_msg, FixScope::isr_followers};
 }
@@ -149,24 +143,63 @@ TextId outlook_of(const Producer& p, const HeldUp& held) {
 }  // namespace
 
 WhySteps why_waits(const World& world, const Producer& p) {
-  const std::optional<HeldUp> held = find(world, p);
-  if (!held || world.meta.slot_of(held->tp).v < 0) return {};
+  const std::optional<api::ClientWait> wait = client_waits::present(world, p.index);
+  if (!wait) return {};
+  const api::Obstacle& obstacle = wait->obstacle;
+  const std::optional<HeldUp> held = find(world, p, wait->partition);
+  // An error that keeps coming is the present reason.
+  const bool is_under_min_isr = obstacle.detail == StallReason::min_isr && p.last_error == ErrorCode::NOT_ENOUGH_REPLICAS;
+  if (p.error_event.v > 0 && (obstacle.reason == StallReason::rejected || (is_under_min_isr && (!held || held->needs.v < 0)))) return {};
+  if (!held || world.meta.slot_of(held->tp).v < 0) return why_obstacle(world, p.index, *wait, "why.wait.producer"_msg);
   Texts args{p.name, world.meta.name_of(held->tp), std::to_string(held->records), std::to_string(held->broker.v), "", "", "",
                                 p.real ? "" : shown(p.settings->request_timeout),
                                 held->fails_at == kNever ? "" : fmt::format("{:.3f}s", held->fails_at.seconds())};
-  const Sentences say = sentences_of(world, *held, args);
+  const Sentences say = sentences_of(world, *held, obstacle, args);
+  if (say.rule.empty()) return why_obstacle(world, p.index, *wait, "why.wait.producer"_msg);
   WhySteps out = chain_of(world, causes::produce_error(world, p, held->tp, held->broker, ErrorCode::REQUEST_TIMED_OUT));
   const auto add = [&](WhyRole role, Time at, TextId text) {
     out.push_back({.role = role, .at = at, .broker = held->broker, .partition = held->tp, .client = p.index, .text = text, .args = args});
   };
-  add(WhyRole::told, held->since,
-      held->broker.v < 0 ? "why.wait.cannot_send"_msg
-                         : "why.wait.awaiting_response"_msg);
+  if (p.error_event.v > 0 && p.last_error_at >= wait->since) add(WhyRole::told, wait->since, "why.wait.producer"_msg);
+  else add(WhyRole::told, held->since, held->broker.v < 0 ? "why.wait.cannot_send"_msg : "why.wait.awaiting_response"_msg);
   add(WhyRole::rule, world.now(), say.rule);
   add(WhyRole::told, held->told_at, outlook_of(p, *held));
+  if (say.instead.empty()) return out;
   add(WhyRole::remedy, world.now(), say.instead);
   add_further_repairs(world, p, say.scope, out);
   return out;
+}
+
+WhySteps why_obstacle(const World& world, ClientIndex client, const api::ClientWait& wait, TextId headline) {
+  const api::Obstacle& obstacle = wait.obstacle;
+  const Producer* p = client.producer.v < 0 ? nullptr : &world.producers[static_cast<std::size_t>(client.producer.v)];
+  const Consumer* c = p != nullptr ? nullptr : &world.consumers[static_cast<std::size_t>(client.consumer.v)];
+  WhySteps out = chain_of(world, causes::of_obstacle(world, p != nullptr ? node(p->index) : node(c->index), obstacle));
+  const auto add = [&](WhyRole role, Time at, TextId text, Texts args) {
+    out.push_back({.role = role, .at = at, .broker = obstacle.leader, .partition = wait.partition, .client = client, .text = text, .args = std::move(args)});
+  };
+  const std::string topics = p != nullptr ? p->topic : fmt::format("{}", fmt::join(c->topics, ", "));
+  const auto name_of = [&](TopicPartition tp) { return world.meta.slot_of(tp).v < 0 ? topics : world.meta.name_of(tp); };
+  add(WhyRole::told, wait.since, headline, {p != nullptr ? p->name : c->name, name_of(wait.partition)});
+  if (obstacle.reason == StallReason::offsets_topic && obstacle.detail != obstacle.reason)
+    add(WhyRole::rule, world.now(), "why.wait.offsets_partition"_msg, {name_of(obstacle.partition), api::obstacle_text(obstacles::behind(obstacle.detail, obstacle))});
+  else
+    add(WhyRole::rule, world.now(), "why.wait.obstacle"_msg, {name_of(obstacle.is_known() ? obstacle.partition : wait.partition), api::obstacle_text(obstacle)});
+  if (world.meta.slot_of(obstacle.partition).v < 0) return out;
+  const Topic& topic = world.meta.topic(obstacle.partition.topic);
+  const PartitionState& state = world.meta.state(obstacle.partition);
+  if (topic.internal && state.replicas.size() == 1) add(WhyRole::rule, world.now(), "why.wait.one_offsets_replica"_msg, {});
+  if (obstacle.detail == StallReason::min_isr)
+    add(WhyRole::rule, world.now(), "why.wait.isr_size"_msg, {join(state.isr), std::to_string(min_isr_of(world, topic))});
+  return out;
+}
+
+WhySteps why_waits(const World& world, const Consumer& c) {
+  const std::optional<api::ClientWait> wait = client_waits::present(world, c.index);
+  if (wait && (wait->is_stall || (wait->obstacle.is_known() && wait->obstacle.reason != StallReason::rebalance)))
+    return why_obstacle(world, c.index, *wait, "why.wait.consumer"_msg);
+  const api::Obstacle obstacle = c.running ? obstacles::to_group(world, c) : api::Obstacle{};
+  return obstacle.blocks ? why_obstacle(world, c.index, {.since = world.now(), .obstacle = obstacle}, "why.wait.commits"_msg) : WhySteps{};
 }
 
 }  // namespace hw::history

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "core/api/answers.h"
+#include "core/api/produce_output.h"
 #include "core/base/words.h"
 #include "core/cluster/settings/rules.h"
 #include "core/lab/auto_create.h"
@@ -140,7 +141,7 @@ awaitable<Result<std::string>> Producers::produce(cmd::Produce command) {
   if (!settings.ok()) co_return settings.error();
   const Status there = co_await reach(command.topic, settings.value().max_block, settings.value().partition);
   if (!there.ok() && there.error().code == ErrorCode::REQUEST_TIMED_OUT)
-    co_return api::produced_text(0, command.count, {{api::failure_text(there.error(), {ErrorCode::NONE, {}}), command.count}});
+    co_return api::produce_output(settings.value().acks, api::produced_text(0, command.count, {{api::failure_text(there.error(), {ErrorCode::NONE, {}}), command.count}}));
   if (!there.ok()) co_return there.error();
   int number = 1;
   while (find(fmt::format("produce{}", number))) ++number;
@@ -155,7 +156,7 @@ awaitable<Result<std::string>> Producers::produce(cmd::Produce command) {
   p->running = false;
   const api::LedgerView sums = sums_of(*p);
   // With acks=0 its producer takes what is sent as written.
-  co_return api::produced_text(sums.acked + sums.unconfirmed, sums.failed, p->common->failures);
+  co_return api::produce_output(settings.value().acks, api::produced_text(sums.acked + sums.unconfirmed, sums.failed, p->common->failures));
 }
 
 awaitable<Result<std::string>> Producers::start(cmd::ProducerStart command) {

@@ -11,6 +11,7 @@
 #include "core/cluster/model/resends.h"
 #include "core/cluster/model/share_partition.h"
 #include "core/cluster/model/streams_state.h"
+#include "core/cluster/top/client_waits.h"
 #include "core/history/stuck.h"
 #include "core/picture/lag_picture.h"
 #include "core/picture/member_picture.h"
@@ -24,19 +25,16 @@ LedgerView ledger_picture(const LedgerSums& s) {
                     s.duplicated, s.out_of_order, s.unconfirmed, s.unconfirmed_lost};
 }
 
-/// The records that it knows nothing of.
-void show_waiting(const Producer& p, ProducerView& v) {
-  for (const std::int32_t number : p.active) {
-    const auto found = p.partitions.find(number);
-    if (found == p.partitions.end()) continue;
-    for (const auto* batches : {&found->second.flying, &found->second.waiting}) {
-      for (const ProducerBatch& b : *batches) {
-        if (b.draining) v.draining += b.sealed->count;
-        else v.waits_since = std::min(v.waits_since.value_or(b.created), b.created);
-        v.unanswered += b.sealed ? b.sealed->count : std::ssize(b.numbers);  // Sealing moves the numbers into the batch.
-      }
-    }
-  }
+void show_record(const World& world, const Producer& p, ProducerView& v) {
+  if (const auto wait = client_waits::present(world, p.index)) v.wait = std::make_shared<const ClientWait>(*wait);
+  if (p.real) return;
+  const client_waits::Backlog backlog = client_waits::backlog_of(world, p);
+  v.unanswered = backlog.records;
+  v.draining = backlog.draining;
+  v.waits_since = backlog.since;
+  v.longest_ack_wait = backlog.longest_wait;
+  v.acked_at = client_records::of(world, p.index).progressed_at;
+  v.ack_latency = client_records::of(world, p.index).recent_latency.mean;
 }
 
 std::shared_ptr<const SentRecordView> single_record_picture(const Producer& p) {
@@ -62,11 +60,8 @@ ProducerView producer_picture(const World& world, const Producer& p) {
   v.aborted = p.transaction.aborts;
   v.last_error = shown(p.last_error);
   v.last_error_at = p.last_error_at;
-  show_waiting(p, v);
+  show_record(world, p, v);
   if (p.one_shot && p.settings->count == 1) v.single = single_record_picture(p);
-  v.acked_at = p.acked_at;
-  v.longest_ack_wait = p.longest_ack_wait;
-  v.ack_latency = p.ack_latency.mean;
   v.ledger = ledger_picture(world.ledger.sums(p.index));
   v.duplicates_known = world.ledger.resends() == nullptr || !world.ledger.resends()->is_uncertain(p.index);
   return v;
@@ -261,7 +256,7 @@ std::vector<ConsumerView> consumer_pictures(const World& world) {
     }
     show_poll_loop(world, c, v);
     v.lingering = lingering_picture(world, c);
-    if (c.running) v.stalled = stalled_picture(world, v);
+    show_waits(world, v);
     out.push_back(std::move(v));
   }
   return out;

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/api/client_views.h"
+#include "core/cluster/top/client_waits.h"
 #include "core/picture/lag_picture.h"
 
 namespace hw::api {
@@ -59,19 +60,19 @@ std::shared_ptr<const LingeringMemberView> lingering_picture(const World& world,
   return view;
 }
 
-std::shared_ptr<const StalledReadsView> stalled_picture(const World& world, const ConsumerView& view) {
+void show_waits(const World& world, ConsumerView& view) {
+  const std::vector<client_waits::PartitionWait> waits = client_waits::of(world, view.index);
+  if (const auto wait = client_waits::longest(world, waits)) view.wait = std::make_shared<const ClientWait>(*wait);
   StalledReadsView stalled;
-  for (const AssignedPartition& assigned : view.assigned) {
-    const PartitionLog* log = assigned.position.v < 0 ? nullptr : log_of_leader(world, assigned.partition);
-    if (log == nullptr || log->high_watermark() == log->end() || assigned.position < log->high_watermark()) continue;
-    const LogEntry* oldest = log->find(log->high_watermark());
-    if (oldest == nullptr || world.now() - oldest->appended <= kUsualWait) continue;
-    // If the leader is down, that is the reason.
-    if (!world.broker(world.meta.state(assigned.partition).leader)->working()) continue;
-    stalled.partitions.push_back(assigned);
-    stalled.uncommitted += log->end() - log->high_watermark();
+  for (const client_waits::PartitionWait& wait : waits) {
+    const bool is_about_commits =
+        wait.obstacle.detail >= StallReason::follower && wait.obstacle.detail <= StallReason::high_watermark;
+    if (!is_about_commits || wait.obstacle.partition != wait.key || world.now() - wait.since <= kUsualWait) continue;
+    const PartitionLog& log = world.replica(wait.obstacle.leader, world.meta.slot_of(wait.key))->log;
+    stalled.partitions.push_back(*std::ranges::find(view.assigned, wait.key, &AssignedPartition::partition));
+    stalled.uncommitted += log.end() - log.high_watermark();
   }
-  return stalled.partitions.empty() ? nullptr : std::make_shared<const StalledReadsView>(std::move(stalled));
+  if (!stalled.partitions.empty()) view.stalled = std::make_shared<const StalledReadsView>(std::move(stalled));
 }
 
 }  // namespace hw::api

@@ -17,7 +17,7 @@ const coordinator::Group* coordinated_group(const World& world, const std::strin
 /// The consumer's earlier process if the coordinator still counts it as a member, or null.
 const coordinator::Member* lingering_member(const coordinator::Group& group, const Consumer& consumer);
 std::shared_ptr<const LingeringMemberView> lingering_picture(const World& world, const Consumer& consumer);
-/// `view` must have its assignment. Returns null unless the consumer waits at a high watermark.
-std::shared_ptr<const StalledReadsView> stalled_picture(const World& world, const ConsumerView& view);
+/// Fills ConsumerView::wait and ConsumerView::stalled. The view must have its partitions.
+void show_waits(const World& world, ConsumerView& view);
 
 }  // namespace hw::api

@@ -14,7 +14,7 @@
 #include "core/cluster/world/batch_bytes.h"
 #include "core/cluster/world/broker_settings.h"
 #include "core/cluster/world/throttles.h"
-#include "core/history/follower_conditions.h"
+#include "core/cluster/top/follower_conditions.h"
 
 namespace hw::api {
 namespace {
@@ -208,10 +208,10 @@ ReplicaView replica_picture(const World& world, const std::vector<Standing>& sta
   r.removing = contains(s.removing, id);
   const Broker* broker = world.broker(id);
   const Replica* replica = broker == nullptr ? nullptr : broker->replica(slot);
-  if (broker != nullptr && !r.leader) r.replication = history::replication_in(world, *broker, replica, leading, leader);
+  if (broker != nullptr && !r.leader) r.replication = replication_in(world, *broker, replica, leading, leader);
   // It may begin to lag although nothing else changes.
   if (!r.leader && !r.replication.lagging && leading != nullptr && leading->working() && leader != nullptr)
-    undecided = undecided || history::oldest_lacked_record(id, replica, *leader);
+    undecided = undecided || oldest_lacked_record(id, replica, *leader);
   if (replica == nullptr) {  // not made yet: its broker has not heard of the partition
     if (leader != nullptr && !r.leader) r.behind = leader->log.end() - leader->log.start();
     return r;

@@ -1,12 +1,8 @@
 #include "core/picture/pending_records.h"
 
 #include <algorithm>
-#include <set>
 
 #include "core/api/client_views.h"
-#include "core/cluster/replica/replica.h"
-#include "core/cluster/world/broker_settings.h"
-#include "core/history/follower_conditions.h"
 
 namespace hw::api {
 namespace {
@@ -43,82 +39,15 @@ bool expects_fast_replication(const World& world, const PartitionState& state) {
   return state.isr.size() > 1 && std::none_of(state.isr.begin(), state.isr.end(), lags);
 }
 
-/// What the batches of one producer wait for. Each reason keeps the time of its oldest batch.
-class Blockers {
- public:
-  explicit Blockers(const World& world) : world_(world) {}
-
-  void add(Slot slot, const ProducerBatch& batch, bool in_flight) {
-    const BatchFate* fate = batch.id < 0 ? nullptr : world_.ledger.find(batch.id);
-    const bool in_log = fate != nullptr && fate->copies > 0;
-    if (in_log) in_log_ += fate->count;
-    if (batch.draining || world_.now() - batch.created <= kUsualWait) return;
-    const BrokerId asked = in_flight ? batch.tried : world_.meta.partition(slot).now().leader;
-    const Broker* broker = world_.broker(asked);
-    if (broker == nullptr)
-      note(Awaited::leader, batch.created);
-    else if (!broker->working())
-      note_broker(asked, batch.created);
-    else if (in_log && batch.settings->acks == -1)
-      add_followers(slot, fate->base + fate->count, batch.created);
-  }
-
-  void show(PendingRecordsView& view) const {
-    view.in_log = in_log_;
-    if (since_.empty()) return;
-    const auto oldest =
-        std::min_element(since_.begin(), since_.end(), [](const auto& a, const auto& b) { return a.second < b.second; });
-    view.awaited = oldest->first;
-    view.awaited_since = oldest->second;
-    if (view.awaited == Awaited::brokers) view.awaited_brokers.assign(brokers_.begin(), brokers_.end());
-  }
-
- private:
-  /// The leader responds when its high watermark reaches `needed`.
-  void add_followers(Slot slot, Offset needed, Time since) {
-    const Partition& partition = world_.meta.partition(slot);
-    const Replica* leader = hosted_replica(world_, partition.now().leader, slot);
-    if (leader == nullptr || leader->log.high_watermark() >= needed) return;
-    const Broker& host = *world_.broker(partition.now().leader);
-    if (std::ssize(leader->isr) < broker_settings::min_isr(world_, host, *leader)) return note(Awaited::min_isr, since);
-    if (replica::high_watermark_is_stale(world_, host, *leader)) return note(Awaited::high_watermark, since);
-    for (const RemoteReplica& follower : leader->remotes) {
-      if (follower.end >= needed || !contains(leader->isr, follower.broker)) continue;
-      // A batch that has waited elsewhere is no reason to blame a follower that keeps up.
-      const Broker& broker = *world_.broker(follower.broker);
-      if (history::replication_in(world_, broker, broker.replica(slot), world_.broker(partition.now().leader), leader).lagging)
-        note_broker(follower.broker, since);
-    }
-  }
-
-  void note(Awaited reason, Time since) {
-    Time& oldest = since_.try_emplace(reason, since).first->second;
-    oldest = std::min(oldest, since);
-  }
-
-  void note_broker(BrokerId id, Time since) {
-    brokers_.insert(id);
-    note(Awaited::brokers, since);
-  }
-
-  const World& world_;
-  std::int64_t in_log_ = 0;
-  std::map<Awaited, Time> since_;
-  std::set<BrokerId> brokers_;
-};
-
-void show_blockers(const World& world, const Producer& producer, PendingRecordsView& view) {
-  const Topic* topic = world.meta.find(producer.topic);
-  if (topic == nullptr) return;
-  Blockers blockers(world);
+std::int64_t unacknowledged_in_log(const World& world, const Producer& producer) {
+  std::int64_t records = 0;
   for (const std::int32_t number : producer.active) {
-    const auto queue = producer.partitions.find(number);
-    if (queue == producer.partitions.end() || number >= std::ssize(topic->slots)) continue;
-    const Slot slot = topic->slots[static_cast<std::size_t>(number)];
-    for (const ProducerBatch& batch : queue->second.flying) blockers.add(slot, batch, true);
-    for (const ProducerBatch& batch : queue->second.waiting) blockers.add(slot, batch, false);
+    const ProducerPartition& queue = producer.partitions.at(number);
+    for (const auto* batches : {&queue.flying, &queue.waiting})
+      for (const ProducerBatch& batch : *batches)
+        if (batch.sealed && world.ledger.find(batch.id)->copies > 0) records += batch.records();
   }
-  blockers.show(view);
+  return records;
 }
 
 }  // namespace
@@ -231,7 +160,7 @@ void PendingRecords::show(const World& world, std::vector<ProducerView>& produce
   }
   for (ProducerView& producer : producers) {
     if (producer.draining > 0 || (producer.waits_since && world.now() - *producer.waits_since > kUsualWait))
-      show_blockers(world, world.producers[static_cast<std::size_t>(producer.index.v)], views[producer.index]);
+      views[producer.index].in_log = unacknowledged_in_log(world, world.producers[static_cast<std::size_t>(producer.index.v)]);
     if (const auto view = views.find(producer.index); view != views.end())
       producer.pending = std::make_shared<const PendingRecordsView>(std::move(view->second));
   }

@@ -1,4 +1,4 @@
-// Counts each producer's acknowledged records that are not replicated yet, and finds what a blocked producer waits for.
+// Counts each producer's acknowledged records that are not replicated yet.
 #pragma once
 
 #include <cstdint>

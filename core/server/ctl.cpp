@@ -66,6 +66,7 @@ int send_line(boost::asio::ip::tcp::iostream& stream, const std::string& line, c
   const std::string output = options.json ? text : answer["output"].get<std::string>();
   if (!output.empty() && (ok || options.json)) out << (options.json ? output : printable_lines(output)) << std::endl;
   if (!ok && !options.json) err << printable_lines(answer["error"].get<std::string>()) << std::endl;
+  if (answer["warning"].is_string()) err << "warning: " << printable_lines(answer["warning"].get<std::string>()) << std::endl;
   if (!ok && options.lines.size() > 1 && line.find(' ') == std::string::npos && line != "health" && line != "settle")
     err << wording_of("console.ctl.hint.quote_commands"_msg);
   return ok ? 0 : 1;

@@ -20,6 +20,7 @@ LineKind kind_of_line(std::string_view line) {
 
 std::string answer_json(const api::CommandResult& result) {
   nlohmann::ordered_json out{{"ok", result.ok}, {"output", result.output}, {"error", result.error}};
+  if (!result.warning.empty()) out["warning"] = result.warning.english();
   api::add_found_records(out, result.found);
   return json_text(out);
 }

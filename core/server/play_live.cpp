@@ -33,7 +33,7 @@ class LiveExecutor final : public scenario::Executor {
       for (const api::CommandResult& result : core_.take_results()) {
         if (result.id != id) continue;
         moment_ = result.moment;
-        return scenario::Answer{result.ok, result.output, Error{ErrorCode::UNKNOWN_SERVER_ERROR, result.error}};
+        return scenario::Answer{.ok = result.ok, .output = result.output, .error = {ErrorCode::UNKNOWN_SERVER_ERROR, result.error}, .warning = result.warning};
       }
       if (const std::optional<api::Failure> failure = core_.failure()) throw std::logic_error(failure->what);
       std::unique_lock lock(mutex_);

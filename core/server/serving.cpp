@@ -9,8 +9,10 @@
 #include <fmt/format.h>
 
 #include "core/base/json.h"
+#include "core/cluster/settings/ignored_settings.h"
 #include "core/remote/address.h"
 #include "core/scenario/run/output_paths.h"
+#include "core/scenario/words/command_text.h"
 #include "core/server/address.h"
 #include "core/server/control_port.h"
 #include "core/server/core_thread.h"
@@ -192,6 +194,7 @@ class Serving {
       const std::string output = options_.json ? answer_json(result) : result.output;
       if (!output.empty()) out_ << output << std::endl;
       if (!result.ok && !options_.json) err_ << result.error << std::endl;
+      if (!result.warning.empty()) err_ << "warning: " << result.warning << std::endl;
       if (!result.ok) code_ = kFaulty;  // whoever runs a file of lines learns it at the end
     }
     if (ending_ && answers_.empty()) end();
@@ -223,6 +226,10 @@ int serve(const ServeOptions& options, std::ostream& out, std::ostream& err) {
   // Clients keep their cluster when the reader of its output has gone.
   os::survive_closed_pipes();
   Result<scenario::Session> session = serve_session(options);
+  for (const std::string& line : session ? serve_lines(options).value() : std::vector<std::string>()) {
+    const Text warning = ignored_settings_warning(scenario::parse_command(line).value(), session.value().cluster().world().preset);
+    if (!warning.empty()) err << "warning: " << warning << '\n';
+  }
   const Result<int> code = session ? Serving(options, std::move(session.value()), out, err).run() : session.error();
   if (code) return code.value();
   err << "highwater: " << code.error().text << '\n';

@@ -289,6 +289,13 @@
         </translation>
     </message>
     <message numerus="yes">
+        <source>Producer %1 is slow: %n record(s) waiting, for up to %2.</source>
+        <translation>
+            <numerusform>Producer %1 is slow: %n record waiting, for up to %2.</numerusform>
+            <numerusform>Producer %1 is slow: %n records waiting, for up to %2.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>Producer %1 is stalled: %n record(s) waiting, for up to %2.</source>
         <translation>
             <numerusform>Producer %1 is stalled: %n record waiting, for up to %2.</numerusform>

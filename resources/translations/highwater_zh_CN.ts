@@ -1992,6 +1992,12 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>生产者 %1 变慢：每次确认需要 %2。</translation>
     </message>
     <message numerus="yes">
+        <source>Producer %1 is slow: %n record(s) waiting, for up to %2.</source>
+        <translation>
+            <numerusform>生产者 %1 很慢：%n 条消息在等待，最久的已等了 %2。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>Producer %1 is stalled: %n record(s) waiting, for up to %2.</source>
         <translation>
             <numerusform>生产者 %1 停滞：%n 条消息在等待，最久的已等了 %2。</numerusform>
@@ -5287,6 +5293,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Every in-sync replica has the record, so consumers can read it.</source>
         <translation>每个同步副本都有这条消息，因此消费者可以读取。</translation>
+    </message>
+    <message>
+        <source>Explain the wait</source>
+        <translation>解释等待的原因</translation>
     </message>
     <message>
         <source>Explain last error</source>

@@ -1992,6 +1992,12 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>生產者 %1 變慢：每次確認需要 %2。</translation>
     </message>
     <message numerus="yes">
+        <source>Producer %1 is slow: %n record(s) waiting, for up to %2.</source>
+        <translation>
+            <numerusform>生產者 %1 很慢：%n 則訊息在等待，最久的已等了 %2。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>Producer %1 is stalled: %n record(s) waiting, for up to %2.</source>
         <translation>
             <numerusform>生產者 %1 停滯：%n 則訊息在等待，最久的已等了 %2。</numerusform>
@@ -5287,6 +5293,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Every in-sync replica has the record, so consumers can read it.</source>
         <translation>每個同步副本都有這則訊息，因此消費者可以讀取。</translation>
+    </message>
+    <message>
+        <source>Explain the wait</source>
+        <translation>說明等待的原因</translation>
     </message>
     <message>
         <source>Explain last error</source>

@@ -4,7 +4,7 @@
 #include <chrono>
 
 #include "core/cluster/top/cluster.h"
-#include "core/history/follower_conditions.h"
+#include "core/cluster/top/follower_conditions.h"
 #include "core/picture/snapshot_builder.h"
 
 namespace {
@@ -41,8 +41,7 @@ void decide_every_status(const hw::World& world) {
     const hw::Replica* led = leader->replica(slot);
     for (const hw::BrokerId id : state.replicas) {
       const hw::Broker& follower = *world.broker(id);
-      if (id != state.leader)
-        benchmark::DoNotOptimize(hw::history::replication_in(world, follower, follower.replica(slot), leader, led));
+      if (id != state.leader) benchmark::DoNotOptimize(hw::replication_in(world, follower, follower.replica(slot), leader, led));
     }
   }
 }

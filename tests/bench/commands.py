@@ -74,6 +74,16 @@ def write_input(file: Path, make_input: Callable[[int], str], scale: int) -> Non
         os._exit(status)
 
 
+def print_outage_cost(program: str, file: Path) -> None:
+    """A producer's backlog must not make the simulation much slower."""
+    load = ("set topic t min.insync.replicas=2", "producer start p topic=t rate=1000/s key=sequence", "advance 3s")
+    times = []
+    for fault in ("", "kill broker 1"):
+        file.write_text(scenario(100, 10000, *load, fault, "advance 12s"), encoding="utf-8")
+        times.append(min(measure([program, "play", str(file)])[0] for _ in range(3)))
+    print(f"A failover under load costs {times[1] / times[0]:.2f} times as much as the same run without it ({times[0]:.2f} s).")
+
+
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("program")
@@ -89,6 +99,7 @@ def main() -> int:
             (small, small_memory), (large, large_memory) = results
             ratios = f"{large / max(small, 0.001):10.1f} {large_memory / small_memory:13.1f}"
             print(f"{small:7.2f} {large:7.2f} {ratios}  {command} ({size})", flush=True)
+        print_outage_cost(program, file)
     return 0
 
 

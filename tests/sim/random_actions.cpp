@@ -1,11 +1,13 @@
 #include "tests/sim/random_actions.h"
 
 #include <algorithm>
+#include <iterator>
 #include <random>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 #include <gtest/gtest.h>
+#include <sstream>
 
 #include "core/picture/snapshot_builder.h"
 #include "core/scenario/words/command_text.h"
@@ -57,12 +59,17 @@ Lines outage_patterns() {
           "start broker {0}", "start rack a", "elect unclean t", "set topic t unclean.leader.election.enable=true"};
 }
 
-/// What an action on rack a does to each of its nodes. It passes over one that is already in that state.
+/// What an action on rack a or on all brokers does to each of its nodes. It passes over one that is already in that state.
 Lines parts_of(const std::string& command, const Cluster& cluster) {
-  const std::string verb = command.substr(0, command.find(" rack a"));
-  if (verb != "stop" && verb != "kill" && verb != "start") return {command};
-  Lines parts{verb + " broker 0", verb + " broker 1"};
-  if (!cluster.world().quorum.controllers.empty()) parts.push_back(verb + " controller 101");
+  const bool on_all = command.ends_with(" all");
+  const std::string verb = command.substr(0, command.find(on_all ? " all" : " rack a"));
+  if (verb != "stop" && verb != "kill" && verb != "start" && verb != "pause") return {command};
+  Lines parts;
+  for (const Broker& broker : cluster.world().brokers)
+    if (on_all || broker.rack == "a") parts.push_back(fmt::format("{} broker {}", verb, broker.id.v));
+  for (const ControllerNode& controller : cluster.world().quorum.controllers)
+    if (!on_all && controller.rack == "a" && !controller.combined)
+      parts.push_back(fmt::format("{} controller {}", verb, controller.id));
   Cluster copy = cluster;
   std::erase_if(parts, [&copy](const std::string& part) { return !execute(copy, part); });
   return parts;
@@ -157,7 +164,8 @@ void Verdicts::expect_all_hold(const std::vector<std::string>& claims) const {
   int total = 0;
   for (const auto& entry : tried) total += entry.second;
   testing::Test::RecordProperty("claims", total);
-  fmt::print("{} claims: {}\n", total, tried);
+  fmt::print("{} claims: {}, and {} undecided\n", total, tried, undecided);
+  EXPECT_LE(undecided * 1000, total);
   for (const std::string& claim : claims) EXPECT_TRUE(tried.contains(claim)) << "never tried: " << claim;
   EXPECT_EQ(failures.size(), 0U) << fmt::format("{}", fmt::join(failures, "\n\n"));
 }
@@ -166,9 +174,14 @@ bool Verdicts::has_failure_of(const std::string& claim) const {
   return std::ranges::any_of(failures, [&claim](const std::string& failure) { return failure.starts_with('[' + claim + ']'); });
 }
 
-Verdicts try_seeds(std::uint64_t seeds, const std::function<void(const Sequence&, Verdicts&)>& experiment) {
+Verdicts try_seeds(std::uint64_t seeds, const std::function<void(const Sequence&, Verdicts&)>& experiment,
+                   Sequence (*generate)(std::uint64_t)) {
   Verdicts verdicts;
-  for (std::uint64_t seed = 1; seed <= seeds; ++seed) experiment(sequence_of(seed), verdicts);
+  const char* wanted = std::getenv("HIGHWATER_SEEDS");
+  std::istringstream words(wanted == nullptr ? "" : wanted);
+  const std::vector<std::uint64_t> listed{std::istream_iterator<std::uint64_t>(words), {}};
+  for (const std::uint64_t seed : listed) experiment(generate(seed), verdicts);
+  for (std::uint64_t seed = 1; listed.empty() && seed <= seeds; ++seed) experiment(generate(seed), verdicts);
   return verdicts;
 }
 

@@ -69,6 +69,8 @@ std::vector<const Partition*> partitions_of(const World& world);
 struct Verdicts {
   /// How often each kind of claim was tried.
   std::map<std::string, int> tried;
+  /// Claims that the experiment could not judge. More than one in a thousand fail the test.
+  int undecided = 0;
   std::vector<std::string> failures;
 
   void check(const std::string& claim, bool holds, const Sequence& sequence, const std::string& details = {});
@@ -77,8 +79,9 @@ struct Verdicts {
   bool has_failure_of(const std::string& claim) const;
 };
 
-/// Calls `experiment` for the seeds from 1 to `seeds`.
-Verdicts try_seeds(std::uint64_t seeds, const std::function<void(const Sequence&, Verdicts&)>& experiment);
+/// Calls `experiment` for the seeds from 1 to `seeds`, or for those that HIGHWATER_SEEDS lists.
+Verdicts try_seeds(std::uint64_t seeds, const std::function<void(const Sequence&, Verdicts&)>& experiment,
+                   Sequence (*generate)(std::uint64_t) = sequence_of);
 /// It is 5,000 in the nightly run.
 std::uint64_t seed_count();
 

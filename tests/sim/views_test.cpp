@@ -117,8 +117,10 @@ class Observer {
   /// A producer's card names a broker only if some cell of that broker shows trouble.
   void compare_with_cards() const {
     for (const api::ProducerView& producer : now().producers) {
-      if (!producer.pending || producer.pending->awaited != api::Awaited::brokers) continue;
-      for (const BrokerId broker : producer.pending->awaited_brokers) {
+      if (!producer.wait) continue;
+      const api::StallReason detail = producer.wait->obstacle.detail;
+      if (detail != api::StallReason::follower && detail != api::StallReason::dead_leader) continue;
+      for (const BrokerId broker : producer.wait->brokers) {
         const auto shows_trouble = [broker](const auto& partition) {
           const ReplicaStatus status = api::replica_in(*partition, broker)->status();
           return status != ReplicaStatus::in_sync && status != ReplicaStatus::leader;

@@ -89,8 +89,8 @@ TEST_F(ClientViews, ALaggingFollowerBlocksAcksAllAndStallsTheConsumer) {
   play({"topic create t assignment=0:1:2 min.insync.replicas=2", "producer start all topic=t rate=1/s",
         "producer start one topic=t rate=2/s acks=1", "consumer start c group=g topic=t", "advance 10s", "lag broker 2 60s",
         "advance 22s"});
-  EXPECT_EQ(pending(0).awaited, Awaited::brokers);
-  EXPECT_THAT(pending(0).awaited_brokers, ElementsAre(BrokerId{2}));
+  EXPECT_EQ(snapshot()->producers.at(0).wait->obstacle.reason, StallReason::follower);
+  EXPECT_THAT(snapshot()->producers.at(0).wait->brokers, ElementsAre(BrokerId{2}));
   EXPECT_EQ(pending(0).in_log, 1) << "the broker has not read the other four requests";
   EXPECT_EQ(pending(0).acked_at_risk, 0);
   EXPECT_EQ(snapshot()->producers.at(0).unanswered, lab_.producer("all").made - lab_.ledger("all").acked);
@@ -106,16 +106,16 @@ TEST_F(ClientViews, ALaggingFollowerBlocksAcksAllAndStallsTheConsumer) {
 
 TEST_F(ClientViews, AProducerWaitsForItsDeadLeaderAndThenForAnElection) {
   play({"topic create t assignment=1", "producer start p topic=t rate=5/s", "advance 2s", "kill broker 1", "advance 3s"});
-  EXPECT_THAT(pending(0).awaited_brokers, ElementsAre(BrokerId{1}));
+  EXPECT_THAT(snapshot()->producers.at(0).wait->brokers, ElementsAre(BrokerId{1}));
   play({"advance 12s"});
-  EXPECT_EQ(pending(0).awaited, Awaited::leader);
+  EXPECT_EQ(snapshot()->producers.at(0).wait->obstacle.reason, StallReason::no_leader);
 }
 
 TEST_F(ClientViews, NoBrokerIsBlamedForAProducerThatIsCutOff) {
   play({"topic create t assignment=0:1:2", "producer start p topic=t rate=5/s", "advance 2s", "inject Produce delay=20s client=p",
         "advance 5s"});
   ASSERT_TRUE(snapshot()->producers.at(0).pending);
-  EXPECT_EQ(pending(0).awaited, Awaited::unknown);
+  EXPECT_EQ(snapshot()->producers.at(0).wait->obstacle.reason, StallReason::unknown);
 }
 
 TEST_F(ClientViews, IncrementalCountsEqualThoseOfANewBuilder) {

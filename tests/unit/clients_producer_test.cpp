@@ -26,7 +26,7 @@ TEST(Producer, ProducesAndSaysSo) {
   EXPECT_EQ(run.say("produce t-0 count=10 acks=all"), "acknowledged 10, failed 0");
   EXPECT_EQ(run.leader_log("t", 0).end(), Offset{10});
   EXPECT_EQ(run.leader_log("t", 1).end(), Offset{0});
-  EXPECT_EQ(run.say("produce t-1 count=3 acks=0"), "acknowledged 3, failed 0");
+  EXPECT_EQ(run.say("produce t-1 count=3 acks=0"), "sent and never acknowledged 3, failed 0");
   EXPECT_EQ(run.say("produce t-1 count=3 acks=1"), "acknowledged 3, failed 0");
   run.wait(secs(1));
   EXPECT_EQ(run.leader_log("t", 1).end(), Offset{6});
@@ -64,7 +64,7 @@ TEST(Producer, TooFewInSyncReplicas) {
             "(last error: NOT_ENOUGH_REPLICAS Messages are rejected since there are fewer in-sync replicas than required.)");
   EXPECT_NEAR((run.world().now() - begun).seconds(), 3.0, 0.1);
   EXPECT_EQ(run.say("produce m2-0 count=2 acks=1"), "acknowledged 2, failed 0");
-  EXPECT_EQ(run.say("produce m2-0 count=2 acks=0"), "acknowledged 2, failed 0");
+  EXPECT_EQ(run.say("produce m2-0 count=2 acks=0"), "sent and never acknowledged 2, failed 0");
   run.wait(secs(1));
   EXPECT_EQ(run.leader_log("m2", 0).end(), Offset{4});
 }

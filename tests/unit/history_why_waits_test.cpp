@@ -23,7 +23,8 @@ TEST(HistoryWhyWaits, ForAFollowerOfTheIsrThatHangs) {
   EXPECT_THAT(said, HasSubstr("Broker 2 paused"));
   EXPECT_THAT(said, HasSubstr("Producer p has received no error, but has been waiting since this time for broker 0 to acknowledge"));
   EXPECT_THAT(said, HasSubstr("responds when the whole ISR [0,1,2] has them. It is waiting for broker 2"));
-  EXPECT_THAT(said, HasSubstr("the producer gets REQUEST_TIMED_OUT at this time (request.timeout.ms = 20 s), and retries until"));
+  EXPECT_THAT(said, HasSubstr("10.750s  rule       If nothing changes, this wait ends")) << "the follower is fenced before the request times out";
+  EXPECT_THAT(said, Not(HasSubstr("REQUEST_TIMED_OUT")));
 }
 
 TEST(HistoryWhyWaits, ForWhomTheLeaderAskedToBeLetIntoTheIsr) {

@@ -52,6 +52,28 @@ std::string isr_after_a_return(const Preset& p) {
   return join(state(*lab).isr);
 }
 
+std::string partition_of_first_member(const Preset& p) {
+  auto lab = lab_of(p, "cluster ids=1,2,3 racks=a,b,c");
+  for (const char* line : {"topic create t assignment=2,1", "consumer start a group=g topic=t client.rack=a", "consumer start b group=g topic=t client.rack=b", "advance 10s"}) lab->say(line);
+  return std::to_string(lab->world().consumers.at(0).assigned.at(0).tp.partition.v);
+}
+
+std::string longest_backoff(const Preset& p) {
+  return settings(p, {}, [](const ProducerSettings& s) { return shown(s.retry_backoff_max); });
+}
+
+std::string acknowledged_after_leader_moved(const Preset& p) {
+  auto lab = lab_of(p);
+  for (const char* line : {"topic create t assignment=0:1", "producer start p topic=t rate=1/s", "advance 1500ms", "stop broker 0", "advance 550ms"}) lab->say(line);
+  return std::to_string(lab->world().producers.at(0).told_acked);
+}
+
+std::string acknowledged_of_large_batch(const Preset& p) {
+  auto lab = lab_of(p);
+  for (const char* line : {"topic create t assignment=0 max.message.bytes=500", "produce t-0 count=9", "advance 1s"}) lab->say(line);
+  return std::to_string(lab->world().producers.at(0).told_acked);
+}
+
 std::string isr_interval(const Preset& p) {
   auto lab = lab_of(p);
   return shown(replica::isr_check_interval(lab->world(), lab->world().brokers[0]));
@@ -419,6 +441,10 @@ const std::map<Rule, Sides>& sides() {
       {Rule::controllers_join, {observer_that_joins, "1 of 2 vote", "2 of 2 vote"}},
       {Rule::share_groups,
        {[](const Preset& p) { return std::string(read_consumer_settings(p, {{"share", "true"}}).ok() ? "taken" : "refused"); }, "refused", "taken"}},
+      {Rule::assigns_by_rack, {partition_of_first_member, "0", "1"}},
+      {Rule::backoff_grows, {longest_backoff, "100 ms", "1 s"}},
+      {Rule::errors_name_leader, {acknowledged_after_leader_moved, "2", "3"}},
+      {Rule::splits_batches, {acknowledged_of_large_batch, "0", "9"}},
       {Rule::isr_in_hash_order, {isr_after_a_return, "2,1,17", "1,17,2"}},
       {Rule::reassigned_unless_fewer, {[](const Preset& p) { return reassigned(p, "0,1,3"); }, "pending", "over"}},
       {Rule::groups_begin_at_one, {epochs_after_a_visit, "group 2, assignment 1", "group 3, assignment 2"}},

@@ -18,6 +18,7 @@ const std::map<std::string, std::function<std::int64_t(const World&, const Broke
   static const std::map<std::string, std::function<std::int64_t(const World&, const Broker&, const Topic&)>> all = {
       {"cleanup.policy", log([](Of c) { return c.compact && !c.deletes; })},
       {"delete.retention.ms", log([](Of c) { return c.delete_retention_ms; })},
+      {"flush.messages", log([](Of c) { return c.flush_messages; })},
       {"max.compaction.lag.ms", log([](Of c) { return c.compaction_lag_max_ms; })},
       {"max.decompressed.message.bytes", log([](Of c) { return c.unpacked_record_max_bytes; })},
       {"max.message.bytes", log([](Of c) { return c.max_message_bytes; })},

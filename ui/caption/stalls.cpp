@@ -52,12 +52,14 @@ QString newReplicaSentence(const explain::Slowness& slowness) {
 
 QString stallHeadline(const explain::Stall& stall, const api::Snapshot& snapshot) {
   if (const api::ProducerView* producer = stall.producer) {
-    if (stall.producer_is_slow)
+    if (stall.producer_is_slow && explain::is_acknowledged_steadily(*producer, snapshot.now))
       return CaptionWords::tr("Producer %1 is slow: an acknowledgement takes %2.")
           .arg(text::qs(producer->name), durationText(millis(producer->ack_latency.ms() / 100 * 100)));
     const Duration wait = snapshot.now - producer->waits_since.value_or(snapshot.now);
-    return CaptionWords::tr("Producer %1 is stalled: %n record(s) waiting, for up to %2.", nullptr,
-                            text::plural(producer->unanswered))
+    const int waiting = text::plural(producer->unanswered);
+    return (stall.producer_is_slow
+                ? CaptionWords::tr("Producer %1 is slow: %n record(s) waiting, for up to %2.", nullptr, waiting)
+                : CaptionWords::tr("Producer %1 is stalled: %n record(s) waiting, for up to %2.", nullptr, waiting))
         .arg(text::qs(producer->name), durationText(secs(wait.ms() / 1000)));
   }
   if (stall.replica == nullptr) return {};

@@ -118,7 +118,7 @@ void ComparePanel::run() {
   }
   say(tr("Running all combinations…"));
   bridge_.await(bridge_.request(&api::Branches::compare, std::move(wanted)), this, [this](const api::CommandResult& r) {
-    say(r.ok ? QString() : coreSaid(r.error));
+    say(coreSaid(r.ok ? r.warning : r.error));
     // In the panel this hint would take the room of a row.
     if (r.ok && own_) emit messageRequested(tr("Double-click a row to open that run beside the current one."));
   });

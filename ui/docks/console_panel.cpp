@@ -200,6 +200,7 @@ bool ConsolePanel::answer(const api::CommandResult& result) {
   pending_.erase(it);
   QString text = text::qs(printable_lines(result.ok ? result.output : result.error.english()));
   while (text.endsWith(QLatin1Char('\n'))) text.chop(1);
+  if (!result.warning.empty()) text = (text + QLatin1Char('\n') + text::qs(result.warning.english())).trimmed();
   if (text.isEmpty()) return true;
   QTextCharFormat format;
   format.setForeground(Theme::instance().color(result.ok ? Tone::text : Tone::trouble));

@@ -97,6 +97,7 @@ QVariant CompareModel::cell(int at, int column, int role) const {
   }
   const std::size_t i = faredColumnOf(column);
   const double mean = r.mean[i], worst = r.worst[i];
+  if (role == Qt::DisplayRole && !api::is_measured(api::kFaredColumns[i], mean)) return QStringLiteral("-");
   if (role == Qt::DisplayRole) return shown(mean) == shown(worst) ? shown(mean) : tr("%1 (worst %2)").arg(shown(mean), shown(worst));
   if (role == SortRole) return mean;
   if (role == DimRole) return worst == 0;

@@ -148,6 +148,9 @@ void MainWindow::build() {
 void MainWindow::connectAll() {
   connect(&bridge_, &HostBridge::snapshot, this, &MainWindow::onSnapshot);
   connect(&bridge_, &HostBridge::unanswered, this, &MainWindow::onAnswer);
+  connect(&bridge_, &HostBridge::result, this, [this](const api::CommandResult& result) {
+    if (!result.warning.empty()) showMessage(coreSaid(result.warning));
+  });
   connect(&bridge_, &HostBridge::submitted, this, &MainWindow::onSubmitted);
   connect(&bridge_, &HostBridge::failed, files_, &Files::tellFailure);
   connect(&bridge_, &HostBridge::events, this, [this](const std::vector<Event>& events) {
@@ -357,7 +360,7 @@ void MainWindow::onAnswer(const api::CommandResult& result) {
   if (result.ok) {
     // Kafka's tools answer some commands with a sentence; one line of it fits here.
     const QString first = text::qs(result.output).section(QLatin1Char('\n'), 0, 0).trimmed();
-    if (!first.isEmpty()) showMessage(first);
+    if (!first.isEmpty() && result.warning.empty()) showMessage(first);
     return;
   }
   const QString error = coreSaid(result.error);

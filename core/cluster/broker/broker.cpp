@@ -78,7 +78,7 @@ void lose_unflushed(World& world, Broker& b) {
   ++world.disk_losses;
   for (Replica& r : b.replicas)
     if (r.hosted && r.log.end() > r.log.start())
-      replica::truncate(world, b, r, std::max(r.log.start(), r.log.end() + -b.lose_on_start), "log.truncated.power_loss"_msg,
+      replica::truncate(world, b, r, bookkeeping::end_after_power_loss(world, b, r), "log.truncated.power_loss"_msg,
                         {std::to_string(b.id.v)}, b.power_loss);
   b.lose_on_start = 0;
 }
@@ -190,6 +190,7 @@ void disconnect_all(World& world, Broker& b) {
   auto tell = [&](NodeId to, std::int64_t corr) { answer(world, node(b.id), to, corr, msg::Disconnected{}); };
   for (const auto& [id, wait] : b.waiting_fetches)
     if (wait.from.kind == NodeKind::broker) tell(wait.from, wait.corr);
+  producer_requests::on_process_end(world, b.id);
   for (const auto& [to, corr] : producer::outstanding(world, b.id)) tell(to, corr);
   for (const auto& [to, corr] : consumer::outstanding(world, b.id)) tell(to, corr);
   for (const auto& [to, corr] : external::outstanding(world.external, b.id)) tell(to, corr);

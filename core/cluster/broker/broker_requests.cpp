@@ -24,6 +24,7 @@ msg::TopicMetadata describe(World& world, Broker& broker, const std::string& nam
     return out;
   }
   out.topic = topic->index;
+  out.parts.reserve(topic->slots.size());
   for (Slot slot : topic->slots) {
     const PartitionState* s = world.meta.state_seen(slot, broker.applied);
     if (s == nullptr) break;
@@ -64,7 +65,7 @@ void on_list_offsets(World& world, Broker& broker, const msg::Message& m, const 
     else if (r->log.high_watermark() < r->epoch_start)
       part.error = ErrorCode::OFFSET_NOT_AVAILABLE;  // KIP-207: a fresh leader does not yet know how far was committed
     else
-      part.offset = r->log.high_watermark();
+      part.offset = query.read_committed ? r->log.last_stable_offset() : r->log.high_watermark();
     out.parts.push_back(part);
   }
   answer(world, m, std::move(out));

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/cluster/settings/former_rules.h"
 #include "core/cluster/world/producer_requests.h"
 #include "core/cluster/world/world.h"
 
@@ -22,15 +23,6 @@ using State = ClientConnection::State;
 constexpr Duration kReconnect = millis(50), kReconnectMax = secs(1);  // reconnect.backoff.ms, reconnect.backoff.max.ms
 constexpr Duration kConnectTimeout = secs(10);                        // socket.connection.setup.timeout.ms
 constexpr std::size_t kGivenUpMax = 1000;
-
-ClientConnection* connection(ClientNetwork& net, BrokerId broker) {
-  for (ClientConnection& c : net.connections)
-    if (c.broker == broker) return &c;
-  return nullptr;
-}
-const ClientConnection* connection(const ClientNetwork& net, BrokerId broker) {
-  return connection(const_cast<ClientNetwork&>(net), broker);
-}
 
 // The end of a process closes its connections; an idle client hears of it one link later, as TCP does.
 bool closed_by_peer(const World& world, const ClientNetwork& net, const ClientConnection& c) {
@@ -67,9 +59,21 @@ void give_up_all(ClientNetwork& net, BrokerId broker, std::int32_t instance, std
 
 }  // namespace
 
+ClientConnection* connection(ClientNetwork& net, BrokerId broker) {
+  // Ids are usually consecutive.
+  const std::size_t guess = net.connections.empty() ? 0 : static_cast<std::size_t>(std::int64_t{broker.v} - net.connections.front().broker.v);
+  if (guess < net.connections.size() && net.connections[guess].broker == broker) return &net.connections[guess];
+  for (ClientConnection& c : net.connections)
+    if (c.broker == broker) return &c;
+  return nullptr;
+}
+const ClientConnection* connection(const ClientNetwork& net, BrokerId broker) {
+  return connection(const_cast<ClientNetwork&>(net), broker);
+}
+
 void open(World& world, ClientNetwork& net, NodeId self) {
   net.self = self;
-  for (ClientConnection& c : net.connections) producer_requests::on_closed(world, c);
+  for (ClientConnection& c : net.connections) producer_requests::on_closed(world, net, c);
   net.connections.clear();
   for (const Broker& b : world.brokers) {
     ClientConnection c;
@@ -104,7 +108,7 @@ std::vector<ClientRequest> close_drained(World& world, ClientNetwork& net, const
     const auto is_on_it = [&c](const ClientRequest& r) { return r.to == c->broker && r.instance == c->instance; };
     const auto has_timed_out = [&](const ClientRequest& r) { return is_on_it(r) && r.deadline <= world.now(); };
     if (std::ranges::none_of(net.pending, is_on_it) || std::ranges::any_of(net.pending, has_timed_out) || (broken != nullptr && is_on_it(*broken))) {
-      producer_requests::on_closed(world, *c);
+      producer_requests::on_closed(world, net, *c);
       give_up_all(net, c->broker, c->instance, lost);
       c = net.draining.erase(c);
     } else {
@@ -124,11 +128,17 @@ Time connect_time(const ClientNetwork& net, BrokerId broker) {
   return c == nullptr || c->state != State::down ? kNever : c->not_before;
 }
 
+bool must_reconnect(const World& world, const ClientNetwork& net, BrokerId broker) {
+  const ClientConnection* c = connection(net, broker);
+  return c != nullptr && (c->state == State::up ? closed_by_peer(world, net, *c) : c->state == State::down && world.now() >= c->not_before);
+}
+
 bool ready(World& world, ClientNetwork& net, BrokerId broker) {
   ClientConnection* c = connection(net, broker);
   if (c == nullptr) return false;
   if (c->state == State::up && closed_by_peer(world, net, *c)) {
     c->state = State::down;
+    c->socket = {};
     c->not_before = world.now() + kReconnect;
   }
   if (c->state == State::up) return true;
@@ -197,7 +207,7 @@ void connected_now(const World& world, ClientNetwork& net, BrokerId broker) {
 std::vector<ClientRequest> disconnect(World& world, ClientNetwork& net, BrokerId broker) {
   if (ClientConnection* c = connection(net, broker)) {
     c->state = State::down;
-    producer_requests::on_closed(world, *c);
+    producer_requests::on_closed(world, net, *c);
     ++c->failures;
     c->not_before = world.now() + client_backoff(kReconnect, kReconnectMax, c->failures);
   }
@@ -212,18 +222,25 @@ std::vector<BrokerId> timed_out(const World& world, const ClientNetwork& net) {
   std::vector<BrokerId> out;
   for (const ClientRequest& r : net.pending)
     if (r.deadline <= world.now() && std::find(out.begin(), out.end(), r.to) == out.end()) out.push_back(r.to);
+  if (!net.uses_socket_buffers) return out;
+  for (const ClientConnection& c : net.connections)
+    if (c.socket.deadline <= world.now() && !contains(out, c.broker)) out.push_back(c.broker);
   return out;
 }
 
 BrokerId any_broker(World& world, ClientNetwork& net) {
+  // Without any of the listed brokers, the client returns to its bootstrap servers (KIP-899).
+  if (std::ranges::all_of(net.connections, [](const ClientConnection& c) { return !c.listed || (c.state == State::down && c.failures > 0); }))
+    for (ClientConnection& c : net.connections) c.listed = true;
   const std::size_t n = net.connections.size();
   BrokerId best{-1};
-  std::size_t best_load = SIZE_MAX;
+  std::size_t best_load = world.preset.has(FormerRule::metadata_from_any_broker) ? SIZE_MAX : net.max_in_flight;
   bool connecting = false;
   for (std::size_t i = 0; i < n; ++i) {
     const ClientConnection& c = net.connections[(net.turn + i) % n];
+    if (!c.listed) continue;
     connecting |= c.state == State::connecting;
-    if (c.state != State::up || !ready(world, net, c.broker)) continue;
+    if (c.state != State::up || !ready(world, net, c.broker) || c.socket.deadline != kNever) continue;
     if (const std::size_t load = in_flight(net, c.broker); load < best_load) {
       best_load = load;
       best = c.broker;
@@ -232,7 +249,7 @@ BrokerId any_broker(World& world, ClientNetwork& net) {
   if (best.v < 0 && !connecting) {
     for (std::size_t i = 0; i < n && best.v < 0; ++i) {
       const ClientConnection& c = net.connections[(net.turn + i) % n];
-      if (c.state == State::down && world.now() >= c.not_before) best = c.broker;
+      if (c.listed && c.state == State::down && world.now() >= c.not_before) best = c.broker;
     }
   }
   if (best.v >= 0) ++net.turn;
@@ -251,6 +268,10 @@ void maintain_metadata(World& world, ClientNetwork& net) {
 
 bool learn(World& world, ClientNetwork& net, const msg::MetadataAnswer& answer) {
   if (answer.topics.empty()) return false;
+  if (!answer.brokers.empty() && !world.preset.has(FormerRule::metadata_from_any_broker)) {
+    for (ClientConnection& c : net.connections) c.listed = false;
+    for (const BrokerId id : answer.brokers) connection(net, id)->listed = true;
+  }
   bool changed = false, incomplete = false;
   for (const msg::TopicMetadata& t : answer.topics) {
     if (std::find(net.topics.begin(), net.topics.end(), t.name) == net.topics.end()) continue;
@@ -273,6 +294,21 @@ bool learn(World& world, ClientNetwork& net, const msg::MetadataAnswer& answer) 
   return changed;
 }
 
+bool learn_leaders(ClientNetwork& net, const msg::ProduceAnswer& answer) {
+  std::shared_ptr<msg::TopicMetadata> fresh;
+  for (const msg::ProducedPart& named : answer.parts) {
+    const auto* known = named.leader.v < 0 ? nullptr : part(net, named.tp);
+    if (known == nullptr || named.leader_epoch <= known->leader_epoch) continue;
+    if (fresh == nullptr) fresh = std::make_shared<msg::TopicMetadata>(*topic(net, named.tp.topic));
+    msg::TopicMetadata::Part& changed = fresh->parts[static_cast<std::size_t>(named.tp.partition.v)];
+    changed.leader = named.leader;
+    changed.leader_epoch = named.leader_epoch;
+    connection(net, named.leader)->listed = true;
+  }
+  if (fresh != nullptr) net.known[fresh->name] = fresh;
+  return fresh != nullptr;
+}
+
 const msg::TopicMetadata* topic(const ClientNetwork& net, const std::string& name) {
   auto it = net.known.find(name);
   return it == net.known.end() ? nullptr : it->second.get();
@@ -293,12 +329,15 @@ const msg::TopicMetadata::Part* part(const ClientNetwork& net, TopicPartition tp
 Time next_wake(const World& world, const ClientNetwork& net) {
   Time when = kNever;
   for (const ClientRequest& r : net.pending) when = std::min(when, r.deadline);
+  if (net.uses_socket_buffers)
+    for (const ClientConnection& c : net.connections) when = std::min(when, c.socket.deadline);
   if (net.metadata_corr != 0) return when;
   const Time due = net.refresh ? net.refresh_not_before : std::max(net.refreshed + net.metadata_max_age, net.refresh_not_before);
   if (due > world.now()) return std::min(when, due);
   // Wanted now and nobody could be asked: the next connection that may be tried, unless one is on its way.
   Time connect = kNever;
   for (const ClientConnection& c : net.connections) {
+    if (!c.listed) continue;
     if (c.state == State::connecting) return when;
     if (c.state == State::down) connect = std::min(connect, c.not_before);
   }

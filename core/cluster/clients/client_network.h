@@ -38,6 +38,11 @@ std::vector<ClientRequest> close_drained(World& world, ClientNetwork& net, const
 void know(ClientNetwork& net, BrokerId broker);
 /// Whether a request can be sent to the broker now; begins to connect where it is not connected.
 bool ready(World& world, ClientNetwork& net, BrokerId broker);
+/// Whether ready() would begin to connect, or find that the broker has closed the connection.
+bool must_reconnect(const World& world, const ClientNetwork& net, BrokerId broker);
+/// Null if there is no such broker.
+ClientConnection* connection(ClientNetwork& net, BrokerId broker);
+const ClientConnection* connection(const ClientNetwork& net, BrokerId broker);
 /// When the next try to connect to a broker is allowed.
 Time connect_time(const ClientNetwork& net, BrokerId broker);
 /// Sends a request; the answer is waited for until the timeout (request.timeout.ms where none is given).
@@ -75,6 +80,8 @@ BrokerId any_broker(World& world, ClientNetwork& net);
 void maintain_metadata(World& world, ClientNetwork& net);
 /// Takes an answer over. True if the topics' partitions are different after it (number or leaders).
 bool learn(World& world, ClientNetwork& net, const msg::MetadataAnswer& answer);
+/// Takes over the leaders that errors name. True if one of them is newer.
+bool learn_leaders(ClientNetwork& net, const msg::ProduceAnswer& answer);
 inline void want_metadata(ClientNetwork& net) { net.refresh = true; }
 /// What is known of a topic that exists; null where nothing is.
 const msg::TopicMetadata* topic(const ClientNetwork& net, const std::string& name);

@@ -11,15 +11,10 @@
 #include "core/cluster/clients/consumer_parts.h"
 #include "core/cluster/clients/consumer_progress.h"
 #include "core/cluster/settings/former_rules.h"
+#include "core/cluster/world/client_records.h"
 
 namespace hw::consumer {
 namespace {
-
-BrokerId read_from(const World& world, const Consumer& c, const ConsumedPartition& p) {
-  if (p.preferred_replica.v >= 0 && world.now() < p.preferred_until) return p.preferred_replica;
-  const auto* part = client::part(c.net, p.tp);
-  return part == nullptr ? kNoBroker : part->leader;
-}
 
 void ask_committed(World& world, Consumer& c) {
   if (c.phase != ConsumerPhase::stable || c.coordinator.v < 0 || world.now() < c.offsets_not_before) return;
@@ -42,6 +37,7 @@ void ask_reset(World& world, Consumer& c) {
       continue;
     }
     requests[part->leader].parts.emplace_back(p.tp, c.settings.offset_reset == "earliest" ? -2 : -1);
+    requests[part->leader].read_committed = c.settings.read_committed && !world.preset.has(FormerRule::latest_ignores_isolation);
   }
   for (auto& [leader, request] : requests)
     if (!is_asking(c, ClientAsk::list_offsets, leader) && client::ready(world, c.net, leader))
@@ -51,14 +47,14 @@ void ask_reset(World& world, Consumer& c) {
 void fetch(World& world, Consumer& c) {
   std::map<BrokerId, msg::Fetch> requests;
   for (const ConsumedPartition& p : c.assigned) {
-    if (p.position.v < 0 || world.now() < p.not_before || must_check(world, c, p)) continue;
+    if (p.position.v < 0 || world.now() < p.not_before) continue;
     if (!p.fetched.empty() || p.blocked_by.v > 0) continue;
     const BrokerId from = read_from(world, c, p);
     if (from.v < 0) {
       client::want_metadata(c.net);
       continue;
     }
-    if (is_asking(c, ClientAsk::fetch, from)) continue;
+    if (is_asking(c, ClientAsk::fetch, from) || must_check(world, c, p)) continue;
     msg::FetchPart part;
     part.tp = p.tp;
     part.offset = p.position;
@@ -166,7 +162,7 @@ void read(World& world, Consumer& c, ConsumedPartition& p, const msg::FetchedPar
       continue;
     }
     for_each_run(p.tp, entry, from, visible, [&](const RecordRun& run) { progress.visit(run); });
-    if (visible) c.records_read += entry.batch->records(static_cast<std::int32_t>(from - entry.base));
+    if (visible) client_records::read(world, c, p.tp, entry, entry.batch->records(static_cast<std::int32_t>(from - entry.base)));
     p.position = entry.end();
     p.epoch = entry.epoch;
   }
@@ -174,10 +170,19 @@ void read(World& world, Consumer& c, ConsumedPartition& p, const msg::FetchedPar
 
 }  // namespace
 
+BrokerId read_from(const World& world, const Consumer& c, const ConsumedPartition& p) {
+  if (p.preferred_replica.v >= 0 && world.now() < p.preferred_until) return p.preferred_replica;
+  const auto* part = client::part(c.net, p.tp);
+  return part == nullptr ? kNoBroker : part->leader;
+}
+
 void fetch_step(World& world, Consumer& c) {
   ask_committed(world, c);
-  ask_reset(world, c);
-  ask_epochs(world, c);
+  // The classic consumer's poll() updates positions only after it has found the coordinator. Valid positions are still fetched.
+  if (c.coordinator.v >= 0 || c.settings.consumer_protocol || world.preset.has(FormerRule::positions_without_coordinator)) {
+    ask_reset(world, c);
+    ask_epochs(world, c);
+  }
   fetch(world, c);
 }
 
@@ -252,9 +257,11 @@ Time next_fetch_step(const World& world, const Consumer& c) {
     if (t > world.now()) when = std::min(when, t);
   };
   bool unasked = false;
+  const bool backs_off = std::ranges::any_of(c.net.connections, [&](const ClientConnection& each) { return each.not_before > world.now(); });
   for (const ConsumedPartition& p : c.assigned) {
     unasked |= !p.asked_committed;
     at(p.not_before);
+    if (!backs_off) continue;
     const BrokerId from = must_check(world, c, p) ? client::part(c.net, p.tp)->leader : read_from(world, c, p);
     if (from.v >= 0) at(client::connect_time(c.net, from));
   }

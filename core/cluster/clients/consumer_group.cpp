@@ -76,6 +76,8 @@ void auto_commit_step(World& world, Consumer& c) {
 
 namespace {
 
+bool assigns_by_rack(const World& world) { return world.preset.has(Rule::assigns_by_rack) && !world.preset.has(FormerRule::assignment_without_racks); }
+
 void send_join(World& world, Consumer& c) {
   if (!cooperative(c)) c.assigned.clear();
   msg::JoinGroup request;
@@ -90,6 +92,7 @@ void send_join(World& world, Consumer& c) {
   request.assignors = c.settings.assignors;
   request.subscription.topics = c.topics;
   request.subscription.generation = c.generation;
+  if (assigns_by_rack(world)) request.subscription.rack = c.settings.rack;
   for (const ConsumedPartition& p : c.assigned) request.subscription.owned.push_back(p.tp);
   c.phase = ConsumerPhase::joining;
   client::request(world, c.net, c.coordinator, ClientAsk::join, std::move(request),
@@ -144,12 +147,20 @@ void follow_topics(Consumer& c, const std::vector<std::pair<std::string, msg::Me
   client::want_metadata(c.net);
 }
 
-std::vector<msg::MemberAssignment> share_out(Consumer& c, const msg::JoinAnswer& answer) {
+std::vector<msg::MemberAssignment> share_out(const World& world, Consumer& c, const msg::JoinAnswer& answer) {
   follow_topics(c, answer.members);
   c.counted = counts_of(c);
   std::vector<assignor::Member> members;
-  for (const auto& [id, s] : answer.members) members.push_back({id, s.topics, s.owned, s.generation});
-  return assignor::assign(answer.assignor, members, sizes_of(c));
+  for (const auto& [id, s] : answer.members) members.push_back({id, s.topics, s.owned, s.generation, s.rack});
+  std::vector<assignor::TopicSize> topics = sizes_of(c);
+  if (assigns_by_rack(world) && std::ranges::any_of(members, [](const assignor::Member& m) { return !m.rack.empty(); })) {
+    for (assignor::TopicSize& topic : topics)
+      for (const msg::TopicMetadata::Part& part : client::topic(c.net, topic.name)->parts) {
+        std::set<std::string>& racks = topic.racks.emplace_back();
+        for (const BrokerId id : part.replicas) racks.insert(world.broker(id)->rack);
+      }
+  }
+  return assignor::assign(answer.assignor, members, topics);
 }
 
 }  // namespace
@@ -291,7 +302,7 @@ void on_joined(World& world, Consumer& c, const msg::JoinAnswer& answer) {
   request.member = c.member;
   request.generation = c.generation;
   request.instance = c.settings.instance;
-  if (c.member == c.leader) request.assignments = share_out(c, answer);
+  if (c.member == c.leader) request.assignments = share_out(world, c, answer);
   client::request(world, c.net, c.coordinator, ClientAsk::sync, std::move(request),
                   std::max(c.settings.request_timeout, c.settings.max_poll_interval + kJoinSlack));
 }

@@ -79,6 +79,8 @@ void fetch_step(World& world, Consumer& c);
 void on_committed_offsets(World& world, Consumer& c, const msg::OffsetFetchAnswer& answer);
 void on_listed(World& world, Consumer& c, const msg::ListOffsetsAnswer& answer);
 void on_fetched(World& world, Consumer& c, BrokerId from, const msg::FetchAnswer& answer);
+/// The replica that the consumer would fetch from, or kNoBroker.
+BrokerId read_from(const World& world, const Consumer& c, const ConsumedPartition& p);
 void fetch_lost(World& world, Consumer& c, BrokerId from);
 Time next_fetch_step(const World& world, const Consumer& c);
 

@@ -5,6 +5,7 @@
 #include "core/cluster/clients/client_network.h"
 #include "core/cluster/clients/consumer_parts.h"
 #include "core/cluster/clients/consumer_progress.h"
+#include "core/cluster/world/client_records.h"
 
 namespace hw::consumer {
 namespace {
@@ -96,7 +97,7 @@ bool process_batch(World& world, Consumer& c) {
     } else {
       const std::int64_t count = c.settings.work.us == 0 ? good : 1;
       group_progress(world, c).partitions[run.tp].visit({run.tp, run.first, run.first + count, run.epoch});
-      c.records_read += count;
+      client_records::read(world, c, run.tp, {run.first, run.first + count});
       run.first = run.first + count;
     }
     if (!loop.batch.empty() && loop.batch.front().first == loop.batch.front().end) loop.batch.erase(loop.batch.begin());

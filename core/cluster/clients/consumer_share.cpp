@@ -8,6 +8,7 @@
 
 #include "core/cluster/clients/client_network.h"
 #include "core/cluster/clients/consumer_parts.h"
+#include "core/cluster/world/client_records.h"
 
 namespace hw::consumer {
 namespace {
@@ -25,7 +26,6 @@ void say(Consumer& c, TopicPartition tp, Offset at, Answer answer) {
   if (!all.empty() && all.back().last + 1 == at && all.back().types.front() == type) all.back().last = at;
   else all.push_back({at, at, {type}});
   if (answer == Answer::gap) return;
-  ++c.records_read;
   ++(answer == Answer::accept ? r.accepted : answer == Answer::release ? r.released : r.rejected);
 }
 
@@ -35,8 +35,9 @@ bool at_gap(const Consumer& c) {
 }
 
 /// The record that it worked on is done, and gaps behind it.
-void finish_one(Consumer& c) {
+void finish_one(World& world, Consumer& c) {
   ShareReading::Held& held = c.reading.held.front();
+  if (!at_gap(c)) client_records::read(world, c, held.tp, {held.next, held.next + 1});
   say(c, held.tp, held.next, at_gap(c) ? Answer::gap : answer_of(c));
   if (held.next == held.last) c.reading.held.erase(c.reading.held.begin());
   else held.next = held.next + 1;
@@ -54,7 +55,7 @@ void work(World& world, Consumer& c) {
       return;
     }
     r.busy_until = kNever;
-    finish_one(c);
+    finish_one(world, c);
   }
 }
 

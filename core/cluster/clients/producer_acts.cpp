@@ -1,4 +1,5 @@
 // Commands to producers, and the loop that does what is due (KafkaProducer, Sender.runOnce).
+#include "core/api/produce_output.h"
 #include "core/cluster/clients/producer.h"
 
 #include <algorithm>
@@ -53,6 +54,7 @@ void time_out(World& world, Producer& p, const std::vector<ClientRequest>& reque
 void run(World& world, Producer& p) {
   if (!p.net.draining.empty()) time_out(world, p, client::close_drained(world, p.net));
   for (BrokerId broker : client::timed_out(world, p.net)) time_out(world, p, client::disconnect(world, p.net, broker));
+  unpark_due(world, p);
   expire(world, p);
   make_records(world, p);
   resolve_sequences(world, p);
@@ -117,6 +119,8 @@ void begin(World& world, Producer& p, const std::string& topic, cmd::Settings gi
   if (!resumed) {
     p.partitions.clear();
     p.active.clear();
+    p.unparked.clear();
+    p.parked.clear();
     p.sticky = -1;
     p.sticky_bytes = 0;
     p.buffered = 0;
@@ -252,7 +256,7 @@ std::optional<std::string> once_output(const World& world, ProducerIndex client)
   if (client.v < 0 || static_cast<std::size_t>(client.v) >= world.producers.size()) return std::nullopt;
   const Producer& p = world.producers[static_cast<std::size_t>(client.v)];
   if (busy(world, p)) return std::nullopt;
-  return api::produced_text(p.told_acked, p.told_failed, p.failures);
+  return api::produce_output(p.settings->acks, api::produced_text(p.told_acked, p.told_failed, p.failures));
 }
 
 void on_timer(World& world, ProducerIndex client) {
@@ -266,6 +270,7 @@ void on_message(World& world, const msg::Message& m) {
   Producer& p = world.producers.at(static_cast<std::size_t>(m.to.id));
   const BrokerId from{m.from.id};
   const bool gone = holds_alternative<msg::Disconnected>(m.body);
+  unpark(p, from);
   std::optional<ClientRequest> request = client::take(p.net, m.corr);
   if (!request) {
     request = client::take_given_up(p.net, m.corr);
@@ -287,15 +292,17 @@ void on_message(World& world, const msg::Message& m) {
       request_lost(world, p, r, ErrorCode::NETWORK_EXCEPTION, text);
   } else if (const auto* metadata = get_if<msg::MetadataAnswer>(&m.body)) {
     if (request->what == ClientAsk::connect) client::connected_now(world, p.net, from);
-    client::learn(world, p.net, *metadata);
+    if (client::learn(world, p.net, *metadata)) unpark_all(p);
   } else if (const auto* id = get_if<msg::InitProducerIdAnswer>(&m.body)) {
     if (id->error == ErrorCode::NONE && p.producer_id < 0) {
+      unpark_all(p);
       p.producer_id = id->producer_id;
       p.producer_epoch = id->producer_epoch;
     } else if (id->error != ErrorCode::NONE) {
       p.init_not_before = world.now() + p.net.retry_backoff;
     }
   } else if (const auto* transacted = get_if<msg::Transacted>(&m.body)) {
+    unpark_all(p);
     on_transacted(world, p, *transacted);
   } else if (const auto* produced = get_if<msg::ProduceAnswer>(&m.body)) {
     on_produced(world, p, *request, *produced);

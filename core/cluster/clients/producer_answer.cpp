@@ -6,8 +6,10 @@
 #include "core/base/sort.h"
 #include "core/cluster/clients/client_network.h"
 #include "core/cluster/clients/producer_parts.h"
+#include "core/cluster/settings/former_rules.h"
 #include "core/cluster/world/bookkeeping.h"
 #include "core/cluster/world/causes.h"
+#include "core/cluster/world/client_records.h"
 
 namespace hw::producer {
 namespace {
@@ -63,6 +65,36 @@ bool gap_needs_epoch(const ProducerPartition& q, const ProducerBatch& b) {
   return q.unresolved < 0 ? !b.sequence_reset && sequence == q.last_acked + 1 : q.unresolved == sequence;
 }
 
+/// The records from `first` up to `end`, with their sequences.
+ProducerBatch part_of(const ProducerBatch& whole, std::int32_t first, std::int32_t end) {
+  auto sealed = std::make_shared<RecordBatch>(*whole.sealed);
+  sealed->id += first;
+  sealed->count = end - first;
+  sealed->numbers.assign(whole.sealed->numbers.begin() + first, whole.sealed->numbers.begin() + end);
+  sealed->size_bytes = static_cast<std::int32_t>(kBatchOverhead + (whole.size_bytes - kBatchOverhead) * sealed->count / whole.sealed->count);
+  if (whole.has_sequence()) sealed->base_sequence += first;
+  ProducerBatch part = whole;
+  part.id = sealed->id;
+  part.size_bytes = sealed->size_bytes;
+  part.later_sends.assign(whole.later_sends.begin() + first, whole.later_sends.begin() + end - 1);
+  if (first > 0) {
+    part.first_send = whole.later_sends[static_cast<std::size_t>(first) - 1];
+    part.memory = 0;
+  }
+  part.attempts = 0;
+  part.sealed = std::move(sealed);
+  return part;
+}
+
+// RecordAccumulator.splitAndReenqueue. A split does not count as a retry.
+void split(World& world, Producer& p, std::int32_t partition, const ProducerBatch& batch) {
+  const std::int32_t half = batch.sealed->count / 2;
+  ProducerBatch second = part_of(batch, half, batch.sealed->count);
+  world.ledger.split(batch.id, *second.sealed);
+  reenqueue(p.partitions.at(partition), std::move(second));
+  reenqueue(p.partitions.at(partition), part_of(batch, 0, half));
+}
+
 // `text`: what a client prints; `why`: what the broker's own log says, for the event.
 void refuse(World& world, Producer& p, std::int32_t partition, ProducerBatch batch, ErrorCode error, const std::string& text,
             const std::string& why) {
@@ -76,6 +108,8 @@ void refuse(World& world, Producer& p, std::int32_t partition, ProducerBatch bat
   // The sequences of an earlier instance do not concern the one that retries.
   const bool old_sequence = batch.draining && (error == ErrorCode::OUT_OF_ORDER_SEQUENCE_NUMBER || error == ErrorCode::UNKNOWN_PRODUCER_ID);
   update_settings(world, p, batch);
+  if (error == ErrorCode::MESSAGE_TOO_LARGE && batch.records() > 1 && splits_batches(world) && world.ledger.find(batch.id)->base.v < 0)
+    return split(world, p, partition, batch);
   bool again = is_retriable(error) || gap || bump || old_sequence;
   again = again && expiry_of(batch) > world.now() && batch.attempts - 1 < batch.settings->retries;
   if (!again) {
@@ -90,11 +124,11 @@ void refuse(World& world, Producer& p, std::int32_t partition, ProducerBatch bat
     return;
   }
   report_error(world, p, partition, batch.tried, error, why, batch.sealed->count, false);
+  if (batch.attempts == 1) client_records::edit(world, p.index).retried += batch.records();
   world.ledger.sent_again(batch.id, {error, p.error_event});
   batch.not_before = world.now() + client_backoff(batch.settings->retry_backoff, batch.settings->retry_backoff_max,
                                                   static_cast<std::int32_t>(std::min<std::int64_t>(batch.attempts, 40)));
   reenqueue(q, std::move(batch));
-  p.active.insert(partition);
   if (bump) bump_epoch(world, p, partition);
 }
 
@@ -105,17 +139,17 @@ std::string client_text(ErrorCode error, const msg::ProducedPart* part) {
 }
 
 // Takes a flying batch out; false if it is not there (it expired meanwhile).
-bool take_flying(Producer& p, std::int64_t id, std::int32_t& partition, ProducerBatch& batch) {
-  for (std::int32_t n : p.active) {
-    auto& flying = p.partitions.at(n).flying;
-    auto it = std::find_if(flying.begin(), flying.end(), [id](const ProducerBatch& b) { return b.id == id; });
-    if (it == flying.end()) continue;
-    partition = n;
-    batch = std::move(*it);
-    flying.erase(it);
-    return true;
-  }
-  return false;
+bool take_flying(const World& world, Producer& p, std::int64_t id, std::int32_t& partition, ProducerBatch& batch) {
+  partition = world.ledger.find(id)->tp.partition.v;
+  const auto queue = p.partitions.find(partition);
+  if (queue == p.partitions.end()) return false;
+  std::vector<ProducerBatch>& flying = queue->second.flying;
+  const auto it = std::ranges::find(flying, id, &ProducerBatch::id);
+  if (it == flying.end()) return false;
+  activate(p, partition);
+  batch = std::move(*it);
+  flying.erase(it);
+  return true;
 }
 
 std::shared_ptr<const RecordBatch> renumbered(const RecordBatch& old, const Producer& p, std::int32_t sequence) {
@@ -127,6 +161,8 @@ std::shared_ptr<const RecordBatch> renumbered(const RecordBatch& old, const Prod
 }
 
 }  // namespace
+
+bool splits_batches(const World& world) { return world.preset.has(Rule::splits_batches) && !world.preset.has(FormerRule::unsplit_batches); }
 
 void release(Producer& p, const ProducerBatch& batch) {
   p.buffered -= batch.memory;
@@ -147,6 +183,7 @@ void bump_epoch(World&, Producer& p, std::int32_t partition) {
     return;
   }
   ProducerPartition& q = p.partitions.at(partition);
+  unpark_all(p);
   if (p.producer_epoch == INT16_MAX) {
     p.producer_id = -1;  // a new one is asked for
     return;
@@ -177,9 +214,7 @@ void acknowledge(World& world, Producer& p, std::int32_t partition, const Produc
     q.last_acked = std::max(q.last_acked, batch.sealed->base_sequence + batch.sealed->count - 1);
   q.reported = ErrorCode::NONE;
   p.told_acked += batch.sealed->count;
-  p.acked_at = world.now();
-  if (batch.settings->acks != 0) p.longest_ack_wait = std::max(p.longest_ack_wait, world.now() - batch.created);
-  if (batch.settings->acks != 0) p.ack_latency.add(world.now() - batch.created, world.now());
+  client_records::acknowledged(world, p, partition, batch);
   release(p, batch);
 }
 
@@ -190,6 +225,7 @@ void fail(World& world, Producer& p, std::int32_t partition, const ProducerBatch
   p.transaction.broken = p.transaction.broken || p.transaction.open;
   const std::int64_t n = batch.sealed->count;
   p.told_failed += n;
+  client_records::failed(world, p, partition, batch.first_send);
   release(p, batch);
   const std::string whole = api::failure_text({error, text}, {batch.last_error, batch.last_text});
   p.failures[whole] += n;
@@ -198,6 +234,7 @@ void fail(World& world, Producer& p, std::int32_t partition, const ProducerBatch
 
 void fail_unbatched(World& world, Producer& p, std::int64_t records, ErrorCode error, const std::string& text) {
   p.told_failed += records;
+  client_records::failed(world, p, -1, error == ErrorCode::REQUEST_TIMED_OUT ? world.now() - p.settings->max_block : world.now());
   p.failures[std::string(error_name(error)) + " " + text] += records;
   report_error(world, p, -1, kNoBroker, error, text, records, true);
   while (records > 0) {
@@ -213,11 +250,12 @@ void fail_unbatched(World& world, Producer& p, std::int64_t records, ErrorCode e
 }
 
 void on_produced(World& world, Producer& p, const ClientRequest& request, const msg::ProduceAnswer& answer) {
+  if (world.preset.has(Rule::errors_name_leader) && !world.preset.has(FormerRule::metadata_from_any_broker) && client::learn_leaders(p.net, answer)) unpark_all(p);
   for (std::int64_t id : request.batches) {
     world.ledger.at_large(id, false);
     std::int32_t partition = -1;
     ProducerBatch batch;
-    if (!take_flying(p, id, partition, batch)) continue;
+    if (!take_flying(world, p, id, partition, batch)) continue;
     const TopicPartition tp = tp_of(p, partition);
     auto part = std::find_if(answer.parts.begin(), answer.parts.end(), [tp](const msg::ProducedPart& x) { return x.tp == tp; });
     // A topic that was deleted and made again meanwhile has another number: its old batches are refused.
@@ -238,7 +276,7 @@ void request_lost(World& world, Producer& p, const ClientRequest& request, Error
   for (std::int64_t id : request.batches) {
     std::int32_t partition = -1;
     ProducerBatch batch;
-    if (take_flying(p, id, partition, batch)) refuse(world, p, partition, std::move(batch), error, text, text);
+    if (take_flying(world, p, id, partition, batch)) refuse(world, p, partition, std::move(batch), error, text, text);
   }
 }
 

@@ -41,7 +41,26 @@ void make_records(World& world, Producer& p);
 /// When make_records has something to do next.
 Time next_making(const World& world, const Producer& p);
 
+// --- producer_partitioner.cpp ---
+/// The partition of the next record.
+std::int32_t choose_partition(const World& world, Producer& p);
+/// Whether the next record fits into the partition's newest batch.
+bool fits_open_batch(const Producer& p, const ProducerPartition& q);
+
+// --- producer_backlog.cpp ---
+/// Call it before a change to the partition's first waiting batch, or to its batches in flight.
+void activate(Producer& p, std::int32_t partition);
+void unpark(Producer& p, BrokerId leader);
+void unpark_all(Producer& p);
+/// Unparks the partitions that have a batch to expire or a connection to open.
+void unpark_due(const World& world, Producer& p);
+void park(Producer& p, std::int32_t partition, BrokerId leader);
+/// The first expiry of the batches in flight and the first waiting one.
+Time expiry_of(const ProducerPartition& q);
+
 // --- producer_send.cpp ---
+/// The leader according to the producer's metadata, or kNoBroker.
+BrokerId known_leader(const Producer& p, std::int32_t partition);
 /// Fails what is too old, settles sequences, sends what is ready.
 void expire(World& world, Producer& p);
 void resolve_sequences(World& world, Producer& p);
@@ -75,6 +94,7 @@ bool has_batches(const Producer& p);
 void wake_now(World& world, Producer& p);
 
 // --- producer_answer.cpp ---
+bool splits_batches(const World& world);
 /// The fate of all batches of a request that got no answer.
 void request_lost(World& world, Producer& p, const ClientRequest& request, ErrorCode error, const std::string& text);
 void on_produced(World& world, Producer& p, const ClientRequest& request, const msg::ProduceAnswer& answer);

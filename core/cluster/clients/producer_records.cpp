@@ -1,10 +1,11 @@
-// Making records and choosing their partitions (KafkaProducer.send, BuiltInPartitioner, RecordAccumulator.append).
+// Making records (KafkaProducer.send, RecordAccumulator.append).
 #include <algorithm>
 #include <cmath>
 
 #include <fmt/format.h>
 
 #include "core/cluster/clients/producer_parts.h"
+#include "core/cluster/settings/former_rules.h"
 
 namespace hw::producer {
 namespace {
@@ -43,62 +44,31 @@ std::string blocked(const Producer& p) {
   return "";
 }
 
-std::vector<std::int32_t> available(const msg::TopicMetadata& topic) {
-  std::vector<std::int32_t> with_leader, all;
-  for (std::size_t i = 0; i < topic.parts.size(); ++i) {
-    all.push_back(static_cast<std::int32_t>(i));
-    if (topic.parts[i].leader.v >= 0) with_leader.push_back(static_cast<std::int32_t>(i));
-  }
-  return with_leader.empty() ? all : with_leader;
-}
-
-bool takes(const Producer& p, const ProducerPartition& q) {
-  if (q.waiting.empty()) return false;
-  const ProducerBatch& last = q.waiting.back();
-  return !last.closed && !last.sealed && last.settings == p.settings &&
-      last.size_bytes + record_bytes(*p.settings, p.next_number, last.numbers.size()) <= p.settings->batch_size;
-}
-
-std::int32_t choose_partition(const World& world, Producer& p, std::int64_t number) {
-  const ProducerSettings& s = *p.settings;
-  const msg::TopicMetadata& topic = *client::topic(p.net, p.topic);
-  const auto count = static_cast<std::int32_t>(topic.parts.size());
-  if (s.partition) return *s.partition;
-  if (s.recipe->has_key()) return partition_for_key(s.recipe->key_bytes(number), count);
-  if (s.round_robin) {
-    const std::vector<std::int32_t> choice = available(topic);
-    return choice[static_cast<std::size_t>(number) % choice.size()];
-  }
-  // Stay until batch.size bytes went there, then any that has a leader, by chance. Before KIP-794 each new batch went to another one.
-  const bool by_bytes = world.preset.has(Rule::sticks_by_bytes);
-  if (p.sticky < 0 || p.sticky >= count || (by_bytes ? p.sticky_bytes >= s.batch_size : !takes(p, p.partitions[p.sticky]))) {
-    std::vector<std::int32_t> choice = available(topic);
-    if (!by_bytes && choice.size() > 1) std::erase(choice, p.sticky);
-    p.sticky = choice[p.random.below(choice.size())];
-    p.sticky_bytes = 0;
-  }
-  p.sticky_bytes += s.record_size;
-  return p.sticky;
-}
-
 void append(World& world, Producer& p, std::int32_t partition) {
   ProducerPartition& q = p.partitions[partition];
-  if (!takes(p, q)) {
-    if (!q.waiting.empty()) q.waiting.back().closed = true;
+  const Time called = std::min(p.blocked_since, world.now());
+  const bool fits = fits_open_batch(p, q);
+  if (fits) {
+    q.waiting.back().later_sends.push_back(called);
+  } else {
+    if (q.waiting.empty()) activate(p, partition);
+    else q.waiting.back().closed = true;
     ProducerBatch batch;
     batch.settings = p.settings;
     batch.created = world.now();
+    batch.first_send = called;
     batch.size_bytes = kBatchOverhead;
     batch.memory = allocation(p);
     p.buffered += batch.memory;
     q.waiting.push_back(std::move(batch));
-    p.active.insert(partition);
   }
   ProducerBatch& batch = q.waiting.back();
   const std::int64_t bytes = record_bytes(*p.settings, p.next_number, batch.numbers.size());
   batch.numbers.push_back(p.next_number);
   batch.size_bytes += bytes;
   if (batch.size_bytes + bytes > p.settings->batch_size) batch.closed = true;
+  if (p.settings->partition || p.settings->recipe->has_key()) return;
+  p.sticky_bytes += world.preset.has(FormerRule::sticky_by_value_size) ? p.settings->record_size : bytes + (fits ? 0 : kBatchOverhead);
 }
 
 // The next record has had its turn. A record that was given up keeps its number: the number names it, not its place in a log.
@@ -106,15 +76,23 @@ void step(Producer& p) {
   ++p.next_number;
   ++p.made;
   ++p.paced;
+  p.blocked_since = kNever;
 }
 
-// Records that could not be placed within max.block.ms fail, each when its own time is over.
+// An application calls send() for one record at a time. The records of `produce` wait together.
+Time block_deadline(const World& world, const Producer& p) {
+  const bool together = p.one_shot || world.preset.has(FormerRule::nonblocking_send);
+  return (together ? next_record(p) : std::min(p.blocked_since, world.now())) + p.settings->max_block;
+}
+
+// Records that could not be placed within max.block.ms fail.
 void give_up_blocked(World& world, Producer& p, const std::string& text) {
   std::int64_t n = 0;
-  while (make_more(p) && next_record(p) + p.settings->max_block <= world.now()) {
+  while (next_record(p) <= world.now() && block_deadline(world, p) <= world.now()) {
     step(p);
     ++n;
   }
+  if (next_record(p) <= world.now()) p.blocked_since = std::min(p.blocked_since, world.now());
   if (n > 0) fail_unbatched(world, p, n, ErrorCode::REQUEST_TIMED_OUT, text);
 }
 
@@ -163,20 +141,22 @@ void make_records(World& world, Producer& p) {
       give_up_blocked(world, p, why);
       return;
     }
-    // A record may still fit into a batch that has its memory; to know, its partition must be chosen, which is done only once.
-    if (buffer_full(p)) {
+    // A record may still fit into a batch that has its memory.
+    const std::int32_t partition = world.preset.has(FormerRule::nonblocking_send) && buffer_full(p) ? -1 : choose_partition(world, p);
+    if (partition < 0 || (buffer_full(p) && !fits_open_batch(p, p.partitions[partition]))) {
       give_up_blocked(world, p, buffer_full_text(p));
       return;
     }
-    append(world, p, choose_partition(world, p, p.next_number));
+    append(world, p, partition);
     step(p);
   }
+  p.blocked_since = kNever;
 }
 
 Time next_making(const World& world, const Producer& p) {
   const Time due = next_record(p);
   if (due == kNever || p.transaction.end != ProducerTransaction::End::none) return kNever;
-  if (due <= world.now()) return due + p.settings->max_block;  // blocked: what frees it is a message, or its time is over
+  if (due <= world.now()) return block_deadline(world, p);  // blocked: what frees it is a message, or its time is over
   return !p.one_shot && p.settings->rate > 1000 ? std::max(due, world.now() + kFinestPace) : due;
 }
 

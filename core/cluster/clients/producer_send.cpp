@@ -6,6 +6,7 @@
 
 #include "core/api/answers.h"
 #include "core/cluster/clients/producer_parts.h"
+#include "core/cluster/settings/former_rules.h"
 
 namespace hw::producer {
 namespace {
@@ -16,10 +17,11 @@ bool leader_changed(const Producer& p, std::int32_t partition, const ProducerBat
 }
 
 // When the first waiting batch may be sent, as far as it alone decides.
-Time ready_time(const Producer& p, std::int32_t partition, const ProducerPartition& q) {
+Time ready_time(const World& world, const Producer& p, std::int32_t partition, const ProducerPartition& q) {
   const ProducerBatch& b = q.waiting.front();
   // KIP-951: a retry does not wait when there is a new leader to try.
-  if (b.attempts > 0) return leader_changed(p, partition, b) ? b.created : b.not_before;
+  const bool skips_backoff = world.preset.has(Rule::errors_name_leader) || world.preset.has(FormerRule::uniform_backoff);
+  if (b.attempts > 0) return skips_backoff && leader_changed(p, partition, b) ? b.created : b.not_before;
   if (b.closed || q.waiting.size() > 1 || flushing(p)) return b.created;
   return b.created + b.settings->linger;
 }
@@ -59,27 +61,48 @@ struct Shipment {
   std::vector<std::int32_t> partitions;
 };
 
+// Linux holds about this much with the default send.buffer.bytes and socket.receive.buffer.bytes (client-acks0-silent-leader.hw).
+constexpr std::int64_t kSocketBytes = 340'000;
+constexpr std::int64_t kRequestOverhead = 55;
+
+bool has_socket_room(const World& world, Producer& p, BrokerId leader) {
+  SocketBuffer& socket = client::connection(p.net, leader)->socket;
+  if (socket.bytes() < kSocketBytes || world.preset.has(FormerRule::unlimited_socket_buffer)) return true;
+  socket.deadline = std::min(socket.deadline, world.now() + p.settings->request_timeout);
+  return false;
+}
+
+void add_batch(Shipment& s, std::int32_t partition, const ProducerBatch& b) {
+  // Settings changed in between: what was begun under other acks goes in a request of its own.
+  if (s.settings && s.settings->acks != b.settings->acks) return;
+  if (!s.partitions.empty() && s.bytes + b.size_bytes > b.settings->max_request_size) return;
+  s.settings = b.settings;
+  s.bytes += b.size_bytes;
+  s.partitions.push_back(partition);
+}
+
 // Partitions whose first batch can go now, by the broker it goes to.
 std::map<BrokerId, Shipment> collect(World& world, Producer& p) {
   std::map<BrokerId, Shipment> out;
-  for (std::int32_t partition : p.active) {
+  if (p.parked.contains(kNoBroker)) client::want_metadata(p.net);
+  for (std::int32_t partition : p.unparked) {
     const ProducerPartition& q = p.partitions.at(partition);
-    if (q.waiting.empty() || ready_time(p, partition, q) > world.now() || held_by_order(p, q)) continue;
-    const auto* part = client::part(p.net, tp_of(p, partition));
-    if (part == nullptr || part->leader.v < 0) {
+    if (q.waiting.empty() || ready_time(world, p, partition, q) > world.now() || held_by_order(p, q)) continue;
+    const BrokerId leader = known_leader(p, partition);
+    if (leader.v < 0) {
       client::want_metadata(p.net);
       continue;
     }
     const ProducerBatch& b = q.waiting.front();
-    if (!client::ready(world, p.net, part->leader)) continue;
-    if (static_cast<std::int64_t>(client::in_flight(p.net, part->leader)) >= b.settings->max_in_flight) continue;
-    Shipment& s = out[part->leader];
-    // Settings changed in between: what was begun under other acks goes in a request of its own.
-    if (s.settings && s.settings->acks != b.settings->acks) continue;
-    if (!s.partitions.empty() && s.bytes + b.size_bytes > b.settings->max_request_size) continue;
-    s.settings = b.settings;
-    s.bytes += b.size_bytes;
-    s.partitions.push_back(partition);
+    if (!client::ready(world, p.net, leader) || !has_socket_room(world, p, leader)) continue;
+    if (static_cast<std::int64_t>(client::in_flight(p.net, leader)) < b.settings->max_in_flight) add_batch(out[leader], partition, b);
+  }
+  if (out.empty() || world.preset.has(FormerRule::linger_per_partition)) return out;
+  // A request also takes the batches that still linger.
+  for (std::int32_t partition : p.unparked) {
+    const ProducerPartition& q = p.partitions.at(partition);
+    if (q.waiting.empty() || q.waiting.front().attempts > 0 || ready_time(world, p, partition, q) <= world.now() || held_by_order(p, q)) continue;
+    if (const auto shipment = out.find(known_leader(p, partition)); shipment != out.end()) add_batch(shipment->second, partition, q.waiting.front());
   }
   return out;
 }
@@ -125,20 +148,40 @@ void ship(World& world, Producer& p, BrokerId leader, const Shipment& shipment) 
   silent.batches = std::move(ids);
   silent.instance = p.net.instance;
   silent.corr = ask(world, p.net.self, node(leader), std::move(request));
+  SocketBuffer& socket = client::connection(p.net, leader)->socket;
+  socket.unread.push_back({silent.corr, socket.written, shipment.partitions.front(), world.now()});
+  socket.written += shipment.bytes + kRequestOverhead;
+  p.net.uses_socket_buffers = true;
   client::give_up(p.net, std::move(silent));
 }
 
-void forget_idle(Producer& p) {
-  for (auto it = p.active.begin(); it != p.active.end();) {
-    const ProducerPartition& q = p.partitions.at(*it);
-    it = q.waiting.empty() && q.flying.empty() ? p.active.erase(it) : std::next(it);
-  }
+/// The broker on whose connection something must happen before the partition needs another turn.
+std::optional<BrokerId> awaited_connection(const World& world, const Producer& p, std::int32_t partition, const ProducerPartition& q) {
+  constexpr std::size_t kPartitionsWorthParking = 16;
+  if (p.active.size() < kPartitionsWorthParking || q.unresolved >= 0) return std::nullopt;
+  if (q.waiting.empty()) return q.flying.front().tried;
+  if (ready_time(world, p, partition, q) > world.now() || held_by_order(p, q)) return std::nullopt;
+  const BrokerId leader = known_leader(p, partition);
+  // No message announces that a socket has room again.
+  if (leader.v >= 0 && client::connection(p.net, leader)->socket.deadline != kNever) return std::nullopt;
+  return leader;
+}
+
+/// Call it when nothing more can be sent.
+void set_aside(const World& world, Producer& p) {
+  std::erase_if(p.unparked, [&](std::int32_t partition) {
+    const ProducerPartition& q = p.partitions.at(partition);
+    if (q.waiting.empty() && q.flying.empty()) return p.active.erase(partition) > 0;
+    const std::optional<BrokerId> leader = awaited_connection(world, p, partition, q);
+    if (leader) park(p, partition, *leader);
+    return leader.has_value();
+  });
 }
 
 void ask_producer_id(World& world, Producer& p) {
   if (is_transactional(p)) return begin_transactions(world, p);
   if (p.producer_id >= 0 || world.now() < p.init_not_before || client::asking(p.net, ClientAsk::init_producer_id)) return;
-  const bool needed = p.settings->idempotence || std::any_of(p.active.begin(), p.active.end(), [&](std::int32_t n) {
+  const bool needed = p.settings->idempotence || std::ranges::any_of(p.unparked, [&](std::int32_t n) {
     const ProducerPartition& q = p.partitions.at(n);
     return std::any_of(q.waiting.begin(), q.waiting.end(),
                        [](const ProducerBatch& b) { return b.settings->idempotence && !b.sealed; });
@@ -163,7 +206,7 @@ void expire_partition(World& world, Producer& p, std::int32_t partition) {
     }
   }
   for (ProducerBatch& b : expired) {
-    const std::size_t records = b.sealed ? static_cast<std::size_t>(b.sealed->count) : b.numbers.size();
+    const auto records = static_cast<std::size_t>(b.records());
     const std::string name = partition_name(p, partition);
     const Duration age = world.now() - b.created;
     const std::string text =
@@ -181,6 +224,11 @@ void expire_partition(World& world, Producer& p, std::int32_t partition) {
 
 }  // namespace
 
+BrokerId known_leader(const Producer& p, std::int32_t partition) {
+  const msg::TopicMetadata* topic = client::topic(p.net, p.topic);
+  return topic == nullptr || partition >= std::ssize(topic->parts) ? kNoBroker : topic->parts[static_cast<std::size_t>(partition)].leader;
+}
+
 void seal(World& world, Producer& p, std::int32_t partition, ProducerBatch& batch) {
   // A batch that an earlier instance of the producer has sent gets a sequence of this one.
   const bool is_new = !batch.sealed;
@@ -189,7 +237,9 @@ void seal(World& world, Producer& p, std::int32_t partition, ProducerBatch& batc
   ProducerPartition& q = p.partitions.at(partition);
   auto b = is_new ? std::make_shared<RecordBatch>() : std::make_shared<RecordBatch>(*batch.sealed);
   if (is_new) {
-    b->id = batch.id = world.next_batch++;
+    b->id = batch.id = world.next_batch;
+    // The ledger orders batches by id, so the parts of a split batch need ids before that of the next one.
+    world.next_batch += splits_batches(world) ? batch.records() : 1;
     b->count = static_cast<std::int32_t>(batch.numbers.size());
     b->size_bytes = static_cast<std::int32_t>(batch.size_bytes);
     b->origin = p.index;
@@ -216,16 +266,13 @@ void seal(World& world, Producer& p, std::int32_t partition, ProducerBatch& batc
 }
 
 void expire(World& world, Producer& p) {
-  for (std::int32_t partition : std::vector<std::int32_t>(p.active.begin(), p.active.end())) {
-    const ProducerPartition& q = p.partitions.at(partition);
-    const auto old = [&](const ProducerBatch& b) { return expiry_of(b) <= world.now(); };
-    if (std::any_of(q.flying.begin(), q.flying.end(), old) || (!q.waiting.empty() && old(q.waiting.front())))
-      expire_partition(world, p, partition);
-  }
+  for (std::int32_t partition : p.unparked)
+    if (expiry_of(p.partitions.at(partition)) <= world.now()) expire_partition(world, p, partition);
 }
 
 void resolve_sequences(World& world, Producer& p) {
-  for (std::int32_t partition : std::vector<std::int32_t>(p.active.begin(), p.active.end())) {
+  if (std::ranges::none_of(p.unparked, [&p](std::int32_t n) { return p.partitions.at(n).unresolved >= 0; })) return;
+  for (std::int32_t partition : std::vector(p.unparked)) {
     ProducerPartition& q = p.partitions.at(partition);
     if (q.unresolved < 0 || has_sequenced(q)) continue;
     // TransactionManager.maybeResolveSequences: later batches came through, or the epoch must be raised to begin anew.
@@ -244,24 +291,25 @@ void send_ready(World& world, Producer& p) {
       sent = true;
     }
   }
-  forget_idle(p);
+  set_aside(world, p);
 }
 
 Time next_sending(const World& world, const Producer& p) {
   Time when = kNever;
-  for (std::int32_t partition : p.active) {
+  // Ready and still here: what else holds it back ends with a message, or with the next try to connect.
+  const auto await_connection = [&](BrokerId leader) {
+    if (const Time connect = client::connect_time(p.net, leader); connect > world.now()) when = std::min(when, connect);
+  };
+  for (const auto& [leader, parked] : p.parked) {
+    when = std::min(when, parked.expiry);
+    if (parked.has_waiting) await_connection(leader);
+  }
+  for (std::int32_t partition : p.unparked) {
     const ProducerPartition& q = p.partitions.at(partition);
-    for (const ProducerBatch& b : q.flying) when = std::min(when, expiry_of(b));
+    when = std::min(when, expiry_of(q));
     if (q.waiting.empty()) continue;
-    when = std::min(when, expiry_of(q.waiting.front()));
-    const Time ready = ready_time(p, partition, q);
-    if (ready > world.now()) {
-      when = std::min(when, ready);
-    } else if (const auto* part = client::part(p.net, tp_of(p, partition)); part != nullptr && part->leader.v >= 0) {
-      // Ready and still here: what else holds it back ends with a message, or with the next try to connect.
-      const Time connect = client::connect_time(p.net, part->leader);
-      if (connect > world.now()) when = std::min(when, connect);
-    }
+    if (const Time ready = ready_time(world, p, partition, q); ready > world.now()) when = std::min(when, ready);
+    else await_connection(known_leader(p, partition));
   }
   if (p.producer_id < 0 && p.init_not_before > world.now()) when = std::min(when, p.init_not_before);
   return when;

@@ -7,6 +7,7 @@
 #include "core/cluster/clients/producer_parts.h"
 #include "core/cluster/clients/refusals.h"
 #include "core/cluster/settings/former_rules.h"
+#include "core/cluster/world/client_records.h"
 
 namespace hw::producer {
 namespace {
@@ -25,7 +26,7 @@ void hand_over(World& world, Producer& p) {
   client::replace_connections(world, p.net);
   p.producer_id = -1;
   p.producer_epoch = -1;
-  p.ack_latency = {};
+  client_records::edit(world, p.index).recent_latency = {};
   for (auto& [number, queue] : p.partitions) {
     queue.unresolved = -1;
     for (ProducerBatch& batch : queue.flying) {
@@ -59,11 +60,13 @@ Status check_change(const World& world, const Producer& p, const ProducerSetting
 }
 
 void use_settings(World& world, Producer& p, cmd::Settings given, ProducerSettings read) {
+  unpark_all(p);
   if (needs_handover(world, p, read)) hand_over(world, p);
   seed_keys(read, world.seed, p.index);
   p.given = std::move(given);
   p.settings = std::make_shared<const ProducerSettings>(std::move(read));
   client::configure(p.net, *p.settings);
+  p.net.max_in_flight = static_cast<std::size_t>(p.settings->max_in_flight);
   for (const std::int32_t partition : p.active) {
     for (ProducerBatch& batch : p.partitions.at(partition).waiting) {
       batch.closed = true;

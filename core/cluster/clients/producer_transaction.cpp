@@ -25,6 +25,7 @@ void ask(World& world, Producer& p, What what) {
 
 /// What was not sent yet is no part of a transaction that is given up.
 void drop_waiting(World& world, Producer& p, ErrorCode error, const char* text) {
+  unpark_all(p);
   for (const std::int32_t partition : std::vector<std::int32_t>(p.active.begin(), p.active.end())) {
     for (ProducerBatch& b : std::exchange(p.partitions.at(partition).waiting, {})) {
       seal(world, p, partition, b);

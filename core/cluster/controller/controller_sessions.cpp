@@ -49,7 +49,7 @@ void begin_shutdown(World& world, BrokerRegistration& b) {
   b.shutting_down = true;
   alive_changed(world, b);
   b.shutdown_offset = world.meta.offset();
-  move_away(world, b.id, Because("election.cause.controlled_shutdown"_msg, EventReason::controlled_shutdown), {std::to_string(b.id.v)}, world.broker(b.id)->state_event);
+  move_away(world, b.id, Because("election.cause.controlled_shutdown"_msg, EventReason::controlled_shutdown), {std::to_string(b.id.v)}, causes::shutdown(world, *world.broker(b.id)));
 }
 
 void lose(World& world, const std::vector<Gone>& brokers) {
@@ -89,7 +89,7 @@ void on_controlled_shutdown(World& world, const msg::Message& m) {
     return answer(world, m, reply);
   }
   reply.led_nothing = !b.shutting_down && !leads_something(world, b.id) && !world.preset.has(FormerRule::shutdown_without_leaders);
-  if (b.shutting_down) move_away(world, b.id, Because("election.cause.controlled_shutdown"_msg, EventReason::controlled_shutdown), {std::to_string(b.id.v)}, world.broker(b.id)->state_event);
+  if (b.shutting_down) move_away(world, b.id, Because("election.cause.controlled_shutdown"_msg, EventReason::controlled_shutdown), {std::to_string(b.id.v)}, causes::shutdown(world, *world.broker(b.id)));
   else begin_shutdown(world, b);
   // A partition without another replica stays with it, and is not waited for.
   for (const Partition& p : world.meta.partitions()) reply.remaining += !p.deleted && p.now().leader == b.id && p.now().replicas.size() > 1;

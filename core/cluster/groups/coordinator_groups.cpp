@@ -8,6 +8,7 @@
 #include "core/cluster/groups/coordinator_consumer.h"
 #include "core/cluster/groups/coordinator_parts.h"
 #include "core/cluster/model/consumer_protocol.h"
+#include "core/cluster/world/causes.h"
 #include "core/cluster/world/coordinator_topics.h"
 
 namespace hw::coordinator {
@@ -132,8 +133,7 @@ namespace {
 EventSeq cause_of_failed_write(const World& world, const Group& group) {
   const Slot home = last_slot_of(world, kOffsetsTopic, group.partition);
   if (home.v < 0) return group.event;
-  const Partition& p = world.meta.partition(home);
-  return std::max(p.isr_event, p.leader_event);
+  return causes::failed_write(world, world.meta.partition(home));
 }
 
 }  // namespace

@@ -173,7 +173,7 @@ EventSeq report_silent(World& world, const Broker& broker, const Group& group, c
   e.because = because;
   e.args = {group.id, member.client, std::move(detail)};
   real_groups::note_departure(world, group.id, member, Text::of(because, group.id, member.client, e.args.back()));
-  if (world.cause.v == 0) e.cause = causes::silence_of_member(world, broker, member.client);
+  if (world.cause.v == 0) causes::silence_of_member(world, broker, member.client).write_to(e);
   return report(world, std::move(e));
 }
 

@@ -14,7 +14,7 @@ namespace {
 constexpr const char* kHost = "/127.0.0.1";
 
 std::string metadata_of(const World& world, const msg::MemberSubscription& s) {
-  return consumer_protocol::encode_subscription({s.topics, consumer_protocol::named(world.meta, s.owned), s.generation});
+  return consumer_protocol::encode_subscription({s.topics, consumer_protocol::named(world.meta, s.owned), s.generation, s.rack});
 }
 
 msg::MemberSubscription subscription_of(const World& world, const std::string& metadata) {
@@ -24,6 +24,7 @@ msg::MemberSubscription subscription_of(const World& world, const std::string& m
   out.topics = read->topics;
   out.owned = consumer_protocol::known(world.meta, read->owned);
   out.generation = read->generation;
+  out.rack = read->rack;
   return out;
 }
 

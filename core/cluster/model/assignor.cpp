@@ -39,6 +39,28 @@ std::vector<msg::MemberAssignment> in_order(const std::vector<Member>& members, 
   return out;
 }
 
+// Members first take the partitions that have a replica in their rack (KIP-881), unless all partitions have the same racks.
+void assign_ranges(const TopicSize& topic, const std::vector<const Member*>& takers, Shares& shares) {
+  const auto partitions = static_cast<std::size_t>(topic.partitions);
+  const std::size_t least = partitions / takers.size();
+  std::size_t larger_shares = partitions % takers.size();
+  std::vector<bool> taken(partitions);
+  std::vector<std::size_t> counts(takers.size());
+  const auto take = [&](bool by_rack) {
+    for (std::size_t member = 0; member < takers.size(); ++member) {
+      const std::string& rack = takers[member]->rack;
+      for (std::size_t p = 0; p < partitions && counts[member] < least + (larger_shares > 0 ? 1 : 0); ++p) {
+        if (taken[p] || (by_rack && !rack.empty() && !topic.racks[p].contains(rack))) continue;
+        taken[p] = true;
+        shares[takers[member]->id].push_back({topic.index, PartitionIndex{static_cast<std::int32_t>(p)}});
+        if (++counts[member] > least) --larger_shares;
+      }
+    }
+  };
+  if (std::ranges::adjacent_find(topic.racks, std::not_equal_to()) != topic.racks.end()) take(true);
+  take(false);
+}
+
 // RangeAssignor.assignPartitions: topic by topic, contiguous ranges, the first members get one more.
 Shares range(const std::vector<Member>& members, const std::vector<TopicSize>& topics) {
   Shares shares;
@@ -47,13 +69,7 @@ Shares range(const std::vector<Member>& members, const std::vector<TopicSize>& t
     for (const Member* m : by_id(members))
       if (wants(*m, topic.name)) takers.push_back(m);
     if (takers.empty()) continue;
-    const auto n = static_cast<std::int32_t>(takers.size());
-    std::int32_t next = 0;
-    for (std::int32_t i = 0; i < n; ++i) {
-      const std::int32_t share = topic.partitions / n + (i < topic.partitions % n ? 1 : 0);
-      std::vector<TopicPartition>& out = shares[takers[static_cast<std::size_t>(i)]->id];
-      for (std::int32_t k = 0; k < share; ++k) out.push_back({topic.index, PartitionIndex{next++}});
-    }
+    assign_ranges(topic, takers, shares);
   }
   return shares;
 }

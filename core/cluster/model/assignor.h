@@ -1,6 +1,7 @@
 // How the leader of a group shares partitions out: range, roundrobin and cooperative-sticky of Kafka's Java client. Pure functions.
 #pragma once
 
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -15,12 +16,14 @@ struct Member {
   std::vector<std::string> topics;
   std::vector<TopicPartition> owned;   // cooperative protocol
   std::int32_t generation = -1;        // under which it owns them
+  std::string rack;
 };
 
 struct TopicSize {
   std::string name;
   TopicIndex index{-1};
   std::int32_t partitions = 0;
+  std::vector<std::set<std::string>> racks;  // Of each partition's replicas. It is empty if racks do not count.
 };
 
 /// Whether members keep their partitions during a rebalance (RebalanceProtocol.COOPERATIVE).

@@ -18,4 +18,10 @@ const char* state_word(ProcessState state) {
   return kWords[static_cast<std::size_t>(state)];
 }
 
+void Replica::append(const LogEntry& entry, const LogConfig& config) {
+  flushed = std::clamp(flushed, log.start(), log.end());
+  log.append(entry, {config.segment_bytes, config.segment_ms});
+  if (log.end() - flushed >= config.flush_messages) flushed = log.end();
+}
+
 }  // namespace hw

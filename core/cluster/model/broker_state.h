@@ -58,6 +58,7 @@ struct Replica {
   PartitionLog log;
   Offset hw_checkpoint;        // what a crash would leave of the high watermark
   Offset hw_at_exit;           // The high watermark when the process last ended. Only views use it.
+  Offset flushed;              // A power loss cannot take the records before it (flush.messages).
   bool hosted = true;          // false: the replica was moved away or its topic deleted
   std::uint8_t dir = 0;        // Its place in Disks::dirs, while it is hosted.
   Role role = Role::none;
@@ -82,6 +83,8 @@ struct Replica {
   Duration slow;
   EventSeq fault_event{0};  // newest event about them
   EventSeq cut_event{0};    // newest event that its log was cut by, since it led last
+
+  void append(const LogEntry& entry, const LogConfig& config);
 };
 
 /// Fetches from one leader, for all partitions that broker leads (kafka.server.ReplicaFetcherThread, one a leader).
@@ -167,11 +170,11 @@ struct Broker {
   bool start_again = false;      // somebody asked for that while it was shutting down
   std::int64_t lose_on_start = 0;
   EventSeq state_event{0};       // the event that put it into this state: cause of what follows
-  EventSeq fault_event{0};       // newest event about its lag or its disk
+  EventSeq fault_event{0};       // The newest event about a fault that slows it.
   EventSeq power_loss{0};        // the event that will take lose_on_start
   EventSeq start_event{0};       // its latest start
   FaultPeriods outages;          // from a stop, kill or pause until it serves again
-  FaultPeriods slowdowns;        // faults that slow its replication
+  std::array<FaultPeriods, kBrokerFaultCount> fault_periods;  // By the row of the table of faults.
   std::map<Slot, FaultPeriods> replica_faults;
   // as the process knows it
   bool registered = false, fenced = true;

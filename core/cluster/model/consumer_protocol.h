@@ -27,7 +27,7 @@ struct Subscription {
   std::string rack;               // version 3
 };
 
-/// Version 3, as Kafka 4.1's consumer writes it, without user data and rack.
+/// Version 3, as Kafka 4.1's consumer writes it, without user data.
 std::string encode_subscription(const Subscription& subscription);
 /// Of any version; a newer one is read as version 3. Nothing if the bytes are not that.
 std::optional<Subscription> decode_subscription(std::string_view bytes);

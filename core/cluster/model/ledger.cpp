@@ -40,12 +40,14 @@ BatchFates::Piece& BatchFates::own(std::size_t i) {
 const BatchFate* BatchFates::find(std::int64_t batch) const {
   if (pieces_.empty()) return nullptr;
   const Piece& piece = *pieces_[piece_of(batch)];
+  if (piece.back().first == batch) return &piece.back().second;
   auto it = std::lower_bound(piece.begin(), piece.end(), batch, [](const auto& x, std::int64_t id) { return x.first < id; });
   return it != piece.end() && it->first == batch ? &it->second : nullptr;
 }
 
 BatchFate* BatchFates::edit(std::int64_t batch) {
-  if (find(batch) == nullptr) return nullptr;
+  const BatchFate* found = find(batch);
+  if (found == nullptr || sole_owner(pieces_[piece_of(batch)])) return const_cast<BatchFate*>(found);
   own(piece_of(batch));
   return const_cast<BatchFate*>(find(batch));
 }
@@ -166,6 +168,11 @@ void Ledger::sent(ProducerIndex producer, TopicPartition tp, const RecordBatch& 
   fate.made = batch.created;
   fates_.insert(batch.id, fate);
   add(fate, +1);
+}
+
+void Ledger::split(std::int64_t batch, const RecordBatch& rest) {
+  change(batch, [&rest](BatchFate& f) { f.count -= rest.count; });
+  sent(rest.origin, find(batch)->tp, rest);
 }
 
 void Ledger::sent_again(std::int64_t batch, const SentAgain& why) {

@@ -145,6 +145,8 @@ class Ledger {
  public:
   /// Producer: a new batch leaves (its first try). Returns nothing; the batch's id is its key from now on.
   void sent(ProducerIndex producer, TopicPartition tp, const RecordBatch& batch);
+  /// Producer: the last records of a batch that no leader has had become a batch of their own.
+  void split(std::int64_t batch, const RecordBatch& rest);
   /// Producer: it is going to be sent again.
   void sent_again(std::int64_t batch, const SentAgain& why);
   /// Producer: told acknowledged, or (acks=0) left alone with it. Returns the run of lost records that this began, if the leader that

@@ -119,6 +119,8 @@ struct ProducedPart {
   Offset base{-1};
   std::int64_t batch = -1;          // RecordBatch::id that stands in the log: that of the first try where this one is a duplicate
   bool appended = false;            // it is, or was, in the leader's log
+  BrokerId leader{-1};              // With NOT_LEADER_OR_FOLLOWER: the leader that this broker knows (KIP-951).
+  LeaderEpoch leader_epoch{-1};
 };
 struct ProduceAnswer {
   std::vector<ProducedPart> parts;
@@ -132,6 +134,7 @@ struct InitProducerIdAnswer {
 struct ListOffsets {
   std::vector<std::pair<TopicPartition, std::int64_t>> parts;  // -1 latest, -2 earliest
   BrokerId replica{-1};
+  bool read_committed = false;
 };
 struct ListOffsetsAnswer {
   struct Part {
@@ -154,6 +157,7 @@ struct MemberSubscription {
   std::vector<std::string> topics;
   std::vector<TopicPartition> owned;  // cooperative protocol
   std::int32_t generation = -1;       // under which it owns them
+  std::string rack;
 };
 struct JoinGroup {
   std::string group, member;      // member empty: first join

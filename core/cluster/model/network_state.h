@@ -32,6 +32,21 @@ struct ClientRequest {
   std::int32_t instance = 0;          // ClientNetwork::instance when it was sent
 };
 
+/// Requests with acks=0 that the client has written and the broker has not read. No response limits them, so only the sockets do.
+struct SocketBuffer {
+  struct Request {
+    std::int64_t corr = 0;
+    std::int64_t written_before = 0;
+    std::int32_t partition = 0;  // Of its first batch.
+    Time sent;
+  };
+  std::vector<Request> unread;
+  std::int64_t written = 0;
+  Time deadline = kNever;  // While a request does not fit, it times out then.
+
+  std::int64_t bytes() const { return unread.empty() ? 0 : written - unread.front().written_before; }
+};
+
 struct ClientConnection {
   BrokerId broker{-1};
   enum class State : std::uint8_t { down, connecting, up } state = State::down;
@@ -40,6 +55,8 @@ struct ClientConnection {
   std::int64_t generation = -1;       // of the process it is connected to
   RequestQueue<MessagePlace> requests;  // Those that have reached the broker: core/cluster/world/producer_requests.h.
   std::int32_t instance = 0;            // Of a draining connection: ClientNetwork::instance when it was in use.
+  SocketBuffer socket;
+  bool listed = true;                   // The newest metadata names the broker.
 };
 
 struct ClientNetwork {
@@ -62,6 +79,10 @@ struct ClientNetwork {
   /// A change of acks replaces the producer with a new instance. Earlier ones keep their connections until their requests have finished.
   std::int32_t instance = 0;
   std::vector<ClientConnection> draining;
+  /// Closed connections from which the broker will read one more request.
+  std::vector<ClientConnection> closed;
+  std::size_t max_in_flight = SIZE_MAX;
+  bool uses_socket_buffers = false;  // It has sent with acks=0.
 };
 
 namespace client {

@@ -24,6 +24,8 @@ struct ProducerBatch {
   std::int64_t size_bytes = 0;
   std::int64_t memory = 0;              // of buffer.memory
   Time created;
+  Time first_send;                      // The call of send() for its first record, which may have blocked.
+  std::vector<Time> later_sends;
   bool closed = false;                  // takes no more records
   std::shared_ptr<const ProducerSettings> settings;  // Its producer's, with the recipe of its records. A request in flight keeps them.
   BatchRef sealed;                      // what is sent; its sequence stands in there
@@ -35,6 +37,7 @@ struct ProducerBatch {
   ErrorCode last_error = ErrorCode::NONE;
   std::string last_text;
   bool draining = false;                // An earlier instance of the producer has it in flight (ClientNetwork::instance).
+  std::int64_t records() const { return std::ssize(later_sends) + 1; }
   bool has_sequence() const { return sealed && sealed->base_sequence >= 0; }
 };
 
@@ -52,6 +55,7 @@ struct ProducerPartition {
   ErrorCode reported = ErrorCode::NONE;
   bool reported_failure = false;
   Time reported_at;
+  std::optional<BrokerId> parked_at;    // Its key in Producer::parked.
 };
 
 /// Of a producer with a transactional.id.
@@ -64,18 +68,11 @@ struct ProducerTransaction {
   std::int64_t commits = 0, aborts = 0;
 };
 
-/// The mean time from the creation of a batch to its acknowledgement, over about a second.
-struct AckLatency {
-  Duration mean;
-  Time since;
-  Duration sum;
-  std::int64_t batches = 0;
-
-  void add(Duration latency, Time now) {
-    sum = sum + latency;
-    ++batches;
-    if (mean.us == 0 || now - since >= secs(1)) *this = {sum / batches, now, {}, 0};
-  }
+/// Partitions that cannot send until something happens on the connection to their leader.
+struct ParkedPartitions {
+  std::vector<std::int32_t> partitions;
+  Time expiry = kNever;  // Of their oldest batch.
+  bool has_waiting = false;
 };
 
 struct Producer {
@@ -96,12 +93,16 @@ struct Producer {
   ClientNetwork net;
   std::map<std::int32_t, ProducerPartition> partitions;
   std::set<std::int32_t> active;        // partitions with batches waiting or flying
+  /// Each active partition is in one of these two, so that a turn need not visit the backlog of an outage. `unparked` is sorted.
+  std::vector<std::int32_t> unparked;
+  std::map<BrokerId, ParkedPartitions> parked;
   Random random;
   // making records
   std::int64_t next_number = 0;         // the next record's
   std::int64_t made = 0;                // since it was started, for `count`
   Time pace_from;                       // records are due at pace_from + n / rate
   std::int64_t paced = 0;               // n of the next one
+  Time blocked_since = kNever;          // The call of send() that waits for metadata or memory.
   std::int32_t sticky = -1;             // partition of records without a key
   std::int64_t sticky_bytes = 0;
   std::int64_t buffered = 0;            // bytes of buffer.memory in use
@@ -117,9 +118,6 @@ struct Producer {
   EventSeq event{0};                    // what a person (or a real client) did to it last: cause of what it does
   EventSeq error_event{0};              // newest event about an error of it
   std::int64_t told_acked = 0, told_failed = 0;          // records, since it was started
-  Duration longest_ack_wait;            // From the creation of a batch to its acknowledgement.
-  AckLatency ack_latency;
-  std::optional<Time> acked_at;         // the newest answer that took records as written
   std::map<std::string, std::int64_t> failures;          // "NAME text" -> records, since it was started
   Time wake = kNever;                   // the timer that counts
 };

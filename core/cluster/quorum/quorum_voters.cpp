@@ -95,7 +95,9 @@ void voters_changed(World& world, ControllerNode& leader, const msg::Decision& d
   CauseScope scope(world, d.request != nullptr ? causes::request(world, *d.request) : world.cause);
   const std::vector<std::string> counts{std::to_string(log.voters.size()), std::to_string(majority(log))};
   for (const std::int32_t id : others(log.voters, log.voters_before)) {
-    if (ControllerNode* c = find(world, id)) c->joins = false;
+    ControllerNode* c = find(world, id);
+    if (c != nullptr) c->joins = false;
+    CauseScope joined(world, world.cause.v == 0 && !world.outside && c != nullptr ? c->state_event : world.cause);
     world.quorum.event = tell(world, EventTone::good, "quorum.voter_added"_msg, "quorum.voters_changed.majority"_msg, {std::to_string(id), counts[0], counts[1]});
   }
   for (const std::int32_t id : others(log.voters_before, log.voters)) {

@@ -75,7 +75,7 @@ void take(World& world, Broker& broker, Replica& r, const msg::FetchedPart& part
     HW_CHECK(!world.preset.has(Rule::epoch_end_names_epoch) || entry.epoch >= r.log.last_epoch(),
              "leader epochs never fall inside a log: " + world.meta.name_of(r.tp));
     if (!log_dirs::can_write(world, broker, r, entry.batch->size_bytes)) break;
-    r.log.append(entry, {config.segment_bytes, config.segment_ms});
+    r.append(entry, config);
     changed = true;
   }
   r.reached_leader_hw = r.log.end() >= part.high_watermark;

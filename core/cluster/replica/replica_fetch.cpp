@@ -43,7 +43,7 @@ void heard_from(World& world, Broker& broker, Replica& r, const msg::Fetch& requ
   remote->end = offset;
   remote->last_fetch = world.now();
   remote->leader_end_at_last_fetch = leader_end;
-  leader::maybe_expand_isr(world, broker, r, *remote, request.replica_epoch);
+  if (!contains(r.isr, remote->broker)) leader::maybe_expand_isr(world, broker, r, *remote, request.replica_epoch);
   if (progressed || world.preset.has(FormerRule::eager_high_watermark)) leader::advance(world, broker, r);
   if (!broker.deletes.empty()) check_deletes(world, broker);
 }
@@ -171,10 +171,27 @@ struct ReadAll {
 // Up to so many partitions a long poll is looked at as a whole whenever one of them has news.
 constexpr std::size_t kLookedAtAsOne = 100;
 
+/// The leader's replica, if read_part would have nothing to say to this follower. That is so for most partitions of most fetches.
+Replica* without_news(const World& world, Broker& broker, const msg::FetchPart& part) {
+  const Slot slot = world.meta.slot_of(part.tp);
+  Replica* r = broker.replica(slot);
+  if (r == nullptr || r->role != Replica::Role::leader || part.current_epoch.v != r->epoch.v) return nullptr;
+  const PartitionLog& log = r->log;
+  const bool has_all = part.offset.v == log.end().v && part.known_hw.v == log.high_watermark().v && part.log_start.v >= log.start().v;
+  const bool cannot_diverge = part.last_epoch.v < 0 || part.last_epoch.v == log.last_epoch().v;
+  return has_all && cannot_diverge && !world.meta.partition(slot).deleted ? r : nullptr;
+}
+
 ReadAll read_all(World& world, Broker& broker, const msg::Fetch& request, bool first_look, std::vector<std::int64_t>* bytes_each = nullptr) {
   ReadAll all;
   std::int64_t bytes = 0;
+  if (request.replica.v < 0) all.out.parts.reserve(request.parts.size());
+  const bool may_skip = request.replica.v >= 0 && !throttles::may_apply(world, broker, throttles::Side::leader);
   for (const msg::FetchPart& part : request.parts) {
+    if (Replica* r = may_skip ? without_news(world, broker, part) : nullptr) {
+      if (first_look) heard_from(world, broker, *r, request, part, r->log.end());
+      continue;
+    }
     Read read = read_part(world, broker, request, part, first_look, request.max_bytes - bytes);
     bytes += read.bytes;
     if (bytes_each != nullptr) bytes_each->push_back(read.bytes);

@@ -102,7 +102,7 @@ msg::ProducedPart try_append(World& world, Broker& broker, TopicPartition tp, co
   }
   if (!log_dirs::can_write(world, broker, *r, verdict.batch->size_bytes)) return refuse(tp, ErrorCode::KAFKA_STORAGE_ERROR);
   LogEntry entry{r->log.end(), r->epoch, world.now(), std::move(verdict.batch)};
-  r->log.append(entry, {config.segment_bytes, config.segment_ms});
+  r->append(entry, config);
   bookkeeping::appended(world, broker, *r, entry);
   if (config.compact) cleaner::after_write(world, broker, *r);
   if (writer == Writer::coordinator) compaction::after_write(world, r->slot, entry);
@@ -144,6 +144,10 @@ void respond(World& world, const Broker& broker, PendingProduce& pending) {
   msg::ProduceAnswer reply;
   for (PendingProduce::Part& part : pending.parts) {
     if (part.answer.error != ErrorCode::NONE) part.answer.base = kNoOffset;
+    if (const PartitionState* known = part.answer.error == ErrorCode::NOT_LEADER_OR_FOLLOWER ? seen(world, broker, part.answer.tp) : nullptr) {
+      part.answer.leader = known->leader;
+      part.answer.leader_epoch = known->leader_epoch;
+    }
     reply.parts.push_back(std::move(part.answer));
   }
   answer(world, node(broker.id), pending.from, pending.corr, std::move(reply));

@@ -216,7 +216,7 @@ void truncate(World& world, Broker& broker, Replica& r, Offset to, Because becau
                                std::to_string(r.log.end().v)})
     e.args.push_back(s);
   e.facts = fact::Cut{before, r.log.end(), power_loss.v > 0};
-  (power_loss.v > 0 ? power_loss : causes::new_leader(world, world.meta.partition(r.slot), broker.id)).write_to(e);
+  (power_loss.v > 0 ? power_loss : causes::truncation(world, world.meta.partition(r.slot), broker)).write_to(e);
   r.cut_event = report(world, std::move(e));
 }
 

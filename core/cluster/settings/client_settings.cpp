@@ -7,6 +7,7 @@
 #include "core/base/check.h"
 #include "core/base/words.h"
 #include "core/cluster/settings/config_catalog.h"
+#include "core/cluster/settings/former_rules.h"
 
 namespace hw {
 namespace {
@@ -86,6 +87,12 @@ Status check_membership(ConsumerSettings& s, const Preset& preset, const cmd::Se
   return Done{};
 }
 
+void limit_backoff(const Preset& preset, Duration& first, Duration& most) {
+  if (preset.has(FormerRule::uniform_backoff)) most = std::max(most, first);
+  else if (preset.has(Rule::backoff_grows)) first = std::min(first, most);
+  else most = first;
+}
+
 /// One kind of client: its rows, and which function of a row reads a value.
 template <class S>
 struct ClientKind {
@@ -145,7 +152,7 @@ Result<ProducerSettings> read_producer_settings(const Preset& preset, const cmd:
       return refused("delivery.timeout.ms should be equal to or larger than linger.ms + request.timeout.ms");
     s.delivery_timeout = s.linger + s.request_timeout;
   }
-  s.retry_backoff_max = std::max(s.retry_backoff_max, s.retry_backoff);
+  limit_backoff(preset, s.retry_backoff, s.retry_backoff_max);
   if (s.value && !given.contains("record.size")) s.record_size = std::ssize(*s.value);
   s.recipe = recipe_of(s);
   if (s.tombstones > 0 && !s.recipe->has_key()) return refused("producer.error.tombstone_needs_key"_msg);
@@ -158,7 +165,7 @@ Result<ConsumerSettings> read_consumer_settings(const Preset& preset, const cmd:
   if (Status status = check_share(s, preset, given); !status) return status.error();
   if (Status status = check_membership(s, preset, given); !status) return status.error();
   if (s.heartbeat_interval >= s.session_timeout) return refused("Heartbeat must be set lower than the session timeout");
-  s.retry_backoff_max = std::max(s.retry_backoff_max, s.retry_backoff);
+  limit_backoff(preset, s.retry_backoff, s.retry_backoff_max);
   return s;
 }
 

@@ -123,6 +123,7 @@ LogConfig log_config(const BrokerConfig& broker, const TopicConfig& topic) {
   c.compaction_lag_min_ms = topic.compaction_lag_min_ms.value_or(broker.compaction_lag_min_ms);
   c.compaction_lag_max_ms = topic.compaction_lag_max_ms.value_or(broker.compaction_lag_max_ms);
   c.delete_retention_ms = topic.delete_retention_ms.value_or(broker.delete_retention_ms);
+  c.flush_messages = topic.flush_messages.value_or(broker.flush_messages);
   // So that what is due for compaction does not wait in the active segment (LogConfig.maxSegmentMs).
   if (c.compact) c.segment_ms = std::min(c.segment_ms, c.compaction_lag_max_ms);
   return c;

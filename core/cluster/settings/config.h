@@ -25,7 +25,7 @@ struct TopicConfig {
   std::optional<std::int64_t> retention_ms, retention_bytes;    // -1: no limit
   std::optional<std::int64_t> segment_bytes, segment_ms;
   std::optional<std::int64_t> dirty_ratio;                      // min.cleanable.dirty.ratio, in millionths
-  std::optional<std::int64_t> compaction_lag_min_ms, compaction_lag_max_ms, delete_retention_ms;
+  std::optional<std::int64_t> compaction_lag_min_ms, compaction_lag_max_ms, delete_retention_ms, flush_messages;
 };
 
 /// Bits of a cleanup.policy.
@@ -127,6 +127,7 @@ struct BrokerConfig {
   std::int64_t compaction_lag_min_ms = 0;    // log.cleaner.min.compaction.lag.ms
   std::int64_t compaction_lag_max_ms = 0;    // log.cleaner.max.compaction.lag.ms
   std::int64_t delete_retention_ms = 0;      // log.cleaner.delete.retention.ms
+  std::int64_t flush_messages = 0;           // log.flush.interval.messages
   std::int64_t producer_expiration_ms = 0;   // producer.id.expiration.ms
   Duration producer_expiration_check;        // producer.id.expiration.check.interval.ms
   bool delete_topics = false;                // delete.topic.enable
@@ -148,6 +149,7 @@ struct LogConfig {
   std::int64_t before_max_ms = 0, after_max_ms = 0;
   std::int64_t dirty_ratio = 0;  // in millionths
   std::int64_t compaction_lag_min_ms = 0, compaction_lag_max_ms = 0, delete_retention_ms = 0;
+  std::int64_t flush_messages = INT64_MAX;
 };
 LogConfig log_config(const BrokerConfig& broker, const TopicConfig& topic);
 

@@ -20,6 +20,7 @@
 #include "core/cluster/replica/idle.h"
 #include "core/cluster/replica/replica.h"
 #include "core/cluster/settings/former_rules.h"
+#include "core/cluster/top/client_waits.h"
 #include "core/cluster/top/operations.h"
 #include "core/cluster/top/settled.h"
 #include "core/cluster/world/controllers.h"
@@ -232,6 +233,7 @@ Result<Cluster> Cluster::create(const cmd::CreateCluster& how) {
 
 bool Cluster::step() {
   if (world_.timers.empty()) return false;
+  if (world_.next_stall_check < world_.timers.next_time()) client_waits::check_before(world_, world_.timers.next_time());
   const Timer timer = world_.timers.pop();
   if (!timer::is_fetchers(timer)) ++world_.steps;
   world_.cause = EventSeq{0};
@@ -255,6 +257,7 @@ bool Cluster::next_moment() {
 
 void Cluster::advance_to(Time when) {
   while (world_.timers.next_time() <= when) step();
+  if (world_.next_stall_check < when) client_waits::check_before(world_, when);
   world_.timers.advance_to(when);
 }
 

@@ -190,10 +190,10 @@ class Execute {
     (void)injection::remove(world_, {});
     for (Broker& b : world_.brokers) {
       if (!belongs(world_, b)) continue;
-      if (b.faults.any()) b.fault_event = seq;
+      if (is_slowed(b.faults, Slows::follower)) b.fault_event = seq;
       if (b.faults.lag.us > 0) fetcher::on_lag_lowered(world_, b, b.faults.lag);
       log_dirs::on_faults_changed(world_, b, std::exchange(b.faults, {}));
-      b.slowdowns.note(seq, false, world_.now());
+      for (FaultPeriods& periods : b.fault_periods) periods.note(seq, false, world_.now());
       for (auto& [slot, periods] : b.replica_faults) periods.note(seq, false, world_.now());
       for (Replica& r : b.replicas) {
         if (!r.frozen && r.slow.us == 0) continue;
@@ -226,9 +226,13 @@ class Execute {
     idle::wake_all(world_, b);
     const BrokerFaults before = b.faults;
     b.faults.*C::fault.field = value;
-    b.fault_event = tell_fault(world_, EventKind::network_fault, value != Value{} ? C::fault.set : C::fault.cleared, {std::to_string(id.v), shown(value)}, id);
-    if (C::fault.slows_replication) b.slowdowns.note(b.fault_event, slows_replication(b.faults), world_.now());
-    CauseScope scope(world_, b.fault_event);
+    const EventSeq event = tell_fault(world_, EventKind::network_fault, value != Value{} ? C::fault.set : C::fault.cleared, {std::to_string(id.v), shown(value)}, id);
+    if (C::fault.slows != Slows::nothing && b.faults != before) b.fault_event = event;
+    for (std::size_t row = 0; const FaultState& state : states_of(b.faults)) {
+      if (state.repair == C::fault.repair) b.fault_periods.at(row).note(event, state.holds, world_.now());
+      ++row;
+    }
+    CauseScope scope(world_, event);
     log_dirs::on_faults_changed(world_, b, before);
     if (b.faults.lag < before.lag) fetcher::on_lag_lowered(world_, b, before.lag - b.faults.lag);
     return said("");

@@ -1,12 +1,16 @@
 #include "core/cluster/top/packet_faults.h"
 
+#include <algorithm>
 #include <utility>
 #include <vector>
 
+#include "core/cluster/clients/client_network.h"
 #include "core/cluster/replica/idle.h"
+#include "core/cluster/settings/former_rules.h"
 #include "core/cluster/top/named.h"
 #include "core/cluster/world/causes.h"
 #include "core/cluster/world/hold.h"
+#include "core/cluster/world/producer_requests.h"
 
 namespace hw {
 namespace {
@@ -19,6 +23,27 @@ msg::Message* find_message(World& world, MessageId id) {
     if (!free[i] && world.messages[i].id == id) return &world.messages[i];
   }
   return nullptr;
+}
+
+bool has_ended_since(const World& world, NodeId id, Time since) {
+  const Broker* broker = id.kind == NodeKind::broker ? world.broker(BrokerId{id.id}) : nullptr;
+  const Event* start = broker == nullptr ? nullptr : world.event(broker->start_event);
+  return broker != nullptr && (!broker->process_alive() || (start != nullptr && start->time > since));
+}
+
+/// Whether a request that a cut has held has no connection any more.
+bool has_lost_connection(const World& world, const msg::Message& request) {
+  // Linux retransmits the data of a closed socket for about this long (tcp_orphan_retries).
+  constexpr Duration kOrphanLifetime = secs(100);
+  if (request.is_answer || world.preset.has(FormerRule::immortal_connections)) return false;
+  if (request.from.kind != NodeKind::producer && request.from.kind != NodeKind::consumer)
+    return has_ended_since(world, request.from, request.sent);
+  const auto index = static_cast<std::size_t>(request.from.id);
+  const ClientNetwork& net = request.from.kind == NodeKind::producer ? world.producers[index].net : world.consumers[index].net;
+  const auto& unread = client::connection(net, BrokerId{request.to.id})->socket.unread;
+  const bool is_open = std::ranges::count(net.pending, request.corr, &ClientRequest::corr) > 0 ||
+                       (!unread.empty() && unread.front().corr <= request.corr);
+  return !is_open && (world.now() - request.sent > kOrphanLifetime || has_ended_since(world, request.to, request.sent));
 }
 
 Error no_such_packet(MessageId id) { return {ErrorCode::INVALID_REQUEST, Text::of("packet.error.not_in_flight"_msg, id.v)}; }
@@ -39,6 +64,10 @@ void release_held(World& world) {
     std::optional<Time> arrives = arrival(world, m.from, m.to);
     if (!arrives) {
       world.held.push_back(place);
+      continue;
+    }
+    if (has_lost_connection(world, m)) {
+      producer_requests::discard(world, place);
       continue;
     }
     m.held = false;

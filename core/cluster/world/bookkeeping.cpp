@@ -1,5 +1,7 @@
 #include "core/cluster/world/bookkeeping.h"
+#include "core/cluster/settings/former_rules.h"
 #include "core/cluster/world/causes.h"
+#include "core/cluster/world/client_records.h"
 
 #include <algorithm>
 #include <utility>
@@ -96,6 +98,7 @@ void dropped(World& world, const msg::Message& request) {
 
 void acked(World& world, std::int64_t batch, const Acked& how, std::optional<std::int32_t> again) {
   LostRun* lost = again ? world.ledger.acked_again(batch, *again, how) : world.ledger.acked(batch, how);
+  if (!world.external.connections.empty()) client_records::acknowledged_real(world, batch);
   if (lost == nullptr || lost->first.v < 0 || how.by.v < 0) return;
   const Slot slot = world.meta.slot_of(lost->tp);
   const Partition& p = world.meta.partition(slot);
@@ -126,11 +129,16 @@ std::int64_t missing_on_disk(const World& world, const Broker& broker, const Rep
   const Offset all{INT64_MAX};
   if (broker.lose_on_start == 0) return world.ledger.missing_in(r.slot, r.log, all, steps);
   PartitionLog left = r.log;
-  left.truncate_to(std::max(left.start(), left.end() + -broker.lose_on_start));
+  left.truncate_to(end_after_power_loss(world, broker, r));
   return world.ledger.missing_in(r.slot, left, all, steps);
 }
 
 }  // namespace
+
+Offset end_after_power_loss(const World& world, const Broker& broker, const Replica& replica) {
+  const Offset flushed = world.preset.has(FormerRule::no_flush) ? Offset{} : std::min(replica.flushed, replica.log.end());
+  return std::max({replica.log.start(), flushed, replica.log.end() + -broker.lose_on_start});
+}
 
 std::vector<Doubt> in_doubt(const World& world, const Broker& broker) {
   std::vector<Doubt> out;

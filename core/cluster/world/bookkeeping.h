@@ -27,4 +27,7 @@ struct Doubt {
 /// Of a broker that has lost power and not started since; partitions where it took nothing are left out.
 std::vector<Doubt> in_doubt(const World& world, const Broker& broker);
 
+/// Where the log ends once the broker has started after a power loss.
+Offset end_after_power_loss(const World& world, const Broker& broker, const Replica& replica);
+
 }  // namespace hw::bookkeeping

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/cluster/world/client_records.h"
 #include "core/cluster/world/controllers.h"
 #include "core/cluster/world/injected.h"
 #include "core/cluster/world/topic_rules.h"
@@ -9,24 +10,12 @@
 namespace hw::causes {
 namespace {
 
-const Consumer* consumer_named(const World& world, const std::string& name) {
-  auto it = std::find_if(world.consumers.begin(), world.consumers.end(), [&](const Consumer& c) { return c.name == name; });
-  return it == world.consumers.end() ? nullptr : &*it;
-}
-
 // A follower of the age that counts messages falls behind because much is sent.
 EventSeq senders(const World& world, const std::string& topic) {
   EventSeq out{0};
   for (const Producer& p : world.producers)
     if (p.topic == topic) out = newest(out, p.event);
   return out;
-}
-
-EventSeq connection(const World& world, std::int32_t id) {
-  auto it = world.external.connections.find(id);
-  if (it != world.external.connections.end()) return it->second.event;
-  auto gone = world.external.gone.find(id);
-  return gone == world.external.gone.end() ? EventSeq{0} : gone->second;
 }
 
 // A search for an earlier event gives up after this many, because one failure can emit an event for each of thousands of partitions.
@@ -43,7 +32,18 @@ EventSeq latest_of(const World& world, TopicPartition tp, EventSeq from, const F
   return EventSeq{0};
 }
 
-/// The faults that held at some moment from `since` on. The newest is first, because it describes the present state.
+/// The faults of the table that have slowed the broker in at least those roles.
+Causes slowdowns_since(const Broker& broker, Slows roles, Time since) {
+  Causes out;
+  for (std::size_t row = 0; const FaultState& fault : states_of(broker.faults)) {
+    if (fault.slows >= roles) out.add(held_since(broker.fault_periods.at(row), since));
+    ++row;
+  }
+  return out;
+}
+
+}  // namespace
+
 Causes held_since(const FaultPeriods& periods, Time since) {
   Causes out;
   for (auto period = periods.recent.rbegin(); period != periods.recent.rend(); ++period)
@@ -64,8 +64,6 @@ Causes link_faults_since(const World& world, NodeId a, NodeId b, Time since) {
   }
   return out;
 }
-
-}  // namespace
 
 bool Causes::has(EventSeq cause) const { return std::ranges::find(all_, cause) != all_.end(); }
 
@@ -211,8 +209,8 @@ Causes faults_of_follower(const World& world, Slot slot, BrokerId leader, const 
   if (r != nullptr && follower.is_offline(*r)) out.add(follower.disks.dirs[r->dir].event);
   out.add(link_faults_since(world, node(leader), node(follower.id), since));
   if (const auto it = follower.replica_faults.find(slot); it != follower.replica_faults.end()) out.add(held_since(it->second, since));
-  out.add(held_since(follower.slowdowns, since));
-  if (const Broker* sender = world.broker(leader); sender != nullptr && sender->faults.bandwidth.v > 0) out.add(sender->fault_event);
+  out.add(slowdowns_since(follower, Slows::follower, since));
+  if (const Broker* sender = world.broker(leader)) out.add(slowdowns_since(*sender, Slows::leader_and_follower, since));
   out.add(missed_epoch(world, slot, follower, since));
   return out;
 }
@@ -284,12 +282,18 @@ Causes joining(const World& world, const Partition& partition, Slot slot, Broker
   Causes out = catching_up(world, partition, slot, leader, follower);
   const Broker* b = world.broker(follower);
   // A slow follower can catch up now and then. The fault that made it leave is then also why it joins.
-  if (b != nullptr) out.add(held_since(b->slowdowns, kNever));
+  if (b != nullptr) out.add(slowdowns_since(*b, Slows::follower, kNever));
+  if (const Broker* sender = world.broker(leader)) out.add(slowdowns_since(*sender, Slows::leader_and_follower, kNever));
   // A second `heal` would end the same faults a moment later.
   if (out.first() == world.heal_event) out.add(link_faults_since(world, node(leader), node(follower), world.now() - world.config.lag_time_max));
   // A leader that was paused removes healthy followers, which join again at once.
   if (out.first().v == 0) out = removal_from_isr(world, partition, follower);
   return out.first().v == 0 ? partition.isr_event : out;
+}
+
+EventSeq shutdown(const World& world, const Broker& broker) {
+  const EventSeq began = latest_of(world, {}, broker.state_event, [&broker](const Event& e) { return e.broker == broker.id && e.reason == EventReason::shutting_down; });
+  return began.v > 0 ? began : broker.state_event;
 }
 
 Causes last_outage(const Broker& broker) {
@@ -340,6 +344,15 @@ Causes new_leader(const World& world, const Partition& partition, BrokerId forme
   return out;
 }
 
+Causes truncation(const World& world, const Partition& partition, const Broker& broker) {
+  Causes out = new_leader(world, partition, broker.id);
+  if (world.preset.has(Rule::truncates_by_epoch) && partition.leader_event > world.meta.topic(partition.tp.topic).event) return out;
+  // In old versions, a follower also truncates when it starts or the controller changes the partition.
+  const EventSeq change = std::max({partition.isr_event, partition.reassign_event, broker.start_event});
+  if (change > partition.leader_event) out.add(change);
+  return out;
+}
+
 EventSeq election_of(const World& world, const Partition& partition, LeaderEpoch epoch) {
   const EventSeq found = latest_of(world, partition.tp, partition.leader_event, [epoch](const Event& e) {
     return e.knows<fact::Election>() != nullptr && e.knows<fact::Election>()->epoch <= epoch;
@@ -362,48 +375,33 @@ Causes imbalance(const World& world, const Partition& partition) {
   return out;
 }
 
-EventSeq client(const World& world, const std::string& name) {
-  if (const Consumer* c = consumer_named(world, name)) return c->event;
-  return EventSeq{0};
-}
-
-EventSeq silence_of_member(const World& world, const Broker& coordinator, const std::string& name) {
-  const Consumer* c = consumer_named(world, name);
-  if (c == nullptr) return coordinator.state_event;
-  const NodeId self = node(c->index);
-  if (c->running && link_is_faulty(world, self, node(coordinator.id)))
-    if (const EventSeq way = link(world, self, node(coordinator.id)); way.v > 0) return way;
-  return c->event;
-}
-
-EventSeq request(const World& world, const msg::Message& m) {
-  if (const auto* wire = get_if<msg::WireRequest>(&m.body)) return connection(world, wire->request->connection);
-  if (const auto* add = get_if<msg::AddToTransaction>(&m.body)) return add->cause;
-  if (m.from.kind == NodeKind::external) return connection(world, m.from.id);
-  const auto i = static_cast<std::size_t>(m.from.id);
-  if (m.from.kind == NodeKind::producer && i < world.producers.size()) return world.producers[i].event;
-  if (m.from.kind == NodeKind::consumer && i < world.consumers.size()) return world.consumers[i].event;
-  return EventSeq{0};
-}
-
 Causes produce_error(const World& world, const Producer& p, TopicPartition tp, BrokerId broker, ErrorCode error) {
   if (injected::is_injection(world, world.cause)) return world.cause;
   const Broker* asked = world.broker(broker);
   Causes stalled = asked == nullptr ? Causes() : held_since(asked->outages, world.now());
   if (asked != nullptr) stalled.add(link_faults_since(world, p.net.self, node(broker), world.now()));
   const Slot slot = tp.topic.v < 0 ? Slot{-1} : world.meta.slot_of(tp);
-  // Only a timeout can have a second sufficient cause, a stalled ISR.
-  if (stalled.first().v > 0 && (slot.v < 0 || error != ErrorCode::REQUEST_TIMED_OUT)) return stalled;
+  // The broker's state explains a closed connection. Any other error can have a cause in the partition.
+  if (stalled.first().v > 0 && (slot.v < 0 || error == ErrorCode::NETWORK_EXCEPTION)) return stalled;
   if (slot.v < 0) return p.event;
   const Partition& partition = world.meta.partition(slot);
   const PartitionState& s = partition.now();
   const Replica* led = world.replica(broker, slot);
-  if (led != nullptr && asked->is_offline(*led)) return asked->disks.dirs[led->dir].event;
+  if (led != nullptr && asked->is_offline(*led)) {
+    stalled.add(asked->disks.dirs[led->dir].event);
+    return stalled;
+  }
+  // A record can expire before it is sent, because the producer cannot connect.
+  for (const ClientConnection& connection : p.net.connections)
+    if (error == ErrorCode::REQUEST_TIMED_OUT && connection.state != ClientConnection::State::up && contains(s.replicas, connection.broker) &&
+        (connection.failures > 0 || connection.broker == s.leader))
+      stalled.add(link_faults_since(world, p.net.self, node(connection.broker), world.now()));
   const Topic& topic = world.meta.topic(tp.topic);
   const EventSeq changed = newest(partition.isr_event, partition.leader_event);
   if (error == ErrorCode::NOT_ENOUGH_REPLICAS || error == ErrorCode::NOT_ENOUGH_REPLICAS_AFTER_APPEND) return small_isr(world, partition, slot);
   if (error == ErrorCode::NOT_LEADER_OR_FOLLOWER && partition.leader_event.v > 0) {
     Causes out = new_leader(world, partition, broker);
+    out.add(stalled);
     if (asked != nullptr) out.add(missed_epoch(world, slot, *asked, world.now()));
     return out;
   }
@@ -419,6 +417,12 @@ Causes produce_error(const World& world, const Producer& p, TopicPartition tp, B
   // Records also expire while they are rejected again and again.
   if (error == ErrorCode::REQUEST_TIMED_OUT && std::ssize(s.isr) < effective_min_isr(world, topic, s.replicas.size()))
     stalled.add(small_isr(world, partition, slot));
+  if (error == ErrorCode::REQUEST_TIMED_OUT) {
+    if (asked != nullptr) stalled.add(slowdowns_since(*asked, Slows::leader_and_follower, world.now()));
+    const auto& gaps = client_records::of(world, p.index).gaps;
+    if (const auto gap = gaps.find(client_records::key_of(tp.partition.v)); gap != gaps.end() && gap->second.obstacle.partition != tp)
+      stalled.add(of_obstacle(world, p.net.self, gap->second.obstacle));
+  }
   // The fault that made a request wait may have ended before the request timed out.
   if (stalled.first().v == 0 && error == ErrorCode::REQUEST_TIMED_OUT && p.settings != nullptr) {
     const Time sent = world.now() - p.settings->request_timeout;
@@ -431,6 +435,32 @@ Causes produce_error(const World& world, const Producer& p, TopicPartition tp, B
   for (BrokerId id : s.isr)
     if (const Broker* b = world.broker(id); b != nullptr && b->sending.bytes + b->receiving.bytes > 0) return b->fault_event;
   return changed > topic.event ? changed : newest(p.event, settings(world, topic));
+}
+
+EventSeq failed_write(const World& world, const Partition& partition) {
+  for (const BrokerId id : partition.now().isr)
+    if (const Broker& member = *world.broker(id); !member.working()) return member.state_event;
+  return std::max({partition.isr_event, partition.leader_event, min_isr_changes(world, world.meta.topic(partition.tp.topic)).first()});
+}
+
+Causes of_obstacle(const World& world, NodeId client, const api::Obstacle& obstacle) {
+  using api::StallReason;
+  const Slot slot = world.meta.slot_of(obstacle.partition);
+  Causes out = obstacle.reason == StallReason::quorum ? quorum_faults_since(world, world.now()) : Causes();
+  if (obstacle.reason == StallReason::quorum) out.add(world.zookeeper.event);
+  if (slot.v < 0) return out;
+  const Partition& partition = world.meta.partition(slot);
+  if (obstacle.detail == StallReason::min_isr) out.add(small_isr(world, partition, slot));
+  if (obstacle.detail == StallReason::no_leader || obstacle.detail == StallReason::stale_leader) out.add(partition.leader_event);
+  if (obstacle.detail == StallReason::high_watermark) out.add(min_isr_changes(world, world.meta.topic(partition.tp.topic)));
+  for (const BrokerId id : obstacle.brokers) {
+    const Broker& broker = *world.broker(id);
+    if (obstacle.detail == StallReason::follower) out.add(faults_of_follower(world, slot, obstacle.leader, broker, world.now()));
+    if (obstacle.detail == StallReason::dead_leader) out.add(held_since(broker.outages, world.now()));
+    if (obstacle.detail == StallReason::link) out.add(link_faults_since(world, client, node(id), world.now()));
+    if (obstacle.detail == StallReason::slow_leader) out.add(slowdowns_since(broker, Slows::leader_and_follower, world.now()));
+  }
+  return out;
 }
 
 EventSeq settings(const World& world, const Topic& topic) {

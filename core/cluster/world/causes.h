@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "core/api/client_wait.h"
 #include "core/cluster/world/world.h"
 
 namespace hw::causes {
@@ -34,6 +35,9 @@ void note_replica_fault(const World& world, Broker& broker, const Replica& repli
 void note_link(World& world, NodeId from, NodeId to);
 void note_healed_links(World& world);
 
+/// The faults that held at some moment from `since` on. The newest is first, because it describes the present state.
+Causes held_since(const FaultPeriods& periods, Time since);
+Causes link_faults_since(const World& world, NodeId a, NodeId b, Time since);
 /// The newest event about the way between two nodes, in either direction; 0 if it never had a fault.
 EventSeq link(const World& world, NodeId a, NodeId b);
 /// Whether a fault lies on the way between two nodes now, or on any link. The distance between two racks is no fault.
@@ -51,12 +55,16 @@ Causes lag(const World& world, const Partition& partition, Slot slot, BrokerId l
 EventSeq catching_up(const World& world, const Partition& partition, Slot slot, BrokerId leader, BrokerId follower);
 /// Why a follower joins the ISR.
 Causes joining(const World& world, const Partition& partition, Slot slot, BrokerId leader, BrokerId follower);
+/// The start of a controlled shutdown. The broker may have been killed or paused since it sent its request.
+EventSeq shutdown(const World& world, const Broker& broker);
 /// The actions behind the broker's present or most recent outage.
 Causes last_outage(const Broker& broker);
 /// What made the controllers elect a leader, or lose one.
 Causes quorum_change(const World& world);
 /// The partition's latest election, and the one in which `former` lost the leadership.
 Causes new_leader(const World& world, const Partition& partition, BrokerId former);
+/// Why a follower truncates its log.
+Causes truncation(const World& world, const Partition& partition, const Broker& broker);
 /// The election that began an epoch. A newer one may have been held before its leader heard of it.
 EventSeq election_of(const World& world, const Partition& partition, LeaderEpoch epoch);
 /// The ISR change that last removed the broker, or 0.
@@ -66,12 +74,16 @@ Causes imbalance(const World& world, const Partition& partition);
 /// What a person or a real client did last to the client of that name (a member of a group).
 EventSeq client(const World& world, const std::string& name);
 /// Why a member's heartbeats do not come to its coordinator.
-EventSeq silence_of_member(const World& world, const Broker& coordinator, const std::string& client);
+Causes silence_of_member(const World& world, const Broker& coordinator, const std::string& client);
 /// What led to a request: the client's own event; for other brokers nothing.
 EventSeq request(const World& world, const msg::Message& message);
 /// Why a producer is told an error about a partition: the broker it asked is gone or cannot be reached, a member of the ISR hangs,
 /// leader or ISR changed; else what was last asked of the producer.
 Causes produce_error(const World& world, const Producer& producer, TopicPartition tp, BrokerId broker, ErrorCode error);
+/// Why a coordinator's partition rejects a write: what changed there last.
+EventSeq failed_write(const World& world, const Partition& partition);
+/// The faults and changes behind what a client waits for.
+Causes of_obstacle(const World& world, NodeId client, const api::Obstacle& obstacle);
 /// The newest change of settings of a topic, its own or all topics'; its creation where there was none.
 EventSeq settings(const World& world, const Topic& topic);
 

@@ -20,10 +20,23 @@ RequestQueue<MessagePlace>* queue_of(World& world, NodeId producer, NodeId broke
   return place < connections.size() ? &connections[place].requests : nullptr;
 }
 
+void free_socket_buffer(World& world, const msg::Message& request) {
+  Producer& producer = world.producers.at(static_cast<std::size_t>(request.from.id));
+  if (!producer.net.uses_socket_buffers) return;
+  SocketBuffer& socket = producer.net.connections.at(static_cast<std::size_t>(world.place_of(BrokerId{request.to.id}))).socket;
+  const auto unread = std::ranges::upper_bound(socket.unread, request.corr, {}, &SocketBuffer::Request::corr);
+  if (unread == socket.unread.begin()) return;
+  socket.unread.erase(socket.unread.begin(), unread);
+  if (std::exchange(socket.deadline, kNever) != kNever && std::exchange(producer.wake, world.now()) != world.now())
+    schedule(world, Duration{}, timer::producer_turn(producer.index));
+}
+
 }  // namespace
 
 bool must_wait(World& world, const msg::Message& request, MessagePlace place) {
-  if (request.from.kind != NodeKind::producer || world.preset.has(FormerRule::concurrent_requests)) return false;
+  if (request.from.kind != NodeKind::producer) return false;
+  free_socket_buffer(world, request);
+  if (world.preset.has(FormerRule::concurrent_requests)) return false;
   // Any other request has acks=0 and gets no response, or was sent on a connection that is closed by now.
   const std::vector<ClientRequest>& pending = network_of(world, request.from).pending;
   const auto sent = std::ranges::find(pending, request.corr, &ClientRequest::corr);
@@ -37,6 +50,11 @@ bool must_wait(World& world, const msg::Message& request, MessagePlace place) {
 }
 
 void on_response(World& world, NodeId broker, NodeId producer, std::int64_t corr) {
+  std::erase_if(network_of(world, producer).closed, [&](const ClientConnection& closed) {
+    if (closed.requests.corr != corr) return false;
+    schedule(world, Duration{}, timer::late_delivery(closed.requests.waiting.front(), world.place_of(closed.broker)));
+    return true;
+  });
   RequestQueue<MessagePlace>* queue =
       queue_of(world, producer, broker, [corr](const ClientConnection& old) { return old.requests.corr == corr; });
   if (queue == nullptr || queue->corr != corr) return;
@@ -47,12 +65,30 @@ void on_response(World& world, NodeId broker, NodeId producer, std::int64_t corr
   }
 }
 
-void on_closed(World& world, ClientConnection& connection) {
-  for (const MessagePlace place : std::exchange(connection.requests, {}).waiting) {
-    const msg::Message unread = release_message(world, place);
-    if (const auto* produce = get_if<msg::Produce>(&unread.body)) {
-      for (const msg::ProducePart& part : produce->parts) world.ledger.at_large(part.batch->id, false);
-    }
+void on_closed(World& world, ClientNetwork& net, ClientConnection& connection) {
+  connection.socket = {};
+  RequestQueue<MessagePlace> requests = std::exchange(connection.requests, {});
+  if (!requests.waiting.empty() && world.broker(connection.broker)->process_alive() &&
+      !world.preset.has(FormerRule::close_discards_requests)) {
+    net.closed.push_back({.broker = connection.broker, .requests = {requests.corr, {requests.waiting.front()}}});
+    requests.waiting.pop_front();
+  }
+  for (const MessagePlace place : requests.waiting) discard(world, place);
+}
+
+void on_process_end(World& world, BrokerId broker) {
+  for (Producer& producer : world.producers) {
+    std::erase_if(producer.net.closed, [&](const ClientConnection& closed) {
+      if (closed.broker == broker) discard(world, closed.requests.waiting.front());
+      return closed.broker == broker;
+    });
+  }
+}
+
+void discard(World& world, MessagePlace place) {
+  const msg::Message unread = release_message(world, place);
+  if (const auto* produce = get_if<msg::Produce>(&unread.body)) {
+    for (const msg::ProducePart& part : produce->parts) world.ledger.at_large(part.batch->id, false);
   }
 }
 

@@ -12,7 +12,13 @@ bool must_wait(World& world, const msg::Message& request, MessagePlace place);
 /// The broker has sent the response to `corr`.
 void on_response(World& world, NodeId broker, NodeId producer, std::int64_t corr);
 
-/// The client has closed the connection, so the broker never reads the requests that wait.
-void on_closed(World& world, ClientConnection& connection);
+/// The client has closed the connection. The broker notices that only when its second response fails, so it reads one more request.
+void on_closed(World& world, ClientNetwork& net, ClientConnection& connection);
+
+/// Discards the requests of closed connections.
+void on_process_end(World& world, BrokerId broker);
+
+/// Removes a request that no broker will read.
+void discard(World& world, MessagePlace place);
 
 }  // namespace hw::producer_requests

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "core/base/duration_text.h"
+#include "core/cluster/settings/former_rules.h"
 #include "core/cluster/world/bandwidth.h"
 #include "core/cluster/world/controllers.h"
 #include "core/cluster/world/injected.h"
@@ -135,7 +136,15 @@ void each_way(const World& world, NodeId from, NodeId to, Each each) {
 }  // namespace
 
 std::optional<Time> arrival(World& world, NodeId from, NodeId to) {
-  if (!world.injections.linked_clients.empty()) injected::use_client_link(world, from, to);
+  if (!world.injections.linked_clients.empty()) {
+    const sim::Links::Key own{from, to};
+    injected::use_client_link(world, from, to);
+    const bool has_both = own != sim::Links::Key{from, to} && !world.links.is_plain(own.first, own.second, world.now());
+    if (has_both && !world.preset.has(FormerRule::client_fault_replaces_link)) {
+      const std::optional<Time> first = world.links.arrival(own.first, own.second, world.now());
+      return first ? world.links.arrival(from, to, *first) : first;
+    }
+  }
   if (world.links.faults().empty() || !controllers::may_change(world)) return world.links.arrival(from, to, world.now());
   std::optional<Time> out = world.now();
   each_way(world, from, to, [&](NodeId a, NodeId b) {
@@ -146,6 +155,8 @@ std::optional<Time> arrival(World& world, NodeId from, NodeId to) {
 }
 
 bool is_cut(const World& world, NodeId from, NodeId to) {
+  if (world.links.faults().empty()) return false;
+  if (!world.injections.linked_clients.empty() && !world.preset.has(FormerRule::client_fault_replaces_link) && world.links.is_cut(from, to)) return true;
   if (!world.injections.linked_clients.empty()) injected::use_client_link(world, from, to);
   bool out = false;
   each_way(world, from, to, [&](NodeId a, NodeId b) { out = out || world.links.is_cut(a, b); });

@@ -106,11 +106,14 @@ struct State {
 };
 
 struct GroupTraffic;  // core/cluster/model/group_traffic.h
+struct ClientRecords;  // core/cluster/model/client_record.h
 
 /// What watches the run and changes nothing of it.
 struct Observers {
   // what came of it
   Ledger ledger;
+  std::shared_ptr<ClientRecords> client_records;  // See client_records.h.
+  Time next_stall_check;
   std::vector<std::shared_ptr<const Event>> events;  // events[i] has seq first_event + i
   std::int64_t first_event = 1;
   std::vector<std::int64_t> never_arrived;  // where clients_still: batches sent with acks=0 that were lost with their connection

@@ -46,6 +46,7 @@ Result<std::string> describe_groups(const World& world, const cmd::Groups& what)
 Result<std::string> show_log(const World& world, const cmd::PartitionName& partition);
 /// One line a producer, then the runs of records that were acknowledged and lost.
 Result<std::string> show_ledger(const World& world, const cmd::Ledger& what);
+Result<std::string> show_latency(const World& world, const cmd::Latency& what);
 /// One line an event: time, kind, what happened, why.
 std::string show_events(const World& world, const cmd::Events& what);
 /// "healthy: ..."; the error "unhealthy: ..." has the same counts.

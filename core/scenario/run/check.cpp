@@ -342,6 +342,33 @@ class Run {
   std::int64_t steps_ = 0;
 };
 
+struct Finished {
+  std::optional<std::string> violation;
+  std::string preset;
+  std::vector<std::string> commands;
+  std::int64_t steps = 0;
+};
+
+Finished finish(std::uint64_t seed, const CheckOptions& options) {
+  Run run(seed, options);
+  std::optional<std::string> violation;
+  try {
+    violation = run.go();
+  } catch (const std::exception& broken) {  // a check of the program itself failed
+    violation = broken.what();
+  }
+  return {std::move(violation), run.preset(), run.commands(), run.steps()};
+}
+
+/// The next few runs. They are reported in the order of their seeds, however they were scheduled.
+std::vector<Finished> finish_from(std::uint64_t seed, std::int64_t left, const CheckOptions& options) {
+  constexpr std::int64_t kRunsAtOnce = 64;
+  if (!options.in_parallel) return {finish(seed, options)};
+  std::vector<Finished> runs(static_cast<std::size_t>(std::min(left, kRunsAtOnce)));
+  options.in_parallel(runs.size(), [&](std::size_t i) { runs[i] = finish(seed + i, options); });
+  return runs;
+}
+
 }  // namespace
 
 int run_check(const CheckOptions& options, std::ostream& out) {
@@ -355,27 +382,28 @@ int run_check(const CheckOptions& options, std::ostream& out) {
   }
   const ChecksThrow throwing;  // a failed check is a finding of the run, with its seed
   std::int64_t steps = 0;
+  std::vector<Finished> finished;
+  std::size_t next = 0;
   for (std::int64_t i = 0; i < options.runs; ++i) {
     const std::uint64_t seed = options.seed + static_cast<std::uint64_t>(i);
-    Run run(seed, options);
-    std::optional<std::string> violation;
-    try {
-      violation = run.go();
-    } catch (const std::exception& broken) {  // a check of the program itself failed
-      violation = broken.what();
+    if (next == finished.size()) {
+      finished = finish_from(seed, options.runs - i, options);
+      next = 0;
     }
-    steps += run.steps();
+    const Finished& run = finished[next++];
+    const std::optional<std::string>& violation = run.violation;
+    steps += run.steps;
     if (options.verbose || violation)
-      for (const std::string& line : run.commands()) out << line << "\n";
+      for (const std::string& line : run.commands) out << line << "\n";
     if (options.verdicts != nullptr) options.verdicts->push_back({fmt::format("seed {}", seed)});
     if (!violation) continue;
-    const std::string found = fmt::format("violated (seed {0}, preset {1}): {2}\nto repeat: highwater check --runs 1 --seed {0} --seconds {3}{4}{5}{6}{7}\n", seed, run.preset(),
+    const std::string found = fmt::format("violated (seed {0}, preset {1}): {2}\nto repeat: highwater check --runs 1 --seed {0} --seconds {3}{4}{5}{6}{7}\n", seed, run.preset,
                                           *violation, options.seconds, options.preset ? " --preset " + *options.preset : "", options.flaws ? " --flaws" : "",
                                           options.compacted ? " --compacted" : "", options.controllers > 0 ? fmt::format(" --controllers {}", options.controllers) : "");
     out << found;
     if (options.verdicts != nullptr) {
       options.verdicts->back().kind = Verdict::Kind::failed;
-      options.verdicts->back().text = fmt::format("{}{}\n", found, fmt::join(run.commands(), "\n"));
+      options.verdicts->back().text = fmt::format("{}{}\n", found, fmt::join(run.commands, "\n"));
     }
     return 1;
   }

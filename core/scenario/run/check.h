@@ -24,6 +24,8 @@ struct CheckOptions {
   /// Looks at what each run has come to after its last fault. A sentence is a violation.
   std::function<std::optional<std::string>(const Cluster&)> also = {};
   std::vector<Verdict>* verdicts = nullptr;  // gets one for each run
+  /// Calls the function once for each number below the count, in any order and on any threads. Without it, the runs take turns.
+  std::function<void(std::size_t, const std::function<void(std::size_t)>&)> in_parallel = {};
 };
 
 /// Runs them; returns 0, or 1 after the first violation (printed with its commands), 2 for options that make no sense.

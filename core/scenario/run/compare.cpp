@@ -13,10 +13,12 @@
 #include "core/base/json.h"
 #include "core/base/secret_lines.h"
 #include "core/cluster/settings/config_catalog.h"
-#include "core/cluster/world/topic_rules.h"
+#include "core/cluster/settings/ignored_settings.h"
+#include "core/cluster/top/client_waits.h"
 #include "core/scenario/describe/describe.h"
 #include "core/scenario/run/compare_consumers.h"
 #include "core/scenario/run/other_settings.h"
+#include "core/scenario/run/wait.h"
 #include "core/scenario/words/command_text.h"
 #include "core/scenario/words/spelling.h"
 
@@ -26,53 +28,54 @@ namespace {
 constexpr const char* kReplication = "replication";
 constexpr Duration kLook = millis(100);
 
-bool takes_writes(const World& world, const Partition& partition, Slot slot, std::int8_t acks) {
-  const PartitionState& state = partition.now();
-  const Broker* leader = world.broker(state.leader);
-  const Replica* replica = leader != nullptr && leader->working() ? leader->replica(slot) : nullptr;
-  if (replica == nullptr || replica->role != Replica::Role::leader) return false;
-  const Topic& topic = world.meta.topic(partition.tp.topic);
-  return acks != -1 || static_cast<std::int32_t>(replica->isr.size()) >= effective_min_isr(world, topic, state.replicas.size());
-}
-
-/// Whether each running producer can write to each partition of its topic.
-bool all_take_writes(const World& world) {
-  for (const Producer& p : world.producers) {
-    const Topic* topic = p.running && !p.real ? world.meta.find(p.topic) : nullptr;
-    if (topic == nullptr || p.settings == nullptr) continue;
-    for (const Slot slot : topic->slots)
-      if (!takes_writes(world, world.meta.partition(slot), slot, p.settings->acks)) return false;
+/// The time in which any of the clients was stalled.
+double stalled_seconds(const std::vector<ClientRecord>& records) {
+  std::vector<std::pair<Time, Time>> stalls;
+  Duration forgotten;
+  for (const ClientRecord& record : records) {
+    Duration rest = record.stalled_time;
+    for (const ClientStall& stall : record.stalls) {
+      stalls.emplace_back(stall.start, stall.end);
+      rest = rest - (stall.end - stall.start);
+    }
+    forgotten = std::max(forgotten, rest);
   }
-  return true;
+  std::ranges::sort(stalls);
+  Duration total = forgotten;
+  Time counted;
+  for (const auto& [start, end] : stalls) {
+    if (end > counted) total = total + (end - std::max(start, counted));
+    counted = std::max(counted, end);
+  }
+  return total.seconds();
 }
 
-/// The greatest of the smallest `share` of the acknowledged records' latencies.
-double latency_ms(const std::vector<std::pair<Duration, std::int64_t>>& sorted, double share) {
-  std::int64_t all = 0, seen = 0;
-  for (const auto& [took, count] : sorted) all += count;
-  for (const auto& [took, count] : sorted)
-    if (static_cast<double>(seen += count) >= share * static_cast<double>(all)) return static_cast<double>(took.us) / 1000;
-  return 0;
-}
-
-Fared fared(const World& world, Duration no_writes) {
+Fared fared(const World& world) {
   Fared out;
   const auto add = [](double& to, std::int64_t n) { to += static_cast<double>(n); };
+  std::vector<ClientRecord> producers, consumers;
+  DurationHistogram latency;
+  Time first = kNever, last;
+  std::int64_t delivered = 0;
   for (const Producer& p : world.producers) {
     if (p.real) continue;
     const LedgerSums sums = world.ledger.sums(p.index);
     add(out.sent, sums.sent), add(out.acked, sums.acked), add(out.lost, sums.acked_then_lost);
-    add(out.lost_unconfirmed, sums.unconfirmed_lost), add(out.refused, sums.failed), add(out.waiting, sums.in_flight);
+    add(out.lost_unconfirmed, sums.unconfirmed_lost), add(out.refused, sums.failed), add(out.waiting, client_waits::backlog_of(world, p).records);
     add(out.twice, sums.duplicated), add(out.out_of_order, sums.out_of_order);
+    const ClientRecord& record = producers.emplace_back(client_waits::record_now(world, p.index));
+    latency.add(record.latency);
+    delivered += record.delivered.total;
+    first = std::min(first, record.first_active);
+    last = std::max(last, record.last_active);
   }
-  std::vector<std::pair<Duration, std::int64_t>> latencies;
-  world.ledger.fates().for_each([&](std::int64_t, const BatchFate& fate) {
-    if (fate.told == BatchFate::Told::acked) latencies.emplace_back(fate.told_at - fate.made, fate.count);
-  });
-  std::sort(latencies.begin(), latencies.end());
-  out.p50_ms = latency_ms(latencies, 0.5);
-  out.p99_ms = latency_ms(latencies, 0.99);
-  out.no_writes_s = no_writes.seconds();
+  for (const Consumer& c : world.consumers)
+    if (!c.real) consumers.push_back(client_waits::record_now(world, c.index));
+  out.p50_ms = static_cast<double>(latency.percentile(50).value_or(Duration{}).us) / 1000;
+  out.p99_ms = static_cast<double>(latency.percentile(99).value_or(Duration{}).us) / 1000;
+  if (last > first) out.records_per_s = static_cast<double>(delivered) / (last - first).seconds();
+  out.no_writes_s = stalled_seconds(producers);
+  out.no_reads_s = stalled_seconds(consumers);
   return out;
 }
 
@@ -96,22 +99,40 @@ struct Ran {
   bool has_cluster = false;
 };
 
-/// Time goes by in small steps, to see when nothing can be written.
-Answer advance(Session& session, const cmd::Advance& command, Duration& no_writes, Duration& stopped) {
-  Answer answer;
-  for (Duration left = command.span; left.us > 0 && answer.ok; left = left - kLook) {
-    const Duration span = std::min(left, kLook);
-    answer = session.execute(Command(cmd::Advance{span}));
-    if (!all_take_writes(session.cluster().world())) no_writes = no_writes + span;
-    stopped = stopped + span * stopped_partitions(session.cluster().world());
+/// If `stopped` is measured, time goes by in small steps, to see when a partition has no owner.
+Answer run_until_over(Cluster& cluster, Wait wait, std::optional<Duration>& stopped) {
+  for (;; wait.ran()) {
+    if (std::optional<Answer> answer = wait.over(cluster)) return std::move(*answer);
+    const Time until = wait.stretch(cluster.now()).value_or(cluster.world().timers.next_time());
+    do {
+      const Duration span = stopped ? std::min(until - cluster.now(), kLook) : until - cluster.now();
+      cluster.advance_to(cluster.now() + span);
+      if (stopped) stopped = *stopped + span * stopped_partitions(cluster.world());
+    } while (cluster.now() < until);
   }
-  return answer;
+}
+
+Answer run_command(Session& session, const Command& command, Comparison::Produce produce, std::optional<Duration>& stopped) {
+  if (session.has_cluster() && is_time(command)) return run_until_over(session.cluster(), Wait(command, session.cluster()), stopped);
+  std::optional<ProducerIndex> client;
+  const Answer answer = session.begin(command, &client);
+  const bool goes_on = produce == Comparison::Produce::goes_on && holds_alternative<cmd::Produce>(command);
+  return client && !goes_on ? run_until_over(session.cluster(), Wait(command, *client), stopped) : answer;
+}
+
+bool may_use_poll_loop(const Scenario& scenario) {
+  const auto asks_for_it = [](const Command& command) {
+    const auto* start = get_if<cmd::ConsumerStart>(&command);
+    return holds_alternative<cmd::ConsumerSet>(command) || (start != nullptr && needs_poll_loop(start->settings));
+  };
+  return std::ranges::any_of(scenario.steps, [&](const ScenarioStep& step) { return std::ranges::any_of(step.commands, asks_for_it); });
 }
 
 Ran run(const Scenario& scenario, const Combination& how, std::uint64_t seed, Comparison::Produce produce) {
   Ran out;
   Session session;
-  Duration no_writes, stopped;
+  std::optional<Duration> stopped;
+  if (!how.consumers.empty() || may_use_poll_loop(scenario)) stopped.emplace();
   for (const ScenarioStep& step : scenario.steps)
     for (const Command& given : step.commands) {
       Command command = how.settings.empty() ? given : with_settings(given, how.settings);
@@ -119,20 +140,15 @@ Ran run(const Scenario& scenario, const Combination& how, std::uint64_t seed, Co
       for (const auto& [key, value] : how.consumers) vary_consumer(command, key, value);
       if (is_question(command)) continue;
       if (auto* create = get_if<cmd::CreateCluster>(&command)) create->seed += seed;
-      const auto* span = get_if<cmd::Advance>(&command);
-      std::optional<ProducerIndex> client;
-      const bool goes_on = produce == Comparison::Produce::goes_on && holds_alternative<cmd::Produce>(command);
-      const Answer answer = span != nullptr && session.has_cluster() ? advance(session, *span, no_writes, stopped)
-                            : goes_on                                ? session.begin(command, &client)
-                                                                     : session.execute(command);
+      const Answer answer = run_command(session, command, produce, stopped);
       if (!answer.ok && !step.expected && out.refused.empty())
         out.refused = Text::of("{0}:{1}: {2}"_msg, scenario.name, step.line,
                                secret_tail(step.text).empty() ? answer.error.text : Text(redact_echoes(answer.error.text.english(), secret_tail(step.text))));
     }
   out.has_cluster = session.has_cluster();
   if (!out.has_cluster) return out;
-  out.fared = fared(session.cluster().world(), no_writes);
-  if (!how.consumers.empty() || uses_poll_loop(session.cluster().world())) add_group_outcomes(session.cluster().world(), stopped, out.fared);
+  out.fared = fared(session.cluster().world());
+  if (!how.consumers.empty() || uses_poll_loop(session.cluster().world())) add_group_outcomes(session.cluster().world(), stopped.value_or(Duration{}), out.fared);
   return out;
 }
 
@@ -179,6 +195,27 @@ std::optional<std::string> value_now(const Scenario& scenario, const std::string
   return std::nullopt;
 }
 
+/// Names the varied settings that cannot change any row.
+Text warning_of(const Scenario& scenario, const std::vector<Vary>& settings) {
+  std::set<std::string> ignored;
+  for (const Vary& vary : settings) {
+    if (vary.name == kReplication) continue;
+    const std::optional<std::string> consumer_key = consumer_setting_of(vary.name);
+    const std::string key = consumer_key.value_or(vary.name.substr(vary.name.rfind(':') + 1));
+    bool has_effect = false;
+    Preset preset;
+    for (const ScenarioStep& step : scenario.steps)
+      for (Command command : step.commands) {
+        if (const auto* create = get_if<cmd::CreateCluster>(&command)) preset = find_preset(create->preset).value_or(preset);
+        if (consumer_key) vary_consumer(command, key, "1");
+        else command = with_settings(command, {{vary.name, vary.values.front()}});
+        has_effect = has_effect || setting_effects(command, preset)[key];
+      }
+    if (!has_effect) ignored.insert(vary.name);
+  }
+  return ignored.empty() ? Text() : Text::of("compare.warning.no_effect"_msg, fmt::format("{}", fmt::join(ignored, ", ")));
+}
+
 std::string number(double value) {
   const double rounded = std::round(value * 10) / 10;
   return rounded == std::floor(rounded) ? fmt::format("{:.0f}", rounded) : fmt::format("{:.1f}", rounded);
@@ -223,6 +260,7 @@ Result<Comparison> Comparison::begin(Scenario scenario, std::vector<Vary> settin
   Comparison out;
   for (const Vary& v : settings) out.now_.push_back(value_now(scenario, v.name));
   out.table_ = {scenario.name, std::move(settings), seeds, combinations, {}};
+  out.table_.warning = warning_of(scenario, out.table_.settings);
   out.scenario_ = std::move(scenario);
   out.produce_ = produce;
   return out;
@@ -287,7 +325,7 @@ std::string show_compared(const CompareTable& compared) {
     std::vector<std::string> line = r.values;
     for (const api::FaredColumn* c : columns) {
       const std::string mean = number(r.mean.*c->field), worst = number(r.worst.*c->field);
-      line.push_back(mean == worst ? mean : fmt::format("{} (worst {})", mean, worst));
+      line.push_back(!api::is_measured(*c, r.mean.*c->field) ? "-" : mean == worst ? mean : fmt::format("{} (worst {})", mean, worst));
     }
     line.push_back(!r.refused.empty() ? "refused: " + r.refused : r.present ? "<- current settings" : "");
     rows.push_back(std::move(line));
@@ -305,6 +343,7 @@ std::string compared_json(const CompareTable& compared) {
     nlohmann::ordered_json row;
     for (std::size_t i = 0; i < r.values.size(); ++i) row["settings"][compared.settings[i].name] = r.values[i];
     row["present"] = r.present;
+    row["latency_known"] = r.mean.acked > 0;
     if (!r.refused.empty()) row["refused_line"] = r.refused;
     for (const api::FaredColumn& c : api::kFaredColumns)
       if (!c.of_groups || has_groups) row["mean"][c.name] = r.mean.*c.field, row["worst"][c.name] = r.worst.*c.field;

@@ -5,6 +5,7 @@
 #include <string_view>
 #include <utility>
 
+#include "core/api/produce_output.h"
 #include "core/base/catalog.h"
 #include "core/base/text.h"
 #include "core/scenario/run/expected_output.h"
@@ -37,9 +38,13 @@ void erase_lines_with(const std::string& words, std::string& text) {
   }
 }
 
-/// Removes what `why` and `future` have listed since 0.4.0: further causes and repairs, and producers that write again.
+/// Removes what was added since 0.4.0: further causes and repairs, forecasts of recovery, and the remark of `produce` on acks=0.
 std::string without_further_lines(std::string output, const std::string& expected) {
+  if (output.starts_with(api::kNeverAcknowledged)) output.erase(0, api::kNeverAcknowledged.size());
   erase_lines_with(english("why.fix.further_repairs"_msg, ""), output);
+  erase_lines_with(wording_of("why.wait.outlook.ends"_msg), output);
+  const std::string offsets_fix = wording_of("why.consumer.fix.lower_offsets_replication"_msg);
+  erase_lines_with(offsets_fix.substr(0, offsets_fix.find('{')), output);
   const std::string resumes = wording_of("forecast.producer_resumes"_msg);
   erase_lines_with(resumes.substr(resumes.find('}') + 1), output);
   const std::string caveat = std::string("; ") + wording_of("why.cost.longer_outage"_msg);

@@ -130,6 +130,7 @@ class Player {
                            (options_.exact ? output_matches(*step.expected, outputs_.back()) : former.matches(outputs_.size() - 1, outputs_.back()));
       if (options_.json) print_json(step, answer, matches);
       else if (!step.expected && !answer.output.empty()) out_ << printable_lines(answer.output) << '\n';
+      if (!answer.warning.empty()) err_ << fmt::format("{}:{}: warning: {}\n", printable(scenario_.name), step.line, answer.warning.english());
       if (!answer.ok && !known_form) refuse(step, answer);
       out_.flush();  // whoever waits for the ports of a `listen` reads them from a pipe
       if (!matches) {

@@ -11,10 +11,11 @@
 #include "core/base/sort.h"
 #include "core/base/words.h"
 #include "core/cluster/quorum/quorum.h"
+#include "core/cluster/top/client_waits.h"
+#include "core/cluster/top/obstacles.h"
 #include "core/cluster/world/causes.h"
 #include "core/cluster/world/controllers.h"
 #include "core/cluster/world/members.h"
-#include "core/cluster/world/topic_rules.h"
 #include "core/scenario/words/command_text.h"
 #include "core/scenario/words/lexer.h"
 
@@ -27,9 +28,9 @@ enum class Standing : std::uint8_t { well, short_of_replicas, refusing, offline 
 
 Standing standing_of(const World& world, const Partition& p) {
   const PartitionState& s = p.now();
-  const Broker* leader = world.broker(s.leader);
-  if (leader == nullptr || !leader->working()) return Standing::offline;
-  if (static_cast<std::int32_t>(s.isr.size()) < effective_min_isr(world, world.meta.topic(p.tp.topic), s.replicas.size())) return Standing::refusing;
+  const api::StallReason reason = obstacles::to_writes(world, obstacles::direct_route(world, world.meta.slot_of(p.tp)), true).detail;
+  if (reason == api::StallReason::no_leader || reason == api::StallReason::dead_leader) return Standing::offline;
+  if (reason == api::StallReason::min_isr) return Standing::refusing;
   return s.isr.size() < s.replicas.size() ? Standing::short_of_replicas : Standing::well;
 }
 
@@ -37,6 +38,19 @@ template <class Visit>
 void each_partition(const World& world, Visit visit) {
   for (const Partition& p : world.meta.partitions())
     if (!p.deleted && !world.meta.topic(p.tp.topic).internal) visit(p, standing_of(world, p));
+}
+
+/// Whether a simulated producer is stalled. Without one, whether a producer with acks=all would be.
+bool lacks_writes(const World& world) {
+  bool has_producer = false;
+  for (const Producer& p : world.producers) {
+    if (!p.running || p.real) continue;
+    has_producer = true;
+    if (const auto wait = client_waits::present(world, p.index); wait && wait->is_stall) return true;
+  }
+  return !has_producer && std::ranges::any_of(world.meta.partitions(), [&world](const Partition& p) {
+    return !p.deleted && !world.meta.topic(p.tp.topic).internal && obstacles::to_writes(world, obstacles::direct_route(world, world.meta.slot_of(p.tp)), true).blocks;
+  });
 }
 
 RemedySearch::Fared fared(const World& world, double no_writes_s) {
@@ -146,9 +160,7 @@ bool RemedySearch::work(std::int64_t events) {
   const history::Course::Look look = [this](Cluster& copy) {
     World& world = copy.world();
     if (world.now() - looked_ < kBetweenLooks) return false;
-    each_partition(world, [&](const Partition&, Standing standing) {
-      if (standing >= Standing::refusing) no_writes_s_ += kBetweenLooks.seconds();
-    });
+    if (lacks_writes(world)) no_writes_s_ += (world.now() - looked_).seconds();
     looked_ = world.now();
     return false;
   };

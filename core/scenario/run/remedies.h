@@ -31,7 +31,7 @@ class RemedySearch {
     std::int64_t offline = 0, refusing = 0;  // partitions at its end: without a leader; led, and with fewer in sync than acks=all asks for
     std::int64_t short_of_replicas = 0;      // partitions at its end
     std::int64_t lost = 0, failed = 0;       // records: taken as written and in no leader's log; given up by their producers
-    double no_writes_s = 0;                  // summed over partitions
+    double no_writes_s = 0;                  // The time in which writes were stalled.
     std::int64_t undecided = 0;              // 1: no controller decides anything at its end
     bool operator==(const Fared&) const = default;
   };

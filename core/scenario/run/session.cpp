@@ -5,12 +5,14 @@
 #include <fmt/format.h>
 
 #include "core/base/words.h"
+#include "core/cluster/settings/ignored_settings.h"
 #include "core/history/find.h"
 #include "core/history/foresight.h"
 #include "core/history/if_controller_died.h"
 #include "core/history/what_if.h"
 #include "core/history/why.h"
 #include "core/scenario/describe/describe.h"
+#include "core/scenario/run/tried_fixes.h"
 #include "core/scenario/run/wait.h"
 #include "core/scenario/words/command_text.h"
 
@@ -35,10 +37,12 @@ struct Answering {
   Answer operator()(const cmd::Log& c) const { return answered(c, show_log(world, c.partition)); }
   Answer operator()(const cmd::Groups& c) const { return answered(c, describe_groups(world, c)); }
   Answer operator()(const cmd::Ledger& c) const { return answered(c, show_ledger(world, c)); }
+  Answer operator()(const cmd::Latency& c) const { return answered(c, show_latency(world, c)); }
   Answer operator()(const cmd::Events& c) const { return answered(show_events(world, c)); }
   Answer operator()(const cmd::Why& c) const {
     Result<history::WhySteps> steps = history::why(world, c);
     if (!steps.ok()) return refusal(c, steps.error());
+    if (c.about == cmd::Why::About::error) try_fixes(cluster, steps.value());
     Answer out = answered(show_why(steps.value()));
     out.why = std::move(steps.value());
     return out;
@@ -150,7 +154,7 @@ Answer Session::begin(const Command& given, std::optional<ProducerIndex>* waitin
     start_ = std::make_shared<const Cluster>(*cluster_);
     journal_.clear();
     cluster_->check_after_every_event(checking_);
-    return answered("");
+    return {.warning = ignored_settings_warning(given, cluster_->world().preset)};
   }
   if (!cluster_)
     return refusal(given, Error{ErrorCode::INVALID_REQUEST, "session.error.no_cluster"_msg});
@@ -168,7 +172,7 @@ Answer Session::begin(const Command& given, std::optional<ProducerIndex>* waitin
   if (!outcome.ok()) return refusal(command, outcome.error());
   journal_.push_back({before, command});
   if (waiting != nullptr) *waiting = outcome.value().waiting_for;
-  return answered(std::move(outcome.value().output));
+  return {.output = std::move(outcome.value().output), .warning = ignored_settings_warning(command, cluster_->world().preset)};
 }
 
 void Session::go_on_from(Cluster cluster) {
@@ -185,7 +189,10 @@ Answer Session::execute(const Command& command) {
   if (cluster_ && is_time(command)) return wait_in(*cluster_, Wait(command, *cluster_));
   std::optional<ProducerIndex> waiting;
   Answer answer = begin(command, &waiting);
-  return answer.ok && waiting ? wait_in(*cluster_, Wait(command, *waiting)) : answer;
+  if (!answer.ok || !waiting) return answer;
+  Answer finished = wait_in(*cluster_, Wait(command, *waiting));
+  finished.warning = answer.warning;
+  return finished;
 }
 
 Answer Session::execute(const std::vector<Command>& commands) {
@@ -200,6 +207,7 @@ Answer Session::execute(const std::vector<Command>& commands) {
       journal_.resize(std::min(journal_.size(), journalled));
       return answer;
     }
+    if (!answer.warning.empty()) all.warning = all.warning.empty() ? answer.warning : Text::of("{0}; {1}"_msg, all.warning, answer.warning);
     if (!answer.output.empty()) all.output += (all.output.empty() ? "" : "\n") + answer.output;
   }
   // A command that waits moves the clock, and what follows it is another action.

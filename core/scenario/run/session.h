@@ -27,6 +27,7 @@ struct Answer {
   std::vector<api::FoundRecord> found;  // and of a `find`
   std::shared_ptr<const api::Imported> imported;  // and of texts about a real cluster
   Text remark{};  // `output` as a message, where it is one
+  Text warning{};  // For standard error: the command succeeded, but a part of it has no effect.
 };
 
 /// The answer to a command that was refused.

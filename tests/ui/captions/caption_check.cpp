@@ -470,7 +470,7 @@ class CaptionChecker {
       }
       return w[0].toInt() <= most;
     });
-    rule("stalled producer", R"(Producer (\S+) is stalled: # records? waiting, for up to .*)",
+    rule("stalled producer", R"(Producer (\S+) is (?:stalled|slow): # records? waiting, for up to .*)",
          [this](const Words& w) { return producerNamed(now_, w[0].toStdString())->unanswered == w[1].toInt(); });
     rule("slow producer", R"(Producer (\S+) is slow: an acknowledgement takes .*)", [this](const Words& w) {
       return now_.now - producerNamed(now_, w[0].toStdString())->acked_at.value_or(Time{}) < secs(1);

@@ -222,14 +222,14 @@ class TestCaptions : public QObject, private HandWindow {
     }
   }
 
-  void aReassignmentThatStallsAProducerIsNamed() {
+  void aReassignmentThatSlowsAProducerIsNamed() {
     NarratedRun run({"cluster brokers=3", "topic create orders assignment=0:1", "topic create archive assignment=0",
                      "produce archive count=2000 record.size=10000 acks=all", "bandwidth broker 0 1MB",
                      "producer start web topic=orders rate=20/s record.size=5000 acks=all", "advance 3s",
                      "reassign archive-0 replicas=0,2"});
     QCOMPARE(run.headline(), "Partition archive-0: reassignment to brokers 0,2 started.");
     run.run({"advance 8s"});
-    QVERIFY2(run.headline().startsWith("Producer web is stalled: "), qPrintable(run.headline()));
+    QVERIFY2(run.headline().startsWith("Producer web is slow: "), qPrintable(run.headline()));
     QCOMPARE(run.explanation(), "Broker 0 is limited to 1 MB per second, and the reassignment of archive-0 uses that bandwidth.");
     run.run({"reassign cancel archive-0", "advance 4s", "reassign archive-0 replicas=0,2 throttle=100000", "advance 18s"});
     QCOMPARE(run.explanation(), "The throttled new replica of archive-0 on broker 2 is 1792 records behind.");

@@ -7,6 +7,7 @@
 
 #include "core/api/client_views.h"
 #include "core/base/sort.h"
+#include "ui/language/language.h"
 #include "ui/shared/client_words.h"
 #include "ui/shared/incident_words.h"
 #include "ui/shared/words.h"
@@ -51,7 +52,12 @@ void ClientNotes::addSession(const api::ConsumerView& consumer, Time now) {
 }
 
 void ClientNotes::addConsumer(const api::Snapshot& snapshot, const api::ConsumerView& consumer) {
-  if (consumer.stalled) addNotice({stalledText(consumer)}, Tone::notice);
+  if (consumer.stalled) {
+    addNotice({stalledText(consumer)}, Tone::notice);
+  } else if (consumer.wait && consumer.wait->is_stall && consumer.wait->obstacle.reason < api::StallReason::rebalance) {
+    // The reasons from a rebalance on have their own lines.
+    addNotice({coreSaid(Text::of("stall.card"_msg, api::obstacle_text(consumer.wait->obstacle)))}, Tone::notice);
+  }
   if (consumer.running && consumer.poll_loop && consumer.poll_loop->overran)
     addLine({CanvasText::tr("Poll interval exceeded"), CanvasText::tr("Poll timeout")}, Tone::loss);
   const api::GroupView* group = findGroup(snapshot, consumer.group);

@@ -208,12 +208,13 @@ Entries realMenu(const QString& name) {
 }
 
 // What the Why dock can tell about a client.
-Entries whyMenu(const api::Snapshot& s, const std::string& client, const std::string& error, const std::vector<api::LostView>* lost) {
+Entries whyMenu(const api::Snapshot& s, const std::string& client, const std::string& error, bool waits, const std::vector<api::LostView>* lost) {
   Entries e;
   cmd::Why question;
   question.about = cmd::Why::About::error;
   question.client = client;
-  e.push_back(entryUnless(CanvasText::tr("Explain last error"), question, error.empty(), CanvasText::tr("This client has not received an error.")));
+  e.push_back(entryUnless(waits ? CanvasText::tr("Explain the wait") : CanvasText::tr("Explain last error"), question, !waits && error.empty(),
+                          CanvasText::tr("This client has not received an error.")));
   if (lost == nullptr || lost->empty()) return e;
   question.about = cmd::Why::About::lost;
   question.partition = partitionName(s, lost->back().partition);
@@ -225,7 +226,7 @@ Entries whyMenu(const api::Snapshot& s, const std::string& client, const std::st
 Entries producerMenu(const api::Snapshot& s, const api::ProducerView& p) {
   Entries e;
   if (!p.real) e.push_back(entry(CanvasText::tr("Send and trace one record"), cmd::ProducerSend{p.name, {}}));
-  for (MenuEntry& why : whyMenu(s, p.name, p.last_error, &p.lost)) e.push_back(std::move(why));
+  for (MenuEntry& why : whyMenu(s, p.name, p.last_error, p.wait != nullptr, &p.lost)) e.push_back(std::move(why));
   e.push_back(separator());
   addRequestFaultEntries(e, s, p);
   if (p.real) {
@@ -269,7 +270,7 @@ void addNewMemberEntries(Entries& e, const api::Snapshot& s, const QString& grou
 }
 
 Entries consumerMenu(const api::Snapshot& s, const api::ConsumerView& c) {
-  Entries e = whyMenu(s, c.name, c.last_error, nullptr);
+  Entries e = whyMenu(s, c.name, c.last_error, c.wait != nullptr, nullptr);
   e.push_back(separator());
   addPollLoopEntries(e, s, c);
   addRequestFaultEntries(e, s, c);

@@ -15,16 +15,16 @@ constexpr Duration kLongTransaction = secs(3);  // others come and go too fast f
 QString errorWords(const std::string& error) { return QString::fromStdString(error).toLower().replace(QLatin1Char('_'), QLatin1Char(' ')); }
 
 /// "Waiting 22 s for broker 2", or nothing if the reason is not known.
-QString awaitedWords(const api::PendingRecordsView& pending, Time now) {
-  const std::int64_t seconds = (now - pending.awaited_since).ms() / 1000;
-  const std::vector<BrokerId>& brokers = pending.awaited_brokers;
-  switch (pending.awaited) {
-    case api::Awaited::unknown: return {};
-    case api::Awaited::leader: return CanvasText::tr("Waiting %1 s for a leader").arg(seconds);
-    case api::Awaited::min_isr: return CanvasText::tr("Waiting %1 s: under min ISR").arg(seconds);
-    case api::Awaited::high_watermark: return CanvasText::tr("Waiting %1 s for the high watermark").arg(seconds);
-    case api::Awaited::brokers: break;
+QString awaitedWords(const api::ClientWait& wait, Time now) {
+  const std::int64_t seconds = (now - wait.since).ms() / 1000;
+  const std::vector<BrokerId>& brokers = wait.brokers;
+  switch (wait.obstacle.detail) {
+    case api::StallReason::no_leader: return CanvasText::tr("Waiting %1 s for a leader").arg(seconds);
+    case api::StallReason::min_isr: return CanvasText::tr("Waiting %1 s: under min ISR").arg(seconds);
+    case api::StallReason::high_watermark: return CanvasText::tr("Waiting %1 s for the high watermark").arg(seconds);
+    default: break;
   }
+  if (brokers.empty()) return {};
   if (brokers.size() == 1) return CanvasText::tr("Waiting %1 s for broker %2").arg(seconds).arg(brokers.front().v);
   if (brokers.size() <= kBrokersNamed) return CanvasText::tr("Waiting %1 s for brokers %2").arg(seconds).arg(spacedBrokerList(brokers));
   return CanvasText::tr("Waiting %1 s for %2 brokers").arg(seconds).arg(brokers.size());
@@ -44,7 +44,7 @@ Verdict verdictOf(const api::Snapshot& s, const api::ProducerView& p) {
   if (!p.running) return {};
   if (p.acks == api::Acks::none) return {{CanvasText::tr("No acks requested"), CanvasText::tr("No acks")}, Icon::ring, Tone::text_dim};
   if (waitsTooLong(s, p)) {
-    if (const QString awaited = p.pending ? awaitedWords(*p.pending, s.now) : QString(); !awaited.isEmpty()) return {{awaited}, Icon::hourglass, Tone::notice, true};
+    if (const QString awaited = p.wait ? awaitedWords(*p.wait, s.now) : QString(); !awaited.isEmpty()) return {{awaited}, Icon::hourglass, Tone::notice, true};
     const QString seconds = QString::number((s.now - *p.waits_since).us / 1000000), count = countText(p.unanswered);
     if (p.unanswered == 0) return {{CanvasText::tr("No ack for %1 s").arg(seconds), CanvasText::tr("No ack yet")}, Icon::hourglass, Tone::notice};
     return {{CanvasText::tr("%1 waiting for %2 s").arg(count, seconds), CanvasText::tr("%1 waiting").arg(count), CanvasText::tr("No ack yet")}, Icon::hourglass, Tone::notice};

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "core/cluster/world/causes.h"
+#include "core/cluster/world/client_records.h"
 #include "core/cluster/world/real_groups.h"
 #include "core/protocol/generated/cluster.h"
 #include "core/protocol/generated/consumer_groups.h"
@@ -218,7 +219,7 @@ void note_records(World& world, ExternalConnection& c, const msg::FetchAnswer& a
   if (c.consumer.v < 0) return;
   Consumer& x = world.consumers[static_cast<std::size_t>(c.consumer.v)];
   for (const msg::FetchedPart& part : answer.parts) {
-    for (const LogEntry& entry : part.entries) x.records_read += entry.batch->records();
+    for (const LogEntry& entry : part.entries) client_records::read(world, x, part.tp, entry, entry.batch->records());
     auto at = std::lower_bound(x.assigned.begin(), x.assigned.end(), part.tp,
                                [](const ConsumedPartition& p, TopicPartition t) { return p.tp < t; });
     if (at == x.assigned.end() || at->tp != part.tp || part.error != ErrorCode::NONE) continue;
@@ -231,7 +232,7 @@ void note_shared(World& world, ExternalConnection& c, const msg::ShareFetchAnswe
   if (c.consumer.v < 0) return;
   Consumer& x = world.consumers[static_cast<std::size_t>(c.consumer.v)];
   for (const auto& part : answer.parts)
-    for (const share::Acquired& a : part.acquired) x.records_read += a.last - a.first + 1;
+    for (const share::Acquired& a : part.acquired) client_records::read(world, x, part.tp, {a.first, a.last + 1});
 }
 
 }  // namespace hw::wire::clients

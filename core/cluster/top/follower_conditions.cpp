@@ -1,11 +1,11 @@
-#include "core/history/follower_conditions.h"
+#include "core/cluster/top/follower_conditions.h"
 
 #include <algorithm>
 
 #include "core/cluster/world/causes.h"
 #include "core/explain/replica_status.h"
 
-namespace hw::history {
+namespace hw {
 namespace {
 
 void add_link(const World& world, NodeId from, NodeId to, explain::FollowerConditions& conditions) {
@@ -14,6 +14,15 @@ void add_link(const World& world, NodeId from, NodeId to, explain::FollowerCondi
   conditions.link_faulty = true;
   conditions.link_cut = conditions.link_cut || link->second.cut;
   conditions.link_delay = conditions.link_delay + link->second.delay + link->second.jitter;
+}
+
+void add_faults(const BrokerFaults& faults, explain::FollowerConditions& conditions) {
+  for (const FaultState& fault : states_of(faults)) {
+    if (!fault.holds || fault.slows == Slows::nothing) continue;
+    Duration& delay = fault.slows == Slows::follower ? conditions.fetch_delay : conditions.disk_delay;
+    delay = delay + fault.delay;
+    conditions.bandwidth_limited = conditions.bandwidth_limited || fault.delay.us == 0;
+  }
 }
 
 }  // namespace
@@ -32,17 +41,15 @@ std::optional<Time> oldest_lacked_record(BrokerId follower, const Replica* repli
 
 api::Replication replication_in(const World& world, const Broker& follower, const Replica* replica, const Broker* leader,
                                 const Replica* leader_replica) {
-  explain::FollowerConditions conditions{.broker_works = follower.working(),
-                                         .fetch_delay = follower.faults.lag,
-                                         .disk_delay = follower.faults.disk_delay,
-                                         .bandwidth_limited = follower.faults.bandwidth.v > 0};
+  explain::FollowerConditions conditions{.broker_works = follower.working()};
+  if (follower.faults.any()) add_faults(follower.faults, conditions);
   if (replica != nullptr) {
     conditions.log_dir_offline = follower.is_offline(*replica);
     conditions.frozen = replica->frozen;
     conditions.fetch_delay = conditions.fetch_delay + replica->slow;
   }
   if (leader == nullptr) return explain::replication_of(conditions);
-  conditions.leader_slowed = leader->faults.bandwidth.v > 0 || leader->faults.disk_delay.us > 0;
+  conditions.leader_slowed = leader->faults.any() && is_slowed(leader->faults, Slows::leader_and_follower);
   if (world.links.may_have_fault(node(follower.id))) add_link(world, node(follower.id), node(leader->id), conditions);
   if (world.links.may_have_fault(node(leader->id))) add_link(world, node(leader->id), node(follower.id), conditions);
   if (leader->working() && leader_replica != nullptr)
@@ -50,4 +57,4 @@ api::Replication replication_in(const World& world, const Broker& follower, cons
   return explain::replication_of(conditions);
 }
 
-}  // namespace hw::history
+}  // namespace hw

@@ -6,7 +6,7 @@
 #include "core/api/replica_status.h"
 #include "core/cluster/world/world.h"
 
-namespace hw::history {
+namespace hw {
 
 /// When the leader appended the oldest record that the follower lacks. A record counts as lacking until a fetch has told the leader
 /// otherwise, because the high watermark waits for that.
@@ -16,4 +16,4 @@ std::optional<Time> oldest_lacked_record(BrokerId follower, const Replica* repli
 api::Replication replication_in(const World& world, const Broker& follower, const Replica* replica, const Broker* leader,
                                 const Replica* leader_replica);
 
-}  // namespace hw::history
+}  // namespace hw

@@ -1,0 +1,288 @@
+#include "core/cluster/top/client_waits.h"
+
+#include <algorithm>
+#include <set>
+
+#include "core/cluster/clients/producer_parts.h"
+#include "core/cluster/top/obstacles.h"
+
+namespace hw::client_waits {
+namespace {
+
+using api::Obstacle;
+using api::StallReason;
+using client_records::key_of;
+
+// A healthy response can take as long as a follower's fetch waits (replica.fetch.wait.max.ms).
+constexpr Duration kHealthyWait = millis(500);
+
+class WaitList {
+ public:
+  WaitList(const World& world, ClientIndex client) : now_(world.now()), record_(client_records::of(world, client)) {}
+
+  const ClientRecord& record() const { return record_; }
+  bool is_overdue(Time since) const { return since <= now_ - kHealthyWait; }
+  std::vector<PartitionWait> take() { return std::move(waits_); }
+
+  PartitionWait& add(TopicPartition key, TopicPartition partition, Time since, Obstacle obstacle) {
+    const auto known = record_.gaps.find(key);
+    ProgressGap gap = known == record_.gaps.end() ? ProgressGap{} : known->second;
+    gap.start = std::min(gap.start, std::max(since, record_.progress_of(key)));
+    gap.end = now_;
+    gap.partition = partition;
+    // The last error of a stall outlasts its obstacle.
+    if ((obstacle.blocks && obstacle.reason != StallReason::rejected) || (obstacle.is_known() && !gap.obstacle.blocks))
+      gap.obstacle = obstacle;
+    waits_.push_back({key, std::min(since, gap.start), std::move(gap), std::move(obstacle)});
+    return waits_.back();
+  }
+
+ private:
+  Time now_;
+  const ClientRecord& record_;
+  std::vector<PartitionWait> waits_;
+};
+
+/// When the partition's oldest batch was ready to be sent.
+Time oldest_due(const Producer& producer, std::int32_t partition) {
+  const auto queue = producer.partitions.find(partition);
+  Time due = kNever;
+  if (queue == producer.partitions.end()) return due;
+  const auto add = [&due](const ProducerBatch& batch) { due = std::min(due, batch.created + batch.settings->linger); };
+  for (const ProducerBatch& batch : queue->second.flying)
+    if (!batch.draining) add(batch);
+  for (const ProducerBatch& batch : queue->second.waiting) {
+    add(batch);
+    // Only retries can be out of order.
+    if (batch.attempts == 0) break;
+  }
+  return due;
+}
+
+obstacles::Route route_of(const World& world, const Producer& producer, std::int32_t partition) {
+  obstacles::Route route{producer.net.self, world.meta.live_slot_of(producer::tp_of(producer, partition))};
+  if (route.slot.v < 0) return route;
+  route.leader = producer::known_leader(producer, partition);
+  if (const auto queue = producer.partitions.find(partition); queue != producer.partitions.end()) {
+    const auto sent = std::ranges::find(queue->second.flying, false, &ProducerBatch::draining);
+    if (sent != queue->second.flying.end()) route.leader = sent->tried;
+  }
+  return route;
+}
+
+/// What holds up the request that the broker is handling for the producer.
+Obstacle obstacle_of_connection(const World& world, const Producer& producer, BrokerId leader) {
+  const ClientConnection* connection = client::connection(producer.net, leader);
+  if (connection == nullptr) return {};
+  Obstacle worst;
+  for (const auto& [id, request] : world.broker(leader)->purgatory) {
+    if (request.from != producer.net.self || request.corr != connection->requests.corr) continue;
+    for (const PendingProduce::Part& part : request.parts)
+      if (!part.done && !worst.blocks)
+        worst = obstacles::to_writes(world, {request.from, world.meta.slot_of(part.answer.tp), leader}, true);
+  }
+  return worst;
+}
+
+/// Why send() or commitTransaction() does not return.
+Obstacle obstacle_of_call(const World& world, const Producer& producer) {
+  if (producer::has_batches(producer)) return {};
+  const bool commits = producer.transaction.end != ProducerTransaction::End::none;
+  return obstacles::of_cluster(world, commits ? StallReason::coordinator : StallReason::metadata);
+}
+
+void add_unread_requests(const World& world, const Producer& producer, WaitList& waits) {
+  for (const ClientConnection& connection : producer.net.connections) {
+    if (connection.socket.unread.empty() || !waits.is_overdue(connection.socket.unread.front().sent)) continue;
+    const SocketBuffer::Request& oldest = connection.socket.unread.front();
+    const TopicPartition partition = producer::tp_of(producer, oldest.partition);
+    const Slot slot = world.meta.live_slot_of(partition);
+    const Obstacle obstacle =
+        slot.v < 0 ? Obstacle{} : obstacles::to_writes(world, {producer.net.self, slot, connection.broker}, false);
+    // A write to the socket ends the gap under the producer's usual key, so this one has the topic.
+    if (obstacle.blocks) waits.add(partition, partition, oldest.sent, obstacle);
+  }
+}
+
+void add_simulated(const World& world, const Producer& producer, WaitList& waits) {
+  for (const std::int32_t partition : producer.active) {
+    const Time due = oldest_due(producer, partition);
+    if (waits.is_overdue(due))
+      waits.add(key_of(partition), producer::tp_of(producer, partition), due, obstacle_of(world, producer, partition));
+  }
+  if (const Time due = producer::next_record(producer); waits.is_overdue(due) && !producer::has_batches(producer))
+    waits.add({}, {}, due, obstacle_of_call(world, producer));
+  if (producer.net.uses_socket_buffers) add_unread_requests(world, producer, waits);
+  for (const auto& [key, gap] : waits.record().gaps) {
+    const std::int32_t partition = key.partition.v;
+    const bool keeps_failing = producer.running && gap.has_failures && world.now() - gap.end <= kBlockedLimit;
+    if (!keeps_failing || waits.is_overdue(partition < 0 ? producer::next_record(producer) : oldest_due(producer, partition)))
+      continue;
+    waits.add(key, producer::tp_of(producer, partition), gap.start, obstacle_of(world, producer, partition)).gap.end = gap.end;
+  }
+}
+
+void add_real(const World& world, const Producer& producer, const Broker& broker, WaitList& waits) {
+  for (const auto& [id, request] : broker.purgatory) {
+    if (request.from.kind != NodeKind::external) continue;
+    const auto connection = world.external.connections.find(request.from.id);
+    if (connection == world.external.connections.end() || connection->second.producer != producer.index) continue;
+    for (const PendingProduce::Part& part : request.parts) {
+      const Slot slot = world.meta.slot_of(part.answer.tp);
+      const Replica* leader = part.done ? nullptr : broker.replica(slot);
+      const LogEntry* entry = leader == nullptr ? nullptr : leader->log.find(part.needs + -1);
+      if (entry == nullptr || !waits.is_overdue(entry->appended)) continue;
+      waits.add(key_of(leader->tp.partition.v), leader->tp, entry->appended,
+                obstacles::to_writes(world, {{}, slot, broker.id}, true));
+    }
+  }
+}
+
+/// Whether the leader has long had a record for the consumer.
+bool has_overdue_record(const World& world, const Consumer& consumer, const ConsumedPartition& partition) {
+  const Slot slot = world.meta.live_slot_of(partition.tp);
+  if (slot.v < 0 || consumer.real || consumer.settings.share) return false;
+  const Replica* leader = world.replica(world.meta.partition(slot).now().leader, slot);
+  if (leader == nullptr || partition.position >= leader->log.end()) return false;
+  const LogEntry* next = leader->log.find(std::max(partition.position, leader->log.start()));
+  return next != nullptr && world.now() - next->appended > consumer.settings.fetch_max_wait;
+}
+
+void add_consumer(const World& world, const Consumer& consumer, WaitList& waits) {
+  if (!consumer.running) return;
+  const bool is_busy = consumer.loop.step == PollLoop::Step::processing;
+  const bool joins = consumer.assigned.empty() && consumer.phase != ConsumerPhase::stable;
+  if (!consumer.real && !is_busy && (joins || !consumer.loop.in_poll())) {
+    Obstacle obstacle = obstacles::to_group(world, consumer);
+    // A new member expects to wait for its first assignment.
+    if (joins && !obstacle.is_known())
+      obstacle = {.reason = StallReason::rebalance, .detail = StallReason::rebalance, .blocks = consumer.records_read > 0};
+    if (obstacle.is_known()) waits.add({}, {}, world.now(), std::move(obstacle));
+    return;
+  }
+  for (const ConsumedPartition& partition : consumer.assigned) {
+    if (!partition.fetched.empty()) continue;
+    Obstacle obstacle = obstacles::to_reads(world, consumer, partition);
+    if (is_busy ? obstacle.blocks : obstacle.is_known() || has_overdue_record(world, consumer, partition))
+      waits.add(partition.tp, partition.tp, world.now(), std::move(obstacle));
+  }
+}
+
+bool is_at_work(const World& world, ClientIndex client) {
+  if (client.producer.v < 0) return world.consumers[static_cast<std::size_t>(client.consumer.v)].running;
+  const Producer& producer = world.producers[static_cast<std::size_t>(client.producer.v)];
+  return producer.running || !producer.active.empty();
+}
+
+void update(const World& world, ClientIndex client, ClientRecord& record) {
+  std::vector<PartitionWait> waits = of(world, client);
+  const bool at_work = is_at_work(world, client);
+  if (at_work) record.note_active(world.now(), world.now());
+  for (PartitionWait& wait : waits) {
+    record.note_gap(wait.gap);
+    record.gaps[wait.key] = std::move(wait.gap);
+  }
+  std::erase_if(record.gaps,
+                [&](const auto& gap) { return gap.second.end < world.now() && !(at_work && gap.second.has_failures); });
+}
+
+/// Returns false if there was nothing to check.
+bool check(World& world, ClientIndex client) {
+  if (!is_at_work(world, client) && client_records::of(world, client).gaps.empty()) return false;
+  update(world, client, client_records::edit(world, client));
+  return true;
+}
+
+}  // namespace
+
+Obstacle obstacle_of(const World& world, const Producer& producer, std::int32_t partition) {
+  const obstacles::Route route = route_of(world, producer, partition);
+  Obstacle rejected{StallReason::rejected, StallReason::rejected, producer::tp_of(producer, partition), route.leader, {}, true};
+  if (route.slot.v < 0)
+    return partition < 0 && rejected.partition.topic.v >= 0 ? rejected : obstacles::of_cluster(world, StallReason::metadata);
+  Obstacle own = obstacles::to_writes(world, route, producer.settings->acks == -1);
+  if (own.blocks) return own;
+  const Obstacle earlier = obstacle_of_connection(world, producer, route.leader);
+  if (earlier.blocks || (earlier.is_known() && !own.is_known())) return obstacles::behind(StallReason::earlier_request, earlier);
+  if (producer.settings->idempotence && producer.producer_id < 0 && !own.is_known())
+    return obstacles::of_cluster(world, StallReason::coordinator);
+  const auto queue = producer.partitions.find(partition);
+  const bool has_error = queue != producer.partitions.end() && queue->second.reported != ErrorCode::NONE;
+  return has_error && !own.is_known() ? rejected : own;
+}
+
+std::vector<PartitionWait> of(const World& world, ClientIndex client) {
+  WaitList waits(world, client);
+  if (client.producer.v < 0) {
+    add_consumer(world, world.consumers[static_cast<std::size_t>(client.consumer.v)], waits);
+  } else if (const Producer& producer = world.producers[static_cast<std::size_t>(client.producer.v)]; producer.real) {
+    for (const Broker& broker : world.brokers) add_real(world, producer, broker, waits);
+  } else {
+    add_simulated(world, producer, waits);
+  }
+  return waits.take();
+}
+
+std::optional<api::ClientWait> longest(const World& world, const std::vector<PartitionWait>& waits) {
+  const auto rank = [&world](const PartitionWait& wait) {
+    return std::tuple(world.now() - wait.since < kHealthyWait, !wait.gap.is_stall(), !wait.obstacle.blocks,
+                      wait.obstacle.reason == StallReason::earlier_request, wait.since);
+  };
+  const auto first = std::ranges::min_element(waits, {}, rank);
+  if (first == waits.end() || world.now() - first->since < kHealthyWait) return std::nullopt;
+  std::set<BrokerId> brokers;
+  for (const PartitionWait& wait : waits)
+    if (wait.obstacle.detail == first->obstacle.detail) brokers.insert(wait.obstacle.brokers.begin(), wait.obstacle.brokers.end());
+  return api::ClientWait{
+      first->gap.partition, first->since, first->obstacle, {brokers.begin(), brokers.end()}, first->gap.is_stall()};
+}
+
+void check_before(World& world, Time until) {
+  const auto next_after = [](Time time) { return Time{(time.us / kCheckInterval.us + 1) * kCheckInterval.us}; };
+  if (world.clients_still || (world.producers.empty() && world.consumers.empty())) {
+    world.next_stall_check = next_after(until - micros(1));
+    return;
+  }
+  for (; world.next_stall_check < until; world.next_stall_check = next_after(world.now())) {
+    world.timers.advance_to(std::max(world.next_stall_check, world.now()));
+    ClientRecords& records = client_records::edit(world);
+    while (records.producers_seen < world.producers.size())
+      records.watched.push_back(world.producers[records.producers_seen++].index);
+    std::erase_if(records.watched, [&world](ProducerIndex index) {
+      return !check(world, index) && world.producers[static_cast<std::size_t>(index.v)].one_shot;
+    });
+    for (const Consumer& consumer : world.consumers) check(world, consumer.index);
+  }
+}
+
+ClientRecord record_now(const World& world, ClientIndex client) {
+  ClientRecord record = client_records::of(world, client);
+  update(world, client, record);
+  return record;
+}
+
+Backlog backlog_of(const World& world, const Producer& producer) {
+  const ClientRecord& record = client_records::of(world, producer.index);
+  Backlog backlog{.longest_wait = std::max(record.latency.longest(), record.longest_failed_wait)};
+  const auto add = [&](std::int64_t records, Time offered, bool draining) {
+    backlog.records += records;
+    backlog.longest_wait = std::max(backlog.longest_wait, world.now() - offered);
+    if (draining) {
+      backlog.draining += records;
+    } else {
+      backlog.since = std::min(backlog.since.value_or(offered), offered);
+    }
+  };
+  for (const std::int32_t partition : producer.active) {
+    const ProducerPartition& queue = producer.partitions.at(partition);
+    for (const auto* batches : {&queue.flying, &queue.waiting})
+      for (const ProducerBatch& batch : *batches) add(batch.records(), batch.first_send, batch.draining);
+  }
+  if (producer.blocked_since != kNever) {
+    backlog.blocked = producer.one_shot ? producer.settings->count.value_or(0) - producer.made : 1;
+    add(backlog.blocked, producer.blocked_since, false);
+  }
+  return backlog;
+}
+
+}  // namespace hw::client_waits

@@ -1,0 +1,161 @@
+#include "core/cluster/top/obstacles.h"
+
+#include <algorithm>
+
+#include "core/cluster/clients/consumer_parts.h"
+#include "core/cluster/model/client_record.h"
+#include "core/cluster/quorum/quorum.h"
+#include "core/cluster/replica/replica.h"
+#include "core/cluster/top/follower_conditions.h"
+#include "core/cluster/world/broker_settings.h"
+#include "core/cluster/world/causes.h"
+#include "core/cluster/zookeeper/zookeeper.h"
+
+namespace hw::obstacles {
+namespace {
+
+using api::Obstacle;
+using api::StallReason;
+
+Obstacle on_route(const World& world, const Route& route, StallReason reason, bool blocks = true) {
+  Obstacle obstacle{reason, reason, world.meta.partition(route.slot).tp, route.leader, {}, blocks};
+  if (reason >= StallReason::dead_leader && reason <= StallReason::link && route.leader.v >= 0) obstacle.brokers = {route.leader};
+  return obstacle;
+}
+
+Obstacle needing_controller(const World& world, Obstacle obstacle) {
+  if (obstacle.blocks && !(world.zookeeper.exists ? zookeeper::can_elect(world) : quorum::can_elect(world)))
+    obstacle.reason = StallReason::quorum;
+  return obstacle;
+}
+
+BrokerId elected_leader(const World& world, const Route& route) { return world.meta.partition(route.slot).now().leader; }
+
+/// If it is not known, the route leads to a running broker that acts as the leader.
+Obstacle to_leader(const World& world, const Route& route) {
+  const Broker* broker = world.broker(route.leader);
+  const Replica* replica = world.replica(route.leader, route.slot);
+  const bool works = broker != nullptr && broker->working() && (replica == nullptr || !broker->is_offline(*replica));
+  const bool linked = !route.client || are_linked(world, *route.client, node(route.leader));
+  if (works && linked && replica != nullptr && replica->role == Replica::Role::leader) return {};
+  if (elected_leader(world, route).v < 0) return needing_controller(world, on_route(world, route, StallReason::no_leader));
+  if (elected_leader(world, route) != route.leader) return on_route(world, route, StallReason::stale_leader);
+  // A running broker that does not lead has not heard of its election.
+  if (works) return on_route(world, route, linked ? StallReason::stale_leader : StallReason::link);
+  return needing_controller(world, on_route(world, route, StallReason::dead_leader));
+}
+
+Obstacle to_commits(const World& world, const Route& route, bool needs_min_isr) {
+  const Broker& broker = *world.broker(route.leader);
+  const Replica& leader = *broker.replica(route.slot);
+  Obstacle obstacle = needs_min_isr && std::ssize(leader.isr) < broker_settings::min_isr(world, broker, leader)
+                          ? on_route(world, route, StallReason::min_isr)
+                          : lagging_followers(world, route);
+  if (!obstacle.is_known() && replica::high_watermark_is_stale(world, broker, leader))
+    return on_route(world, route, StallReason::high_watermark);
+  if (obstacle.is_known() && elected_leader(world, route) != route.leader) return on_route(world, route, StallReason::stale_leader);
+  return needing_controller(world, std::move(obstacle));
+}
+
+Obstacle delay_on(const World& world, const Route& route) {
+  if (route.client && causes::link_is_faulty(world, *route.client, node(route.leader)))
+    return on_route(world, route, StallReason::link, false);
+  if (is_slowed(world.broker(route.leader)->faults, Slows::leader_and_follower))
+    return on_route(world, route, StallReason::slow_leader, false);
+  return {};
+}
+
+bool stops_fetching(const api::Replication& replication) {
+  // A follower that lags without a fault of its own has missed its leader.
+  return replication.fault <= api::ReplicaFault::link_cut || replication.delay >= kDelayedLimit;
+}
+
+/// The leader is reachable.
+Obstacle to_next_record(const World& world, const Route& route, const Consumer& consumer, Offset position) {
+  const PartitionLog& log = world.replica(route.leader, route.slot)->log;
+  if (position < log.high_watermark()) {
+    const bool is_undecided = consumer.settings.read_committed && position >= log.last_stable_offset();
+    return is_undecided ? on_route(world, route, StallReason::open_transaction, false) : delay_on(world, route);
+  }
+  if (const BrokerId elected = elected_leader(world, route); elected != route.leader) {
+    const Replica* successor = world.replica(elected, route.slot);
+    if (successor != nullptr && successor->log.high_watermark() > position)
+      return on_route(world, route, StallReason::stale_leader);
+  }
+  if (position >= log.end()) return {};
+  return behind(StallReason::high_watermark, to_commits(world, route, world.preset.has(Rule::holds_hw_below_min_isr)));
+}
+
+}  // namespace
+
+Route direct_route(const World& world, Slot slot, std::optional<NodeId> client) {
+  return {client, slot, world.meta.partition(slot).now().leader};
+}
+
+Obstacle of_cluster(const World& world, StallReason reason, bool blocks) {
+  return needing_controller(world, {.reason = reason, .detail = reason, .blocks = blocks});
+}
+
+Obstacle behind(StallReason reason, Obstacle obstacle) {
+  if (obstacle.is_known() && obstacle.reason != StallReason::quorum) obstacle.reason = reason;
+  return obstacle;
+}
+
+Obstacle lagging_followers(const World& world, const Route& route) {
+  const Broker& broker = *world.broker(route.leader);
+  const Replica* leader = broker.replica(route.slot);
+  if (leader == nullptr) return {};
+  Obstacle obstacle = on_route(world, route, StallReason::follower, false);
+  for (const BrokerId id : replica::maximal_isr(*leader)) {
+    if (id == route.leader) continue;
+    const Broker& follower = *world.broker(id);
+    const api::Replication replication = replication_in(world, follower, follower.replica(route.slot), &broker, leader);
+    if (!replication.lagging) continue;
+    obstacle.brokers.insert(std::ranges::lower_bound(obstacle.brokers, id), id);
+    obstacle.blocks = obstacle.blocks || stops_fetching(replication);
+  }
+  return obstacle.brokers.empty() ? Obstacle{} : obstacle;
+}
+
+Obstacle to_writes(const World& world, const Route& route, bool acks_all) {
+  Obstacle obstacle = to_leader(world, route);
+  if (!obstacle.is_known() && acks_all) obstacle = to_commits(world, route, true);
+  return obstacle.is_known() ? obstacle : delay_on(world, route);
+}
+
+Obstacle to_reads(const World& world, const Consumer& consumer, const ConsumedPartition& partition) {
+  const Slot slot = world.meta.live_slot_of(partition.tp);
+  if (slot.v < 0) return {};
+  Route route = direct_route(world, slot);
+  if (partition.blocked_by.v > 0) return on_route(world, route, StallReason::poison_record);
+  if (!consumer.real) {
+    const BrokerId source = consumer::read_from(world, consumer, partition);
+    // A follower that serves the consumer depends on the leader, but not on the consumer's link to it.
+    if (source.v < 0 || source != partition.preferred_replica) route = {node(consumer.index), slot, source};
+  }
+  if (Obstacle obstacle = to_leader(world, route); obstacle.is_known() || consumer.settings.share) return obstacle;
+  if (partition.position.v >= 0 && !consumer::must_check(world, consumer, partition))
+    return to_next_record(world, route, consumer, partition.position);
+  if (consumer.coordinator.v < 0 || !partition.asked_committed) return to_group(world, consumer);
+  return behind(StallReason::high_watermark, to_commits(world, route, world.preset.has(Rule::holds_hw_below_min_isr)));
+}
+
+Obstacle to_group(const World& world, const Consumer& consumer) {
+  if (consumer.group.empty()) return {};
+  const Topic* offsets = world.meta.find(coordinator::kOffsetsTopic);
+  if (offsets == nullptr) {
+    const Obstacle missing = of_cluster(world, StallReason::offsets_topic);
+    const bool lacks_brokers =
+        world.preset.has(Rule::strict_offsets_replication) &&
+        std::ranges::count_if(world.meta.brokers, &BrokerRegistration::active) < world.config.offsets_replication;
+    return lacks_brokers || missing.reason == StallReason::quorum ? missing : Obstacle{};
+  }
+  const auto number = coordinator::partition_for(consumer.group, static_cast<std::int32_t>(offsets->slots.size()));
+  Route route = direct_route(world, offsets->slots[static_cast<std::size_t>(number)], node(consumer.index));
+  if (consumer.coordinator.v >= 0 && !consumer.real) route.leader = consumer.coordinator;
+  const Obstacle obstacle = to_writes(world, route, true);
+  const bool is_about_broker = obstacle.detail >= StallReason::dead_leader && obstacle.detail <= StallReason::link;
+  return behind(is_about_broker ? StallReason::coordinator : StallReason::offsets_topic, obstacle);
+}
+
+}  // namespace hw::obstacles

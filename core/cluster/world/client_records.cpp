@@ -1,0 +1,102 @@
+#include "core/cluster/world/client_records.h"
+
+#include <algorithm>
+
+#include "core/base/sole.h"
+
+namespace hw::client_records {
+namespace {
+
+template <class T>
+T& unshared(std::shared_ptr<T>& value) {
+  if (value == nullptr) value = std::make_shared<T>();
+  if (!sole_owner(value)) value = std::make_shared<T>(*value);
+  return *value;
+}
+
+std::size_t index_of(ClientIndex client) { return static_cast<std::size_t>(std::max(client.producer.v, client.consumer.v)); }
+
+void note_recent_ack(World& world, Duration latency) {
+  constexpr std::ptrdiff_t kAcksKept = 512;
+  auto& acks = edit(world).recent_acks;
+  if (std::ssize(acks) == 2 * kAcksKept) acks.erase(acks.begin(), acks.begin() + kAcksKept);
+  acks.emplace_back(world.now(), latency);
+}
+
+/// A real producer can give its records any timestamp.
+Duration age_of(const LogEntry& entry, Time now) {
+  return now - (entry.batch->numbers.empty() ? entry.appended : entry.batch->created);
+}
+
+}  // namespace
+
+const ClientRecord& of(const World& world, ClientIndex client) {
+  static const ClientRecord kEmpty;
+  if (world.client_records == nullptr) return kEmpty;
+  const auto& records = client.producer.v >= 0 ? world.client_records->producers : world.client_records->consumers;
+  return index_of(client) < records.size() && records[index_of(client)] != nullptr ? *records[index_of(client)] : kEmpty;
+}
+
+ClientRecords& edit(World& world) { return unshared(world.client_records); }
+
+ClientRecord& edit(World& world, ClientIndex client) {
+  auto& records = client.producer.v >= 0 ? edit(world).producers : edit(world).consumers;
+  if (records.size() <= index_of(client)) records.resize(index_of(client) + 1);
+  return unshared(records[index_of(client)]);
+}
+
+void acknowledged(World& world, const Producer& producer, std::int32_t partition, const ProducerBatch& batch) {
+  ClientRecord& record = edit(world, producer.index);
+  record.note_active(batch.first_send, world.now());
+  record.note_progress(key_of(partition), batch.records(), world.now());
+  if (batch.settings->acks == 0) return;
+  const auto add = [&](Time offered) {
+    record.latency.add(world.now() - offered);
+    record.recent_latency.add(world.now() - offered, world.now());
+    note_recent_ack(world, world.now() - offered);
+  };
+  add(batch.first_send);
+  for (const Time offered : batch.later_sends) add(offered);
+}
+
+void acknowledged_real(World& world, std::int64_t batch) {
+  const BatchFate* fate = world.ledger.find(batch);
+  if (fate == nullptr || !world.producers[index_of(fate->producer)].real) return;
+  edit(world, fate->producer).note_progress(key_of(fate->tp.partition.v), fate->count, world.now());
+  if (fate->acks != 0) note_recent_ack(world, world.now() - fate->made);
+}
+
+void failed(World& world, const Producer& producer, std::int32_t partition, Time offered) {
+  ClientRecord& record = edit(world, producer.index);
+  record.note_active(offered, world.now());
+  record.longest_failed_wait = std::max(record.longest_failed_wait, world.now() - offered);
+  ProgressGap& gap = record.gaps[key_of(partition)];
+  gap.start = std::min(gap.start, std::max(offered, record.progress_of(key_of(partition))));
+  gap.end = world.now();
+  gap.has_failures = true;
+  record.note_gap(gap);
+}
+
+void read(World& world, Consumer& consumer, TopicPartition partition, const LogEntry& entry, std::int64_t records) {
+  consumer.records_read += records;
+  if (records == 0 || entry.batch->control) return;
+  ClientRecord& record = edit(world, consumer.index);
+  record.note_progress(partition, records, world.now());
+  record.latency.add(age_of(entry, world.now()), records);
+}
+
+void read(World& world, Consumer& consumer, TopicPartition partition, OffsetRange offsets) {
+  consumer.records_read += offsets.size();
+  ClientRecord& record = edit(world, consumer.index);
+  record.note_progress(partition, offsets.size(), world.now());
+  const Slot slot = world.meta.slot_of(partition);
+  const Replica* leader = slot.v < 0 ? nullptr : world.replica(world.meta.partition(slot).last_leader, slot);
+  if (leader == nullptr) return;
+  leader->log.visit_from(offsets.first, [&](const LogEntry& entry) {
+    const std::int64_t records = std::min(entry.end(), offsets.end) - std::max(entry.base, offsets.first);
+    if (records > 0) record.latency.add(age_of(entry, world.now()), records);
+    return entry.end() < offsets.end;
+  });
+}
+
+}  // namespace hw::client_records
