@@ -7,6 +7,7 @@
 #   program/               the command line, and the commands that the docs show
 #   released/              what released versions offer and have stored
 #   sequences/             the simulation against recordings of Apache Kafka
+#   experience/            the simulated clients against recordings of Kafka's Java clients
 #   ci/                    the scripts in .ci
 #   bench/                 bench_*.cpp, Google Benchmark; target `benches`
 #   lint/                  rules about the sources
@@ -83,7 +84,7 @@ if(HIGHWATER_UI)
   add_subdirectory(ui)
 endif()
 
-foreach(folder rdkafka kcat clients verify program released sequences ci)
+foreach(folder rdkafka kcat clients verify program released sequences experience ci)
   if(TARGET highwater AND EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/CMakeLists.txt)
     add_subdirectory(${folder})
   endif()

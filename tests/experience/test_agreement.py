@@ -1,0 +1,33 @@
+"""The simulated clients experience what the Java clients did, except where docs/limits.md says that they differ."""
+
+import os
+import pathlib
+import unittest
+
+from agreement import differences_in
+
+FOLDER = pathlib.Path(__file__).resolve().parents[1] / "data" / "recorded-clients"
+PROGRAM = os.environ["HIGHWATER_PROGRAM"]
+KNOWN_DIFFERENCES = {
+    ("serve", 14): "a write without retries coincides with the return of a follower to the ISR",
+    ("serve", 17): "the Java consumer stays with a hung leader until its request times out",
+    ("4.4.0", 9): "Kafka loses acks=1 writes when three paused brokers resume at once",
+    ("4.4.0", 15): "Kafka has one duplicate after a controlled shutdown",
+}
+
+
+def differing(*options):
+    found = {folder.name: differences_in(PROGRAM, folder, options) for folder in FOLDER.iterdir()}
+    return {(name, seed) for name, seeds in found.items() for seed, differences in seeds.items() if differences}
+
+
+class Agreement(unittest.TestCase):
+    def test_only_the_known_sequences_differ(self):
+        self.assertEqual(differing(), set(KNOWN_DIFFERENCES))
+
+    def test_the_comparison_finds_the_former_rules(self):
+        self.assertTrue(differing("--rules", "0.4") - set(KNOWN_DIFFERENCES))
+
+
+if __name__ == "__main__":
+    unittest.main()
