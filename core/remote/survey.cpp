@@ -45,6 +45,8 @@ SeenTopic topic_of(const MetadataResponse::Topic& t, const SeenTopic* before, st
   for (const auto& p : t.partitions) {
     if (p.partition_index < 0 || static_cast<std::size_t>(p.partition_index) >= count) continue;
     SeenPartition& row = out.partitions[static_cast<std::size_t>(p.partition_index)];
+    // A broker that was paused or cut off reports an older state. Without a topic id, the topic may have been created again.
+    if (p.leader_epoch >= 0 && p.leader_epoch < row.epoch.v && before != nullptr && !out.id.empty() && out.id == before->id) continue;
     row.leader = BrokerId{std::max(-1, p.leader_id)};
     row.epoch = LeaderEpoch{p.leader_epoch};
     row.replicas = brokers_of(p.replica_nodes);

@@ -355,6 +355,22 @@ TEST(AttachFind, AScanReportsWhatItCannotRead) {
   EXPECT_FALSE(scan.skipped().empty());
 }
 
+TEST(AttachPolling, ABrokerWithOlderMetadataDoesNotUndoAnElection) {
+  server::CoreThread cluster(tests::session({"cluster ids=1,2,3 broker.session.timeout.ms=3600000", "topic create t assignment=1:2",
+                                             "delay controller->3 30m", "stop broker 1", "advance 10s"}));
+  const std::string bootstrap = listen_on(cluster);
+  const auto leader_after_asking = [&](std::size_t index, remote::Seen& seen) {
+    Result<remote::Client> client =
+        remote::Client::connect({remote::read_addresses(bootstrap).value().at(index)}, {.timeout_ms = 60000});
+    EXPECT_TRUE(client.value().wait(remote::see_cluster(client.value().connection(), std::nullopt, seen)).ok());
+    return seen.topics.at("t")->partitions.at(0).leader.v;
+  };
+  remote::Seen seen;
+  ASSERT_EQ(leader_after_asking(2, seen), 1) << "broker 3 has not heard of the election";
+  EXPECT_EQ(leader_after_asking(1, seen), 2);
+  EXPECT_EQ(leader_after_asking(2, seen), 2);
+}
+
 TEST(AttachFind, TheNewestLargeRecordIsFoundByItsLastBytesInTheLastPartition) {
   server::CoreThread cluster(
       tests::session({"cluster ids=1", "topic create t partitions=250 replication=1 max.message.bytes=3000000",
