@@ -137,7 +137,8 @@ class TestMap : public QObject, private HandWindow {
   }
 
   void withRoomThereAreTheRecordsThemselves() {
-    after(kBroken, {"producer start p topic=orders rate=100/s acks=1", "advance 5s"});
+    // A smaller cluster always has the records of every partition in its snapshot.
+    after({"cluster brokers=12", "topic create orders partitions=700 replication=3", "produce orders-0 count=5", "advance 1s"}, {});
     const auto& first = *shown().topics.front()->partitions.front();
     QVERIFY(first.replicas.front().tail.empty());
     const QRectF mark = picture().markOf(first.id, first.replicas.front().broker);
