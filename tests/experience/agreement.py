@@ -1,7 +1,6 @@
 """agreement.py PROGRAM FOLDER [OPTION OF PLAY ...]: plays each recording with simulated clients, and lists the differences."""
 
 import collections
-import gzip
 import json
 import pathlib
 import re
@@ -100,7 +99,7 @@ def agrees(name, real, simulated):
 
 
 def differences(program, path, options=()):
-    recording = json.loads(gzip.decompress(path.read_bytes()))
+    recording = json.loads(path.read_bytes())
     real, simulated = recorded_outcome(recording), simulated_outcome(program, recording, options)
     if recording["producer"] == "acks=0":
         # The Java client reports success for a record in its socket, where the simulation knows that no broker has read it.
@@ -109,7 +108,7 @@ def differences(program, path, options=()):
 
 
 def differences_in(program, folder, options=()):
-    return {int(path.name.split(".")[0]): differences(program, path, options) for path in pathlib.Path(folder).glob("*.json.gz")}
+    return {int(path.stem): differences(program, path, options) for path in pathlib.Path(folder).glob("*.json")}
 
 
 if __name__ == "__main__":

@@ -4,7 +4,6 @@ import argparse
 import collections
 import concurrent.futures
 import contextlib
-import gzip
 import json
 import pathlib
 import queue
@@ -84,7 +83,7 @@ def record(seed, cluster, ask, folder):
         cluster.write(line)
     plan.update(ask("close", plan["topic"]))
     plan["output"] = [[round(at - start, 2), line.strip()] for at, line in cluster.lines]
-    (folder / f"{seed}.json.gz").write_bytes(gzip.compress(json.dumps(plan, separators=(",", ":")).encode(), mtime=0))
+    (folder / f"{seed}.json").write_text(json.dumps(plan, separators=(",", ":")) + "\n", encoding="utf-8")
     cluster.write(f"topic delete {plan['topic']}")
     print("recorded", seed, flush=True)
 
