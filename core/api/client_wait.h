@@ -14,6 +14,7 @@ enum class StallReason : std::uint8_t {
   unknown,
   /// The client does not know its topic or partition.
   metadata,
+  no_topic,
   no_leader,
   /// The leader is down, paused or has lost its log directory.
   dead_leader,
@@ -31,6 +32,8 @@ enum class StallReason : std::uint8_t {
   offsets_topic,
   quorum,
   rebalance,
+  /// No running member of the group has the partition.
+  unowned,
   open_transaction,
   poison_record
 };

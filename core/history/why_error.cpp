@@ -109,6 +109,14 @@ bool has_no_delivery_timeout(const World& world, const ToldError&) { return !wor
 /// With KIP-848, the broker sets the session timeout and the heartbeat interval.
 bool uses_consumer_protocol(const World&, const ToldError& told) { return told.consumer->settings.consumer_protocol; }
 
+/// Only the coordinator can then have raised its epoch.
+bool has_no_rival(const World& world, const ToldError& told) {
+  const ProducerSettings* own = settings_of(told);
+  const auto may_use_id = [own](const Producer& p) { return p.real || p.settings->transactional_id == own->transactional_id; };
+  return own != nullptr && !own->transactional_id.empty() && world.transcripts.empty() && std::ranges::count_if(world.producers, may_use_id) == 1;
+}
+bool has_no_committed_offset(const World&, const ToldError& told) { return told.text.starts_with("Undefined offset"); }
+
 constexpr Explanation kProducer[] = {
     {ErrorCode::NOT_ENOUGH_REPLICAS,
      "why.producer.not_enough_replicas"_msg,
@@ -153,6 +161,7 @@ constexpr Explanation kProducer[] = {
     {ErrorCode::UNKNOWN_PRODUCER_ID,
      "why.producer.unknown_producer_id"_msg,
      {"why.producer.fix.bumps_epoch"_msg}},
+    {ErrorCode::INVALID_PRODUCER_EPOCH, "why.producer.transaction_timed_out"_msg, {"why.producer.fix.raise_transaction_timeout"_msg}, has_no_rival},
     {ErrorCode::INVALID_PRODUCER_EPOCH,
      "why.producer.invalid_producer_epoch"_msg,
      {"why.producer.fix.unique_transactional_id"_msg}},
@@ -263,6 +272,7 @@ constexpr Explanation kConsumer[] = {
     {ErrorCode::GROUP_MAX_SIZE_REACHED,
      "why.consumer.group_max_size_reached"_msg,
      {"why.consumer.fix.raise_group_max_size"_msg}},
+    {ErrorCode::OFFSET_OUT_OF_RANGE, "why.consumer.no_committed_offset"_msg, {"why.consumer.fix.auto_offset_reset"_msg}, has_no_committed_offset},
     {ErrorCode::OFFSET_OUT_OF_RANGE,
      "why.consumer.offset_out_of_range"_msg,
      {Advice{"why.consumer.fix.auto_offset_reset"_msg, nullptr, "why.cost.offset_reset"_msg},

@@ -6,6 +6,7 @@
 
 #include "core/base/words.h"
 #include "core/cluster/broker/broker.h"
+#include "core/cluster/clients/consumer_progress.h"
 #include "core/cluster/top/client_waits.h"
 #include "core/cluster/top/obstacles.h"
 #include "core/cluster/world/broker_settings.h"
@@ -185,13 +186,42 @@ WhySteps why_obstacle(const World& world, ClientIndex client, const api::ClientW
     add(WhyRole::rule, world.now(), "why.wait.offsets_partition"_msg, {name_of(obstacle.partition), api::obstacle_text(obstacles::behind(obstacle.detail, obstacle))});
   else
     add(WhyRole::rule, world.now(), "why.wait.obstacle"_msg, {name_of(obstacle.is_known() ? obstacle.partition : wait.partition), api::obstacle_text(obstacle)});
+  if (obstacle.detail == StallReason::no_topic) add(WhyRole::remedy, world.now(), "why.fix.create_missing_topic"_msg, {});
+  if (p != nullptr && producer::is_transactional(*p) && obstacle.detail == StallReason::coordinator && std::ssize(world.brokers) < world.config.txn_replication)
+    add(WhyRole::rule, world.now(), "why.wait.transaction_topic"_msg, {std::to_string(world.config.txn_replication)});
   if (world.meta.slot_of(obstacle.partition).v < 0) return out;
   const Topic& topic = world.meta.topic(obstacle.partition.topic);
   const PartitionState& state = world.meta.state(obstacle.partition);
+  for (const Producer& writer : world.producers) {
+    if (obstacle.detail != StallReason::open_transaction || !writer.transaction.open || writer.topic != topic.name) continue;
+    add(WhyRole::remedy, world.now(), "why.fix.run"_msg, {"producer commit " + writer.name});
+    out.back().commands = fmt::format("producer commit \"{}\"", writer.name);
+  }
   if (topic.internal && state.replicas.size() == 1) add(WhyRole::rule, world.now(), "why.wait.one_offsets_replica"_msg, {});
   if (obstacle.detail == StallReason::min_isr)
     add(WhyRole::rule, world.now(), "why.wait.isr_size"_msg, {join(state.isr), std::to_string(min_isr_of(world, topic))});
   return out;
+}
+
+/// Why a consumer reads little or nothing although the cluster does not hold it up. It is empty if the consumer keeps up.
+static Text own_reason(const World& world, const Consumer& c) {
+  if (c.real || c.settings.share || c.phase != ConsumerPhase::stable) return {};
+  for (const std::string& topic : c.topics)
+    if (c.assigned.empty() && world.meta.find(topic) == nullptr) return Text::of("why.wait.obstacle"_msg, topic, Text("stall.no_topic"_msg));
+  if (c.assigned.empty()) return Text::of("why.wait.no_partitions"_msg, c.name, c.group);
+  std::int64_t overdue = 0, before_start = 0;
+  for (const ConsumedPartition& partition : c.assigned) {
+    const Slot slot = world.meta.live_slot_of(partition.tp);
+    const Replica* leader = slot.v < 0 ? nullptr : world.replica(world.meta.partition(slot).now().leader, slot);
+    const Offset next = consumer::next_to_process(c, partition);
+    if (leader == nullptr || next < leader->log.start()) continue;
+    before_start += next - leader->log.start();
+    const LogEntry* oldest = next < leader->log.high_watermark() ? leader->log.find(next) : nullptr;
+    if (oldest != nullptr && world.now() - oldest->appended > kBlockedLimit) overdue += leader->log.high_watermark() - next;
+  }
+  if (overdue > 0 && c.settings.work.us > 0) return Text::of("why.wait.slow_processing"_msg, c.name, overdue, shown(c.settings.work));
+  if (overdue > 0 && c.settings.fetch_min_bytes > 1) return Text::of("why.wait.fetch_min_bytes"_msg, c.name, c.settings.fetch_min_bytes, shown(c.settings.fetch_max_wait));
+  return overdue == 0 && c.records_read == 0 && before_start > 0 ? Text::of("why.wait.started_at_end"_msg, c.name, c.settings.offset_reset) : Text();
 }
 
 WhySteps why_waits(const World& world, const Consumer& c) {
@@ -199,7 +229,10 @@ WhySteps why_waits(const World& world, const Consumer& c) {
   if (wait && (wait->is_stall || (wait->obstacle.is_known() && wait->obstacle.reason != StallReason::rebalance)))
     return why_obstacle(world, c.index, *wait, "why.wait.consumer"_msg);
   const api::Obstacle obstacle = c.running ? obstacles::to_group(world, c) : api::Obstacle{};
-  return obstacle.blocks ? why_obstacle(world, c.index, {.since = world.now(), .obstacle = obstacle}, "why.wait.commits"_msg) : WhySteps{};
+  if (obstacle.blocks) return why_obstacle(world, c.index, {.since = world.now(), .obstacle = obstacle}, "why.wait.commits"_msg);
+  const Text reason = own_reason(world, c);
+  if (reason.empty()) return {};
+  return {{.role = WhyRole::rule, .at = world.now(), .client = c.index, .text = reason.id(), .args = reason.args()}};
 }
 
 }  // namespace hw::history

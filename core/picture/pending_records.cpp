@@ -162,7 +162,7 @@ void PendingRecords::show(const World& world, std::vector<ProducerView>& produce
     if (producer.draining > 0 || (producer.waits_since && world.now() - *producer.waits_since > kUsualWait))
       views[producer.index].in_log = unacknowledged_in_log(world, world.producers[static_cast<std::size_t>(producer.index.v)]);
     if (const auto view = views.find(producer.index); view != views.end())
-      producer.pending = std::make_shared<const PendingRecordsView>(std::move(view->second));
+      producer.pending = std::make_shared<const PendingRecordsView>(view->second);
   }
 }
 

@@ -88,6 +88,11 @@ TEST_F(LedgerOfClient, DoesNotCountAsAcknowledgedWhatWasRefused) {
   Ledger ledger = ledger_of(serve, "orders");
   EXPECT_EQ(ledger["acknowledged"], static_cast<int>(producer.acknowledged()));
   EXPECT_EQ(ledger["acknowledged and then lost"], 0);
+  // Rejections that continue are a stall.
+  EXPECT_TRUE(wait_until([&] {
+    producer.send("t", 0, "refused");
+    return producer.flush() && serve.ask("latency orders").find("the ISR is below min.insync.replicas") != std::string::npos;
+  })) << serve.ask("latency orders");
 }
 
 TEST_F(LedgerOfClient, CountsWhatWasAcknowledgedAndThenLost) {

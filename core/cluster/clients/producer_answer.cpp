@@ -225,7 +225,7 @@ void fail(World& world, Producer& p, std::int32_t partition, const ProducerBatch
   p.transaction.broken = p.transaction.broken || p.transaction.open;
   const std::int64_t n = batch.sealed->count;
   p.told_failed += n;
-  client_records::failed(world, p, partition, batch.first_send);
+  client_records::failed(world, p, tp_of(p, partition), batch.first_send);
   release(p, batch);
   const std::string whole = api::failure_text({error, text}, {batch.last_error, batch.last_text});
   p.failures[whole] += n;
@@ -234,7 +234,7 @@ void fail(World& world, Producer& p, std::int32_t partition, const ProducerBatch
 
 void fail_unbatched(World& world, Producer& p, std::int64_t records, ErrorCode error, const std::string& text) {
   p.told_failed += records;
-  client_records::failed(world, p, -1, error == ErrorCode::REQUEST_TIMED_OUT ? world.now() - p.settings->max_block : world.now());
+  client_records::failed(world, p, {}, error == ErrorCode::REQUEST_TIMED_OUT ? world.now() - p.settings->max_block : world.now());
   p.failures[std::string(error_name(error)) + " " + text] += records;
   report_error(world, p, -1, kNoBroker, error, text, records, true);
   while (records > 0) {

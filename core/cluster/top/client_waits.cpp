@@ -3,8 +3,10 @@
 #include <algorithm>
 #include <set>
 
+#include "core/cluster/clients/consumer_progress.h"
 #include "core/cluster/clients/producer_parts.h"
 #include "core/cluster/top/obstacles.h"
+#include "core/cluster/world/producer_requests.h"
 
 namespace hw::client_waits {
 namespace {
@@ -84,11 +86,14 @@ Obstacle obstacle_of_connection(const World& world, const Producer& producer, Br
   return worst;
 }
 
+Obstacle lack_of_metadata(const World& world, const Producer& producer) {
+  return obstacles::of_cluster(world, world.meta.find(producer.topic) == nullptr ? StallReason::no_topic : StallReason::metadata);
+}
+
 /// Why send() or commitTransaction() does not return.
 Obstacle obstacle_of_call(const World& world, const Producer& producer) {
-  if (producer::has_batches(producer)) return {};
   const bool commits = producer.transaction.end != ProducerTransaction::End::none;
-  return obstacles::of_cluster(world, commits ? StallReason::coordinator : StallReason::metadata);
+  return commits ? obstacles::of_cluster(world, StallReason::coordinator) : lack_of_metadata(world, producer);
 }
 
 void add_unread_requests(const World& world, const Producer& producer, WaitList& waits) {
@@ -138,6 +143,17 @@ void add_real(const World& world, const Producer& producer, const Broker& broker
   }
 }
 
+void add_rejections(const World& world, const Producer& producer, WaitList& waits) {
+  for (const auto& [key, gap] : waits.record().gaps) {
+    const Slot slot = world.meta.live_slot_of(gap.partition);
+    if (!gap.has_failures || slot.v < 0 || world.now() - gap.end > kBlockedLimit) continue;
+    const bool acks_all = producer.settings != nullptr && producer.settings->acks == -1;
+    Obstacle obstacle = obstacles::to_writes(world, obstacles::direct_route(world, slot), acks_all);
+    if (!obstacle.blocks) obstacle = {StallReason::rejected, StallReason::rejected, gap.partition, kNoBroker, {}, true};
+    waits.add(key, gap.partition, gap.start, std::move(obstacle)).gap.end = gap.end;
+  }
+}
+
 /// Whether the leader has long had a record for the consumer.
 bool has_overdue_record(const World& world, const Consumer& consumer, const ConsumedPartition& partition) {
   const Slot slot = world.meta.live_slot_of(partition.tp);
@@ -146,6 +162,22 @@ bool has_overdue_record(const World& world, const Consumer& consumer, const Cons
   if (leader == nullptr || partition.position >= leader->log.end()) return false;
   const LogEntry* next = leader->log.find(std::max(partition.position, leader->log.start()));
   return next != nullptr && world.now() - next->appended > consumer.settings.fetch_max_wait;
+}
+
+/// The partitions of a member that was killed wait for its session to end. They count for the group's first running member.
+void add_unowned(const World& world, const Consumer& consumer, WaitList& waits) {
+  bool lost_member = false;
+  for (const Consumer& other : world.consumers) {
+    if (other.group != consumer.group) continue;
+    if (other.real || other.settings.share || (other.running && other.index < consumer.index)) return;
+    lost_member = lost_member || !other.running;
+  }
+  if (!lost_member) return;
+  const auto owners = consumer::partition_owners(world, consumer.group);
+  for (const auto& [id, progress] : consumer::find_progress(world, consumer.group)->partitions) {
+    if (owners.contains(id) || world.meta.live_slot_of(id).v < 0 || client::topic(consumer.net, id.topic) == nullptr) continue;
+    waits.add(id, id, world.now(), {StallReason::unowned, StallReason::unowned, id, kNoBroker, {}, true});
+  }
 }
 
 void add_consumer(const World& world, const Consumer& consumer, WaitList& waits) {
@@ -160,6 +192,7 @@ void add_consumer(const World& world, const Consumer& consumer, WaitList& waits)
     if (obstacle.is_known()) waits.add({}, {}, world.now(), std::move(obstacle));
     return;
   }
+  add_unowned(world, consumer, waits);
   for (const ConsumedPartition& partition : consumer.assigned) {
     if (!partition.fetched.empty()) continue;
     Obstacle obstacle = obstacles::to_reads(world, consumer, partition);
@@ -198,8 +231,7 @@ bool check(World& world, ClientIndex client) {
 Obstacle obstacle_of(const World& world, const Producer& producer, std::int32_t partition) {
   const obstacles::Route route = route_of(world, producer, partition);
   Obstacle rejected{StallReason::rejected, StallReason::rejected, producer::tp_of(producer, partition), route.leader, {}, true};
-  if (route.slot.v < 0)
-    return partition < 0 && rejected.partition.topic.v >= 0 ? rejected : obstacles::of_cluster(world, StallReason::metadata);
+  if (route.slot.v < 0) return partition < 0 && rejected.partition.topic.v >= 0 ? rejected : lack_of_metadata(world, producer);
   Obstacle own = obstacles::to_writes(world, route, producer.settings->acks == -1);
   if (own.blocks) return own;
   const Obstacle earlier = obstacle_of_connection(world, producer, route.leader);
@@ -216,6 +248,7 @@ std::vector<PartitionWait> of(const World& world, ClientIndex client) {
   if (client.producer.v < 0) {
     add_consumer(world, world.consumers[static_cast<std::size_t>(client.consumer.v)], waits);
   } else if (const Producer& producer = world.producers[static_cast<std::size_t>(client.producer.v)]; producer.real) {
+    add_rejections(world, producer, waits);
     for (const Broker& broker : world.brokers) add_real(world, producer, broker, waits);
   } else {
     add_simulated(world, producer, waits);
@@ -259,6 +292,14 @@ ClientRecord record_now(const World& world, ClientIndex client) {
   ClientRecord record = client_records::of(world, client);
   update(world, client, record);
   return record;
+}
+
+std::int64_t stuck_in_sockets(const World& world, const Producer& producer) {
+  std::int64_t records = 0;
+  if (!producer.net.uses_socket_buffers) return records;
+  for (const BatchRef& batch : producer_requests::unread_batches(world, producer.net.self, kNoBroker, world.now() - kHealthyWait))
+    if (world.ledger.find(batch->id)->at_large) records += batch->count;
+  return records;
 }
 
 Backlog backlog_of(const World& world, const Producer& producer) {

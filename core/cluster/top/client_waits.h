@@ -21,7 +21,7 @@ struct PartitionWait {
   api::Obstacle obstacle;
 };
 
-/// Of a real producer, only the requests that wait at a leader are known.
+/// Of a real producer, only the requests that a leader holds or rejects are known.
 std::vector<PartitionWait> of(const World& world, ClientIndex client);
 /// Returns nothing if no wait is longer than a healthy cluster can take.
 std::optional<api::ClientWait> longest(const World& world, const std::vector<PartitionWait>& waits);
@@ -47,5 +47,7 @@ struct Backlog {
   Duration longest_wait;
 };
 Backlog backlog_of(const World& world, const Producer& producer);
+/// Records that were sent with acks=0, are overdue at their broker, and do not count as lost yet.
+std::int64_t stuck_in_sockets(const World& world, const Producer& producer);
 
 }  // namespace hw::client_waits

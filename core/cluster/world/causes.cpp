@@ -453,6 +453,8 @@ Causes of_obstacle(const World& world, NodeId client, const api::Obstacle& obsta
   if (obstacle.detail == StallReason::min_isr) out.add(small_isr(world, partition, slot));
   if (obstacle.detail == StallReason::no_leader || obstacle.detail == StallReason::stale_leader) out.add(partition.leader_event);
   if (obstacle.detail == StallReason::high_watermark) out.add(min_isr_changes(world, world.meta.topic(partition.tp.topic)));
+  for (const Consumer& member : world.consumers)
+    if (obstacle.detail == StallReason::unowned && !member.running && member.group == world.consumers[static_cast<std::size_t>(client.id)].group) out.add(member.event);
   for (const BrokerId id : obstacle.brokers) {
     const Broker& broker = *world.broker(id);
     if (obstacle.detail == StallReason::follower) out.add(faults_of_follower(world, slot, obstacle.leader, broker, world.now()));

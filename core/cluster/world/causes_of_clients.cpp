@@ -50,8 +50,8 @@ EventSeq client(const World& world, const std::string& name) {
   return EventSeq{0};
 }
 
-Causes silence_of_member(const World& world, const Broker& coordinator, const std::string& name) {
-  const Consumer* c = consumer_named(world, name);
+Causes silence_of_member(const World& world, const Broker& coordinator, const std::string& client) {
+  const Consumer* c = consumer_named(world, client);
   if (c == nullptr) return coordinator.state_event;
   if (c->real || c->loop.overran) return c->event;
   const Time since = world.now() - c->settings.session_timeout;

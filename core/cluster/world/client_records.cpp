@@ -66,12 +66,13 @@ void acknowledged_real(World& world, std::int64_t batch) {
   if (fate->acks != 0) note_recent_ack(world, world.now() - fate->made);
 }
 
-void failed(World& world, const Producer& producer, std::int32_t partition, Time offered) {
+void failed(World& world, const Producer& producer, TopicPartition partition, Time offered) {
   ClientRecord& record = edit(world, producer.index);
   record.note_active(offered, world.now());
   record.longest_failed_wait = std::max(record.longest_failed_wait, world.now() - offered);
-  ProgressGap& gap = record.gaps[key_of(partition)];
-  gap.start = std::min(gap.start, std::max(offered, record.progress_of(key_of(partition))));
+  ProgressGap& gap = record.gaps[key_of(partition.partition.v)];
+  gap.partition = partition;
+  gap.start = std::min(gap.start, std::max(offered, record.progress_of(key_of(partition.partition.v))));
   gap.end = world.now();
   gap.has_failures = true;
   record.note_gap(gap);

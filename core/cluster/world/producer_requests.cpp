@@ -66,6 +66,10 @@ void on_response(World& world, NodeId broker, NodeId producer, std::int64_t corr
 }
 
 void on_closed(World& world, ClientNetwork& net, ClientConnection& connection) {
+  // The producer has given these records up. They count as lost unless the broker still appends them as the leader.
+  if (connection.socket.deadline <= world.now())
+    for (const BatchRef& batch : unread_batches(world, net.self, connection.broker, kNever))
+      world.ledger.at_large(batch->id, false);
   connection.socket = {};
   RequestQueue<MessagePlace> requests = std::exchange(connection.requests, {});
   if (!requests.waiting.empty() && world.broker(connection.broker)->process_alive() &&
@@ -83,6 +87,18 @@ void on_process_end(World& world, BrokerId broker) {
       return closed.broker == broker;
     });
   }
+}
+
+std::vector<BatchRef> unread_batches(const World& world, NodeId producer, BrokerId broker, Time before) {
+  std::vector<BatchRef> batches;
+  for (const msg::Message& message : world.messages) {
+    const auto* produce = message.from == producer && message.sent < before ? get_if<msg::Produce>(&message.body) : nullptr;
+    if (produce == nullptr || produce->acks != 0 || (broker != kNoBroker && message.to != node(broker))) continue;
+    for (const msg::ProducePart& part : produce->parts) batches.push_back(part.batch);
+  }
+  // The order of the message table depends on which places were free.
+  std::ranges::sort(batches, {}, [](const BatchRef& batch) { return batch->id; });
+  return batches;
 }
 
 void discard(World& world, MessagePlace place) {

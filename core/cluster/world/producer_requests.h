@@ -18,6 +18,9 @@ void on_closed(World& world, ClientNetwork& net, ClientConnection& connection);
 /// Discards the requests of closed connections.
 void on_process_end(World& world, BrokerId broker);
 
+/// The batches with acks=0 that the producer sent before that time, and that no broker has read. kNoBroker means to any broker.
+std::vector<BatchRef> unread_batches(const World& world, NodeId producer, BrokerId broker, Time before);
+
 /// Removes a request that no broker will read.
 void discard(World& world, MessagePlace place);
 

@@ -23,10 +23,10 @@ std::string throughput_line(const ClientRecord& record) {
   return fmt::format("\n  throughput: {:.1f} records/s", static_cast<double>(record.delivered.total) / seconds);
 }
 
-std::string stall_line(const World& world, const ClientStall& stall) {
+std::string stall_line(const World& world, const ClientStall& stall, bool goes_on) {
   constexpr std::size_t kPartitionsNamed = 6;
-  std::string out = fmt::format("\n    {:.3f}s to {}", stall.start.seconds(),
-                                stall.end == world.now() ? "now" : fmt::format("{:.3f}s", stall.end.seconds()));
+  std::string out =
+      fmt::format("\n    {:.3f}s to {}", stall.start.seconds(), goes_on ? "now" : fmt::format("{:.3f}s", stall.end.seconds()));
   for (std::size_t i = 0; i < std::min(stall.partitions.size(), kPartitionsNamed); ++i)
     out += (i == 0 ? " on " : ", ") + world.meta.name_of(stall.partitions[i]);
   if (stall.partitions.size() > kPartitionsNamed) out += fmt::format(" and {} more", stall.partitions.size() - kPartitionsNamed);
@@ -35,12 +35,14 @@ std::string stall_line(const World& world, const ClientStall& stall) {
   return out;
 }
 
-std::string stall_lines(const World& world, const ClientRecord& record, bool is_real) {
+std::string stall_lines(const World& world, ClientIndex client, const ClientRecord& record, bool is_real) {
+  const std::optional<api::ClientWait> wait = client_waits::present(world, client);
   std::string out = fmt::format("\n  stalls: {}{}", is_real ? "unknown; the brokers saw " : "",
                                 std::ssize(record.stalls) + record.forgotten_stalls);
   if (!record.stalls.empty()) out += fmt::format(", {:.1f} s in total", record.stalled_time.seconds());
   if (record.forgotten_stalls > 0) out += fmt::format("; the last {} follow", record.stalls.size());
-  for (const ClientStall& stall : record.stalls) out += stall_line(world, stall);
+  for (const ClientStall& stall : record.stalls)
+    out += stall_line(world, stall, wait && wait->is_stall && &stall == &record.stalls.back());
   return out;
 }
 
@@ -53,13 +55,15 @@ std::string latency_of(const World& world, const Producer& producer) {
   std::string out = fmt::format("producer {}: offered {}, acknowledged {}", printable(producer.name),
                                 if_simulated(producer.next_number + backlog.blocked), sums.acked);
   if (sums.unconfirmed > 0) out += fmt::format(", sent with acks=0 {}", sums.unconfirmed);
+  if (const std::int64_t stuck = client_waits::stuck_in_sockets(world, producer); stuck > 0)
+    out += fmt::format(" ({} of them have reached no broker)", stuck);
   out += fmt::format(", waiting {}, failed {}\n  retried {}, lost {}, duplicated {}", if_simulated(backlog.records),
                      if_simulated(sums.failed), if_simulated(record.retried), sums.acked_then_lost + sums.unconfirmed_lost,
                      duplicates_known ? std::to_string(sums.duplicated) : "unknown");
   out += throughput_line(record) + "\n  latency from send(): " + if_simulated(percentiles_text(record.latency));
   if (backlog.longest_wait > record.latency.longest())
     out += "\n  longest wait, without an acknowledgement: " + shown(backlog.longest_wait);
-  return out + stall_lines(world, record, producer.real);
+  return out + stall_lines(world, producer.index, record, producer.real);
 }
 
 std::string latency_of(const World& world, const Consumer& consumer) {
@@ -74,7 +78,7 @@ std::string latency_of(const World& world, const Consumer& consumer) {
     out += "\n  skipped unknown, read twice unknown";
   }
   return out + throughput_line(record) + "\n  age of records: " + percentiles_text(record.latency) +
-         stall_lines(world, record, consumer.real);
+         stall_lines(world, consumer.index, record, consumer.real);
 }
 
 }  // namespace

@@ -61,7 +61,7 @@ Fared fared(const World& world) {
     if (p.real) continue;
     const LedgerSums sums = world.ledger.sums(p.index);
     add(out.sent, sums.sent), add(out.acked, sums.acked), add(out.lost, sums.acked_then_lost);
-    add(out.lost_unconfirmed, sums.unconfirmed_lost), add(out.refused, sums.failed), add(out.waiting, client_waits::backlog_of(world, p).records);
+    add(out.lost_unconfirmed, sums.unconfirmed_lost), add(out.refused, sums.failed), add(out.waiting, client_waits::backlog_of(world, p).records + client_waits::stuck_in_sockets(world, p));
     add(out.twice, sums.duplicated), add(out.out_of_order, sums.out_of_order);
     const ClientRecord& record = producers.emplace_back(client_waits::record_now(world, p.index));
     latency.add(record.latency);

@@ -21,15 +21,30 @@ constexpr Duration kQuietReadTime = secs(5);
 // The question runs on the thread of the cluster, so all its trials share this limit.
 constexpr std::int64_t kTrialEvents = 300'000;
 
-std::vector<Command> commands_in(const std::string& line) {
+std::vector<std::string> lines_in(const std::string& commands) {
+  std::vector<std::string> lines;
+  for (std::size_t start = 0; start < commands.size(); start += lines.back().size() + 2)
+    lines.push_back(commands.substr(start, commands.find("; ", start) - start));
+  return lines;
+}
+
+std::vector<Command> commands_in(const std::string& lines) {
   std::vector<Command> commands;
-  for (std::size_t start = 0; start < line.size();) {
-    const std::size_t end = std::min(line.find("; ", start), line.size());
-    if (const auto parsed = parse_line(line.substr(start, end - start)))
-      commands.insert(commands.end(), parsed.value().begin(), parsed.value().end());
-    start = end + 2;
-  }
+  for (const std::string& line : lines_in(lines))
+    if (const auto parsed = parse_line(line)) commands.insert(commands.end(), parsed.value().begin(), parsed.value().end());
   return commands;
+}
+
+/// Each command has its own step, so that it can be pasted into the console.
+void add_commands(WhyStep step, const std::string& commands, history::WhySteps& steps) {
+  step.text = "why.fix.run"_msg;
+  step.commands = commands;
+  for (const std::string& line : lines_in(commands)) {
+    step.args = {line};
+    steps.push_back(step);
+    step.text = "why.fix.then_run"_msg;
+    step.commands.clear();
+  }
 }
 
 class Trials {
@@ -68,6 +83,8 @@ class Trials {
   }
 
   bool has_ended(const World& world) {
+    // An aborted transaction leaves nothing to read.
+    if (wait_.obstacle.detail == api::StallReason::open_transaction) return has_progress(world);
     if (client_.producer.v >= 0) {
       const Producer& producer = world.producers[static_cast<std::size_t>(client_.producer.v)];
       if (producer.last_error_at > start_.now() && producer.last_error == ErrorCode::REQUEST_TIMED_OUT) timed_out_ = true;
@@ -101,8 +118,8 @@ std::optional<api::ClientWait> wait_to_try(const World& world, const history::Wh
                                       : client_waits::present(world, client);
 }
 
-/// Returns whether the wait ends by itself.
-bool correct_outlook(Trials& trials, WhyStep blank, history::WhySteps& steps) {
+/// Returns when the wait ends by itself, or kNever.
+Time correct_outlook(Trials& trials, bool is_blocked, WhyStep blank, history::WhySteps& steps) {
   const std::optional<Time> end = trials.end_after("");
   std::erase_if(steps, [&](const WhyStep& step) {
     const bool comes_true = trials.timed_out() && end.value_or(kNever) >= step.at;
@@ -110,12 +127,12 @@ bool correct_outlook(Trials& trials, WhyStep blank, history::WhySteps& steps) {
         step.text == "why.producer.fix.refreshes_metadata"_msg || step.text == "why.producer.fix.bumps_epoch"_msg;
     return (std::string_view(step.text.name()).starts_with("why.wait.outlook.") && !comes_true) || (advises_nothing && !end);
   });
-  if (!end) return false;
+  if (!end) return kNever;
   blank.role = WhyRole::rule;
   blank.at = *end;
-  blank.text = "why.wait.outlook.ends"_msg;
+  blank.text = is_blocked ? "why.wait.outlook.ends"_msg : "why.wait.outlook.slow"_msg;
   steps.insert(std::ranges::find(steps, WhyRole::remedy, &WhyStep::role), std::move(blank));
-  return true;
+  return *end;
 }
 
 }  // namespace
@@ -131,7 +148,7 @@ void try_fixes(const Cluster& cluster, history::WhySteps& steps) {
   const ClientIndex client = steps.back().client;
   WhyStep added{.role = WhyRole::remedy, .at = world.now(), .partition = wait->partition, .client = client};
   Trials trials(cluster, client, *wait);
-  const bool ends_by_itself = correct_outlook(trials, added, steps);
+  const Time unaided_end = correct_outlook(trials, wait->obstacle.blocks || wait->is_stall, added, steps);
 
   std::map<std::string, bool> tried;
   const auto works = [&](const std::string& line) {
@@ -141,14 +158,12 @@ void try_fixes(const Cluster& cluster, history::WhySteps& steps) {
   std::erase_if(steps, [&](const WhyStep& step) { return !step.commands.empty() && !works(step.commands); });
   const TopicPartition partition = wait->obstacle.is_known() ? wait->obstacle.partition : wait->partition;
   const bool needs_isr = client.producer.v < 0 || world.producers[static_cast<std::size_t>(client.producer.v)].settings->acks == -1;
-  for (const std::string& line :
-       {history::repairs_of_partition(world, client, partition, needs_isr), std::string(ends_by_itself ? "" : "bring-back")}) {
+  for (const std::string& line : {history::repairs_of_partition(world, client, partition, needs_isr),
+                                  std::string(unaided_end != kNever ? "" : "bring-back")}) {
     const bool has_fix = std::ranges::any_of(steps, [](const WhyStep& step) { return !step.commands.empty(); });
-    if (has_fix || line.empty() || !works(line)) continue;
-    added.text = "why.fix.run"_msg;
-    added.args = {line};
-    added.commands = line;
-    steps.push_back(added);
+    if (has_fix || line.empty()) continue;
+    // A delay is worth removing even if the present request gains nothing.
+    if (trials.end_after(line).value_or(kNever) < (wait->obstacle.blocks ? unaided_end : kNever)) add_commands(added, line, steps);
   }
   if (trials.gave_up())
     steps.push_back({.role = WhyRole::rule, .at = world.now(), .client = client, .text = "why.fix.untried"_msg});

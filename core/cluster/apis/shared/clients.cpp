@@ -184,6 +184,7 @@ void note_error(World& world, ProducerIndex producer, TopicPartition tp, BrokerI
     p.last_error = ErrorCode::NONE;
     return;
   }
+  client_records::failed(world, p, tp, world.now());
   if (p.last_error != error) {
     Event e;
     e.kind = EventKind::produce_error;
