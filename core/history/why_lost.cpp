@@ -48,6 +48,8 @@ struct Loss {
     const auto* e = cut == nullptr ? nullptr : cut->knows<fact::Election>();
     return e != nullptr && e->to.v >= 0 ? e : nullptr;
   }
+  /// A deposed leader that was alone in its ISR waits for no follower, even with acks=all.
+  bool by_lone_deposed_leader() const { return run.told_after && election() != nullptr && election()->isr == std::vector{run.acked_by}; }
   bool unclean() const { return cut != nullptr && cut->kind == EventKind::leader_unclean; }
   /// An administrator's request elects uncleanly whatever unclean.leader.election.enable says.
   bool requested() const { return unclean() && cut->reason == EventReason::unclean_election_requested; }
@@ -202,7 +204,7 @@ std::vector<BrokerId> largest_isr_without_heir(const Loss& loss) {
     if (!contains(isr, loss.election()->to) && isr.size() > largest.size()) largest = isr;
   };
   // A deposed leader gets no acknowledgement from its former followers.
-  if (!loss.run.told_after) consider(loss.isr);
+  if (!loss.run.told_after || loss.by_lone_deposed_leader()) consider(loss.isr);
   for (const auto& e : loss.world.events) {
     if (e->seq >= loss.cut->seq) break;
     const auto* isr = e->partition == loss.run.tp && e->time >= loss.run.acked_first ? e->knows<fact::Isr>() : nullptr;
@@ -264,7 +266,8 @@ Result<WhySteps> why_lost(const World& world, const cmd::PartitionName& partitio
   if (!found) return found.error();
   const LostRun& run = *found.value();
   const Slot slot = world.meta.slot_of(run.tp);
-  const Loss loss{world, run, world.event(run.election), slot, world.meta.name_of(run.tp), isr_at(world, run.tp, run.acked_first)};
+  Loss loss{world, run, world.event(run.election), slot, world.meta.name_of(run.tp), isr_at(world, run.tp, run.acked_first)};
+  if (loss.by_lone_deposed_leader()) loss.isr = {run.acked_by};
   WhySteps out;
   merge(out, chain_of(world, asked_of_producer(loss)));
   merge(out, chain_of(world, kept_away(loss)));
