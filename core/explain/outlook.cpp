@@ -16,6 +16,8 @@ constexpr Duration kSettlingTime = secs(1);
 struct RemainingIsr {
   int size = 0;
   std::set<BrokerId> leaving;
+  /// Those that the leader removes. The others are fenced, and stay once they have returned.
+  std::set<BrokerId> lagging;
 };
 
 using Remaining = std::map<TopicPartition, RemainingIsr>;
@@ -28,10 +30,13 @@ Remaining isrs_after_next(const std::vector<const api::Coming*>& expected) {
     for (const auto& [id, size] : event->isr_sizes) {
       if (!isrs.contains(id)) continue;
       // A lagging follower that returns at once will leave again.
-      if (event->kind != EventKind::isr_expanded || !isrs[id].leaving.contains(event->broker)) isrs[id].size = size;
+      if (event->kind != EventKind::isr_expanded || !isrs[id].lagging.contains(event->broker)) isrs[id].size = size;
     }
-    for (const TopicPartition id : event->out_of_isr)
-      if (isrs.contains(id)) isrs[id].leaving.insert(event->broker);
+    for (const TopicPartition id : event->out_of_isr) {
+      if (!isrs.contains(id)) continue;
+      isrs[id].leaving.insert(event->broker);
+      if (event->kind == EventKind::isr_shrunk) isrs[id].lagging.insert(event->broker);
+    }
   }
   return isrs;
 }

@@ -236,6 +236,13 @@ TEST(Promises, WhatTheWindowPromisesComesTrue) {
                         "producer resumes", "producer's recovery named", "ISR size", "commits resume", "under min ISR"});
 }
 
+TEST(Promises, ARestartedBrokerThatRejoinsAtOnceCountsForTheIsr) {
+  Sequence sequence = sequence_of(387);
+  sequence.actions = {{"", 16}, {"cut rack:a<->rack:b", 25}, {"kill rack a", 1}, {"start rack a", 1}};
+  const auto run = run_of(sequence);
+  EXPECT_EQ(promises_of(run.session.cluster(), BrokerId{0}).outlook.isrs.size, 2);
+}
+
 TEST(Promises, TheExperimentRejectsTheAnswersOfRelease030) {
   const Verdicts verdicts = try_promises(200, [](Promises& promises) {
     for (auto& [id, awaited] : promises.elections) awaited.clean.merge(awaited.unclean);
