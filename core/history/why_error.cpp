@@ -465,7 +465,7 @@ WhySteps explain(const World& world, const ToldError& told) {
   };
   const bool known = told.consumer != nullptr ? std::any_of(std::begin(kConsumer), std::end(kConsumer), add)
                                               : std::any_of(std::begin(kProducer), std::end(kProducer), add);
-  if (told.error == ErrorCode::REQUEST_TIMED_OUT && told.producer != nullptr && told.partition.topic.v >= 0) {
+  if (told.error == ErrorCode::REQUEST_TIMED_OUT && told.producer != nullptr && world.meta.slot_of(told.partition).v >= 0) {
     const bool led = world.meta.state(told.partition).leader.v >= 0;
     const bool is_held_up = led && obstacles::lagging_followers(world, obstacles::direct_route(world, world.meta.slot_of(told.partition))).blocks;
     if (is_held_up && told.producer->settings != nullptr && told.producer->settings->acks == -1) say(kHeldUp);
