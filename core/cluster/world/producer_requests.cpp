@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/sort.h"
 #include "core/cluster/settings/former_rules.h"
 
 namespace hw::producer_requests {
@@ -97,7 +98,7 @@ std::vector<BatchRef> unread_batches(const World& world, NodeId producer, Broker
     for (const msg::ProducePart& part : produce->parts) batches.push_back(part.batch);
   }
   // The order of the message table depends on which places were free.
-  std::ranges::sort(batches, {}, [](const BatchRef& batch) { return batch->id; });
+  stable_sort(batches, [](const BatchRef& a, const BatchRef& b) { return a->id < b->id; });
   return batches;
 }
 
