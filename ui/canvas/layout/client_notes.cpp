@@ -7,6 +7,7 @@
 
 #include "core/api/client_views.h"
 #include "core/base/sort.h"
+#include "ui/language/core_text.h"
 #include "ui/language/language.h"
 #include "ui/shared/client_words.h"
 #include "ui/shared/incident_words.h"
