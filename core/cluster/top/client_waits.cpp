@@ -164,7 +164,7 @@ bool has_overdue_record(const World& world, const Consumer& consumer, const Cons
   return next != nullptr && world.now() - next->appended > consumer.settings.fetch_max_wait;
 }
 
-/// The partitions of a member that was killed wait for its session to end. They count for the group's first running member.
+/// The partitions of a member that was killed wait for its session to end. The first running member reports that wait.
 void add_unowned(const World& world, const Consumer& consumer, WaitList& waits) {
   bool lost_member = false;
   for (const Consumer& other : world.consumers) {
