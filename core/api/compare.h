@@ -74,6 +74,9 @@ struct Compared {
   bool present = false;             // as the run has it
   Text refused;                     // a line that was refused with these settings, and why
   Fared mean, worst;                // over the seeds
+
+  /// Settings that keep every producer from starting have no result, not a harmless one.
+  bool has_result() const { return refused.empty() || mean.sent > 0; }
 };
 
 struct CompareTable {

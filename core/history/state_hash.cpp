@@ -431,7 +431,7 @@ class Hash : public ValueHash<Hash> {
   HW_FIELDS(FaultPeriods, recent)
   HW_FIELDS(Broker, id, rack, state, paused_from, state_since, generation, clean_shutdown, start_again, lose_on_start, state_event, fault_event,
             power_loss, start_event, outages, fault_periods, replica_faults, registered, fenced, epoch, applied, settings_applied, next_corr, next_wait, controller, controller_epoch, controllers_tried, asked_controller,
-            heartbeat_corr, heartbeat_sent, config, faults, disk_free, replicas, replica_of_slot, fetchers, waiting_fetches, purgatory,
+            heartbeat_corr, heartbeat_sent, config, faults, disk_free, hears_controller_at, replicas, replica_of_slot, fetchers, waiting_fetches, purgatory,
             purgatory_watched, inbox, blocked_produces, deferred, topics_asked, groups, transactions, shares, sessions, deletes, logger_levels,
             forwards, disks, quotas, sending, receiving, compaction)
   HW_FIELDS(Replica, tp, slot, log, hw_checkpoint, hw_at_exit, flushed, hosted, dir, role, leader, epoch, partition_epoch, epoch_start, isr, remotes, pending_isr, waiting,

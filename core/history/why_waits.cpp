@@ -164,6 +164,10 @@ WhySteps why_waits(const World& world, const Producer& p) {
   if (p.error_event.v > 0 && p.last_error_at >= wait->since) add(WhyRole::told, wait->since, "why.wait.producer"_msg);
   else add(WhyRole::told, held->since, held->broker.v < 0 ? "why.wait.cannot_send"_msg : "why.wait.awaiting_response"_msg);
   add(WhyRole::rule, world.now(), say.rule);
+  if (const client_waits::Backlog backlog = client_waits::backlog_of(world, p); backlog.records > held->records) {
+    add(WhyRole::rule, world.now(), backlog.blocked > 0 ? "why.wait.full_buffer"_msg : "why.wait.backlog"_msg);
+    out.back().args = {std::to_string(backlog.records)};
+  }
   add(WhyRole::told, held->told_at, outlook_of(p, *held));
   if (say.instead.empty()) return out;
   add(WhyRole::remedy, world.now(), say.instead);

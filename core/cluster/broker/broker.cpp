@@ -321,6 +321,8 @@ Status pause(World& world, Broker& b) {
 Status resume(World& world, Broker& b) {
   if (b.state != ProcessState::paused) return nothing(b, "broker.error.not_paused"_msg);
   set_state(world, b, b.paused_from, EventTone::good, EventReason::resumed, "broker.resumed.sigcont"_msg);
+  // It must fetch the metadata log again, and serves its clients meanwhile. Kafka 4.4.0 took 120 to 230 ms (tests/data/recorded-clients).
+  if (!world.zookeeper.exists && !world.preset.has(FormerRule::metadata_at_resume)) b.hears_controller_at = world.now() + millis(120);
   for (const Timer& timer : std::exchange(b.deferred, {})) schedule(world, Duration{}, timer);
   for (const MessagePlace at : std::exchange(b.inbox, {})) schedule(world, Duration{}, timer::late_delivery(at, world.place_of(b.id)));
   return Done{};
@@ -454,6 +456,10 @@ bool on_message(World& world, Broker& b, msg::Message& m, MessagePlace at) {
     return false;
   }
   const bool from_controller = m.from.kind == NodeKind::controller || m.from == kZookeeperNode;
+  if (from_controller && world.now() < b.hears_controller_at) {
+    deliver_at(world, m, at, b.hears_controller_at);
+    return false;
+  }
   const bool decided = holds_alternative<msg::Decided>(m.body);
   const bool fetched = m.is_answer && m.corr < 0 && follows_before_registration(world);
   if (!b.process_alive() || (!b.registered && !fetched && (!from_controller || decided))) {

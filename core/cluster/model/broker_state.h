@@ -193,6 +193,7 @@ struct Broker {
   // faults
   BrokerFaults faults;
   Time disk_free;
+  Time hears_controller_at;  // After a pause, the messages of the controller wait until then.
   // disk and work
   std::vector<Replica> replicas;
   SlotMap replica_of_slot;                    // where it stands in `replicas`

@@ -86,6 +86,10 @@ Obstacle obstacle_of_connection(const World& world, const Producer& producer, Br
   return worst;
 }
 
+Obstacle blocked_by(StallReason reason, TopicPartition partition, BrokerId leader = kNoBroker) {
+  return {reason, reason, partition, leader, {}, true};
+}
+
 Obstacle lack_of_metadata(const World& world, const Producer& producer) {
   return obstacles::of_cluster(world, world.meta.find(producer.topic) == nullptr ? StallReason::no_topic : StallReason::metadata);
 }
@@ -149,7 +153,7 @@ void add_rejections(const World& world, const Producer& producer, WaitList& wait
     if (!gap.has_failures || slot.v < 0 || world.now() - gap.end > kBlockedLimit) continue;
     const bool acks_all = producer.settings != nullptr && producer.settings->acks == -1;
     Obstacle obstacle = obstacles::to_writes(world, obstacles::direct_route(world, slot), acks_all);
-    if (!obstacle.blocks) obstacle = {StallReason::rejected, StallReason::rejected, gap.partition, kNoBroker, {}, true};
+    if (!obstacle.blocks) obstacle = blocked_by(StallReason::rejected, gap.partition);
     waits.add(key, gap.partition, gap.start, std::move(obstacle)).gap.end = gap.end;
   }
 }
@@ -176,7 +180,7 @@ void add_unowned(const World& world, const Consumer& consumer, WaitList& waits) 
   const auto owners = consumer::partition_owners(world, consumer.group);
   for (const auto& [id, progress] : consumer::find_progress(world, consumer.group)->partitions) {
     if (owners.contains(id) || world.meta.live_slot_of(id).v < 0 || client::topic(consumer.net, id.topic) == nullptr) continue;
-    waits.add(id, id, world.now(), {StallReason::unowned, StallReason::unowned, id, kNoBroker, {}, true});
+    waits.add(id, id, world.now(), blocked_by(StallReason::unowned, id));
   }
 }
 
@@ -230,7 +234,7 @@ bool check(World& world, ClientIndex client) {
 
 Obstacle obstacle_of(const World& world, const Producer& producer, std::int32_t partition) {
   const obstacles::Route route = route_of(world, producer, partition);
-  Obstacle rejected{StallReason::rejected, StallReason::rejected, producer::tp_of(producer, partition), route.leader, {}, true};
+  Obstacle rejected = blocked_by(StallReason::rejected, producer::tp_of(producer, partition), route.leader);
   if (route.slot.v < 0) return partition < 0 && rejected.partition.topic.v >= 0 ? rejected : lack_of_metadata(world, producer);
   Obstacle own = obstacles::to_writes(world, route, producer.settings->acks == -1);
   if (own.blocks) return own;

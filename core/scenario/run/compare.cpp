@@ -325,7 +325,7 @@ std::string show_compared(const CompareTable& compared) {
     std::vector<std::string> line = r.values;
     for (const api::FaredColumn* c : columns) {
       const std::string mean = number(r.mean.*c->field), worst = number(r.worst.*c->field);
-      line.push_back(!api::is_measured(*c, r.mean.*c->field) ? "-" : mean == worst ? mean : fmt::format("{} (worst {})", mean, worst));
+      line.push_back(!r.has_result() || !api::is_measured(*c, r.mean.*c->field) ? "-" : mean == worst ? mean : fmt::format("{} (worst {})", mean, worst));
     }
     line.push_back(!r.refused.empty() ? "refused: " + r.refused : r.present ? "<- current settings" : "");
     rows.push_back(std::move(line));
