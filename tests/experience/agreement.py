@@ -13,7 +13,6 @@ import plans
 TOLERANCE_S = 2
 # The records of that time.
 TOLERANCE_RECORDS = 20
-SETUP_S = 3
 ERRORS = {
     "TimeoutException": "REQUEST_TIMED_OUT",
     "NetworkException": "NETWORK_EXCEPTION",
@@ -67,7 +66,7 @@ def simulated_time(recording, at, line):
 def scenario_of(recording):
     topic = recording["topic"]
     lines = [plans.CLUSTER, plans.OFFSETS_TOPIC, recording["create"]]
-    lines += [f"consumer start c group={topic} topic={topic} auto.offset.reset=earliest", f"advance {SETUP_S}s"]
+    lines += [f"consumer start c group={topic} topic={topic} auto.offset.reset=earliest", f"advance {plans.SETUP_S}s"]
     lines.append(f"producer start p topic={topic} key=sequence count={recording['records']} {recording['producer']}")
     now = 0
     timed = [(simulated_time(recording, at, line), line) for at, line in recording["actions"]]

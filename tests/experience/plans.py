@@ -25,6 +25,8 @@ PRODUCERS = [
 ]
 REPAIRS = {"kill": "start", "stop": "start", "pause": "resume"}
 RECOVERY_S = 25
+# The first record is sent then. The periods of the brokers' timers divide it.
+SETUP_S = 3
 
 
 def plan_of(seed):

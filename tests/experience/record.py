@@ -69,12 +69,22 @@ def running(command):
         yield cluster
 
 
-def record(seed, cluster, ask, folder):
+def await_timer_phase(cluster, topic):
+    """Lets the first record meet the timers of `serve` in the phase that they have in the simulation."""
+    cluster.write("events kind=topic_created")
+    created = float(cluster.wait_for(rf"[\d.]+(?=s +topic_created +Topic {topic} )"))
+    seen = next(at for at, line in cluster.lines if f"Created topic {topic}" in line)
+    time.sleep((seen - created - time.monotonic()) % plans.SETUP_S)
+
+
+def record(seed, cluster, ask, options):
     plan = plans.plan_of(seed)
     cluster.write("elect preferred __consumer_offsets")
     cluster.write(plan["create"])
     cluster.wait_for(f"Created topic {plan['topic']}")
     ask("open", plan["topic"], f"{cluster.servers} {plan['producer']}")
+    if options.on == "serve":
+        await_timer_phase(cluster, plan["topic"])
     ask("send", plan["topic"], plan["records"])
     start = time.monotonic()
     cluster.lines.clear()
@@ -83,7 +93,7 @@ def record(seed, cluster, ask, folder):
         cluster.write(line)
     plan.update(ask("close", plan["topic"]))
     plan["output"] = [[round(at - start, 2), line.strip()] for at, line in cluster.lines]
-    (folder / f"{seed}.json").write_text(json.dumps(plan, separators=(",", ":")) + "\n", encoding="utf-8")
+    (options.folder / f"{seed}.json").write_text(json.dumps(plan, separators=(",", ":")) + "\n", encoding="utf-8")
     cluster.write(f"topic delete {plan['topic']}")
     print("recorded", seed, flush=True)
 
@@ -100,9 +110,10 @@ def main():
     with java_clients(options.kafka) as ask, tempfile.TemporaryDirectory() as work:
 
         def on_serve(seed):
-            settings = [f"--set={setting}" for setting in plans.BROKER_SETTINGS]
+            # The links of `serve` are faster than those of a scenario by default.
+            settings = [f"--set={setting}" for setting in [*plans.BROKER_SETTINGS, "highwater.link.delay.us=1000"]]
             with running([options.program, "serve", "--port", "0", "--no-control", *settings]) as cluster:
-                record(seed, cluster, ask, options.folder)
+                record(seed, cluster, ask, options)
 
         if options.on == "serve":
             with concurrent.futures.ThreadPoolExecutor(10) as pool:
@@ -112,7 +123,7 @@ def main():
         scenario.write_text(plans.CLUSTER + "\n")
         with running([options.program, "lab", scenario, "--kafka", options.kafka, "--text", "--port", "0"]) as cluster:
             for seed in options.seeds:
-                record(seed, cluster, ask, options.folder)
+                record(seed, cluster, ask, options)
 
 
 if __name__ == "__main__":

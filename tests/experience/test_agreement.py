@@ -9,14 +9,12 @@ from agreement import differences_in
 FOLDER = pathlib.Path(__file__).resolve().parents[1] / "data" / "recorded-clients"
 PROGRAM = os.environ["HIGHWATER_PROGRAM"]
 KNOWN_DIFFERENCES = {
-    ("serve", 14): "a write without retries coincides with the return of a follower to the ISR",
     ("serve", 17): "the Java consumer stays with a hung leader until its request times out",
-    ("serve", 101): "a write coincides with a change of min ISR and an ISR shrink",
-    ("serve", 106): "a write without retries coincides with the return of a follower to the ISR",
-    ("serve", 120): "the simulated producer writes to a resumed leader before it learns of its successor",
+    ("serve", 101): "after expired batches, the Java producer holds one partition until its next batch expires too",
     ("4.4.0", 9): "Kafka loses acks=1 writes when three paused brokers resume at once",
     ("4.4.0", 15): "Kafka has one duplicate after a controlled shutdown",
-    ("4.4.0", 101): "a write coincides with a change of min ISR and an ISR shrink",
+    ("4.4.0", 101): "after expired batches, the Java producer holds one partition until its next batch expires too",
+    ("4.4.0", 202): "a stall of 34 s is 3 s longer in the simulation",
 }
 
 
