@@ -15,6 +15,7 @@
 #include "core/history/foresight.h"
 #include "core/history/what_if.h"
 #include "tests/sim/random_actions.h"
+#include "tests/sim/table_actions.h"
 
 namespace hw::tests::experiment::promises_test {
 namespace {
@@ -52,7 +53,7 @@ bool is_served(const World& world, const PartitionState& state) {
 }
 
 bool lacks_min_isr(const World& world, const PartitionState& state) {
-  return std::ssize(state.isr) < min_isr_of(world, *world.meta.find("t"));
+  return std::ssize(state.isr) < effective_min_isr(world, *world.meta.find("t"), state.replicas.size());
 }
 
 class Experiment {
@@ -115,8 +116,9 @@ class Experiment {
     const Event* loss = first_event(later, [](const Event& event) { return event.kind == EventKind::records_lost; });
     if (loss != nullptr || outlook.loss != nullptr)
       check("loss", loss != nullptr && outlook.loss && outlook.loss->at == loss->time, 0);
-    const auto brings_online = [](const Event& event) {
-      return event.knows<fact::Election>() != nullptr && event.knows<fact::Election>()->from == kNoBroker;
+    const auto brings_online = [&later](const Event& event) {
+      return event.partition.topic == later.world().meta.find("t")->index && event.knows<fact::Election>() != nullptr &&
+             event.knows<fact::Election>()->from == kNoBroker;
     };
     if (const Event* online = first_event(later, brings_online))
       check("recovery named", outlook.recovery != nullptr && outlook.recovery->at <= online->time, online->seq.v);
@@ -200,6 +202,8 @@ class Experiment {
     if (!producer.waits_since || start_.now() - *producer.waits_since < secs(2)) return;
     // It is stalled now. If it is healthy throughout the last 10 s of the forecast, then its recovery must have been named.
     Cluster copy = advanced(start_, later.now() - secs(10));
+    // A producer without retries does not wait, but fails.
+    if (later.world().ledger.sums(producer.index).failed > copy.world().ledger.sums(producer.index).failed) return;
     for (; copy.now() < later.now(); copy.advance_to(copy.now() + millis(500))) {
       const auto then = snapshot_of(copy);
       const api::ProducerView& view = *api::producer_in(*then, producer.index);
@@ -234,6 +238,16 @@ TEST(Promises, WhatTheWindowPromisesComesTrue) {
   try_promises(seed_count())
       .expect_all_hold({"clean election", "unclean election", "what-if", "quorum", "quorum limit", "loss", "recovery named",
                         "producer resumes", "producer's recovery named", "ISR size", "commits resume", "under min ISR"});
+}
+
+TEST(Promises, ForecastsComeTrueAfterEveryCommandOfTheTables) {
+  try_table_seeds(seed_count(), [](const Sequence& sequence, Verdicts& verdicts) {
+    const auto run = run_of(sequence);
+    const Promises promises = promises_of(run.session.cluster(), run.world().brokers.front().id);
+    const Experiment experiment(sequence, run.session.cluster(), promises, verdicts);
+    experiment.try_what_if();
+    experiment.try_loss_and_recovery();
+  }).expect_all_hold({"what-if", "producer resumes"});
 }
 
 TEST(Promises, ARestartedBrokerThatRejoinsAtOnceCountsForTheIsr) {

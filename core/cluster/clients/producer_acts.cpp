@@ -11,6 +11,7 @@
 #include "core/cluster/clients/client_network.h"
 #include "core/cluster/clients/producer_parts.h"
 #include "core/cluster/clients/refusals.h"
+#include "core/cluster/settings/former_rules.h"
 
 namespace hw::producer {
 namespace {
@@ -60,7 +61,10 @@ void run(World& world, Producer& p) {
   resolve_sequences(world, p);
   if (p.running || busy(world, p)) client::maintain_metadata(world, p.net);
   end_transaction_when_due(world, p);  // before the last batches, which do not wait for others then
+  const std::int64_t buffered = p.buffered;
   send_ready(world, p);
+  // With acks=0, sending frees the buffer, and no response follows that would wake a blocked send().
+  if (p.buffered < buffered && p.blocked_since != kNever && !world.preset.has(FormerRule::nonblocking_send)) wake_at(world, p, world.now() + micros(1));
   end_if_done(world, p);
   Time next = std::min({next_making(world, p), next_sending(world, p), next_ending(world, p)});
   if (p.running || busy(world, p)) next = std::min(next, client::next_wake(world, p.net));
