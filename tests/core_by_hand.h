@@ -90,6 +90,9 @@ class CoreByHand final : public api::SimulationHost {
   void compare_with(BranchId branch) override { act(&engine::Engine::compare_with, branch); }
   void rename_branch(BranchId branch, std::string name) override { act(&engine::Engine::rename_branch, branch, std::move(name)); }
   api::CommandId remove_branch(BranchId branch) override { return ask(&engine::Engine::remove_branch, branch); }
+  api::CommandId play_with(std::vector<std::pair<std::string, std::string>> settings, std::string name, Time from) override {
+    return ask(&engine::Engine::play_with, std::move(settings), std::move(name), from);
+  }
   api::CommandId replay_with(std::vector<std::pair<std::string, std::string>> settings, std::string name) override {
     return ask(&engine::Engine::replay_with, std::move(settings), std::move(name));
   }

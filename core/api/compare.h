@@ -34,6 +34,8 @@ struct Fared {
   double processed_twice = 0, skipped = 0;
   double records_per_s = 0;     // Acknowledged, or sent with acks=0.
   double no_reads_s = 0;        // The time in which a consumer was stalled.
+  bool ends_stalled = false;    // A producer is still stalled at the end.
+  bool stalls_are_partial = false;  // Other partitions or producers kept writing during each stall.
 };
 
 /// Fared's fields, a row each: for sums, tables and JSON.
@@ -86,6 +88,8 @@ struct CompareTable {
   std::int64_t combinations = 0;    // so many rows there will be
   std::vector<Compared> rows;       // the last setting changes first
   Text warning;                     // Names the settings that have no effect.
+  Fared unchanged;                  // The run without any varied setting.
+  std::uint64_t request = 0;        // The id that Branches::compare returned.
 };
 
 /// What Branches::compare is asked for.
@@ -93,6 +97,7 @@ struct CompareWanted {
   std::vector<std::string> vary;    // each a setting and its values: "acks=0,1,all"
   std::int64_t seeds = 1;
   std::string name, scenario;       // a scenario's text and its name for messages; empty: the commands of the run shown, up to the moment shown
+  bool only_cancels = false;        // The previous comparison ends, and no other starts.
 };
 
 }  // namespace hw::api

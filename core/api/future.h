@@ -62,6 +62,7 @@ struct Remedy {
   std::string command;               // as the console takes it
   std::vector<Coming::Phrase> saves; // what is better than if nobody acts
   std::vector<Coming::Phrase> costs; // what is worse; empty: nothing
+  Text label;                        // The command in words.
   bool operator==(const Remedy&) const = default;
 };
 

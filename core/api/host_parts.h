@@ -68,6 +68,7 @@ class Branches {
   virtual void switch_branch(BranchId branch) = 0;
   /// Shows that branch beside the current one, at the same moment. -1 closes it.
   virtual void compare_with(BranchId branch) = 0;
+  /// -1 stands for the current branch, of which the caller may not have seen a snapshot yet.
   virtual void rename_branch(BranchId branch, std::string name) = 0;
   /// It fails for the first branch, the current one, and the parents of others.
   virtual CommandId remove_branch(BranchId branch) = 0;
@@ -75,6 +76,8 @@ class Branches {
   /// wherever a producer, a topic or the brokers have one of that name. The prefixes "producers:", "topics:" and "brokers:" choose
   /// among them.
   virtual CommandId replay_with(std::vector<std::pair<std::string, std::string>> settings, std::string name) = 0;
+  /// The same, but the new branch is shown alone, and plays from that moment.
+  virtual CommandId play_with(std::vector<std::pair<std::string, std::string>> settings, std::string name, Time from) = 0;
   /// Repeats the whole branch without the user action that emitted this event, as a new branch beside the current one.
   virtual CommandId replay_without(EventSeq action) = 0;
   /// Fills Snapshot::compared in the background, and cancels the previous comparison.

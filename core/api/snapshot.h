@@ -274,6 +274,9 @@ struct ProducerView {
   std::string rack;                                   // client.rack
   std::int64_t draining = 0;                          // Records of `unanswered` that are in flight with its previous acks. `waits_since` ignores them.
   std::shared_ptr<const ClientWait> wait;             // Set while it is slow or stalled.
+  std::int64_t retried = 0;                           // Records that a simulated producer has queued for a retry.
+  double records_per_s = 0;                           // Acknowledged, or sent with acks=0, in the last complete interval.
+  bool sends_one_record = false;                      // It has count=1.
 
   /// Without sequences, only the reordering that retries cause can be seen, so a count of 0 says nothing.
   bool order_known() const { return !real || idempotent || ledger.out_of_order > 0; }
@@ -473,6 +476,7 @@ struct Snapshot {
   std::shared_ptr<const RecordsView> records;  // of the partition that is looked at; null: none is (Records::look_at_records)
   std::shared_ptr<const Snapshot> beside;  // the branch compared with, at the same moment (or its end, if that is earlier); or null
   double achieved_speed = 0;          // virtual seconds a real second, lately; below `speed` when the machine cannot follow
+  std::shared_ptr<const Experience> experience;  // Up to the moment shown. Only a simulation has it.
   std::shared_ptr<const SourceView> source;  // null: this is a simulation
   std::uint64_t cluster = 1;          // grows with each new cluster; numbers of events, topics and clients begin anew with it
 };

@@ -21,7 +21,8 @@ struct Mark {
   EventTone tone = EventTone::quiet;
 };
 
-struct Sample;  // metrics.h
+struct Sample;      // metrics.h
+struct Experience;  // experience.h
 
 /// One course of events. An action in the past of a branch starts another one.
 struct BranchView {
@@ -32,6 +33,7 @@ struct BranchView {
   EventSeq first_event{1};                             // its own events begin there
   std::shared_ptr<const std::vector<Mark>> marks;      // its own, rising; never null
   std::shared_ptr<const std::vector<Sample>> metrics;  // its own, rising; never null
+  Text first_action;                                   // What `first_command` did, in words. It may be empty.
 };
 
 /// A moment of a branch. The number of inputs taken tells moments of one instant apart. The branch is -1 if nothing is recorded.
@@ -67,6 +69,7 @@ struct TimeView {
   std::shared_ptr<const history::Story>
       story;              // The timeline's lanes for the branch shown, with its ancestors' part. It may be null.
   std::int64_t acts = 0;  // The actions since the run began or was opened, without the lines of scenarios.
+  std::shared_ptr<const Experience> experience;  // At the end of the branch shown. Only a simulation has it.
 };
 
 }  // namespace hw::api

@@ -42,6 +42,7 @@ class Aside {
   history::RemediesRef remedies() const { return options_.future ? remedier_.told() : nullptr; }
 
   void compare(ComparisonJob asked);
+  void cancel_comparison() { comparing_.drop(); }
   ComparisonProgress comparison() const { return comparing_.told(); }
   void rerun(Rerun run);
   Rerunner& reruns() { return rerunner_; }

@@ -62,6 +62,7 @@ void Engine::compare_with(BranchId branch) {
 }
 
 void Engine::rename_branch(BranchId branch, std::string name) {
+  if (travel_.timeline() && branch.v < 0) branch = travel_.timeline()->current();
   if (!travel_.timeline() || !travel_.timeline()->has(branch)) return;
   travel_.timeline()->rename(branch, std::move(name));
   publisher_.touch();
@@ -78,6 +79,16 @@ void Engine::replay_with(api::CommandId id, std::vector<std::pair<std::string, s
   begin_rerun(id, "replay with" + named, [&] {
     Result<Rerun> run = rerun_with(*travel_.timeline(), travel_.timeline()->current(), session_.made_by(), travel_.shown().now(), settings);
     if (run) run.value().name = name.empty() && !named.empty() ? named.substr(1) : std::move(name);
+    return run;
+  });
+}
+
+void Engine::play_with(api::CommandId id, std::vector<std::pair<std::string, std::string>> settings, std::string name, Time from) {
+  begin_rerun(id, "replay with", [&] {
+    Result<Rerun> run = rerun_with(*travel_.timeline(), travel_.timeline()->current(), session_.made_by(), travel_.shown().now(), settings);
+    if (!run) return run;
+    run.value().name = std::move(name);
+    run.value().plays_from = from;
     return run;
   });
 }
@@ -106,8 +117,15 @@ void Engine::end_rerun(EndedRerun ended) {
   rerun_.reset();
   const std::size_t refused_ones = run.course.refused();
   const api::CommandId id = run.id;
+  const std::optional<Time> plays_from = run.plays_from;
   const Status done = travel_.adopt(std::move(run));
   follow_turn();
+  if (done && plays_from) {
+    travel_.compare_with(BranchId{-1});
+    seek(*plays_from);
+    arrive();
+    resume();
+  }
   publisher_.touch();
   say(id, "replay with", done,
       refused_ones == 0 ? Text() : Text::of("timeline.replay.commands_failed"_msg, refused_ones));
@@ -122,6 +140,10 @@ void Engine::drop_rerun(const Text& because) {
 void Engine::compare(api::CommandId id, api::CompareWanted wanted) {
   const std::string text = "compare";
   if (comparison_) say(*std::exchange(comparison_, std::nullopt), text, refused("compare.cancelled.superseded"_msg));
+  if (wanted.only_cancels) {
+    aside_.cancel_comparison();
+    return say(id, text, Done{});
+  }
   std::vector<api::Vary> settings;
   for (const std::string& vary : wanted.vary) {
     Result<api::Vary> read = scenario::read_vary(vary);
@@ -140,7 +162,7 @@ void Engine::compare(api::CommandId id, api::CompareWanted wanted) {
   if (!read) return say(id, text, read.error());
   using Produce = scenario::Comparison::Produce;
   comparison_ = id;
-  aside_.compare({std::move(read.value()), std::move(settings), wanted.seeds, own ? Produce::goes_on : Produce::waits});
+  aside_.compare({std::move(read.value()), std::move(settings), wanted.seeds, own ? Produce::goes_on : Produce::waits, id});
 }
 
 void Engine::end_comparison() {

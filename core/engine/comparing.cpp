@@ -5,6 +5,7 @@
 namespace hw::engine {
 
 void Comparing::start(ComparisonJob asked) {
+  request_ = asked.request;
   Result<scenario::Comparison> begun = scenario::Comparison::begin(std::move(asked.scenario), std::move(asked.settings), asked.seeds, asked.produce);
   if (begun) run_ = std::move(begun.value());
   else tell({nullptr, begun.error()});
@@ -20,7 +21,9 @@ std::optional<Clock::time_point> Comparing::work() {
   if (!run_) return std::nullopt;
   const bool more = run_->step();
   if (run_->table().rows.size() != (shown_ ? shown_->rows.size() : 0)) {
-    shown_ = std::make_shared<const api::CompareTable>(run_->table());
+    auto table = std::make_shared<api::CompareTable>(run_->table());
+    table->request = request_;
+    shown_ = std::move(table);
     tell({shown_, std::nullopt});
   }
   if (more) return Clock::time_point::min();

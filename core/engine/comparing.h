@@ -17,6 +17,7 @@ struct ComparisonJob {
   std::vector<api::Vary> settings;
   std::int64_t seeds = 1;
   scenario::Comparison::Produce produce = scenario::Comparison::Produce::waits;
+  std::uint64_t request = 0;
 };
 
 struct ComparisonProgress {
@@ -36,6 +37,7 @@ class Comparing final : public Desk<ComparisonJob, ComparisonProgress> {
   // Of the thread that works.
   std::optional<scenario::Comparison> run_;
   CompareTableRef shown_;
+  std::uint64_t request_ = 0;
 };
 
 }  // namespace hw::engine

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/cluster/top/client_experience.h"
 #include "core/history/user_action.h"
 #include "core/scenario/words/command_text.h"
 
@@ -105,6 +106,7 @@ void Publisher::publish(Travel& travel, const Pace& pace, Clock::time_point now)
   told.what_if = deaths_ = aside_.deaths();
   std::shared_ptr<api::Snapshot> snapshot = builder_->build(travel.shown().world(), detail_, told);
   snapshot->time = time_view(travel);
+  snapshot->time.experience = travel.in_past() ? std::make_shared<const api::Experience>(client_experience::of(travel.live().world())) : snapshot->experience;
   snapshot->tempo = pace.tempo();
   snapshot->stops = guide_.stops();
   snapshot->caption = guide_.caption();
@@ -159,6 +161,9 @@ api::BranchView Publisher::branch_view(Travel& travel, const history::Timeline::
   if (branch.parent.v >= 0 && !branch.journal.empty())
     if (const auto* command = get_if<Command>(&branch.journal.front().input)) view.first_command = scenario::format_command(*command);
   view.fork = branch.fork.at;
+  const World* end = branch.id == timeline.current() ? &travel.live().world() : branch.tip ? &branch.tip->world() : nullptr;
+  for (EventSeq seq = branch.first_event; !view.first_command.empty() && view.first_action.empty() && end != nullptr && end->event(seq) != nullptr; ++seq.v)
+    if (const Event& event = *end->event(seq); event.outside) view.first_action = Text(event.title, event.args);
   view.begin = timeline.begin_of(branch.id).at;
   view.end = branch.end.at;
   view.first_event = branch.first_event;

@@ -19,6 +19,7 @@ struct Rerun {
   api::CommandId id = 0;  // whom to answer
   std::string name;       // of the new branch
   bool omits_action = false;  // It differs from its parent even if it takes no command.
+  std::optional<Time> plays_from;  // If it is set, the branch is shown alone, and plays from there.
 };
 
 /// `made_by`: the run's first cluster. It is run up to `until`. Errors: settings that nobody knows or Kafka refuses; nothing would be

@@ -1,5 +1,7 @@
 #include "core/explain/lesson_numbers.h"
 
+#include <cmath>
+
 #include "core/api/snapshot_lookup.h"
 
 namespace hw::explain {
@@ -15,6 +17,8 @@ LessonNumber producer_number(std::string_view word, std::string_view name, const
   if (word == "lost") return producer->ledger.acked_then_lost + producer->ledger.unconfirmed_lost;
   if (word == "refused") return producer->ledger.failed;
   if (word == "waiting") return producer->unanswered;
+  if (word == "latency") return (producer->ack_latency.us + 500) / 1000;
+  if (word == "throughput") return std::llround(producer->records_per_s);
   if (word == "wait") return (snapshot.now - producer->waits_since.value_or(snapshot.now)).us;
   return std::nullopt;
 }

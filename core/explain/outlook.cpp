@@ -12,6 +12,8 @@ namespace {
 
 // An ISR that shrinks can grow again at once, under a new leader. The state after this time is what matters.
 constexpr Duration kSettlingTime = secs(1);
+// The leaders check their ISRs separately, and the controller takes their requests one after the other.
+constexpr Duration kSameEvent = millis(100);
 
 struct RemainingIsr {
   int size = 0;
@@ -87,6 +89,13 @@ std::vector<const api::Coming*> expected_events(const api::Snapshot& snapshot) {
   return expected;
 }
 
+std::vector<const api::Coming*> next_events(const api::Snapshot& snapshot) {
+  std::vector<const api::Coming*> events = expected_events(snapshot);
+  if (events.empty()) return events;
+  std::erase_if(events, [until = events.front()->at + kSameEvent](const api::Coming* event) { return event->at > until; });
+  return events;
+}
+
 Outlook outlook_of(const api::Snapshot& snapshot) {
   const std::vector<const api::Coming*> expected = expected_events(snapshot);
   if (expected.empty()) return {};
@@ -102,10 +111,12 @@ std::vector<ComingLeader> coming_leaders(const api::Snapshot& snapshot) {
   constexpr Duration kNear = secs(30);
   std::vector<ComingLeader> leaders;
   std::set<TopicPartition> seen;
-  for (const api::Coming* event : expected_events(snapshot)) {
+  for (const api::Coming* event : next_events(snapshot)) {
     for (const auto& [id, broker] : event->elected) {
       const api::PartitionView* partition = api::partition_in(snapshot, id);
       if (partition == nullptr || !seen.insert(id).second || partition->leader == broker) continue;
+      // The cell of a broker that has yet to return shows that it is down.
+      if (const api::ReplicaView* replica = api::replica_in(*partition, broker); replica == nullptr || !replica->online) continue;
       const Duration left = event->at - snapshot.now;
       if (left <= kNear || status_of(*partition) >= PartitionStatus::unreachable_leader) leaders.push_back({id, broker, left});
     }

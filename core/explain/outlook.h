@@ -10,6 +10,8 @@ namespace hw::explain {
 
 /// What is still ahead of the moment shown, the nearest first. It is empty where nothing is known.
 std::vector<const api::Coming*> expected_events(const api::Snapshot& snapshot);
+/// The first of them, with those that come at the same moment.
+std::vector<const api::Coming*> next_events(const api::Snapshot& snapshot);
 
 /// What the next event leaves of the ISRs that it shrinks.
 struct RemainingIsrs {

@@ -110,6 +110,7 @@ Situation situation_of(const api::Snapshot& snapshot, const RecentEvents& recent
   if (now.waits.election && (now.split.exists() || (is_blocked && now.waits.election->kind == cmd::ElectionKind::preferred)))
     now.waits.election.reset();
   now.under_replication = under_replication_of(snapshot, now.stall_comes_first ? CausalChain{} : now.chain);
+  if (!is_blocked && !now.incident.exists()) now.aftermath = aftermath_of(snapshot, recent);
   now.joined_while_lagging = joined_while_lagging(now.chain, snapshot);
   now.election = election_to_explain(now);
   if (const Event* subject = subject_of(now, snapshot, recent)) now.subject = subject->seq;

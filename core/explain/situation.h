@@ -1,6 +1,7 @@
 // What matters about a cluster at one moment, and which of it belongs together. The caption words this.
 #pragma once
 
+#include "core/explain/client_cost.h"
 #include "core/explain/incident.h"
 #include "core/explain/outage.h"
 #include "core/explain/racks.h"
@@ -23,6 +24,8 @@ struct Situation {
   /// A split matters more than anything else.
   Split split;
   Waits waits;
+  /// It is set only while nothing else is blocked or slow.
+  std::optional<Aftermath> aftermath;
   /// Whether the stall matters more than the chain.
   bool stall_comes_first = false;
   /// The chain's newest ISR member lags beyond the limit, and only reached a high watermark that stood still.

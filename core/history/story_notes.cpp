@@ -46,6 +46,8 @@ Text short_label(const Event& event) {
   }};
   if (event.kind == EventKind::client_stopped && event.reason == EventReason::killed)
     return {"timeline.label.consumer_killed"_msg, event.args};
+  if (event.kind == EventKind::config_changed && event.title == "{0}: {1} = {2}"_msg)
+    return event.args[1].english() + "=" + event.args[2].english();
   if (const auto* refusal = event.knows<fact::Refusal>()) return std::string(error_name(refusal->error));
   for (const auto& [title, label] : kShortForms)
     if (title == event.title) return {label, event.args};

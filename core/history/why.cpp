@@ -1,6 +1,7 @@
 #include "core/history/why.h"
 
 #include <algorithm>
+#include <array>
 
 #include <fmt/format.h>
 
@@ -45,6 +46,12 @@ Result<Slot> slot_named(const World& world, const cmd::PartitionName& name) {
   const Slot slot = topic == nullptr ? Slot{-1} : world.meta.slot_of({topic->index, PartitionIndex{name.partition}});
   if (slot.v < 0) return Error{ErrorCode::UNKNOWN_TOPIC_OR_PARTITION, Text::of("partition.error.not_found"_msg, name.topic, name.partition)};
   return slot;
+}
+
+Text state_text(ProcessState state) {
+  constexpr std::array kStates{"broker.state.starting"_msg, "broker.state.running"_msg, "broker.state.shutting_down"_msg,
+                               "broker.state.stopped"_msg,  "broker.state.killed"_msg,  "broker.state.paused"_msg};
+  return kStates.at(static_cast<std::size_t>(state));
 }
 
 Text brokers_or_none(const std::vector<BrokerId>& ids) { return ids.empty() ? Text("broker.list.none"_msg) : Text(join(ids)); }

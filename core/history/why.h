@@ -43,6 +43,8 @@ WhySteps chain_of(const World& world, const causes::Causes& events);
 Result<Slot> slot_named(const World& world, const cmd::PartitionName& name);
 /// "1,2,3", or the word for none.
 Text brokers_or_none(const std::vector<BrokerId>& ids);
+/// The translatable form of state_word().
+Text state_text(ProcessState state);
 /// Merges by moment; a step stands once.
 void merge(WhySteps& into, WhySteps more);
 /// The ISR of a partition at a moment: as the newest event before it says, or the oldest after it, or as it is.

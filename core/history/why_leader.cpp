@@ -94,7 +94,7 @@ class LeaderQuestion {
                       .partition = partition_.tp,
                       .text = text,
                       .args = {std::to_string(broker_.id.v), world_.meta.name_of(partition_.tp), brokers_or_none(state_.replicas),
-                               brokers_or_none(state_.isr), brokers_or_none(state_.elr), state_word(broker_.state),
+                               brokers_or_none(state_.isr), brokers_or_none(state_.elr), state_text(broker_.state),
                                repairs_of_replica(world_, slot_, broker_), brokers_or_none(brokers_to_elect(world_, state_))}});
   }
 

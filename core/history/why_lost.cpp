@@ -155,7 +155,7 @@ void add_copies(const Loss& loss, WhySteps& out) {
     else if (still_has(loss, id))
       text = "why.lost.will_truncate_on_return"_msg;
     WhyStep step = sentence(loss, WhyRole::copy, loss.world.now(), text, "",
-                            {who, loss.name, b == nullptr ? "" : state_word(b->state), std::to_string(now.leader_epoch.v)});
+                            {who, loss.name, b == nullptr ? "" : state_text(b->state), std::to_string(now.leader_epoch.v)});
     step.broker = id;
     out.push_back(std::move(step));
   }

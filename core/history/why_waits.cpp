@@ -104,7 +104,7 @@ Sentences sentences_of(const World& world, const HeldUp& held, const api::Obstac
   const Broker& broker = *world.broker(held.broker);
   const Replica* leader = held.needs.v < 0 ? nullptr : broker.replica(world.meta.slot_of(held.tp));
   if (leader == nullptr || !broker.working()) {
-    args[6] = state_word(broker.state);
+    args[6] = state_text(broker.state);
     if (broker.working()) return {};
     return {"why.wait.broker_not_responding"_msg, "why.wait.fix.restore_broker"_msg, FixScope::leader};
   }

@@ -33,8 +33,13 @@ void show_record(const World& world, const Producer& p, ProducerView& v) {
   v.draining = backlog.draining;
   v.waits_since = backlog.since;
   v.longest_ack_wait = backlog.longest_wait;
-  v.acked_at = client_records::of(world, p.index).progressed_at;
-  v.ack_latency = client_records::of(world, p.index).recent_latency.mean;
+  const ClientRecord& record = client_records::of(world, p.index);
+  v.acked_at = record.progressed_at;
+  v.ack_latency = record.recent_latency.mean;
+  v.retried = record.retried;
+  const RateSeries& series = record.delivered;
+  if (const std::int64_t last = (world.now() - series.start).us / series.interval.us - 1; last >= 0 && last < std::ssize(series.counts))
+    v.records_per_s = static_cast<double>(series.counts[static_cast<std::size_t>(last)]) / series.interval.seconds();
 }
 
 std::shared_ptr<const SentRecordView> single_record_picture(const Producer& p) {
@@ -185,6 +190,7 @@ GroupView group_picture(const World& world, const coordinator::Group& g, BrokerI
 void show_settings(const ProducerSettings& s, ProducerView& v) {
   v.acks = acks_picture(s.acks);
   v.rack = s.rack;
+  v.sends_one_record = s.count == 1;
   v.rate_per_s = s.rate;
   v.batch_size = s.batch_size;
   v.linger_ms = s.linger.ms();

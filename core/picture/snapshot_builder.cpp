@@ -5,6 +5,7 @@
 #include "core/cluster/controller/controller.h"
 #include "core/cluster/quorum/quorum.h"
 #include "core/cluster/replica/log_dirs.h"
+#include "core/cluster/top/client_experience.h"
 #include "core/cluster/top/operations.h"
 #include "core/cluster/world/causes.h"
 #include "core/cluster/world/controllers.h"
@@ -444,6 +445,7 @@ std::shared_ptr<Snapshot> SnapshotBuilder::build(World& world, const Detail& det
   pending_.show(world, out->producers);
   out->consumers = consumer_pictures(world);
   out->groups = group_pictures(world);
+  out->experience = std::make_shared<const Experience>(client_experience::of(world));
   out->packets = packet_pictures(world, first_new_arrival(world), kPacketsMax, detail.records.partition);
   out->links = links_;
   out->isolations = world.rack_links.isolations();

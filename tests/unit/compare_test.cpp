@@ -30,6 +30,12 @@ CompareTable compared(const char* text, const std::vector<std::string>& vary, st
   return table.ok() ? table.value() : CompareTable{};
 }
 
+TEST(Compare, AProducerThatCannotStartHasNoFigures) {
+  const std::string shown = show_compared(compared(kAccident, {"acks=2"}));
+  EXPECT_EQ(shown.find(" 0 "), std::string::npos) << shown;
+  EXPECT_NE(shown.find("Invalid value 2"), std::string::npos) << shown;
+}
+
 TEST(Compare, AcksDecideWhatIsLost) {
   const CompareTable table = compared(kAccident, {"acks=0,1,all"});
   ASSERT_EQ(table.rows.size(), 3u);

@@ -150,7 +150,7 @@ Status alter_topic(World& world, const std::string& name, const SettingChanges& 
   world.meta.append({MetadataRecord::Kind::config, topic->index.v});
   Event e;
   e.partition = TopicPartition{topic->index, PartitionIndex{-1}};
-  topic->config_event = tell_changes(world, std::move(e), changes, "Topic " + name);
+  topic->config_event = tell_changes(world, std::move(e), changes, Text::of("config.scope.topic"_msg, name));
   for (Slot slot : topic->slots) {
     touch(world, world.meta.partition(slot).tp);
     if (topic->config.min_isr != min_isr_before) min_isr_changed(world, slot, topic->config_event);

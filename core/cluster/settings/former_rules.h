@@ -153,8 +153,7 @@ inline constexpr auto kFormerRules = std::to_array<FormerRuleRow>({
     {FormerRule::no_flush, "no-flush", "0.5", "A power loss ignores flush.messages"},
     {FormerRule::close_discards_requests, "close-discards-requests", "0.5",
      "A broker reads no further request from a connection that a simulated producer has closed"},
-    {FormerRule::metadata_at_resume, "metadata-at-resume", "0.5",
-     "A resumed KRaft broker learns at once that it no longer leads"},
+    {FormerRule::metadata_at_resume, "metadata-at-resume", "0.5", "A resumed KRaft broker learns at once that it no longer leads"},
 });
 
 static_assert(

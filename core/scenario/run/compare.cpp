@@ -14,6 +14,7 @@
 #include "core/base/secret_lines.h"
 #include "core/cluster/settings/config_catalog.h"
 #include "core/cluster/settings/ignored_settings.h"
+#include "core/cluster/top/client_experience.h"
 #include "core/cluster/top/client_waits.h"
 #include "core/scenario/describe/describe.h"
 #include "core/scenario/run/compare_consumers.h"
@@ -28,26 +29,10 @@ namespace {
 constexpr const char* kReplication = "replication";
 constexpr Duration kLook = millis(100);
 
-/// The time in which any of the clients was stalled.
-double stalled_seconds(const std::vector<ClientRecord>& records) {
-  std::vector<std::pair<Time, Time>> stalls;
-  Duration forgotten;
-  for (const ClientRecord& record : records) {
-    Duration rest = record.stalled_time;
-    for (const ClientStall& stall : record.stalls) {
-      stalls.emplace_back(stall.start, stall.end);
-      rest = rest - (stall.end - stall.start);
-    }
-    forgotten = std::max(forgotten, rest);
-  }
-  std::ranges::sort(stalls);
-  Duration total = forgotten;
-  Time counted;
-  for (const auto& [start, end] : stalls) {
-    if (end > counted) total = total + (end - std::max(start, counted));
-    counted = std::max(counted, end);
-  }
-  return total.seconds();
+api::RecordFlow joined(const std::vector<ClientRecord>& records, Time now) {
+  client_experience::Records all;
+  for (const ClientRecord& record : records) all.emplace_back(ClientIndex{}, &record);
+  return client_experience::flow_of(all, now);
 }
 
 Fared fared(const World& world) {
@@ -74,8 +59,11 @@ Fared fared(const World& world) {
   out.p50_ms = static_cast<double>(latency.percentile(50).value_or(Duration{}).us) / 1000;
   out.p99_ms = static_cast<double>(latency.percentile(99).value_or(Duration{}).us) / 1000;
   if (last > first) out.records_per_s = static_cast<double>(delivered) / (last - first).seconds();
-  out.no_writes_s = stalled_seconds(producers);
-  out.no_reads_s = stalled_seconds(consumers);
+  const api::RecordFlow writes = joined(producers, world.now());
+  out.no_writes_s = writes.stalled_time.seconds();
+  out.ends_stalled = writes.is_stalled();
+  out.stalls_are_partial = !writes.stalls.empty() && std::ranges::all_of(writes.stalls, &api::StallPeriod::is_partial);
+  out.no_reads_s = joined(consumers, world.now()).stalled_time.seconds();
   return out;
 }
 
@@ -261,6 +249,7 @@ Result<Comparison> Comparison::begin(Scenario scenario, std::vector<Vary> settin
   for (const Vary& v : settings) out.now_.push_back(value_now(scenario, v.name));
   out.table_ = {scenario.name, std::move(settings), seeds, combinations, {}};
   out.table_.warning = warning_of(scenario, out.table_.settings);
+  out.table_.unchanged = as_it_is.fared;
   out.scenario_ = std::move(scenario);
   out.produce_ = produce;
   return out;
@@ -292,6 +281,8 @@ bool Comparison::step() {
   }
   const Ran ran = run(scenario_, how, static_cast<std::uint64_t>(seed_), produce_);
   if (row_->refused.empty()) row_->refused = ran.refused;
+  row_->worst.ends_stalled = row_->worst.ends_stalled || ran.fared.ends_stalled;
+  row_->worst.stalls_are_partial = (seed_ == 0 || row_->worst.stalls_are_partial) && ran.fared.stalls_are_partial;
   for (const api::FaredColumn& c : api::kFaredColumns) {
     row_->mean.*c.field += ran.fared.*c.field / static_cast<double>(table_.seeds);
     double& worst = row_->worst.*c.field;

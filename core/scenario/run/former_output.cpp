@@ -44,6 +44,8 @@ std::string without_further_lines(std::string output, const std::string& expecte
   erase_lines_with(english("why.fix.further_repairs"_msg, ""), output);
   erase_lines_with(wording_of("why.wait.outlook.ends"_msg), output);
   erase_lines_with(wording_of("why.wait.outlook.slow"_msg), output);
+  const std::string backlog = wording_of("why.wait.backlog"_msg);
+  erase_lines_with(backlog.substr(0, backlog.find('{')), output);
   const std::string offsets_fix = wording_of("why.consumer.fix.lower_offsets_replication"_msg);
   erase_lines_with(offsets_fix.substr(0, offsets_fix.find('{')), output);
   const std::string resumes = wording_of("forecast.producer_resumes"_msg);

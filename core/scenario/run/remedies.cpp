@@ -113,23 +113,26 @@ RemedySearch::RemedySearch(const Cluster& start) : start_(history::unwatched(sta
 void RemedySearch::choose_acts(const Fared& left_alone) {
   if (left_alone == Fared{0, 0, 0, left_alone.lost, left_alone.failed, 0}) return;
   const World& world = start_.world();
-  std::vector<std::string> lines;
+  std::vector<std::pair<std::string, Text>> lines;
   std::size_t down = 0;
   for (const Broker& b : world.brokers) {
     if ((b.process_alive() && b.state != ProcessState::paused) || !belongs(world, b)) continue;
     ++down;
-    lines.push_back(fmt::format("{} broker {}", b.state == ProcessState::paused ? "resume" : "start", b.id.v));
-    if (!b.process_alive() && b.has_offline_dir()) lines.push_back(fmt::format("start broker {} disk=empty", b.id.v));
+    const bool paused = b.state == ProcessState::paused;
+    lines.emplace_back(fmt::format("{} broker {}", paused ? "resume" : "start", b.id.v), Text::of(paused ? "fix.label.resume_broker"_msg : "fix.label.start_broker"_msg, b.id.v));
+    if (!b.process_alive() && b.has_offline_dir()) lines.emplace_back(fmt::format("start broker {} disk=empty", b.id.v), Text::of("fix.label.replace_disk"_msg, b.id.v));
   }
   // Each alone may bring a majority back.
   for (const ControllerNode& c : world.quorum.controllers) {
     if (c.left || c.combined || c.state == ProcessState::running || c.state == ProcessState::starting || !controllers::votes(controllers::newest_log(world), c.id)) continue;
     ++down;
-    lines.push_back(fmt::format("{} controller {}", c.state == ProcessState::paused ? "resume" : "start", c.id));
+    lines.emplace_back(fmt::format("{} controller {}", c.state == ProcessState::paused ? "resume" : "start", c.id), Text::of("fix.label.restore_controller"_msg, c.id));
   }
   const std::vector<api::Isolation> isolations = world.rack_links.isolations();
-  for (const api::Isolation& isolation : isolations) lines.push_back(format_command(cmd::RackLink::reconnect(isolation.end)));
-  if (isolations.size() != 1 && causes::has_link_fault(world)) lines.emplace_back("heal");
+  for (const api::Isolation& isolation : isolations)
+    lines.emplace_back(format_command(cmd::RackLink::reconnect(isolation.end)),
+                       isolation.end.rack.empty() ? Text::of("fix.label.reconnect_broker"_msg, isolation.end.node->id) : Text::of("fix.label.reconnect_rack"_msg, isolation.end.rack));
+  if (isolations.size() != 1 && causes::has_link_fault(world)) lines.emplace_back("heal", "fix.label.heal"_msg);
   std::set<std::string> offline;
   std::map<std::string, std::size_t> refusing;  // and the fewest in sync of its partitions
   each_partition(world, [&](const Partition& p, Standing standing) {
@@ -139,14 +142,14 @@ void RemedySearch::choose_acts(const Fared& left_alone) {
     const auto [found, first] = refusing.try_emplace(name, p.now().isr.size());
     if (!first) found->second = std::min(found->second, p.now().isr.size());
   });
-  for (const std::string& name : offline) lines.push_back("elect unclean " + in_quotes(name));
+  for (const std::string& name : offline) lines.emplace_back("elect unclean " + in_quotes(name), Text::of("fix.label.elect_unclean"_msg, name));
   for (const auto& [name, in_sync] : refusing)
-    if (in_sync > 0) lines.push_back(fmt::format("set topic {} min.insync.replicas={}", in_quotes(name), in_sync));
-  if (lines.size() > 1 || down == 0 || std::ranges::any_of(world.brokers, &Broker::has_offline_dir)) lines.emplace_back("bring-back");
-  for (std::string& line : lines) {
+    if (in_sync > 0) lines.emplace_back(fmt::format("set topic {} min.insync.replicas={}", in_quotes(name), in_sync), Text::of("fix.label.min_isr"_msg, name, in_sync));
+  if (lines.size() > 1 || down == 0 || std::ranges::any_of(world.brokers, &Broker::has_offline_dir)) lines.emplace_back("bring-back", "fix.label.bring_back"_msg);
+  for (auto& [line, label] : lines) {
     if (tries_.size() > kMost) return;
     Result<std::vector<Command>> commands = parse_line(line);
-    if (commands) tries_.push_back({std::move(line), std::move(commands.value()), std::nullopt});
+    if (commands) tries_.push_back({std::move(line), std::move(commands.value()), std::nullopt, std::move(label)});
   }
 }
 
@@ -189,6 +192,7 @@ history::Remedies RemedySearch::known() const {
   for (std::size_t i = 1; i < at_ && i < tries_.size(); ++i) {
     if (!tries_[i].fared) continue;
     history::Remedy remedy = told(tries_[i].line, *tries_.front().fared, *tries_[i].fared, lost_by_now);
+    remedy.label = tries_[i].label;
     // The simulation shows only the losses of the next moments, and an imported cluster has no records to lose.
     const Command& first = tries_[i].commands.front();
     if (holds_alternative<cmd::SetTopic>(first)) remedy.costs.push_back({"fix.effect.risk.fewer_replicas"_msg, {}});

@@ -41,6 +41,7 @@ class RemedySearch {
     std::string line;                        // empty: nobody acts
     std::vector<Command> commands;
     std::optional<Fared> fared;              // none: not tried yet, or the act was refused
+    Text label;
   };
   void choose_acts(const Fared& left_alone);
   void end_try();

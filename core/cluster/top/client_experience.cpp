@@ -1,0 +1,141 @@
+#include "core/cluster/top/client_experience.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include "core/base/sort.h"
+
+namespace hw::client_experience {
+namespace {
+
+void add_rates(const Records& records, Time now, api::RecordFlow& flow) {
+  flow.start = now;
+  for (const auto& [client, record] : records)
+    if (!record->delivered.counts.empty()) flow.start = std::min(flow.start, record->delivered.start);
+  while (now - flow.start >= flow.interval * static_cast<std::int64_t>(RateSeries::kIntervalsMax))
+    flow.interval = flow.interval * 2;
+  flow.per_second.resize(static_cast<std::size_t>((now - flow.start).us / flow.interval.us) + 2);
+  for (const auto& [client, record] : records) {
+    const std::int64_t length = record->delivered.interval.us;
+    std::int64_t from = (record->delivered.start - flow.start).us;
+    for (const std::int64_t count : record->delivered.counts) {
+      // An interval of a client that started later can span two of the chart's.
+      const auto index = static_cast<std::size_t>(from / flow.interval.us);
+      const double share =
+          static_cast<double>(std::min(length, flow.interval.us - from % flow.interval.us)) / static_cast<double>(length);
+      const double rate = static_cast<double>(count) / flow.interval.seconds();
+      flow.per_second.at(index) += rate * share;
+      flow.per_second.at(index + 1) += rate * (1 - share);
+      from += length;
+    }
+  }
+  // The present interval is not complete.
+  flow.per_second.resize(flow.per_second.size() - 2);
+}
+
+void add_reasons(api::StallPeriod& period, const ClientStall& stall) {
+  for (const api::Obstacle& reason : stall.reasons) period.reasons.push_back(reason);
+  const auto rank = [](const api::Obstacle& reason) {
+    using enum api::StallReason;
+    if (!reason.blocks) return 3;
+    if (reason.detail == stale_leader || reason.detail == rejected || reason.detail == metadata) return 2;
+    return reason.detail == follower || reason.detail == high_watermark ? 1 : 0;
+  };
+  stable_sort(period.reasons, [&rank](const auto& a, const auto& b) { return rank(a) < rank(b); });
+  const int best = period.reasons.empty() ? 0 : rank(period.reasons.front());
+  std::set<api::StallReason> seen;
+  std::erase_if(period.reasons,
+                [&](const api::Obstacle& reason) { return rank(reason) > best || !seen.insert(reason.detail).second; });
+}
+
+bool is_partial(const api::StallPeriod& period, const api::RecordFlow& flow) {
+  const std::int64_t first = std::max<std::int64_t>(0, (period.start - flow.start).us / flow.interval.us + 1);
+  const std::int64_t end = std::min<std::int64_t>((period.end - flow.start).us / flow.interval.us, std::ssize(flow.per_second));
+  if (first >= end) return period.partitions > 0;
+  const auto active =
+      std::count_if(flow.per_second.begin() + first, flow.per_second.begin() + end, [](double rate) { return rate > 0; });
+  // The partitions of one outage stop and resume a little apart.
+  return active * 4 > end - first;
+}
+
+void add_stalls(const Records& records, Time now, api::RecordFlow& flow) {
+  struct Entry {
+    ClientIndex client;
+    const ClientRecord* record;
+    const ClientStall* stall;
+  };
+  std::multimap<Time, Entry> entries;
+  for (const auto& [client, record] : records) {
+    Duration forgotten = record->stalled_time;
+    for (const ClientStall& stall : record->stalls) {
+      entries.emplace(stall.start, Entry{client, record, &stall});
+      forgotten = forgotten - (stall.end - stall.start);
+    }
+    flow.stalled_time = std::max(flow.stalled_time, forgotten);
+  }
+  std::vector<TopicPartition> partitions;
+  bool is_whole = false;
+  for (const auto& [start, entry] : entries) {
+    const ClientStall& stall = *entry.stall;
+    if (flow.stalls.empty() || flow.stalls.back().end < start) {
+      flow.stalls.push_back({.start = start, .client = entry.client});
+      partitions.clear();
+      is_whole = false;
+    }
+    api::StallPeriod& period = flow.stalls.back();
+    period.end = std::max(period.end, stall.end);
+    const auto extends_it = [&stall](const auto& gap) { return gap.second.is_stall() && gap.second.end > stall.start; };
+    period.continues =
+        period.continues || (now - stall.end <= kBlockedLimit && std::ranges::any_of(entry.record->gaps, extends_it));
+    is_whole = is_whole || stall.partitions.empty() || stall.partitions.size() >= entry.record->progress.size();
+    if (!is_whole) std::ranges::set_union(std::exchange(partitions, {}), stall.partitions, std::back_inserter(partitions));
+    period.partitions = is_whole ? 0 : partitions.size();
+    add_reasons(period, stall);
+  }
+  for (api::StallPeriod& period : flow.stalls) {
+    flow.stalled_time = flow.stalled_time + (period.end - period.start);
+    period.is_partial = is_partial(period, flow);
+  }
+}
+
+std::vector<api::LossMark> losses_of(const World& world) {
+  std::map<std::int64_t, api::LossMark> by_second;
+  for (const LostRun& run : world.ledger.lost_runs()) {
+    if (!world.ledger.holds(run)) continue;
+    const Event* election = world.event(run.election);
+    const Time at = election == nullptr ? run.acked_last : std::max(election->time, run.acked_last);
+    api::LossMark& mark = by_second[at.us / secs(1).us];
+    if (mark.offset.v < 0) mark = {at, mark.records, run.tp, run.first};
+    mark.records += run.count;
+  }
+  std::vector<api::LossMark> losses;
+  losses.reserve(by_second.size());
+  for (const auto& [second, mark] : by_second) losses.push_back(mark);
+  return losses;
+}
+
+}  // namespace
+
+api::RecordFlow flow_of(const Records& records, Time now) {
+  api::RecordFlow flow{.has_clients = !records.empty()};
+  add_rates(records, now, flow);
+  add_stalls(records, now, flow);
+  return flow;
+}
+
+api::Experience of(const World& world) {
+  const auto flow = [&world](const auto& clients) {
+    Records records;
+    for (const auto& client : clients) records.emplace_back(client.index, &client_records::of(world, client.index));
+    return flow_of(records, world.now());
+  };
+  api::Experience experience{flow(world.producers), flow(world.consumers), losses_of(world)};
+  std::int64_t unmarked = 0;
+  for (const auto& [partition, records] : world.ledger.lost_now()) unmarked += records;
+  for (const api::LossMark& mark : experience.losses) unmarked -= mark.records;
+  experience.omits_losses = unmarked > 0;
+  return experience;
+}
+
+}  // namespace hw::client_experience

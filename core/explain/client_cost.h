@@ -1,0 +1,44 @@
+// What failures have cost the application, and whether a consumer has all that was written.
+#pragma once
+
+#include <optional>
+
+#include "core/api/experience.h"
+#include "core/explain/recent_events.h"
+
+namespace hw::explain {
+
+/// Sums over the producers of the whole run.
+struct DeliveryTotals {
+  std::int64_t lost = 0;
+  std::int64_t duplicated = 0;
+  std::int64_t failed = 0;
+  /// False if a real client's duplicates cannot all be recognized.
+  bool is_complete = true;
+};
+DeliveryTotals delivery_totals_of(const api::Snapshot& snapshot);
+
+/// The worst that the death of one more broker would do, in rising order.
+enum class NextFailure : std::uint8_t { unknown, survived, stops_acks_all, loses_quorum, takes_offline, loses_records };
+
+/// An incident that has ended. It points into the snapshot.
+struct Aftermath {
+  /// Each is null if there was no such stall since the last action.
+  const api::StallPeriod* writes = nullptr;
+  const api::StallPeriod* reads = nullptr;
+  DeliveryTotals totals;
+  NextFailure next_failure = NextFailure::unknown;
+};
+/// Returns nothing while a client waits, or if the last action neither ended a stall nor moved a leader.
+std::optional<Aftermath> aftermath_of(const api::Snapshot& snapshot, const RecentEvents& recent);
+
+struct ReadProgress {
+  enum class Kind : std::uint8_t { unknown, stalled, delayed, behind, missed_lost, skipped, complete_since_joining, complete };
+  Kind kind = Kind::unknown;
+  /// The records that were lost or skipped.
+  std::int64_t records = 0;
+};
+/// Whether a simulated consumer has read every acknowledged record of its partitions. A healthy fetch under way does not count.
+ReadProgress read_progress_of(const api::Snapshot& snapshot, const api::ConsumerView& consumer);
+
+}  // namespace hw::explain

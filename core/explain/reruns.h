@@ -1,0 +1,50 @@
+// The user's run with each acks value and each min ISR, as a short table.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "core/api/compare.h"
+#include "core/api/snapshot.h"
+
+namespace hw::explain {
+
+struct RerunSettings {
+  std::string acks;
+  int min_isr = 1;
+  /// The highest min ISR that is tried.
+  int replicas = 1;
+};
+
+/// The first simulated producer that keeps writing, or null.
+const api::ProducerView* producer_to_rerun(const api::Snapshot& snapshot);
+/// The settings of that producer and its topic.
+std::optional<RerunSettings> rerun_settings_of(const api::Snapshot& snapshot);
+api::CompareWanted reruns_wanted(const RerunSettings& current);
+
+struct RerunRow {
+  /// It is empty for the user's own run, if a change of settings makes it differ from every rerun.
+  std::string acks;
+  /// The range of min ISRs that have this result.
+  int first_min_isr = 0;
+  int last_min_isr = 0;
+  api::Fared result;
+  /// One of the user's actions failed with these settings, so the result is not comparable.
+  Text refused;
+  bool has_current_settings = false;
+  bool is_own_run = false;
+};
+
+std::vector<RerunRow> rerun_rows_of(const api::CompareTable& table, const RerunSettings& current);
+/// Whether acks=1 lost nothing, although acks=all protects against a failure that it does not.
+bool was_lucky(const std::vector<RerunRow>& rows, const RerunSettings& current);
+/// The broker to kill, and the followers that must lag before, for acks=1 to lose records.
+struct LosingFailure {
+  BrokerId leader;
+  std::vector<BrokerId> followers;
+};
+/// Returns nothing if no partition of the producer has a running follower in its ISR.
+std::optional<LosingFailure> losing_failure_of(const api::Snapshot& snapshot);
+
+}  // namespace hw::explain
