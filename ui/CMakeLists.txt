@@ -39,7 +39,7 @@ hw_part(ui_panels ${from} COLD UNITS "docks|models|shell|dialogs|canvas/layout/(
 # What runs for every frame. The canvas has a unit of its own: it uses its namespace openly, which makes names of the other folders ambiguous.
 hw_part(ui_hot ${from} UNITS
   "canvas"
-  "map/(census|cluster_map\\.|link_overlay|map_|rack_title)|theme|export/gif_writer|shared/(signs|text)|timebar/(curves|plots|track)")
+  "map/(census|cluster_map\\.|link_overlay|map_|rack_title)|theme|export/gif_writer|shared/(cost_words|signs|text)|timebar/(client_chart|curves|plots|track)")
 list(APPEND HW_UI_SOURCES ${CMAKE_CURRENT_BINARY_DIR}/mocs.cpp)
 hw_part(ui_cold ${from} COLD UNITS ".")
 hw_moc(ui_cold ${HW_UI_HEADERS})

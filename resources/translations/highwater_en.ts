@@ -46,6 +46,44 @@
     </message>
 </context>
 <context>
+    <name>CostWords</name>
+    <message numerus="yes">
+        <source>%n partition(s) stopped for %1</source>
+        <translation>
+            <numerusform>%n partition stopped for %1</numerusform>
+            <numerusform>%n partitions stopped for %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n record(s) lost and %1 without writes</source>
+        <translation>
+            <numerusform>%n record lost and %1 without writes</numerusform>
+            <numerusform>%n records lost and %1 without writes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Up to date, but %n record(s) lost from the log</source>
+        <translation>
+            <numerusform>Up to date, but %n record lost from the log</numerusform>
+            <numerusform>Up to date, but %n records lost from the log</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Up to date, but its group skipped %n record(s)</source>
+        <translation>
+            <numerusform>Up to date, but its group skipped %n record</numerusform>
+            <numerusform>Up to date, but its group skipped %n records</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Writes to %n partition(s) stopped for %1 (%2).</source>
+        <translation>
+            <numerusform>Writes to %n partition stopped for %1 (%2).</numerusform>
+            <numerusform>Writes to %n partitions stopped for %1 (%2).</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>GroupPage</name>
     <message numerus="yes">
         <source>%1 record(s)</source>
@@ -139,13 +177,6 @@
         <translation>
             <numerusform>%n link between racks are cut.</numerusform>
             <numerusform>%n links between racks are cut.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n more</source>
-        <translation>
-            <numerusform>%n more</numerusform>
-            <numerusform>%n more</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -386,6 +417,13 @@
             <numerusform>This run has lost %n records.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>and %n more</source>
+        <translation>
+            <numerusform>and %n more</numerusform>
+            <numerusform>and %n more</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>PartitionPage</name>
@@ -614,13 +652,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%1 record(s) behind</source>
-        <translation>
-            <numerusform>%1 record behind</numerusform>
-            <numerusform>%1 records behind</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%1 record(s) only here</source>
         <translation>
             <numerusform>%1 record only here</numerusform>
@@ -709,6 +740,13 @@
         <translation>
             <numerusform>%n record</numerusform>
             <numerusform>%n records</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n record(s) above the high watermark</source>
+        <translation>
+            <numerusform>%n record above the high watermark</numerusform>
+            <numerusform>%n records above the high watermark</numerusform>
         </translation>
     </message>
     <message numerus="yes">

@@ -404,7 +404,7 @@
     </message>
     <message>
         <source>in %1: %2</source>
-        <translation>%1后：%2</translation>
+        <translation>再过 %1：%2</translation>
     </message>
 </context>
 <context>
@@ -734,6 +734,199 @@
     <message>
         <source>voter, leader</source>
         <translation>投票者，Leader</translation>
+    </message>
+</context>
+<context>
+    <name>CostWords</name>
+    <message>
+        <source>%1 acked but lost</source>
+        <translation>%1 条已确认但丢失</translation>
+    </message>
+    <message>
+        <source>%1 duplicated</source>
+        <translation>%1 条重复</translation>
+    </message>
+    <message>
+        <source>%1 failed</source>
+        <translation>%1 条失败</translation>
+    </message>
+    <message>
+        <source>%1 lost</source>
+        <translation>%1 条丢失</translation>
+    </message>
+    <message>
+        <source>%1 retried</source>
+        <translation>%1 条重试</translation>
+    </message>
+    <message>
+        <source>%1 s</source>
+        <translation>%1 秒</translation>
+    </message>
+    <message>
+        <source>%1 sent but lost</source>
+        <translation>%1 条已发送但丢失</translation>
+    </message>
+    <message>
+        <source>%1, %2</source>
+        <translation>%1，%2</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n partition(s) stopped for %1</source>
+        <translation>
+            <numerusform>%n 个分区中断 %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n record(s) lost and %1 without writes</source>
+        <translation>
+            <numerusform>丢失 %n 条消息，写入中断 %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Both runs have %1.</source>
+        <translation>两次运行都%1。</translation>
+    </message>
+    <message>
+        <source>Delayed: %1</source>
+        <translation>延迟中：%1</translation>
+    </message>
+    <message>
+        <source>Has read every acked record</source>
+        <translation>已读取所有已确认的消息</translation>
+    </message>
+    <message>
+        <source>Has read every acked record since it joined</source>
+        <translation>已读取加入后所有已确认的消息</translation>
+    </message>
+    <message>
+        <source>No errors, retries, losses or duplicates</source>
+        <translation>没有错误、重试、丢失或重复</translation>
+    </message>
+    <message>
+        <source>Nothing was lost or duplicated.</source>
+        <translation>没有消息丢失或重复。</translation>
+    </message>
+    <message>
+        <source>One more broker failure can leave no controller.</source>
+        <translation>再有一个 broker 故障，就可能没有控制器。</translation>
+    </message>
+    <message>
+        <source>One more broker failure can lose records.</source>
+        <translation>再有一个 broker 故障，就可能丢失消息。</translation>
+    </message>
+    <message>
+        <source>One more broker failure can stop acks=all writes.</source>
+        <translation>再有一个 broker 故障，acks=all 就可能无法写入。</translation>
+    </message>
+    <message>
+        <source>One more broker failure can take partitions offline.</source>
+        <translation>再有一个 broker 故障，分区就可能离线。</translation>
+    </message>
+    <message>
+        <source>Only reads stopped, for %1 (%2).</source>
+        <translation>只有读取中断了 %1（%2）。</translation>
+    </message>
+    <message>
+        <source>Partly stopped for %1</source>
+        <translation>部分中断 %1</translation>
+    </message>
+    <message>
+        <source>Processing takes %1 per record</source>
+        <translation>每条消息需处理 %1</translation>
+    </message>
+    <message>
+        <source>Records in this run: %1.</source>
+        <translation>本次运行的消息：%1。</translation>
+    </message>
+    <message>
+        <source>Some writes stopped for %1 (%2).</source>
+        <translation>部分写入中断了 %1（%2）。</translation>
+    </message>
+    <message>
+        <source>Stalled for %1: %2</source>
+        <translation>已停滞 %1：%2</translation>
+    </message>
+    <message>
+        <source>Stopped for %1</source>
+        <translation>中断 %1</translation>
+    </message>
+    <message>
+        <source>The left run has %1, against %2 on the right.</source>
+        <translation>左侧%1；右侧%2。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Up to date, but %n record(s) lost from the log</source>
+        <translation>
+            <numerusform>已追上，但日志丢失了 %n 条消息</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Up to date, but its group skipped %n record(s)</source>
+        <translation>
+            <numerusform>已追上，但消费者组跳过了 %n 条消息</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Writes did not stop.</source>
+        <translation>写入没有中断。</translation>
+    </message>
+    <message>
+        <source>Writes stopped for %1 (%2).</source>
+        <translation>写入中断了 %1（%2）。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Writes to %n partition(s) stopped for %1 (%2).</source>
+        <translation>
+            <numerusform>%n 个分区的写入中断了 %1（%2）。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Writes would resume after one more broker failure.</source>
+        <translation>再有一个 broker 故障，写入仍会恢复。</translation>
+    </message>
+    <message>
+        <source>coordinator unavailable</source>
+        <translation>协调器不可用</translation>
+    </message>
+    <message>
+        <source>leader change</source>
+        <translation>Leader 变更</translation>
+    </message>
+    <message>
+        <source>leader unreachable</source>
+        <translation>Leader 无法连接</translation>
+    </message>
+    <message>
+        <source>no controller</source>
+        <translation>没有控制器</translation>
+    </message>
+    <message>
+        <source>no leader</source>
+        <translation>没有 Leader</translation>
+    </message>
+    <message>
+        <source>none lost</source>
+        <translation>没有丢失</translation>
+    </message>
+    <message>
+        <source>none lost or duplicated</source>
+        <translation>没有丢失或重复</translation>
+    </message>
+    <message>
+        <source>rebalance</source>
+        <translation>再均衡</translation>
+    </message>
+    <message>
+        <source>under min ISR</source>
+        <translation>低于 min ISR</translation>
+    </message>
+    <message>
+        <source>waiting for %1</source>
+        <translation>等待 %1</translation>
     </message>
 </context>
 <context>
@@ -1702,12 +1895,6 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n more</source>
-        <translation>
-            <numerusform>另外 %n 个</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n more from other causes.</source>
         <translation>
             <numerusform>另有 %n 个是其他原因造成的。</numerusform>
@@ -1943,6 +2130,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <source>No side has the controller quorum.</source>
         <translation>没有任何一方拥有过半的控制器。</translation>
     </message>
+    <message>
+        <source>Now %1</source>
+        <translation>目前 %1</translation>
+    </message>
     <message numerus="yes">
         <source>Of %n divergent record(s): %1.</source>
         <translation>
@@ -1987,15 +2178,15 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <source>Producer %1 is cut off with rack %2.</source>
         <translation>生产者 %1 随机架 %2 一起断网。</translation>
     </message>
-    <message>
-        <source>Producer %1 is slow: an acknowledgement takes %2.</source>
-        <translation>生产者 %1 变慢：每次确认需要 %2。</translation>
-    </message>
     <message numerus="yes">
         <source>Producer %1 is slow: %n record(s) waiting, for up to %2.</source>
         <translation>
             <numerusform>生产者 %1 很慢：%n 条消息在等待，最久的已等了 %2。</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Producer %1 is slow: an acknowledgement takes %2.</source>
+        <translation>生产者 %1 变慢：每次确认需要 %2。</translation>
     </message>
     <message numerus="yes">
         <source>Producer %1 is stalled: %n record(s) waiting, for up to %2.</source>
@@ -2170,12 +2361,12 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>滚动重启要等 ISR 补齐才会开始。</translation>
     </message>
     <message>
-        <source>The session of %1 timed out after %2.</source>
-        <translation>%1 的会话在 %2 后超时。</translation>
+        <source>The session of %1 timed out %2 after its last heartbeat.</source>
+        <translation>%1 的会话在最后一次心跳的 %2后超时。</translation>
     </message>
     <message>
-        <source>The sessions of %1 timed out after %2.</source>
-        <translation>%1 的会话在 %2 后超时。</translation>
+        <source>The sessions of %1 timed out %2 after their last heartbeats.</source>
+        <translation>%1 的会话在最后一次心跳的 %2后超时。</translation>
     </message>
     <message numerus="yes">
         <source>The throttled new replica of %2 on broker %1 is %n record(s) behind.</source>
@@ -2251,6 +2442,12 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <source>acks=all is delayed.</source>
         <translation>acks=all 被延迟。</translation>
     </message>
+    <message numerus="yes">
+        <source>and %n more</source>
+        <translation>
+            <numerusform>以及另外 %n 个</numerusform>
+        </translation>
+    </message>
     <message>
         <source>broker %1</source>
         <translation>broker %1</translation>
@@ -2270,41 +2467,6 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message>
         <source>racks %1 and %2</source>
         <translation>机架 %1 和 %2</translation>
-    </message>
-</context>
-<context>
-    <name>NumbersBeside</name>
-    <message>
-        <source>Consumer</source>
-        <translation>消费者</translation>
-    </message>
-    <message>
-        <source>Producer</source>
-        <translation>生产者</translation>
-    </message>
-    <message>
-        <source>acked but lost</source>
-        <translation>确认后丢失</translation>
-    </message>
-    <message>
-        <source>acknowledged</source>
-        <translation>已确认</translation>
-    </message>
-    <message>
-        <source>duplicated</source>
-        <translation>重复</translation>
-    </message>
-    <message>
-        <source>failed</source>
-        <translation>失败</translation>
-    </message>
-    <message>
-        <source>lag</source>
-        <translation>滞后</translation>
-    </message>
-    <message>
-        <source>records read</source>
-        <translation>已读取消息</translation>
     </message>
 </context>
 <context>
@@ -2572,6 +2734,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>加入中</translation>
     </message>
     <message>
+        <source>an ISR member is offline</source>
+        <translation>有 ISR 成员离线</translation>
+    </message>
+    <message>
         <source>broker %1 reports: led by %2, ISR: %3</source>
         <translation>broker %1 报告：Leader 为 %2，ISR：%3</translation>
     </message>
@@ -2614,6 +2780,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message>
         <source>min ISR</source>
         <translation>最小 ISR</translation>
+    </message>
+    <message>
+        <source>offline replicas</source>
+        <translation>离线的副本</translation>
     </message>
     <message>
         <source>other views</source>
@@ -2729,10 +2899,6 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message>
         <source>Producer %1</source>
         <translation>生产者 %1</translation>
-    </message>
-    <message>
-        <source>Replay with acks=&amp;all</source>
-        <translation>以 acks=all 重放(&amp;A)</translation>
     </message>
     <message>
         <source>Settings</source>
@@ -2947,6 +3113,10 @@ Type its name to continue: %1</source>
         <translation>不在此日志中</translation>
     </message>
     <message>
+        <source>offline, %1</source>
+        <translation>离线，%1</translation>
+    </message>
+    <message>
         <source>offset</source>
         <translation>位移</translation>
     </message>
@@ -3108,6 +3278,123 @@ Type its name to continue: %1</source>
     <message>
         <source>yes</source>
         <translation>是</translation>
+    </message>
+</context>
+<context>
+    <name>RerunTableLayout</name>
+    <message>
+        <source>%1 (current settings)</source>
+        <translation>%1（当前配置）</translation>
+    </message>
+    <message>
+        <source>%1 acked</source>
+        <translation>已确认 %1</translation>
+    </message>
+    <message>
+        <source>%1 acked but lost, %2 sent with acks=0 but lost, %3 failed, %4 duplicated, %5 waiting.</source>
+        <translation>%1 条已确认但丢失，%2 条以 acks=0 发送但丢失，%3 条失败，%4 条重复，%5 条等待中。</translation>
+    </message>
+    <message>
+        <source>%1 sent</source>
+        <translation>已发送 %1</translation>
+    </message>
+    <message>
+        <source>An action was rejected</source>
+        <translation>有操作被拒绝</translation>
+    </message>
+    <message>
+        <source>At least one partition took no writes for %1, and that continues.</source>
+        <translation>至少一个分区有 %1 无法写入，而且尚未恢复。</translation>
+    </message>
+    <message>
+        <source>At least one partition took no writes for %1.</source>
+        <translation>至少一个分区有 %1 无法写入。</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>Click a row to play that run.</source>
+        <translation>单击某一行即可播放。</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>Closes the table, and returns to your run.</source>
+        <translation>关闭表格，并回到你的运行。</translation>
+    </message>
+    <message>
+        <source>Compare settings</source>
+        <translation>比较配置</translation>
+    </message>
+    <message>
+        <source>Compares again, up to the moment shown.</source>
+        <translation>重新比较，直到当前显示的时刻。</translation>
+    </message>
+    <message>
+        <source>Delays the followers, kills a leader, and compares again.</source>
+        <translation>让 Follower 延迟、强制终止一个 Leader，然后重新比较。</translation>
+    </message>
+    <message>
+        <source>Latency
+p50 / p99</source>
+        <translation>延迟
+p50 / p99</translation>
+    </message>
+    <message>
+        <source>Lost
+records</source>
+        <translation>丢失的
+消息</translation>
+    </message>
+    <message>
+        <source>Reruns your actions with each acks value and each min ISR.</source>
+        <translation>以每个 acks 值和每个 min ISR 重新运行你的操作。</translation>
+    </message>
+    <message>
+        <source>This is a rerun. Click its row again to return.</source>
+        <translation>这是重新运行。再单击该行即可返回。</translation>
+    </message>
+    <message>
+        <source>Try that failure</source>
+        <translation>试试这个故障</translation>
+    </message>
+    <message>
+        <source>Update</source>
+        <translation>更新</translation>
+    </message>
+    <message>
+        <source>Without
+writes</source>
+        <translation>写入
+中断</translation>
+    </message>
+    <message>
+        <source>Your actions up to %1, with:</source>
+        <translation>你到 %1 为止的操作，改用：</translation>
+    </message>
+    <message>
+        <source>Your run</source>
+        <translation>你的运行</translation>
+    </message>
+    <message>
+        <source>acks=%1, min ISR %2</source>
+        <translation>acks=%1，min ISR %2</translation>
+    </message>
+    <message>
+        <source>acks=1 was lucky so far. It loses records if a leader fails while its followers lag.</source>
+        <translation>acks=1 目前只是运气好。若 Leader 在 Follower 落后时故障，就会丢失消息。</translation>
+    </message>
+    <message>
+        <source>current settings</source>
+        <translation>当前配置</translation>
+    </message>
+    <message>
+        <source>only some of the writes</source>
+        <translation>只有部分写入</translation>
     </message>
 </context>
 <context>
@@ -4185,10 +4472,6 @@ Type its name to continue: %1</source>
         <translation>减少动画</translation>
     </message>
     <message>
-        <source>Repla&amp;y</source>
-        <translation>回放(&amp;Y)</translation>
-    </message>
-    <message>
         <source>Replay &amp;log files…</source>
         <translation>回放日志文件(&amp;L)…</translation>
     </message>
@@ -4199,18 +4482,6 @@ Type its name to continue: %1</source>
     <message>
         <source>Replay the &amp;example incident</source>
         <translation>回放示例事故(&amp;E)</translation>
-    </message>
-    <message>
-        <source>Replay the same commands with acks=all in a new branch, shown side by side</source>
-        <translation>在新分支以 acks=all 重新运行相同的命令，并列显示</translation>
-    </message>
-    <message>
-        <source>Replay with &amp;other settings…</source>
-        <translation>以其他设置重新运行(&amp;O)…</translation>
-    </message>
-    <message>
-        <source>Replay with acks=&amp;all</source>
-        <translation>以 acks=all 重新运行(&amp;A)</translation>
     </message>
     <message>
         <source>Reset &amp;layout</source>
@@ -4615,12 +4886,6 @@ Type its name to continue: %1</source>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%1 record(s) behind</source>
-        <translation>
-            <numerusform>滞后 %1 条消息</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%1 record(s) only here</source>
         <translation>
             <numerusform>%1 条消息仅在此</numerusform>
@@ -4705,6 +4970,10 @@ Type its name to continue: %1</source>
     <message>
         <source>%1, nearly full</source>
         <translation>%1，即将写满</translation>
+    </message>
+    <message>
+        <source>%1, needs %2</source>
+        <translation>%1，需要 %2</translation>
     </message>
     <message>
         <source>%1, static member</source>
@@ -4831,6 +5100,12 @@ Type its name to continue: %1</source>
         </translation>
     </message>
     <message numerus="yes">
+        <source>%n record(s) above the high watermark</source>
+        <translation>
+            <numerusform>%n 条消息在高水位之上</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>%n record(s) acquired</source>
         <translation>
             <numerusform>已获取 %n 条消息</numerusform>
@@ -4893,16 +5168,8 @@ Type its name to continue: %1</source>
         <translation>超过标记（%1，replica.lag.time.max.ms）时，它的 Follower 会离开 ISR。</translation>
     </message>
     <message>
-        <source>Ack latency</source>
-        <translation>确认延迟</translation>
-    </message>
-    <message>
         <source>Acked</source>
         <translation>已确认</translation>
-    </message>
-    <message>
-        <source>Acked but lost</source>
-        <translation>确认后丢失</translation>
     </message>
     <message>
         <source>Acked by ISR</source>
@@ -5229,10 +5496,6 @@ Type its name to continue: %1</source>
         <translation>丢弃这个数据包（连接会断开）</translation>
     </message>
     <message>
-        <source>Duplicated</source>
-        <translation>重复</translation>
-    </message>
-    <message>
         <source>ELR</source>
         <translation>ELR</translation>
     </message>
@@ -5295,10 +5558,6 @@ Type its name to continue: %1</source>
         <translation>每个同步副本都有这条消息，因此消费者可以读取。</translation>
     </message>
     <message>
-        <source>Explain the wait</source>
-        <translation>解释等待的原因</translation>
-    </message>
-    <message>
         <source>Explain last error</source>
         <translation>解释最近的错误</translation>
     </message>
@@ -5307,16 +5566,16 @@ Type its name to continue: %1</source>
         <translation>解释消息丢失的原因</translation>
     </message>
     <message>
+        <source>Explain the wait</source>
+        <translation>解释等待的原因</translation>
+    </message>
+    <message>
         <source>Fail a disk</source>
         <translation>使磁盘故障</translation>
     </message>
     <message>
         <source>Fail after writing (REQUEST_TIMED_OUT)</source>
         <translation>写入后再失败（REQUEST_TIMED_OUT）</translation>
-    </message>
-    <message>
-        <source>Failed</source>
-        <translation>失败</translation>
     </message>
     <message>
         <source>Failed but written</source>
@@ -5399,6 +5658,10 @@ Type its name to continue: %1</source>
         <translation>ISR</translation>
     </message>
     <message>
+        <source>ISR %1 of %2</source>
+        <translation>ISR %1/%2</translation>
+    </message>
+    <message>
         <source>Idempotence</source>
         <translation>幂等性</translation>
     </message>
@@ -5427,18 +5690,6 @@ Type its name to continue: %1</source>
     <message>
         <source>In sync</source>
         <translation>同步</translation>
-    </message>
-    <message>
-        <source>In sync: %1 of the %2 replicas that min ISR requires</source>
-        <translation>最小 ISR 需要 %2 个副本，同步的只有 %1 个</translation>
-    </message>
-    <message>
-        <source>In the log</source>
-        <translation>已在日志</translation>
-    </message>
-    <message>
-        <source>In the log, waiting</source>
-        <translation>已在日志，等待确认</translation>
     </message>
     <message>
         <source>In the log, waiting: %1. The leader has written them, but the producer has no acknowledgment.</source>
@@ -5577,6 +5828,10 @@ Type its name to continue: %1</source>
         <translation>最后已知的高水位 %1</translation>
     </message>
     <message>
+        <source>Latency</source>
+        <translation>延迟</translation>
+    </message>
+    <message>
         <source>Leader</source>
         <translation>Leader</translation>
     </message>
@@ -5635,18 +5890,6 @@ Type its name to continue: %1</source>
     <message>
         <source>Log start offset %1</source>
         <translation>日志起始位移 %1</translation>
-    </message>
-    <message>
-        <source>Longest wait</source>
-        <translation>最长等待</translation>
-    </message>
-    <message>
-        <source>Longest wait for ack</source>
-        <translation>最长等待确认</translation>
-    </message>
-    <message>
-        <source>Lost (acks=0)</source>
-        <translation>丢失（acks=0）</translation>
     </message>
     <message>
         <source>Lost connection</source>
@@ -5799,10 +6042,6 @@ Type its name to continue: %1</source>
     <message>
         <source>Not known to be committed</source>
         <translation>无法确定是否已提交</translation>
-    </message>
-    <message>
-        <source>Not sent yet</source>
-        <translation>尚未发送</translation>
     </message>
     <message>
         <source>Nothing new to read on %1: the high watermark is stalled</source>
@@ -6109,10 +6348,6 @@ Type its name to continue: %1</source>
         <translation>以 acks=0 发送</translation>
     </message>
     <message>
-        <source>Sent, waiting</source>
-        <translation>已发送，等待中</translation>
-    </message>
-    <message>
         <source>Session ends in %1 s</source>
         <translation>会话 %1 秒后结束</translation>
     </message>
@@ -6155,6 +6390,14 @@ Type its name to continue: %1</source>
     <message>
         <source>Slow down the fetcher</source>
         <translation>减慢拉取</translation>
+    </message>
+    <message>
+        <source>Slowest</source>
+        <translation>最慢</translation>
+    </message>
+    <message>
+        <source>Slowest record</source>
+        <translation>最慢的消息</translation>
     </message>
     <message>
         <source>Stale</source>
@@ -6635,6 +6878,10 @@ Type its name to continue: %1</source>
         <translation>用故障验证</translation>
     </message>
     <message>
+        <source>Waiting</source>
+        <translation>等待中</translation>
+    </message>
+    <message>
         <source>Waiting %1 s for %2 brokers</source>
         <translation>等待 %2 个 broker 已 %1 秒</translation>
     </message>
@@ -6759,10 +7006,6 @@ Type its name to continue: %1</source>
     <message>
         <source>acks=1: the producer waits for the leader only. A record is lost if the leader fails before a follower fetches it.</source>
         <translation>acks=1：生产者只等待 Leader。若 Leader 在 Follower 拉取之前失效，消息就会丢失。</translation>
-    </message>
-    <message>
-        <source>acks=all writes are rejected</source>
-        <translation>acks=all 写入被拒绝</translation>
     </message>
     <message>
         <source>acks=all: the producer waits for all in-sync replicas. Writes are rejected while the ISR is smaller than min.insync.replicas.</source>
@@ -6903,6 +7146,10 @@ Type its name to continue: %1</source>
     <message>
         <source>connecting</source>
         <translation>连接中</translation>
+    </message>
+    <message>
+        <source>connection lost</source>
+        <translation>连接断开</translation>
     </message>
     <message>
         <source>consumer position</source>
@@ -7299,6 +7546,10 @@ Type its name to continue: %1</source>
         <translation>新 Leader</translation>
     </message>
     <message>
+        <source>no acks</source>
+        <translation>无确认</translation>
+    </message>
+    <message>
         <source>no broker</source>
         <translation>没有 broker</translation>
     </message>
@@ -7331,6 +7582,10 @@ Type its name to continue: %1</source>
         <translation>无</translation>
     </message>
     <message>
+        <source>none offline</source>
+        <translation>没有离线</translation>
+    </message>
+    <message>
         <source>none yet</source>
         <translation>还没有</translation>
     </message>
@@ -7357,6 +7612,10 @@ Type its name to continue: %1</source>
     <message>
         <source>not delivered yet</source>
         <translation>尚未投递</translation>
+    </message>
+    <message>
+        <source>not enough replicas</source>
+        <translation>副本不足</translation>
     </message>
     <message>
         <source>not fetched</source>
@@ -7389,6 +7648,10 @@ Type its name to continue: %1</source>
     <message>
         <source>not reported</source>
         <translation>集群未提供</translation>
+    </message>
+    <message>
+        <source>not the leader</source>
+        <translation>不是 Leader</translation>
     </message>
     <message>
         <source>observer</source>
@@ -7531,6 +7794,10 @@ Type its name to continue: %1</source>
         <translation>请求</translation>
     </message>
     <message>
+        <source>request timed out</source>
+        <translation>请求超时</translation>
+    </message>
+    <message>
         <source>response</source>
         <translation>响应</translation>
     </message>
@@ -7553,6 +7820,10 @@ Type its name to continue: %1</source>
     <message>
         <source>sent with acks=0 (never acknowledged): %1, lost: %2</source>
         <translation>以 acks=0 发送（不会确认）：%1，丢失：%2</translation>
+    </message>
+    <message>
+        <source>sequence gap</source>
+        <translation>序号不连续</translation>
     </message>
     <message>
         <source>share group</source>
@@ -7888,6 +8159,10 @@ Type its name to continue: %1</source>
         <translation>重启 broker %1 可全部恢复，也可能不需要这么多。</translation>
     </message>
     <message>
+        <source>The replicas of %1 are on %2.</source>
+        <translation>%1 的副本位于 %2。</translation>
+    </message>
+    <message>
         <source>Their brokers are up. A replica lags, or cannot reach its leader.</source>
         <translation>其 broker 都在运行。有副本滞后，或连不上 Leader。</translation>
     </message>
@@ -7913,6 +8188,49 @@ Type its name to continue: %1</source>
     <message>
         <source>Your answer: %1</source>
         <translation>你的答案：%1</translation>
+    </message>
+</context>
+<context>
+    <name>hw::ui::ClientChart</name>
+    <message>
+        <source>%1 lost at %2.</source>
+        <translation>在 %2 丢失 %1 条消息。</translation>
+    </message>
+    <message>
+        <source>%1 lost at %2. With acks=0, the producer did not learn that no leader took them.</source>
+        <translation>在 %2 丢失 %1 条消息。acks=0 的生产者不知道没有 Leader 收下它们。</translation>
+    </message>
+    <message>
+        <source>%1/s</source>
+        <translation>%1/秒</translation>
+    </message>
+    <message>
+        <source>Acknowledged writes, and reads, per second. The peak of a catch-up is cut off.</source>
+        <translation>每秒已确认的写入和读取。追赶时的峰值不完整显示。</translation>
+    </message>
+    <message>
+        <source>Click to see why.</source>
+        <translation>单击查看原因。</translation>
+    </message>
+    <message>
+        <source>Reads</source>
+        <translation>读取</translation>
+    </message>
+    <message>
+        <source>Reads from %1 to %2. %3.</source>
+        <translation>%1 到 %2 的读取：%3。</translation>
+    </message>
+    <message>
+        <source>Writes</source>
+        <translation>写入</translation>
+    </message>
+    <message>
+        <source>Writes and reads per second</source>
+        <translation>每秒写入与读取</translation>
+    </message>
+    <message>
+        <source>Writes from %1 to %2. %3.</source>
+        <translation>%1 到 %2 的写入：%3。</translation>
     </message>
 </context>
 <context>
@@ -8875,6 +9193,10 @@ Type its name to continue: %1</source>
     <message>
         <source>That event is no longer in the history.</source>
         <translation>该事件已不在历史中。</translation>
+    </message>
+    <message>
+        <source>Without: %1</source>
+        <translation>省略：%1</translation>
     </message>
 </context>
 <context>
@@ -10105,53 +10427,6 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     </message>
 </context>
 <context>
-    <name>hw::ui::OtherSettingsDialog</name>
-    <message>
-        <source>Brokers</source>
-        <translation>Broker</translation>
-    </message>
-    <message>
-        <source>Error</source>
-        <translation>错误</translation>
-    </message>
-    <message>
-        <source>New branch: replayed with %1</source>
-        <translation>新分支：已以 %1 重新运行</translation>
-    </message>
-    <message>
-        <source>Producers</source>
-        <translation>生产者</translation>
-    </message>
-    <message>
-        <source>Replay with other settings</source>
-        <translation>以其他设置重新运行</translation>
-    </message>
-    <message>
-        <source>Replays every command of this branch at its original time, with one producer, topic or broker setting changed. The result is a new branch. The current branch is kept and shown side by side.</source>
-        <translation>更改生产者、主题或 broker 的一项设置，并在原来的时刻重新运行这个分支的每个命令。结果会成为新分支。当前分支会保留，并列显示。</translation>
-    </message>
-    <message>
-        <source>Scope</source>
-        <translation>范围</translation>
-    </message>
-    <message>
-        <source>Setting</source>
-        <translation>设置</translation>
-    </message>
-    <message>
-        <source>Setting scope</source>
-        <translation>设置的应用范围</translation>
-    </message>
-    <message>
-        <source>Topics</source>
-        <translation>主题</translation>
-    </message>
-    <message>
-        <source>Value</source>
-        <translation>值</translation>
-    </message>
-</context>
-<context>
     <name>hw::ui::PanelBar</name>
     <message>
         <source>All panels</source>
@@ -10238,6 +10513,14 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
 </context>
 <context>
     <name>hw::ui::Plots</name>
+    <message>
+        <source>%1 (from the group offsets)</source>
+        <translation>%1（从组位移起算）</translation>
+    </message>
+    <message>
+        <source>%1 (with internal topics)</source>
+        <translation>%1（含内部主题）</translation>
+    </message>
     <message>
         <source>%1, max %2</source>
         <translation>%1，最高 %2</translation>
@@ -10824,6 +11107,33 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     </message>
 </context>
 <context>
+    <name>hw::ui::Reruns</name>
+    <message>
+        <source>Click Live first.</source>
+        <translation>请先单击“实时”。</translation>
+    </message>
+    <message>
+        <source>No follower is in sync. Start the stopped brokers first.</source>
+        <translation>没有同步的 Follower。请先启动已停止的 broker。</translation>
+    </message>
+    <message>
+        <source>Rerunning your actions</source>
+        <translation>正在重新运行你的操作</translation>
+    </message>
+    <message>
+        <source>Rerunning your actions: %1 of %2</source>
+        <translation>正在重新运行你的操作：%1/%2</translation>
+    </message>
+    <message>
+        <source>The followers lag, and then broker %1 is killed. The table follows after the election.</source>
+        <translation>Follower 先落后，接着 broker %1 被强制终止。表格会在选举后显示。</translation>
+    </message>
+    <message>
+        <source>With acks=%1 and min ISR %2</source>
+        <translation>改用 acks=%1 和 min ISR %2</translation>
+    </message>
+</context>
+<context>
     <name>hw::ui::SavedRunDialog</name>
     <message>
         <source>&amp;Rerun</source>
@@ -11125,6 +11435,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>两个分支的消息发送结果</translation>
     </message>
     <message>
+        <source>Return to this run</source>
+        <translation>回到这次运行</translation>
+    </message>
+    <message>
         <source>Summary of differences</source>
         <translation>差异摘要</translation>
     </message>
@@ -11341,6 +11655,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>切换到这个分支(&amp;S)</translation>
     </message>
     <message>
+        <source>Branch %1</source>
+        <translation>分支 %1</translation>
+    </message>
+    <message>
         <source>Branch name</source>
         <translation>分支名称</translation>
     </message>
@@ -11373,8 +11691,8 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>名称</translation>
     </message>
     <message>
-        <source>New branch: replayed with %1</source>
-        <translation>新分支：已以 %1 重新运行</translation>
+        <source>Original run</source>
+        <translation>原始运行</translation>
     </message>
     <message>
         <source>Other branches start from this one. Remove them first.</source>
@@ -11393,36 +11711,12 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>重命名(&amp;N)…</translation>
     </message>
     <message>
-        <source>Real clients are connected, and their requests cannot be replayed.</source>
-        <translation>有真实客户端连接中，它们的请求无法重新运行。</translation>
-    </message>
-    <message>
         <source>Redo</source>
         <translation>重做</translation>
     </message>
     <message>
         <source>Redo: %1</source>
         <translation>重做：%1</translation>
-    </message>
-    <message>
-        <source>Replay with &amp;other settings…</source>
-        <translation>以其他设置重新运行(&amp;O)…</translation>
-    </message>
-    <message>
-        <source>Replay with acks=&amp;1</source>
-        <translation>以 acks=1 重新运行(&amp;1)</translation>
-    </message>
-    <message>
-        <source>Replay with acks=&amp;all</source>
-        <translation>以 acks=all 重新运行(&amp;A)</translation>
-    </message>
-    <message>
-        <source>Replay with min.insync.replicas=&amp;2</source>
-        <translation>以 min.insync.replicas=2 重新运行(&amp;2)</translation>
-    </message>
-    <message>
-        <source>Replaying with %1…</source>
-        <translation>正在以 %1 重新运行…</translation>
     </message>
     <message>
         <source>Show side &amp;by side</source>
@@ -11475,10 +11769,6 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>Undo: %1</source>
         <translation>撤销：%1</translation>
-    </message>
-    <message>
-        <source>first</source>
-        <translation>最初</translation>
     </message>
 </context>
 <context>

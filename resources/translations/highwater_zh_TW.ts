@@ -404,7 +404,7 @@
     </message>
     <message>
         <source>in %1: %2</source>
-        <translation>%1後：%2</translation>
+        <translation>再過 %1：%2</translation>
     </message>
 </context>
 <context>
@@ -734,6 +734,199 @@
     <message>
         <source>voter, leader</source>
         <translation>投票者，Leader</translation>
+    </message>
+</context>
+<context>
+    <name>CostWords</name>
+    <message>
+        <source>%1 acked but lost</source>
+        <translation>%1 則已確認但遺失</translation>
+    </message>
+    <message>
+        <source>%1 duplicated</source>
+        <translation>%1 則重複</translation>
+    </message>
+    <message>
+        <source>%1 failed</source>
+        <translation>%1 則失敗</translation>
+    </message>
+    <message>
+        <source>%1 lost</source>
+        <translation>%1 則遺失</translation>
+    </message>
+    <message>
+        <source>%1 retried</source>
+        <translation>%1 則重試</translation>
+    </message>
+    <message>
+        <source>%1 s</source>
+        <translation>%1 秒</translation>
+    </message>
+    <message>
+        <source>%1 sent but lost</source>
+        <translation>%1 則已送出但遺失</translation>
+    </message>
+    <message>
+        <source>%1, %2</source>
+        <translation>%1，%2</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n partition(s) stopped for %1</source>
+        <translation>
+            <numerusform>%n 個分割區中斷 %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n record(s) lost and %1 without writes</source>
+        <translation>
+            <numerusform>遺失 %n 則訊息，寫入中斷 %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Both runs have %1.</source>
+        <translation>兩次執行都%1。</translation>
+    </message>
+    <message>
+        <source>Delayed: %1</source>
+        <translation>延遲中：%1</translation>
+    </message>
+    <message>
+        <source>Has read every acked record</source>
+        <translation>已讀取所有已確認的訊息</translation>
+    </message>
+    <message>
+        <source>Has read every acked record since it joined</source>
+        <translation>已讀取加入後所有已確認的訊息</translation>
+    </message>
+    <message>
+        <source>No errors, retries, losses or duplicates</source>
+        <translation>沒有錯誤、重試、遺失或重複</translation>
+    </message>
+    <message>
+        <source>Nothing was lost or duplicated.</source>
+        <translation>沒有訊息遺失或重複。</translation>
+    </message>
+    <message>
+        <source>One more broker failure can leave no controller.</source>
+        <translation>再有一個 broker 故障，就可能沒有控制器。</translation>
+    </message>
+    <message>
+        <source>One more broker failure can lose records.</source>
+        <translation>再有一個 broker 故障，就可能遺失訊息。</translation>
+    </message>
+    <message>
+        <source>One more broker failure can stop acks=all writes.</source>
+        <translation>再有一個 broker 故障，acks=all 就可能無法寫入。</translation>
+    </message>
+    <message>
+        <source>One more broker failure can take partitions offline.</source>
+        <translation>再有一個 broker 故障，分割區就可能離線。</translation>
+    </message>
+    <message>
+        <source>Only reads stopped, for %1 (%2).</source>
+        <translation>只有讀取中斷了 %1（%2）。</translation>
+    </message>
+    <message>
+        <source>Partly stopped for %1</source>
+        <translation>部分中斷 %1</translation>
+    </message>
+    <message>
+        <source>Processing takes %1 per record</source>
+        <translation>每則訊息需處理 %1</translation>
+    </message>
+    <message>
+        <source>Records in this run: %1.</source>
+        <translation>本次執行的訊息：%1。</translation>
+    </message>
+    <message>
+        <source>Some writes stopped for %1 (%2).</source>
+        <translation>部分寫入中斷了 %1（%2）。</translation>
+    </message>
+    <message>
+        <source>Stalled for %1: %2</source>
+        <translation>已停滯 %1：%2</translation>
+    </message>
+    <message>
+        <source>Stopped for %1</source>
+        <translation>中斷 %1</translation>
+    </message>
+    <message>
+        <source>The left run has %1, against %2 on the right.</source>
+        <translation>左側%1；右側%2。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Up to date, but %n record(s) lost from the log</source>
+        <translation>
+            <numerusform>已追上，但日誌遺失了 %n 則訊息</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Up to date, but its group skipped %n record(s)</source>
+        <translation>
+            <numerusform>已追上，但群組略過了 %n 則訊息</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Writes did not stop.</source>
+        <translation>寫入沒有中斷。</translation>
+    </message>
+    <message>
+        <source>Writes stopped for %1 (%2).</source>
+        <translation>寫入中斷了 %1（%2）。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Writes to %n partition(s) stopped for %1 (%2).</source>
+        <translation>
+            <numerusform>%n 個分割區的寫入中斷了 %1（%2）。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Writes would resume after one more broker failure.</source>
+        <translation>再有一個 broker 故障，寫入仍會恢復。</translation>
+    </message>
+    <message>
+        <source>coordinator unavailable</source>
+        <translation>協調器無法使用</translation>
+    </message>
+    <message>
+        <source>leader change</source>
+        <translation>Leader 變更</translation>
+    </message>
+    <message>
+        <source>leader unreachable</source>
+        <translation>Leader 無法連線</translation>
+    </message>
+    <message>
+        <source>no controller</source>
+        <translation>沒有控制器</translation>
+    </message>
+    <message>
+        <source>no leader</source>
+        <translation>沒有 Leader</translation>
+    </message>
+    <message>
+        <source>none lost</source>
+        <translation>沒有遺失</translation>
+    </message>
+    <message>
+        <source>none lost or duplicated</source>
+        <translation>沒有遺失或重複</translation>
+    </message>
+    <message>
+        <source>rebalance</source>
+        <translation>重新平衡</translation>
+    </message>
+    <message>
+        <source>under min ISR</source>
+        <translation>低於 min ISR</translation>
+    </message>
+    <message>
+        <source>waiting for %1</source>
+        <translation>等待 %1</translation>
     </message>
 </context>
 <context>
@@ -1702,12 +1895,6 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n more</source>
-        <translation>
-            <numerusform>另外 %n 個</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n more from other causes.</source>
         <translation>
             <numerusform>另有 %n 個是其他原因造成的。</numerusform>
@@ -1943,6 +2130,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <source>No side has the controller quorum.</source>
         <translation>沒有任何一方擁有過半的控制器。</translation>
     </message>
+    <message>
+        <source>Now %1</source>
+        <translation>目前 %1</translation>
+    </message>
     <message numerus="yes">
         <source>Of %n divergent record(s): %1.</source>
         <translation>
@@ -1987,15 +2178,15 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <source>Producer %1 is cut off with rack %2.</source>
         <translation>生產者 %1 隨機架 %2 一起斷網。</translation>
     </message>
-    <message>
-        <source>Producer %1 is slow: an acknowledgement takes %2.</source>
-        <translation>生產者 %1 變慢：每次確認需要 %2。</translation>
-    </message>
     <message numerus="yes">
         <source>Producer %1 is slow: %n record(s) waiting, for up to %2.</source>
         <translation>
             <numerusform>生產者 %1 很慢：%n 則訊息在等待，最久的已等了 %2。</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Producer %1 is slow: an acknowledgement takes %2.</source>
+        <translation>生產者 %1 變慢：每次確認需要 %2。</translation>
     </message>
     <message numerus="yes">
         <source>Producer %1 is stalled: %n record(s) waiting, for up to %2.</source>
@@ -2170,12 +2361,12 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>滾動重啟要等 ISR 補齊才會開始。</translation>
     </message>
     <message>
-        <source>The session of %1 timed out after %2.</source>
-        <translation>%1 的工作階段在 %2 後逾時。</translation>
+        <source>The session of %1 timed out %2 after its last heartbeat.</source>
+        <translation>%1 的工作階段在最後一次心跳的 %2後逾時。</translation>
     </message>
     <message>
-        <source>The sessions of %1 timed out after %2.</source>
-        <translation>%1 的工作階段在 %2 後逾時。</translation>
+        <source>The sessions of %1 timed out %2 after their last heartbeats.</source>
+        <translation>%1 的工作階段在最後一次心跳的 %2後逾時。</translation>
     </message>
     <message numerus="yes">
         <source>The throttled new replica of %2 on broker %1 is %n record(s) behind.</source>
@@ -2251,6 +2442,12 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <source>acks=all is delayed.</source>
         <translation>acks=all 被延遲。</translation>
     </message>
+    <message numerus="yes">
+        <source>and %n more</source>
+        <translation>
+            <numerusform>以及另外 %n 個</numerusform>
+        </translation>
+    </message>
     <message>
         <source>broker %1</source>
         <translation>broker %1</translation>
@@ -2270,41 +2467,6 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message>
         <source>racks %1 and %2</source>
         <translation>機架 %1 和 %2</translation>
-    </message>
-</context>
-<context>
-    <name>NumbersBeside</name>
-    <message>
-        <source>Consumer</source>
-        <translation>消費者</translation>
-    </message>
-    <message>
-        <source>Producer</source>
-        <translation>生產者</translation>
-    </message>
-    <message>
-        <source>acked but lost</source>
-        <translation>確認後遺失</translation>
-    </message>
-    <message>
-        <source>acknowledged</source>
-        <translation>已確認</translation>
-    </message>
-    <message>
-        <source>duplicated</source>
-        <translation>重複</translation>
-    </message>
-    <message>
-        <source>failed</source>
-        <translation>失敗</translation>
-    </message>
-    <message>
-        <source>lag</source>
-        <translation>落後</translation>
-    </message>
-    <message>
-        <source>records read</source>
-        <translation>已讀取訊息</translation>
     </message>
 </context>
 <context>
@@ -2572,6 +2734,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>加入中</translation>
     </message>
     <message>
+        <source>an ISR member is offline</source>
+        <translation>有 ISR 成員離線</translation>
+    </message>
+    <message>
         <source>broker %1 reports: led by %2, ISR: %3</source>
         <translation>broker %1 回報：Leader 為 %2，ISR：%3</translation>
     </message>
@@ -2614,6 +2780,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message>
         <source>min ISR</source>
         <translation>最小 ISR</translation>
+    </message>
+    <message>
+        <source>offline replicas</source>
+        <translation>離線的副本</translation>
     </message>
     <message>
         <source>other views</source>
@@ -2729,10 +2899,6 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message>
         <source>Producer %1</source>
         <translation>生產者 %1</translation>
-    </message>
-    <message>
-        <source>Replay with acks=&amp;all</source>
-        <translation>以 acks=all 重播(&amp;A)</translation>
     </message>
     <message>
         <source>Settings</source>
@@ -2947,6 +3113,10 @@ Type its name to continue: %1</source>
         <translation>不在此日誌中</translation>
     </message>
     <message>
+        <source>offline, %1</source>
+        <translation>離線，%1</translation>
+    </message>
+    <message>
         <source>offset</source>
         <translation>位移</translation>
     </message>
@@ -3108,6 +3278,123 @@ Type its name to continue: %1</source>
     <message>
         <source>yes</source>
         <translation>是</translation>
+    </message>
+</context>
+<context>
+    <name>RerunTableLayout</name>
+    <message>
+        <source>%1 (current settings)</source>
+        <translation>%1（目前的設定）</translation>
+    </message>
+    <message>
+        <source>%1 acked</source>
+        <translation>已確認 %1</translation>
+    </message>
+    <message>
+        <source>%1 acked but lost, %2 sent with acks=0 but lost, %3 failed, %4 duplicated, %5 waiting.</source>
+        <translation>%1 則已確認但遺失，%2 則以 acks=0 送出但遺失，%3 則失敗，%4 則重複，%5 則等待中。</translation>
+    </message>
+    <message>
+        <source>%1 sent</source>
+        <translation>已送出 %1</translation>
+    </message>
+    <message>
+        <source>An action was rejected</source>
+        <translation>有操作被拒絕</translation>
+    </message>
+    <message>
+        <source>At least one partition took no writes for %1, and that continues.</source>
+        <translation>至少一個分割區有 %1 無法寫入，而且尚未恢復。</translation>
+    </message>
+    <message>
+        <source>At least one partition took no writes for %1.</source>
+        <translation>至少一個分割區有 %1 無法寫入。</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>Click a row to play that run.</source>
+        <translation>按一下某一列即可播放。</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>關閉</translation>
+    </message>
+    <message>
+        <source>Closes the table, and returns to your run.</source>
+        <translation>關閉表格，並回到你的執行。</translation>
+    </message>
+    <message>
+        <source>Compare settings</source>
+        <translation>比較設定</translation>
+    </message>
+    <message>
+        <source>Compares again, up to the moment shown.</source>
+        <translation>重新比較，直到目前顯示的時刻。</translation>
+    </message>
+    <message>
+        <source>Delays the followers, kills a leader, and compares again.</source>
+        <translation>讓 Follower 延遲、強制終止一個 Leader，然後重新比較。</translation>
+    </message>
+    <message>
+        <source>Latency
+p50 / p99</source>
+        <translation>延遲
+p50 / p99</translation>
+    </message>
+    <message>
+        <source>Lost
+records</source>
+        <translation>遺失的
+訊息</translation>
+    </message>
+    <message>
+        <source>Reruns your actions with each acks value and each min ISR.</source>
+        <translation>以每個 acks 值和每個 min ISR 重新執行你的操作。</translation>
+    </message>
+    <message>
+        <source>This is a rerun. Click its row again to return.</source>
+        <translation>這是重新執行。再按一下該列即可返回。</translation>
+    </message>
+    <message>
+        <source>Try that failure</source>
+        <translation>試試這個故障</translation>
+    </message>
+    <message>
+        <source>Update</source>
+        <translation>更新</translation>
+    </message>
+    <message>
+        <source>Without
+writes</source>
+        <translation>寫入
+中斷</translation>
+    </message>
+    <message>
+        <source>Your actions up to %1, with:</source>
+        <translation>你到 %1 為止的操作，改用：</translation>
+    </message>
+    <message>
+        <source>Your run</source>
+        <translation>你的執行</translation>
+    </message>
+    <message>
+        <source>acks=%1, min ISR %2</source>
+        <translation>acks=%1，min ISR %2</translation>
+    </message>
+    <message>
+        <source>acks=1 was lucky so far. It loses records if a leader fails while its followers lag.</source>
+        <translation>acks=1 目前只是運氣好。若 Leader 在 Follower 落後時故障，就會遺失訊息。</translation>
+    </message>
+    <message>
+        <source>current settings</source>
+        <translation>目前的設定</translation>
+    </message>
+    <message>
+        <source>only some of the writes</source>
+        <translation>只有部分寫入</translation>
     </message>
 </context>
 <context>
@@ -4185,10 +4472,6 @@ Type its name to continue: %1</source>
         <translation>減少動畫</translation>
     </message>
     <message>
-        <source>Repla&amp;y</source>
-        <translation>重播(&amp;Y)</translation>
-    </message>
-    <message>
         <source>Replay &amp;log files…</source>
         <translation>重播日誌檔(&amp;L)…</translation>
     </message>
@@ -4199,18 +4482,6 @@ Type its name to continue: %1</source>
     <message>
         <source>Replay the &amp;example incident</source>
         <translation>重播範例事故(&amp;E)</translation>
-    </message>
-    <message>
-        <source>Replay the same commands with acks=all in a new branch, shown side by side</source>
-        <translation>在新分支以 acks=all 重新執行相同的命令，並列顯示</translation>
-    </message>
-    <message>
-        <source>Replay with &amp;other settings…</source>
-        <translation>以其他設定重新執行(&amp;O)…</translation>
-    </message>
-    <message>
-        <source>Replay with acks=&amp;all</source>
-        <translation>以 acks=all 重新執行(&amp;A)</translation>
     </message>
     <message>
         <source>Reset &amp;layout</source>
@@ -4615,12 +4886,6 @@ Type its name to continue: %1</source>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%1 record(s) behind</source>
-        <translation>
-            <numerusform>落後 %1 則訊息</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%1 record(s) only here</source>
         <translation>
             <numerusform>%1 則訊息僅在此</numerusform>
@@ -4705,6 +4970,10 @@ Type its name to continue: %1</source>
     <message>
         <source>%1, nearly full</source>
         <translation>%1，快滿了</translation>
+    </message>
+    <message>
+        <source>%1, needs %2</source>
+        <translation>%1，需要 %2</translation>
     </message>
     <message>
         <source>%1, static member</source>
@@ -4831,6 +5100,12 @@ Type its name to continue: %1</source>
         </translation>
     </message>
     <message numerus="yes">
+        <source>%n record(s) above the high watermark</source>
+        <translation>
+            <numerusform>%n 則訊息在高水位之上</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>%n record(s) acquired</source>
         <translation>
             <numerusform>已取得 %n 則訊息</numerusform>
@@ -4893,16 +5168,8 @@ Type its name to continue: %1</source>
         <translation>超過標記（%1，replica.lag.time.max.ms）時，它的 Follower 會離開 ISR。</translation>
     </message>
     <message>
-        <source>Ack latency</source>
-        <translation>確認延遲</translation>
-    </message>
-    <message>
         <source>Acked</source>
         <translation>已確認</translation>
-    </message>
-    <message>
-        <source>Acked but lost</source>
-        <translation>確認後遺失</translation>
     </message>
     <message>
         <source>Acked by ISR</source>
@@ -5229,10 +5496,6 @@ Type its name to continue: %1</source>
         <translation>丟棄這個封包（連線會中斷）</translation>
     </message>
     <message>
-        <source>Duplicated</source>
-        <translation>重複</translation>
-    </message>
-    <message>
         <source>ELR</source>
         <translation>ELR</translation>
     </message>
@@ -5295,10 +5558,6 @@ Type its name to continue: %1</source>
         <translation>每個同步副本都有這則訊息，因此消費者可以讀取。</translation>
     </message>
     <message>
-        <source>Explain the wait</source>
-        <translation>說明等待的原因</translation>
-    </message>
-    <message>
         <source>Explain last error</source>
         <translation>說明最近的錯誤</translation>
     </message>
@@ -5307,16 +5566,16 @@ Type its name to continue: %1</source>
         <translation>說明訊息遺失的原因</translation>
     </message>
     <message>
+        <source>Explain the wait</source>
+        <translation>說明等待的原因</translation>
+    </message>
+    <message>
         <source>Fail a disk</source>
         <translation>讓磁碟故障</translation>
     </message>
     <message>
         <source>Fail after writing (REQUEST_TIMED_OUT)</source>
         <translation>寫入後才失敗（REQUEST_TIMED_OUT）</translation>
-    </message>
-    <message>
-        <source>Failed</source>
-        <translation>失敗</translation>
     </message>
     <message>
         <source>Failed but written</source>
@@ -5399,6 +5658,10 @@ Type its name to continue: %1</source>
         <translation>ISR</translation>
     </message>
     <message>
+        <source>ISR %1 of %2</source>
+        <translation>ISR %1/%2</translation>
+    </message>
+    <message>
         <source>Idempotence</source>
         <translation>冪等性</translation>
     </message>
@@ -5427,18 +5690,6 @@ Type its name to continue: %1</source>
     <message>
         <source>In sync</source>
         <translation>同步</translation>
-    </message>
-    <message>
-        <source>In sync: %1 of the %2 replicas that min ISR requires</source>
-        <translation>最小 ISR 需要 %2 個副本，同步中的只有 %1 個</translation>
-    </message>
-    <message>
-        <source>In the log</source>
-        <translation>已在日誌</translation>
-    </message>
-    <message>
-        <source>In the log, waiting</source>
-        <translation>已在日誌，等待確認</translation>
     </message>
     <message>
         <source>In the log, waiting: %1. The leader has written them, but the producer has no acknowledgment.</source>
@@ -5577,6 +5828,10 @@ Type its name to continue: %1</source>
         <translation>最後已知的高水位 %1</translation>
     </message>
     <message>
+        <source>Latency</source>
+        <translation>延遲</translation>
+    </message>
+    <message>
         <source>Leader</source>
         <translation>Leader</translation>
     </message>
@@ -5635,18 +5890,6 @@ Type its name to continue: %1</source>
     <message>
         <source>Log start offset %1</source>
         <translation>日誌起始位移 %1</translation>
-    </message>
-    <message>
-        <source>Longest wait</source>
-        <translation>最長等待</translation>
-    </message>
-    <message>
-        <source>Longest wait for ack</source>
-        <translation>最長等待確認</translation>
-    </message>
-    <message>
-        <source>Lost (acks=0)</source>
-        <translation>遺失（acks=0）</translation>
     </message>
     <message>
         <source>Lost connection</source>
@@ -5799,10 +6042,6 @@ Type its name to continue: %1</source>
     <message>
         <source>Not known to be committed</source>
         <translation>無法確定是否已提交</translation>
-    </message>
-    <message>
-        <source>Not sent yet</source>
-        <translation>尚未送出</translation>
     </message>
     <message>
         <source>Nothing new to read on %1: the high watermark is stalled</source>
@@ -6109,10 +6348,6 @@ Type its name to continue: %1</source>
         <translation>以 acks=0 送出</translation>
     </message>
     <message>
-        <source>Sent, waiting</source>
-        <translation>已送出，等待中</translation>
-    </message>
-    <message>
         <source>Session ends in %1 s</source>
         <translation>工作階段 %1 秒後結束</translation>
     </message>
@@ -6155,6 +6390,14 @@ Type its name to continue: %1</source>
     <message>
         <source>Slow down the fetcher</source>
         <translation>放慢抓取</translation>
+    </message>
+    <message>
+        <source>Slowest</source>
+        <translation>最慢</translation>
+    </message>
+    <message>
+        <source>Slowest record</source>
+        <translation>最慢的訊息</translation>
     </message>
     <message>
         <source>Stale</source>
@@ -6635,6 +6878,10 @@ Type its name to continue: %1</source>
         <translation>以故障驗證</translation>
     </message>
     <message>
+        <source>Waiting</source>
+        <translation>等待中</translation>
+    </message>
+    <message>
         <source>Waiting %1 s for %2 brokers</source>
         <translation>等待 %2 個 broker 已 %1 秒</translation>
     </message>
@@ -6759,10 +7006,6 @@ Type its name to continue: %1</source>
     <message>
         <source>acks=1: the producer waits for the leader only. A record is lost if the leader fails before a follower fetches it.</source>
         <translation>acks=1：生產者只等待 Leader。若 Leader 在 Follower 抓取之前失效，訊息就會遺失。</translation>
-    </message>
-    <message>
-        <source>acks=all writes are rejected</source>
-        <translation>acks=all 寫入遭拒</translation>
     </message>
     <message>
         <source>acks=all: the producer waits for all in-sync replicas. Writes are rejected while the ISR is smaller than min.insync.replicas.</source>
@@ -6903,6 +7146,10 @@ Type its name to continue: %1</source>
     <message>
         <source>connecting</source>
         <translation>連線中</translation>
+    </message>
+    <message>
+        <source>connection lost</source>
+        <translation>連線中斷</translation>
     </message>
     <message>
         <source>consumer position</source>
@@ -7299,6 +7546,10 @@ Type its name to continue: %1</source>
         <translation>新 Leader</translation>
     </message>
     <message>
+        <source>no acks</source>
+        <translation>無確認</translation>
+    </message>
+    <message>
         <source>no broker</source>
         <translation>沒有 broker</translation>
     </message>
@@ -7331,6 +7582,10 @@ Type its name to continue: %1</source>
         <translation>無</translation>
     </message>
     <message>
+        <source>none offline</source>
+        <translation>沒有離線</translation>
+    </message>
+    <message>
         <source>none yet</source>
         <translation>還沒有</translation>
     </message>
@@ -7357,6 +7612,10 @@ Type its name to continue: %1</source>
     <message>
         <source>not delivered yet</source>
         <translation>尚未交付</translation>
+    </message>
+    <message>
+        <source>not enough replicas</source>
+        <translation>副本不足</translation>
     </message>
     <message>
         <source>not fetched</source>
@@ -7389,6 +7648,10 @@ Type its name to continue: %1</source>
     <message>
         <source>not reported</source>
         <translation>叢集未提供</translation>
+    </message>
+    <message>
+        <source>not the leader</source>
+        <translation>不是 Leader</translation>
     </message>
     <message>
         <source>observer</source>
@@ -7531,6 +7794,10 @@ Type its name to continue: %1</source>
         <translation>請求</translation>
     </message>
     <message>
+        <source>request timed out</source>
+        <translation>請求逾時</translation>
+    </message>
+    <message>
         <source>response</source>
         <translation>回應</translation>
     </message>
@@ -7553,6 +7820,10 @@ Type its name to continue: %1</source>
     <message>
         <source>sent with acks=0 (never acknowledged): %1, lost: %2</source>
         <translation>以 acks=0 送出（不會確認）：%1，遺失：%2</translation>
+    </message>
+    <message>
+        <source>sequence gap</source>
+        <translation>序號不連續</translation>
     </message>
     <message>
         <source>share group</source>
@@ -7888,6 +8159,10 @@ Type its name to continue: %1</source>
         <translation>重啟 broker %1 可全部恢復，也可能不需要這麼多。</translation>
     </message>
     <message>
+        <source>The replicas of %1 are on %2.</source>
+        <translation>%1 的副本位於 %2。</translation>
+    </message>
+    <message>
         <source>Their brokers are up. A replica lags, or cannot reach its leader.</source>
         <translation>其 broker 都在運作。有副本落後，或連不上 Leader。</translation>
     </message>
@@ -7913,6 +8188,49 @@ Type its name to continue: %1</source>
     <message>
         <source>Your answer: %1</source>
         <translation>你的答案：%1</translation>
+    </message>
+</context>
+<context>
+    <name>hw::ui::ClientChart</name>
+    <message>
+        <source>%1 lost at %2.</source>
+        <translation>在 %2 遺失 %1 則訊息。</translation>
+    </message>
+    <message>
+        <source>%1 lost at %2. With acks=0, the producer did not learn that no leader took them.</source>
+        <translation>在 %2 遺失 %1 則訊息。acks=0 的生產者不知道沒有 Leader 收下它們。</translation>
+    </message>
+    <message>
+        <source>%1/s</source>
+        <translation>%1/秒</translation>
+    </message>
+    <message>
+        <source>Acknowledged writes, and reads, per second. The peak of a catch-up is cut off.</source>
+        <translation>每秒已確認的寫入和讀取。追趕時的尖峰不完整顯示。</translation>
+    </message>
+    <message>
+        <source>Click to see why.</source>
+        <translation>按一下查看原因。</translation>
+    </message>
+    <message>
+        <source>Reads</source>
+        <translation>讀取</translation>
+    </message>
+    <message>
+        <source>Reads from %1 to %2. %3.</source>
+        <translation>%1 到 %2 的讀取：%3。</translation>
+    </message>
+    <message>
+        <source>Writes</source>
+        <translation>寫入</translation>
+    </message>
+    <message>
+        <source>Writes and reads per second</source>
+        <translation>每秒寫入與讀取</translation>
+    </message>
+    <message>
+        <source>Writes from %1 to %2. %3.</source>
+        <translation>%1 到 %2 的寫入：%3。</translation>
     </message>
 </context>
 <context>
@@ -8875,6 +9193,10 @@ Type its name to continue: %1</source>
     <message>
         <source>That event is no longer in the history.</source>
         <translation>該事件已不在歷史中。</translation>
+    </message>
+    <message>
+        <source>Without: %1</source>
+        <translation>省略：%1</translation>
     </message>
 </context>
 <context>
@@ -10105,53 +10427,6 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     </message>
 </context>
 <context>
-    <name>hw::ui::OtherSettingsDialog</name>
-    <message>
-        <source>Brokers</source>
-        <translation>Broker</translation>
-    </message>
-    <message>
-        <source>Error</source>
-        <translation>錯誤</translation>
-    </message>
-    <message>
-        <source>New branch: replayed with %1</source>
-        <translation>新分支：已以 %1 重新執行</translation>
-    </message>
-    <message>
-        <source>Producers</source>
-        <translation>生產者</translation>
-    </message>
-    <message>
-        <source>Replay with other settings</source>
-        <translation>以其他設定重新執行</translation>
-    </message>
-    <message>
-        <source>Replays every command of this branch at its original time, with one producer, topic or broker setting changed. The result is a new branch. The current branch is kept and shown side by side.</source>
-        <translation>變更生產者、主題或 broker 的一項設定，並在原來的時刻重新執行這個分支的每個命令。結果會成為新分支。目前的分支會保留，並列顯示。</translation>
-    </message>
-    <message>
-        <source>Scope</source>
-        <translation>範圍</translation>
-    </message>
-    <message>
-        <source>Setting</source>
-        <translation>設定</translation>
-    </message>
-    <message>
-        <source>Setting scope</source>
-        <translation>設定的套用範圍</translation>
-    </message>
-    <message>
-        <source>Topics</source>
-        <translation>主題</translation>
-    </message>
-    <message>
-        <source>Value</source>
-        <translation>值</translation>
-    </message>
-</context>
-<context>
     <name>hw::ui::PanelBar</name>
     <message>
         <source>All panels</source>
@@ -10238,6 +10513,14 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
 </context>
 <context>
     <name>hw::ui::Plots</name>
+    <message>
+        <source>%1 (from the group offsets)</source>
+        <translation>%1（從群組位移起算）</translation>
+    </message>
+    <message>
+        <source>%1 (with internal topics)</source>
+        <translation>%1（含內部主題）</translation>
+    </message>
     <message>
         <source>%1, max %2</source>
         <translation>%1，最高 %2</translation>
@@ -10824,6 +11107,33 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     </message>
 </context>
 <context>
+    <name>hw::ui::Reruns</name>
+    <message>
+        <source>Click Live first.</source>
+        <translation>請先按「即時」。</translation>
+    </message>
+    <message>
+        <source>No follower is in sync. Start the stopped brokers first.</source>
+        <translation>沒有同步的 Follower。請先啟動已停止的 broker。</translation>
+    </message>
+    <message>
+        <source>Rerunning your actions</source>
+        <translation>正在重新執行你的操作</translation>
+    </message>
+    <message>
+        <source>Rerunning your actions: %1 of %2</source>
+        <translation>正在重新執行你的操作：%1/%2</translation>
+    </message>
+    <message>
+        <source>The followers lag, and then broker %1 is killed. The table follows after the election.</source>
+        <translation>Follower 先落後，接著 broker %1 被強制終止。表格會在選舉後顯示。</translation>
+    </message>
+    <message>
+        <source>With acks=%1 and min ISR %2</source>
+        <translation>改用 acks=%1 和 min ISR %2</translation>
+    </message>
+</context>
+<context>
     <name>hw::ui::SavedRunDialog</name>
     <message>
         <source>&amp;Rerun</source>
@@ -11125,6 +11435,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>兩個分支的訊息傳送結果</translation>
     </message>
     <message>
+        <source>Return to this run</source>
+        <translation>回到這次執行</translation>
+    </message>
+    <message>
         <source>Summary of differences</source>
         <translation>差異摘要</translation>
     </message>
@@ -11341,6 +11655,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>切換到這個分支(&amp;S)</translation>
     </message>
     <message>
+        <source>Branch %1</source>
+        <translation>分支 %1</translation>
+    </message>
+    <message>
         <source>Branch name</source>
         <translation>分支名稱</translation>
     </message>
@@ -11373,8 +11691,8 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>名稱</translation>
     </message>
     <message>
-        <source>New branch: replayed with %1</source>
-        <translation>新分支：已以 %1 重新執行</translation>
+        <source>Original run</source>
+        <translation>原始執行</translation>
     </message>
     <message>
         <source>Other branches start from this one. Remove them first.</source>
@@ -11393,36 +11711,12 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>重新命名(&amp;N)…</translation>
     </message>
     <message>
-        <source>Real clients are connected, and their requests cannot be replayed.</source>
-        <translation>有真實用戶端連線中，它們的請求無法重新執行。</translation>
-    </message>
-    <message>
         <source>Redo</source>
         <translation>重做</translation>
     </message>
     <message>
         <source>Redo: %1</source>
         <translation>重做：%1</translation>
-    </message>
-    <message>
-        <source>Replay with &amp;other settings…</source>
-        <translation>以其他設定重新執行(&amp;O)…</translation>
-    </message>
-    <message>
-        <source>Replay with acks=&amp;1</source>
-        <translation>以 acks=1 重新執行(&amp;1)</translation>
-    </message>
-    <message>
-        <source>Replay with acks=&amp;all</source>
-        <translation>以 acks=all 重新執行(&amp;A)</translation>
-    </message>
-    <message>
-        <source>Replay with min.insync.replicas=&amp;2</source>
-        <translation>以 min.insync.replicas=2 重新執行(&amp;2)</translation>
-    </message>
-    <message>
-        <source>Replaying with %1…</source>
-        <translation>正在以 %1 重新執行…</translation>
     </message>
     <message>
         <source>Show side &amp;by side</source>
@@ -11475,10 +11769,6 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>Undo: %1</source>
         <translation>復原：%1</translation>
-    </message>
-    <message>
-        <source>first</source>
-        <translation>最初</translation>
     </message>
 </context>
 <context>

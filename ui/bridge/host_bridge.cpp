@@ -203,10 +203,6 @@ api::CommandId HostBridge::ask(const Command& command, QObject* context, Answer 
   return await(host().submit(command), context, std::move(answer));
 }
 
-void HostBridge::replayWith(const QString& key, const QString& value, QObject* context, Answer answer) {
-  await(request(&api::Branches::replay_with, std::vector{std::pair(key.toStdString(), value.toStdString())}, std::string()), context, std::move(answer));
-}
-
 api::CommandId HostBridge::saveSession(const QString& path, QObject* context, Answer answer) {
   return await(request(&api::Sessions::save_session, path.toStdString()), context, std::move(answer));
 }

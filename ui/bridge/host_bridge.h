@@ -69,8 +69,6 @@ class HostBridge : public QObject {
   /// Whether a command has not been answered yet.
   bool awaitsAnswers() const { return !waiting_.isEmpty(); }
 
-  /// The same commands with another setting; see Branches::replay_with.
-  void replayWith(const QString& key, const QString& value, QObject* context, Answer answer);
   api::CommandId saveSession(const QString& path, QObject* context, Answer answer);
   /// `rerun`: see Sessions::rerun_session.
   api::CommandId openSession(const QString& path, bool rerun, QObject* context, Answer answer);

@@ -6,6 +6,7 @@
 #include <QPushButton>
 #include <QStyle>
 
+#include "ui/caption/word_limit.h"
 #include "ui/language/language.h"
 #include "ui/shared/style.h"
 #include "ui/widgets/controls.h"
@@ -16,7 +17,9 @@ namespace {
 constexpr int kStripHeight = 70;
 
 /// Shows the first form that fits. The tooltip has the longest form if that is not the one shown.
-void showLongestForm(QLabel& label, const QStringList& forms) {
+void showLongestForm(QLabel& label, QStringList all, int words) {
+  for (QString& form : all) form = withNumbersApart(form);
+  const QStringList forms = formsWithin(all, words);
   const QFontMetrics metrics = label.fontMetrics();
   const auto fits = [&](const QString& form) {
     if (!label.wordWrap()) return metrics.horizontalAdvance(form) <= label.width();
@@ -26,7 +29,7 @@ void showLongestForm(QLabel& label, const QStringList& forms) {
   const int room = label.wordWrap() ? label.width() * 7 / 4 : label.width();
   const QString shown = found != forms.end() ? *found : metrics.elidedText(forms.value(forms.size() - 1), Qt::ElideRight, room);
   label.setText(shown);
-  label.setToolTip(shown == forms.value(0) ? QString() : forms.value(0));
+  label.setToolTip(shown == all.value(0) ? QString() : all.value(0));
 }
 
 }  // namespace
@@ -122,8 +125,18 @@ bool CaptionStrip::eventFilter(QObject* watched, QEvent* event) {
 }
 
 void CaptionStrip::fitTexts() {
-  showLongestForm(*headline_, text_.headline);
-  showLongestForm(*explanation_, text_.explanation);
+  constexpr int kHeadlineWordsMax = 21;
+  const int words = kCaptionWordsMax - (outlook_->isHidden() ? 0 : outlook_words_);
+  const int least = wordCount(withNumbersApart(text_.explanation.value(text_.explanation.size() - 1)));
+  showLongestForm(*headline_, text_.headline, std::min(kHeadlineWordsMax, words - least));
+  const int rest = words - wordCount(headline_->text());
+  // A scripted caption has one form, which its author chose.
+  const bool gives_way = !outlook_->isHidden() && least > rest;
+  showLongestForm(*explanation_, gives_way ? text_.explanation + QStringList{QString()} : text_.explanation, rest);
+}
+
+void CaptionStrip::setOutlookWords(int words) {
+  if (std::exchange(outlook_words_, words) != words) fitTexts();
 }
 
 }  // namespace hw::ui

@@ -40,6 +40,8 @@ class CaptionStrip : public QWidget {
   void nameOtherSetting(const QString& label) const;
   /// Call it when the text size or the language changed.
   void restyle();
+  /// The words of the next event, which count towards the limit of the caption.
+  void setOutlookWords(int words);
 
   const CaptionText& text() const { return text_; }
   QLabel* headline() const { return headline_; }
@@ -53,6 +55,7 @@ class CaptionStrip : public QWidget {
   void fitTexts();
 
   CaptionText text_;
+  int outlook_words_ = 0;
   QLabel* headline_;
   QLabel* explanation_;
   QWidget* outlook_;

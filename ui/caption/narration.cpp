@@ -14,6 +14,7 @@
 #include "ui/caption/wait_words.h"
 #include "ui/language/core_text.h"
 #include "ui/shared/coming.h"
+#include "ui/shared/cost_words.h"
 #include "ui/shared/text.h"
 
 namespace hw::ui {
@@ -140,14 +141,22 @@ class Narrator {
     const bool available = now_.outage.partitions == 0;
     const QString preferred = pendingElectionSentence(now_.waits, cmd::ElectionKind::preferred, snapshot_.now);
     // After a restart, the question is why the broker leads nothing.
-    if (now_.election == nullptr && now_.chain.latest(EventKind::isr_expanded) != nullptr) sentences << preferred;
+    const bool has_rejoined = now_.election == nullptr && now_.chain.latest(EventKind::isr_expanded) != nullptr;
+    if (has_rejoined) sentences << preferred;
     sentences << reason() << newController();
     if (available) sentences << stallHeadline(now_.stall, snapshot_) << faultSentence(now_.stall.fault, snapshot_);
     sentences << soleCopySentence(snapshot_) << logCleanup();
     const bool complete = available && !now_.stall.exists() && now_.under_replication.partitions == 0;
     sentences << (complete ? health() : underReplicationSentence(now_, snapshot_));
-    sentences << isrDespiteLagSentence(now_.waits) << earlierLoss() << preferred;
-    return sentences;
+    sentences << isrDespiteLagSentence(now_.waits) << (now_.aftermath ? QString() : earlierLoss()) << preferred;
+    if (!now_.aftermath) return sentences;
+    // What an action still waits for comes before the past.
+    const QStringList waits{staleHighWatermarkSentence(now_.waits), registrationSentence(snapshot_),
+                            reassignmentWaitSentence(now_.waits), drainingSentence(now_.waits),
+                            has_rejoined ? preferred : QString()};
+    // After a handover without a stall, the election is the news.
+    const bool has_stalled = now_.aftermath->writes != nullptr || now_.aftermath->reads != nullptr;
+    return waits + QStringList{has_stalled ? QString() : reason()} + CostWords::summary(*now_.aftermath) + sentences;
   }
 
   QString incidentHeadline() const {
@@ -212,7 +221,7 @@ class Narrator {
       if (static_cast<std::size_t>(named.size()) == kPartitionsNamed) break;
       named << tr("%1 on broker %2").arg(text::qs(findPartition(snapshot_, id)->name), QString::number(change.to.v));
     }
-    if (named.size() < count) named << tr("%n more", nullptr, count - static_cast<int>(named.size()));
+    if (named.size() < count) named << tr("and %n more", nullptr, count - static_cast<int>(named.size()));
     return tr("%n new leader(s): %1.", nullptr, count).arg(named.join(tr("%1, %2").arg(QString(), QString())));
   }
 

@@ -3,7 +3,6 @@
 #include <QHBoxLayout>
 #include <QPainter>
 #include <QPushButton>
-#include <QScrollBar>
 #include <QVBoxLayout>
 
 #include "core/explain/ancestry.h"
@@ -59,10 +58,6 @@ WhyPanel::WhyPanel(QWidget* parent) : QWidget(parent) {
   connect(return_, &QPushButton::clicked, this, &WhyPanel::returnRequested);
   box->addWidget(return_, 0, Qt::AlignLeft);
   box->addWidget(scroll_);
-  // The answer to a question comes after its causes, and the panel is often low.
-  connect(scroll_->verticalScrollBar(), &QScrollBar::rangeChanged, this, [this](int, int end) {
-    if (!steps_.empty() && steps_.back().role != api::WhyRole::event) scroll_->verticalScrollBar()->setValue(end);
-  });
   inEveryLanguage(this, [this] { build(); });
 }
 
@@ -78,6 +73,8 @@ void WhyPanel::showChain(const std::vector<Event>& chain) {
 void WhyPanel::showSteps(std::vector<api::WhyStep> steps) {
   steps_ = std::move(steps);
   build();
+  const auto last = std::find_if(steps_.rbegin(), steps_.rend(), [](const api::WhyStep& step) { return step.partition.partition.v >= 0; });
+  if (last != steps_.rend()) emit explained(last->partition);
 }
 
 void WhyPanel::ask(HostBridge& bridge, const cmd::Why& question) {
@@ -140,7 +137,7 @@ QWidget* WhyPanel::rowOf(const api::WhyStep& step, QWidget* body) {
     auto* without = new QPushButton(tr("Without this action"), row);
     without->setToolTip(tr("Repeat the run without this action in a new branch, shown side by side"));
     without->setAccessibleDescription(sentence);
-    QObject::connect(without, &QPushButton::clicked, this, [this, event = step.event] { emit omissionRequested(event); });
+    QObject::connect(without, &QPushButton::clicked, this, [this, event = step.event, sentence] { emit omissionRequested(event, sentence); });
     words->addSpacing(scaled(3));
     words->addWidget(without, 0, Qt::AlignLeft);
   }

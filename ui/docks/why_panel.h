@@ -38,7 +38,9 @@ class WhyPanel : public QWidget {
  signals:
   /// A step was clicked: its moment, and its event (0: none).
   void stepPicked(hw::Time at, hw::EventSeq event);
-  void omissionRequested(hw::EventSeq action);
+  void omissionRequested(hw::EventSeq action, const QString& title);
+  /// An answer about this partition has arrived.
+  void explained(hw::TopicPartition partition);
   void returnRequested();
   void refused(QString sentence);
 

@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "core/explain/elections.h"
+#include "ui/shared/broker_words.h"
 #include "ui/shared/other_failures.h"
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"
@@ -121,6 +122,8 @@ void CausesPanel::fill(Card& c, const api::Snapshot& s, const Cause& cause) {
   }
   if (cause.status == explain::PartitionStatus::offline && n == 1 && part && cause.together.size() == 1) words = wordsOfOne(s, *part, cause);
   else words << wordsOfHelp(cause);
+  if (cause.status == explain::PartitionStatus::offline && part)
+    words << tr("The replicas of %1 are on %2.").arg(text::qs(part->name), brokersPhrase(replicaBrokers(*part)));
   if (cause.hopeless > 0 && !cause.alone.empty()) words << tr("No restart recovers %n of these partitions.", nullptr, cause.hopeless);
   // A button does not wrap its text.
   if (const auto space = title.lastIndexOf(QLatin1Char(' '), title.size() * 2 / 3); space > 0 && fontMetrics().horizontalAdvance(title) > scaled(190))

@@ -103,13 +103,7 @@ void Actions::addTime() {
        .why_not = [this, why_not_rewind] { return parts_.panels.lessons().active() ? tr("Leave the lesson first.") : why_not_rewind(); },
        .needs = anyOf<&api::HostParts::branches>});
   add({.id = "time.live", .menu = menu, .text = tr("&Live"), .does = [this] { parts_.bridge.host().go_live(); }});
-  add({.id = "time.backwards", .menu = InMenu::rerun, .text = tr("Play back&wards"), .does = [this] { parts_.time.playBackwards(); }, .needs = anyOf<&api::HostParts::playback>});
-  add({.id = "time.acks_all", .menu = InMenu::rerun, .text = tr("Replay with acks=&all"),
-       .keys = QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_A),
-       .does = [this] { parts_.time.replayWith(QStringLiteral("acks"), QStringLiteral("all")); }, .needs = anyOf<&api::HostParts::branches>, .line_before = true,
-       .help = tr("Replay the same commands with acks=all in a new branch, shown side by side")});
-  add({.id = "time.other_settings", .menu = InMenu::rerun, .text = tr("Replay with &other settings…"),
-       .does = [this] { parts_.time.askOtherSettings(); }, .needs = anyOf<&api::HostParts::branches>});
+  add({.id = "time.backwards", .menu = menu, .text = tr("Play back&wards"), .does = [this] { parts_.time.playBackwards(); }, .needs = anyOf<&api::HostParts::playback>});
 }
 
 void Actions::addSpeaker() {

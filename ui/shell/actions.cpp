@@ -127,7 +127,6 @@ QString Actions::titleOf(InMenu menu) const {
     case InMenu::broker: return tr("Selected &broker");
     case InMenu::time: return tr("&Timeline");
     case InMenu::view: return tr("&View");
-    case InMenu::rerun: return tr("Repla&y");
     case InMenu::zoom: return tr("&Zoom");
     case InMenu::show: return tr("S&how");
     case InMenu::tables: return tr("&Tables");
@@ -149,7 +148,7 @@ QMenu* Actions::menuOf(InMenu menu) {
   for (const InMenu top : kMenuBar)
     if (top <= menu) parent = top;
   QMenu* in = parent == menu ? nullptr : menuOf(menu == InMenu::tables ? InMenu::panels : parent);
-  if (menu == InMenu::broker || menu == InMenu::panels || menu == InMenu::rerun) in->addSeparator();
+  if (menu == InMenu::broker || menu == InMenu::panels) in->addSeparator();
   auto* made = in ? in->addMenu(titleOf(menu)) : menu_->addMenu(titleOf(menu));
   made->setToolTipsVisible(true);
   menus_.emplace(menu, made);

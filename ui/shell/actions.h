@@ -47,7 +47,7 @@ struct WordLine;
 
 /// Those from `language` on are the groups of the Preferences dialog, and have no menu.
 enum class InMenu {
-  none, file, recent, real, share, cluster, maintenance, demos, accident, broker, time, rerun, view, zoom, show, panels, tables, help,
+  none, file, recent, real, share, cluster, maintenance, demos, accident, broker, time, view, zoom, show, panels, tables, help,
   language, theme, motion, frames, display
 };
 

@@ -102,7 +102,8 @@ void Captions::updateNarration(const api::Snapshot& snapshot) {
   const bool log_changed = std::exchange(narrated_, log) != log;
   // Lag and waits grow without an event. A paused picture must match its caption exactly.
   const Duration age = std::max(snapshot.now - narrated_at_, narrated_at_ - snapshot.now);
-  if (!log_changed && age < (snapshot.paused ? micros(1) : kNarrationInterval)) return;
+  const bool failures_changed = std::exchange(narrated_failures_, snapshot.what_if) != snapshot.what_if;
+  if (!log_changed && !failures_changed && age < (snapshot.paused ? micros(1) : kNarrationInterval)) return;
   narrated_at_ = snapshot.now;
   const explain::RecentEvents recent = explain::recent_events_of(events_.log(), snapshot);
   const explain::Situation situation = explain::situation_of(snapshot, recent);

@@ -48,6 +48,7 @@ class Captions : public QObject {
   /// The cluster, branch and event count that `narration_` describes. It is empty when that is out of date.
   std::optional<std::tuple<std::uint64_t, BranchId, std::int64_t>> narrated_;
   Time narrated_at_;
+  std::shared_ptr<const api::WhatIfTable> narrated_failures_;
 };
 
 }  // namespace hw::ui

@@ -31,6 +31,7 @@ Focus::Focus(HostBridge& bridge, ClusterCanvas& canvas, Selected& selected, Pane
   connect(&panels.ledger(), &LedgerPanel::eventRequested, this, &Focus::pickEvent);
   connect(&panels.ledger(), &LedgerPanel::lostRequested, this, &Focus::askWhyLost);
   connect(&panels.inspector(), &InspectorPanel::whyRequested, this, &Focus::askWhy);
+  connect(&panels.why(), &WhyPanel::explained, &canvas, [&canvas](TopicPartition partition) { canvas.reveal(Selection::ofPartition(partition)); });
   connect(&panels.why(), &WhyPanel::stepPicked, this, &Focus::showMoment);
   connect(&panels.why(), &WhyPanel::omissionRequested, this, &Focus::replayWithout);
   connect(&panels.why(), &WhyPanel::returnRequested, this, [this] {
@@ -69,8 +70,15 @@ void Focus::pickEvent(EventSeq seq) {
   const Event event = *found;
   panels_.events().reveal(seq);
   panels_.why().showChain(model.chain(seq));
-  askWhy({.event = seq});
-  const auto& s = *bridge_.current();
+  const std::shared_ptr<const api::Snapshot> shown = bridge_.current();
+  const auto& s = *shown;
+  // The story of lost records also has their acks, and the faults that kept the followers behind.
+  const api::LostView* lost = nullptr;
+  for (const api::ProducerView& producer : s.producers)
+    for (const api::LostView& run : producer.lost)
+      if (event.kind == EventKind::records_lost && run.partition == event.partition && run.election <= seq && (!lost || run.election >= lost->election)) lost = &run;
+  if (lost) askWhyLost(lost->partition, lost->first);
+  else askWhy({.event = seq});
   if (event.partition.topic.v >= 0 && findPartition(s, event.partition)) {
     const bool replica = event.broker != kNoBroker && (event.kind == EventKind::truncated || event.kind == EventKind::replica_fault);
     selected_.choose(replica ? Selection::ofReplica(event.partition, event.broker) : Selection::ofPartition(event.partition));
@@ -91,10 +99,11 @@ void Focus::askWhy(const cmd::Why& question) {
   panels_.why().ask(bridge_, question);
 }
 
-void Focus::replayWithout(EventSeq action) {
+void Focus::replayWithout(EventSeq action, const QString& title) {
   // Another branch has other events with the same numbers.
   if (bridge_.current()->time.branch != explained_branch_) bridge_.host().tell(&api::Branches::switch_branch, explained_branch_);
-  bridge_.await(bridge_.request(&api::Branches::replay_without, action), this, [this](const api::CommandResult& r) {
+  bridge_.await(bridge_.request(&api::Branches::replay_without, action), this, [this, title](const api::CommandResult& r) {
+    if (r.ok) bridge_.host().tell(&api::Branches::rename_branch, BranchId{-1}, tr("Without: %1").arg(title).toStdString());
     emit messageRequested(!r.ok ? coreSaid(r.error) : r.remark.empty() ? tr("New branch: replayed without that action") : coreSaid(r.remark));
   });
 }

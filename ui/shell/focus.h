@@ -29,7 +29,7 @@ class Focus : public QObject {
   void messageRequested(const QString& text);
 
  private:
-  void replayWithout(EventSeq action);
+  void replayWithout(EventSeq action, const QString& title);
   void askWhyLost(TopicPartition partition, Offset first);
   /// Shows that moment, and marks its event in the log.
   void showMoment(Time at, EventSeq event);

@@ -42,6 +42,7 @@
 #include "ui/shell/incident_dock.h"
 #include "ui/shell/offsets_preview.h"
 #include "ui/shell/panel_bar.h"
+#include "ui/shell/reruns.h"
 #include "ui/shell/source_bar.h"
 #include "ui/shell/stage.h"
 #include "ui/shell/top_bar.h"
@@ -136,6 +137,7 @@ void MainWindow::build() {
   statusBar()->addPermanentWidget(panel_bar);
   demos_ = new Demos(bridge_, this);
   captions_ = new Captions(*strip_, bridge_, panels_->eventModel(), *demos_, this);
+  reruns_ = new Reruns(bridge_, *canvas_, this);
   canvas_->setShowDetails(settings_ && settings_->value(QStringLiteral("window/details")).toBool());
   source_ = new SourceBar(centre);
   column->insertWidget(0, source_);
@@ -208,6 +210,8 @@ void MainWindow::connectAll() {
 
   connect(canvas_, &ClusterCanvas::messageRequested, this, &MainWindow::showMessage);
   connect(time_, &TimeBar::messageRequested, this, &MainWindow::showMessage);
+  connect(reruns_, &Reruns::messageRequested, this, &MainWindow::showMessage);
+  connect(time_->chart(), &ClientChart::whyRequested, focus_, &Focus::askWhy);
   connect(plots_, &Plots::messageRequested, this, &MainWindow::showMessage);
   connect(plots_, &Plots::seekRequested, this, [this](Time when) { bridge_.host().seek(when); });
   connect(beside_, &SideBySide::messageRequested, this, &MainWindow::showMessage);
@@ -216,12 +220,12 @@ void MainWindow::connectAll() {
   connect(files_, &Files::selectionRequested, selected_, &Selected::choose);
   connect(work_, &Work::messageRequested, this, &MainWindow::showMessage);
   connect(actions_, &Actions::messageRequested, this, &MainWindow::showMessage);
-  const auto makeRoom = [this] { panels_->setLookedAt(beside_->bothShown() || plots_->isOn() || demos_->caption()); };
+  const auto makeRoom = [this] { panels_->setLookedAt(plots_->isOn() || demos_->caption()); };
   // A panel that is opened during a demo stays.
   connect(demos_, &Demos::changed, panels_, [this, makeRoom, was_playing = false]() mutable {
     if (const bool plays = demos_->caption().has_value(); std::exchange(was_playing, plays) != plays) makeRoom();
   });
-  connect(beside_, &SideBySide::sidesChanged, panels_, makeRoom);
+  connect(beside_, &SideBySide::sidesChanged, panels_, [this] { panels_->setComparing(beside_->bothShown()); });
   connect(plots_, &Plots::turned, panels_, makeRoom);
 }
 
@@ -260,6 +264,8 @@ void MainWindow::connectCaptions() {
   connect(captions_, &Captions::recentChangesChanged, canvas_, &ClusterCanvas::setRecentChanges);
   connect(captions_, &Captions::recentChangesChanged, this,
           [this](std::shared_ptr<const explain::RecentChanges> changes) { map_->picture().setRecentChanges(std::move(changes), !canvas_->reducedMotion()); });
+  connect(time_->nextLine(), &NextLine::wordsShown, strip_, &CaptionStrip::setOutlookWords);
+  connect(&bridge_, &HostBridge::events, this, &MainWindow::wordLastCommand);
   connect(captions_, &Captions::whyRequested, focus_, &Focus::pickEvent);
   connect(strip_->button(CaptionStrip::Button::exit_presentation), &QPushButton::clicked, stage_, &Stage::leave);
   const auto present = [this](bool on) {
@@ -277,7 +283,7 @@ void MainWindow::connectCaptions() {
   connect(demos_, &Demos::failed, this, &MainWindow::showMessage);
   connect(demos_, &Demos::changed, actions_, &Actions::update);
   connect(&bridge_, &HostBridge::sandboxEntered, presenter_, &Presenter::dropHint);
-  connect(&bridge_, &HostBridge::sandboxEntered, last_command_, &QLabel::clear);
+  connect(&bridge_, &HostBridge::sandboxEntered, this, [this] { showLastCommand({}, {}); });
 }
 
 QMenuBar* MainWindow::menu() { return top_->menuBar(); }
@@ -340,7 +346,8 @@ void MainWindow::showAll() {
   const auto before = std::exchange(told_, s);
   if (before == s) return;
   const bool undone = before && !s->time.redo.empty() && s->time.redo != before->time.redo;
-  if (undone || (s->time.undo == api::kStartOver && before && before->cluster != s->cluster)) showLastCommand({}, {});
+  const bool switched = before && before->time.branch != s->time.branch && before->time.acts == s->time.acts;
+  if (undone || switched || (s->time.undo == api::kStartOver && before && before->cluster != s->cluster)) showLastCommand({}, {});
   source_->apply(*s);
   incident_->apply(*s);
   top_->apply(*s);
@@ -351,6 +358,7 @@ void MainWindow::showAll() {
   panels_->apply(s);
   captions_->setInLesson(panels_->lessons().active());
   captions_->refresh();
+  reruns_->apply(*s, demos_->caption() || panels_->lessons().active());
   work_->apply(*s);
   actions_->update();
 }
@@ -360,11 +368,13 @@ void MainWindow::onAnswer(const api::CommandResult& result) {
   if (result.ok) {
     // Kafka's tools answer some commands with a sentence; one line of it fits here.
     const QString first = text::qs(result.output).section(QLatin1Char('\n'), 0, 0).trimmed();
-    if (!first.isEmpty() && result.warning.empty()) showMessage(first);
+    // A changed setting or replication factor has an event, which says the same in the window's language.
+    const bool has_event = api::has(*bridge_.current(), api::Capability::internals) && (result.command.starts_with("set ") || result.command.starts_with("topic "));
+    if (!first.isEmpty() && result.warning.empty() && !has_event) showMessage(first);
     return;
   }
   const QString error = coreSaid(result.error);
-  showMessage(result.command.empty() ? error : QStringLiteral("%1: %2").arg(text::qs(result.command), error));
+  showMessage(error);
   // The status bar is far from the control that was clicked.
   if (canvas_->underMouse()) QToolTip::showText(QCursor::pos(), error, canvas_);
 }
@@ -379,9 +389,19 @@ void MainWindow::onSubmitted(const Command& command, quint64 id) {
 }
 
 void MainWindow::showLastCommand(const QString& line, const QString& tool) {
-  last_command_->setText(line);
+  last_line_ = line;
   last_tool_ = tool;
-  last_command_->setToolTip(tool.isEmpty() ? line : tr("On a real cluster: %1").arg(tool));
+  last_events_ = bridge_.current()->events;
+  last_command_->clear();
+}
+
+void MainWindow::wordLastCommand() {
+  if (last_line_.isEmpty() || !last_command_->text().isEmpty()) return;
+  const explain::EventLog log = panels_->eventModel().log();
+  std::size_t at = log.position_of(EventSeq{last_events_ + 1});
+  while (at < log.size && !log.at(at).outside) ++at;
+  if (at < log.size) last_command_->setText(fontMetrics().elidedText(text::title(log.at(at)), Qt::ElideRight, width() / 2));
+  last_command_->setToolTip(last_tool_.isEmpty() ? last_line_ : last_line_ + QLatin1Char('\n') + tr("On a real cluster: %1").arg(last_tool_));
 }
 
 void MainWindow::run(const Command& command) {
@@ -415,7 +435,8 @@ void MainWindow::retranslate() {
   restyle();  // other letters, other widths
   top_->apply(*bridge_.current());
   actions_->update();
-  showLastCommand(last_command_->text(), last_tool_);
+  last_command_->clear();
+  wordLastCommand();
   statusBar()->clearMessage();
   presenter_->retranslate(*bridge_.current());
 }

@@ -26,6 +26,7 @@ class Demos;
 class Frames;
 class IncidentDock;
 class Plots;
+class Reruns;
 class Selected;
 class SideBySide;
 class SourceBar;
@@ -101,6 +102,8 @@ class MainWindow : public QMainWindow {
   void retranslate();
   /// `tool`: the same as a line of Kafka's tools.
   void showLastCommand(const QString& line, const QString& tool);
+  /// The status bar has the event that the command caused. The command itself is in the tooltip.
+  void wordLastCommand();
 
   HostBridge bridge_;
   QSettings* settings_;
@@ -121,13 +124,15 @@ class MainWindow : public QMainWindow {
   Demos* demos_;
   CaptionStrip* strip_;
   Captions* captions_;
+  Reruns* reruns_;
   api::RecordsWanted canvas_records_;
   SourceBar* source_;
   IncidentDock* incident_;
   Stage* stage_;
   Actions* actions_;
   QLabel* last_command_;
-  QString last_tool_;
+  QString last_line_, last_tool_;
+  std::int64_t last_events_ = 0;  // The size of the event log when that line was submitted.
   std::uint64_t shown_cluster_ = 0;
   std::shared_ptr<const api::Snapshot> told_;  // by the parts around the picture
   QTimer tells_;

@@ -32,6 +32,7 @@ namespace hw::ui {
 namespace {
 constexpr int kLayoutVersion = 1;
 constexpr int kEventsKept = 20000;
+const QString kWhyMoved = QStringLiteral("window/why_moved");
 constexpr int kRoomForBoth = 1500;   // narrower windows show lessons or the inspector
 constexpr int kRoomForTabs = 1380;   // in narrower ones lessons leave no room for the tabs under the picture
 constexpr int kRoomForTables = 820;  // lower ones a lesson or the tables
@@ -95,9 +96,9 @@ void Panels::build(HostBridge& bridge) {
   among(events, QStringLiteral("compare"), [] { return tr("Compare"); }, [&](QWidget* dock) { return compare_ = new ComparePanel(bridge, dock); });
   among(events, QStringLiteral("console"), [] { return tr("Console"); }, [&](QWidget* dock) { return console_ = new ConsolePanel(bridge, dock); });
   addTable(QStringLiteral("records"), [] { return tr("Records"); }, records_ = new RecordsPanel(tables_));
-  among(tables, QStringLiteral("why"), [] { return tr("Why"); }, [&](QWidget* dock) { return why_ = new WhyPanel(dock); });
-  add(QStringLiteral("inspector"), [] { return tr("Inspector"); },
-      [&](QWidget* dock) { return inspector_ = new InspectorPanel(bridge, dock); }, Qt::RightDockWidgetArea);
+  auto* why = add(QStringLiteral("why"), [] { return tr("Why"); }, [&](QWidget* dock) { return why_ = new WhyPanel(dock); }, Qt::RightDockWidgetArea);
+  window_.tabifyDockWidget(why, add(QStringLiteral("inspector"), [] { return tr("Inspector"); },
+                                    [&](QWidget* dock) { return inspector_ = new InspectorPanel(bridge, dock); }, Qt::RightDockWidgetArea));
   add(QStringLiteral("lessons"), [] { return tr("Lessons"); },
       [&](QWidget* dock) { return lessons_ = new LessonsPanel(bridge, dock, settings_); }, Qt::LeftDockWidgetArea)->hide();
   inspector_->setEvents(event_model_);
@@ -219,7 +220,7 @@ bool Panels::anyShownIn(Qt::DockWidgetArea area) const {
 
 void Panels::rememberSize(const Dock& dock) {
   if (dock.isFloating()) return;
-  if (dock.widget() == inspector_) right_width_ = dock.width();
+  if (dock.widget() == inspector_ || dock.widget() == why_) right_width_ = dock.width();
   // Only a height that the user chose is kept, because each panel has its own default. A row of tabs takes up to 40 pixels.
   else if (dock.widget() != lessons_ && std::abs(dock.height() - given_height_) > scaled(40)) bottom_height_ = dock.height();
 }
@@ -229,6 +230,7 @@ void Panels::showAll() {
     if (dock->widget() != lessons_) dock->show();
   dockOf(*events_)->raise();
   dockOf(*describe_)->raise();
+  dockOf(*inspector_)->raise();
   keepTabsWhole();
   defaultSizes();
 }
@@ -287,6 +289,11 @@ void Panels::readLayout() {
   right_width_ = settings_->value(QStringLiteral("window/inspector_width")).toInt();
   const bool sized = window_.restoreGeometry(settings_->value(QStringLiteral("window/geometry")).toByteArray());
   sizes_kept_ = restoreLayout(settings_->value(QStringLiteral("window/layout")).toByteArray()) && sized;
+  // Up to 0.4.0, Why opened below the canvas. One that the user left open stays there.
+  if (Dock* why = dockOf(*why_); !settings_->contains(kWhyMoved) && why->isHidden() && window_.dockWidgetArea(why) == Qt::BottomDockWidgetArea) {
+    window_.tabifyDockWidget(dockOf(*inspector_), why);
+    why->hide();
+  }
   tables_->setCurrentIndex(settings_->value(QStringLiteral("window/table"), tables_->currentIndex()).toInt());
 }
 
@@ -317,6 +324,7 @@ bool Panels::restoreLayout(const QByteArray& layout) {
 void Panels::keepLayout() {
   for (const auto area : {Qt::RightDockWidgetArea, Qt::BottomDockWidgetArea}) bringBack(area);
   if (!settings_) return;
+  settings_->setValue(kWhyMoved, true);
   settings_->setValue(QStringLiteral("window/panel_height"), bottom_height_);
   settings_->setValue(QStringLiteral("window/inspector_width"), right_width_);
   settings_->setValue(QStringLiteral("window/table"), tables_->currentIndex());
@@ -367,6 +375,11 @@ void Panels::setLookedAt(bool on) {
   makeRoom();
 }
 
+void Panels::setComparing(bool on) {
+  comparing_ = on;
+  makeRoom();
+}
+
 Panels::Tight Panels::tight() const {
   return {window_.width() < scaled(kRoomForBoth), window_.width() < scaled(kRoomForTabs), window_.height() < scaled(kRoomForTables)};
 }
@@ -375,8 +388,8 @@ void Panels::makeRoom() {
   if (presenting_) return;  // before an audience the picture stands alone
   tight_ = tight();
   const auto take = [this](Qt::DockWidgetArea area, bool needed) { needed ? putAway(area) : bringBack(area); };
-  take(Qt::RightDockWidgetArea, lessons_open_ && tight_.beside);
-  take(Qt::BottomDockWidgetArea, (lessons_open_ && (tight_.tabs || (lessons_->active() && tight_.low))) || (looked_at_ && tight_.low));
+  take(Qt::RightDockWidgetArea, comparing_ || (lessons_open_ && tight_.beside));
+  take(Qt::BottomDockWidgetArea, comparing_ || (lessons_open_ && (tight_.tabs || (lessons_->active() && tight_.low))) || (looked_at_ && tight_.low));
 }
 
 /// A window that was made smaller or larger has other needs. What a person opened since stays until then.

@@ -89,6 +89,8 @@ class Panels : public QObject {
 
   /// What a room looks at lies over the picture, or does no more: in a low window the panels under it go meanwhile.
   void setLookedAt(bool on);
+  /// Two runs side by side get the whole window.
+  void setComparing(bool on);
   /// For lessons, and for what a room looks at; what went for them comes back when it can.
   void makeRoom();
   void resetLayout();
@@ -151,7 +153,7 @@ class Panels : public QObject {
   };
   std::vector<Away> away_;
   Tight tight_;             // as it was when room was made last
-  bool looked_at_ = false, lessons_open_ = false, presenting_ = false;
+  bool looked_at_ = false, comparing_ = false, lessons_open_ = false, presenting_ = false;
   int bottom_height_ = 0, right_width_ = 0;  // The sizes at which panels open; 0 until one was shown.
   int given_height_ = 0;  // The height with which the bottom panels were last opened.
   std::vector<Event> own_events_;            // The event log of the user's cluster, while a demo is shown.

@@ -2,6 +2,7 @@
 
 #include <QCoreApplication>
 
+#include "ui/language/core_text.h"
 #include "ui/shared/text.h"
 
 namespace hw::ui {
@@ -28,7 +29,8 @@ const api::BranchView* findBranch(const api::TimeView& time, BranchId id) {
 
 QString branchName(const api::BranchView& b) {
   if (!b.name.empty()) return text::qs(b.name);
-  return b.first_command.empty() ? QCoreApplication::translate("hw::ui::TimeBar", "first") : text::qs(b.first_command);
+  if (!b.first_action.empty()) return coreSaid(b.first_action);
+  return b.id.v == 0 ? QCoreApplication::translate("hw::ui::TimeBar", "Original run") : QCoreApplication::translate("hw::ui::TimeBar", "Branch %1").arg(b.id.v);
 }
 
 std::vector<DrawnMark> loudestMarks(const std::vector<api::Mark>& marks, Time first, Time last, const std::function<double(Time)>& xOf,

@@ -1,5 +1,6 @@
 #include "ui/timebar/curves.h"
 
+#include <QPainter>
 #include <algorithm>
 
 #include "ui/shared/text.h"
@@ -59,6 +60,16 @@ std::vector<api::Sample> samplesOf(const api::TimeView& time) {
 const api::Sample* sampleAt(const std::vector<api::Sample>& samples, Time at) {
   const auto after = std::upper_bound(samples.begin(), samples.end(), at, [](Time t, const api::Sample& s) { return t < s.at; });
   return after == samples.begin() ? nullptr : &*(after - 1);
+}
+
+void paintSteps(QPainter& painter, const QPolygonF& points, const QRectF& clip, double base, Tone tone) {
+  const QColor fill = toned(tone, 0.16), line = toned(tone);
+  for (qsizetype i = 1; i < points.size(); ++i) {
+    const QPointF from = points[i - 1].toPoint(), to = points[i].toPoint();
+    painter.fillRect(QRectF(from, QPointF(to.x(), base)) & clip, fill);
+    painter.fillRect(QRectF(from.x(), from.y() - 1, to.x() - from.x(), 2) & clip, line);
+    painter.fillRect(QRectF(to.x(), std::min(from.y(), to.y()), 1, std::abs(to.y() - from.y())) & clip, line);
+  }
 }
 
 QString csvOf(const std::vector<api::Sample>& samples) {

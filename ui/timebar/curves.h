@@ -2,12 +2,15 @@
 #pragma once
 
 #include <QCoreApplication>
+#include <QPolygonF>
 #include <QString>
 #include <vector>
 
 #include "core/api/metrics.h"
 #include "core/api/snapshot.h"
 #include "ui/theme/theme.h"
+
+class QPainter;
 
 namespace hw::ui {
 
@@ -36,6 +39,8 @@ class Curves {
 std::vector<api::Sample> samplesOf(const api::TimeView& time);
 /// The newest at or before that moment; null: there is none.
 const api::Sample* sampleAt(const std::vector<api::Sample>& samples, Time at);
+/// Draws a curve in which each point holds until the next one, and fills it down to `base`.
+void paintSteps(QPainter& painter, const QPolygonF& points, const QRectF& clip, double base, Tone tone);
 /// A line for each, with a heading: seconds, then every metric by its name.
 QString csvOf(const std::vector<api::Sample>& samples);
 

@@ -4,6 +4,7 @@
 
 #include "core/explain/outlook.h"
 #include "ui/caption/next_event.h"
+#include "ui/caption/word_limit.h"
 #include "ui/language/core_text.h"
 #include "ui/shared/coming.h"
 #include "ui/shared/plain_text.h"
@@ -58,9 +59,10 @@ void NextLine::fit() {
   const int room = width() - scaled(12);
   QString form = words_;
   for (const QString& shorter : std::as_const(shorter_))
-    if (fontMetrics().horizontalAdvance(form) > room) form = shorter;
+    if (fontMetrics().horizontalAdvance(form) > room || wordCount(form) > kCaptionWordsMax / 2) form = shorter;
   const QString shown = fontMetrics().elidedText(escapeMnemonics(form), Qt::ElideRight, room);
   if (shown != text()) setText(shown);
+  emit wordsShown(wordCount(shown));
 }
 
 }  // namespace hw::ui

@@ -21,6 +21,7 @@ class NextLine : public QPushButton {
 
  signals:
   void goToBeforeRequested(hw::Time when);
+  void wordsShown(int count);
 
  protected:
   void resizeEvent(QResizeEvent* event) override;

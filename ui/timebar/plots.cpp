@@ -8,7 +8,6 @@
 #include <QKeyEvent>
 #include <QMenu>
 #include <QPainter>
-#include <QPainterPath>
 #include <QSettings>
 #include <QToolButton>
 #include <QToolTip>
@@ -150,33 +149,15 @@ void Plots::paintCurve(QPainter& p, std::size_t curve) {
   double most = 0;
   for (const api::Sample& s : samples_)
     if (s.at >= track_.first() && s.at <= track_.last()) most = std::max(most, Curves::valueOf(s, c));
-  const QString name = most > 0 ? tr("%1, max %2").arg(QLatin1String(c.name), Curves::shown(most, c)) : QLatin1String(c.name);
-  // Steps: a value holds until the next one.
-  QPainterPath line;
-  bool drawn = false;
-  double y = 0;
-  for (const api::Sample& s : samples_) {
-    const double value = Curves::valueOf(s, c);
-    if (value < 0) continue;
-    const double x = xOf(s.at);
-    if (drawn) line.lineTo(x, y);
-    y = room.bottom() - (most > 0 ? room.height() * value / most : 0);
-    drawn ? line.lineTo(x, y) : line.moveTo(x, y);
-    drawn = true;
-  }
-  p.save();
-  p.setClipRect(row);
-  if (drawn) {
-    QPainterPath area = line;
-    area.lineTo(area.currentPosition().x(), room.bottom());
-    area.lineTo(line.elementAt(0).x, room.bottom());
-    p.fillPath(area, toned(c.tone, 0.16));
-    p.setRenderHint(QPainter::Antialiasing);
-    p.setPen(QPen(toned(c.tone), 1.4));
-    p.setBrush(Qt::NoBrush);
-    p.drawPath(line);
-  }
-  p.restore();
+  // These count other things than the canvas does.
+  QString name = QLatin1String(c.name);
+  if (c.metric <= api::Metric::offline) name = tr("%1 (with internal topics)").arg(name);
+  if (c.metric == api::Metric::consumer_lag) name = tr("%1 (from the group offsets)").arg(name);
+  if (most > 0) name = tr("%1, max %2").arg(name, Curves::shown(most, c));
+  QPolygonF points;
+  for (const api::Sample& s : samples_)
+    if (const double value = Curves::valueOf(s, c); value >= 0) points << QPointF(xOf(s.at), room.bottom() - (most > 0 ? room.height() * value / most : 0));
+  paintSteps(p, points, row, room.bottom(), c.tone);
   // Its name at the left, its value at the right, both over what is drawn there.
   const QFontMetricsF fm(p.font());
   const auto write = [&](const QString& words, bool right, Tone tone) {

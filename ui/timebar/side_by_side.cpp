@@ -1,24 +1,27 @@
 #include "ui/timebar/side_by_side.h"
 
 #include <QHBoxLayout>
+#include <QPushButton>
 #include <QScopedValueRollback>
 #include <QToolButton>
 #include <QVBoxLayout>
 #include <algorithm>
 
 #include "ui/language/language.h"
+#include "ui/shared/cost_words.h"
 #include "ui/shared/signs.h"
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"
 #include "ui/timebar/bar_marks.h"
 #include "ui/timebar/difference_model.h"
-#include "ui/timebar/numbers_beside.h"
+#include "ui/widgets/builders.h"
 #include "ui/widgets/controls.h"
 
 namespace hw::ui {
 
 namespace {
 constexpr int kRoomForSides = 700;  // narrower pictures leave clients out: the brokers are what is compared
+constexpr int kRoomForList = 560;   // In a lower view, the partitions need its room.
 constexpr int kRowsShown = 3;       // of the list; it scrolls
 }  // namespace
 
@@ -50,6 +53,10 @@ void SideBySide::build() {
   right_name_ = roleLabel({}, "section", right_);
   right_name_->setContentsMargins(scaled(10), scaled(2), 0, scaled(2));
   head->addWidget(right_name_, 1);
+  auto* back = makeButton(right_, [] { return tr("Return to this run"); });
+  setRole(back, "link");
+  head->addWidget(back);
+  connect(back, &QPushButton::clicked, this, [this] { bridge_.host().tell(&api::Branches::switch_branch, shown_->time.beside); });
   auto* close = new QToolButton(right_);
   close->setIcon(signIcon(Sign::close));
   head->addWidget(close);
@@ -62,10 +69,9 @@ void SideBySide::build() {
   what_->setWordWrap(true);
   what_->setContentsMargins(scaled(10), scaled(2), scaled(10), scaled(2));
   layout()->addWidget(what_);
-  numbers_ = roleLabel({}, "small", this);
-  numbers_->setTextFormat(Qt::RichText);
-  numbers_->setContentsMargins(scaled(10), 0, scaled(10), scaled(2));
-  layout()->addWidget(numbers_);
+  verdict_ = wrappingLabel({}, "headline", this);
+  verdict_->setContentsMargins(scaled(10), scaled(2), scaled(10), 0);
+  static_cast<QVBoxLayout*>(layout())->insertWidget(0, verdict_);
   model_ = new DifferenceModel(this);
   list_ = new QListView(this);
   list_->setModel(model_);
@@ -81,7 +87,7 @@ void SideBySide::build() {
     close->setToolTip(close->accessibleName());
     other_->setAccessibleName(tr("Cluster in the other branch"));
     what_->setAccessibleName(tr("Summary of differences"));
-    numbers_->setAccessibleName(tr("Record outcomes in both branches"));
+    verdict_->setAccessibleName(tr("Record outcomes in both branches"));
     list_->setAccessibleName(tr("Differences"));
     list_->setToolTip(tr("Click or press Enter to select the item in both branches"));
   });
@@ -142,7 +148,7 @@ QString SideBySide::nameOf(const api::Snapshot& s, BranchId id) const {
 }
 
 void SideBySide::fitList() {
-  const int rows = std::min(model_->rowCount(), kRowsShown);
+  const int rows = std::min(model_->rowCount(), height() < scaled(kRoomForList) ? 0 : kRowsShown);
   list_->setVisible(rows > 0);
   if (rows > 0) list_->setFixedHeight(rows * std::max(list_->sizeHintForRow(0), fontMetrics().height()) + scaled(4));
 }
@@ -158,7 +164,7 @@ void SideBySide::apply(const std::shared_ptr<const api::Snapshot>& s) {
   if (right_ == nullptr) return;
   right_->setVisible(two);
   what_->setVisible(two);
-  numbers_->setVisible(two);
+  showOrHide(verdict_, two ? CostWords::verdict(*s, *s->beside) : QString());
   if (!two) {
     list_->hide();
     if (had) {
@@ -185,7 +191,6 @@ void SideBySide::apply(const std::shared_ptr<const api::Snapshot>& s) {
                                                : nameOf(*s, s->time.beside));
   model_->apply(*differences);
   if (what_->text() != model_->summary()) what_->setText(model_->summary());
-  if (const QString numbers = numbersBeside(*s, *s->beside).toString(); numbers_->text() != numbers) numbers_->setText(numbers);
   fitList();
 }
 

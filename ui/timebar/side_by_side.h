@@ -25,7 +25,7 @@ class SideBySide : public QWidget {
   /// Null until two are shown.
   ClusterCanvas* other() const { return other_; }
   QLabel* differenceLabel() const { return what_; }
-  QLabel* numbers() const { return numbers_; }
+  QLabel* verdict() const { return verdict_; }
   QListView* differenceList() const { return list_; }
   DifferenceModel* differenceModel() const { return model_; }
 
@@ -52,7 +52,7 @@ class SideBySide : public QWidget {
   HostBridge& bridge_;
   QSplitter* split_;
   QWidget* right_ = nullptr;
-  QLabel *left_name_ = nullptr, *right_name_ = nullptr, *what_ = nullptr, *numbers_ = nullptr;
+  QLabel *left_name_ = nullptr, *right_name_ = nullptr, *what_ = nullptr, *verdict_ = nullptr;
   QListView* list_ = nullptr;
   DifferenceModel* model_ = nullptr;
   ClusterCanvas* other_ = nullptr;

@@ -8,16 +8,13 @@
 #include <QVBoxLayout>
 #include <cmath>
 
-#include "core/api/settings.h"
 #include "core/api/source.h"
-#include "ui/language/core_text.h"
 #include "ui/language/language.h"
 #include "ui/shared/plain_text.h"
 #include "ui/shared/signs.h"
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"
 #include "ui/timebar/bar_marks.h"
-#include "ui/timebar/other_settings_dialog.h"
 #include "ui/widgets/controls.h"
 
 namespace hw::ui {
@@ -66,7 +63,12 @@ TimeBar::TimeBar(HostBridge& bridge, QWidget* parent) : QWidget(parent), bridge_
   }
   buttons->setRowStretch(2, 1);
   row->addLayout(buttons);
-  row->addWidget(track_, 1);
+  chart_ = new ClientChart(*track_, this);
+  auto* on_axis = new QVBoxLayout;
+  on_axis->setSpacing(0);
+  on_axis->addWidget(chart_);
+  on_axis->addWidget(track_);
+  row->addLayout(on_axis, 1);
   row->addWidget(live_, 0, Qt::AlignTop);
   // These two come and go. They keep their space, so that the track does not move.
   for (QWidget* button : std::initializer_list<QWidget*>{redo_, live_}) {
@@ -77,6 +79,8 @@ TimeBar::TimeBar(HostBridge& bridge, QWidget* parent) : QWidget(parent), bridge_
   connect(back_, &QToolButton::clicked, this, &TimeBar::stepBack);
   connect(reverse_, &QToolButton::clicked, this, &TimeBar::playBackwards);
   connect(track_, &TimeTrack::seekRequested, this, [this](Time when) { bridge_.host().seek(when); });
+  connect(chart_, &ClientChart::seekRequested, track_, &TimeTrack::seekRequested);
+  connect(chart_, &ClientChart::messageRequested, this, &TimeBar::messageRequested);
   connect(track_, &TimeTrack::stepBackRequested, this, &TimeBar::stepBack);
   connect(track_, &TimeTrack::stepRequested, this, [this] { bridge_.host().step(); });
   connect(track_, &TimeTrack::liveRequested, this, [this] { bridge_.host().go_live(); });
@@ -119,7 +123,9 @@ bool TimeBar::event(QEvent* event) {
 }
 
 bool TimeBar::eventFilter(QObject* object, QEvent* event) {
-  if (object == parentWidget() && event->type() == QEvent::Resize) track_->setRoom(parentWidget()->height());
+  if (object != parentWidget() || event->type() != QEvent::Resize) return false;
+  track_->setRoom(parentWidget()->height());
+  chart_->setRoom(parentWidget()->height());
   return false;
 }
 
@@ -130,6 +136,7 @@ void TimeBar::apply(const std::shared_ptr<const api::Snapshot>& snapshot) {
   next_->setVisible(time.recorded);
   if (!time.recorded) return;
   track_->apply(snapshot);
+  chart_->apply(snapshot);
   next_->apply(snapshot);
   const bool begin = snapshot->now <= time.begin;
   back_->setEnabled(!begin);
@@ -210,22 +217,6 @@ QMenu* TimeBar::makeBranchMenu(BranchId id) {
       : branch->parent.v < 0  ? tr("The first branch cannot be removed, because all other branches derive from it.")
       : has_children          ? tr("Other branches start from this one. Remove them first.")
                               : QString());
-  menu->addSeparator();
-  const QString no = time.real_clients ? tr("Real clients are connected, and their requests cannot be replayed.") : QString();
-  // Of the branch whose menu this is: it goes on first.
-  const auto again = [this, id, shown](auto fn) {
-    return [this, id, shown, fn] {
-      if (!shown) bridge_.host().tell(&api::Branches::switch_branch, id);
-      fn();
-    };
-  };
-  const auto with = [this, &again](const char* key, const char* value) {
-    return again([this, key, value] { replayWith(QString::fromLatin1(key), QString::fromLatin1(value)); });
-  };
-  add(tr("Replay with acks=&all"), with("acks", "all"), no);
-  add(tr("Replay with acks=&1"), with("acks", "1"), no);
-  add(tr("Replay with min.insync.replicas=&2"), with(setting::kMinIsr, "2"), no);
-  add(tr("Replay with &other settings…"), again([this] { askOtherSettings(); }), no);
   return menu;
 }
 
@@ -238,21 +229,6 @@ void TimeBar::renameBranch(BranchId id) {
   dialog->setTextValue(branch ? branchName(*branch) : QString());
   connect(dialog, &QInputDialog::textValueSelected, this,
           [this, id](const QString& words) { bridge_.host().tell(&api::Branches::rename_branch, id, words.trimmed().toStdString()); });
-  dialog->open();
-}
-
-void TimeBar::replayWith(const QString& key, const QString& value) {
-  const auto words = key + QLatin1Char('=') + value;
-  emit messageRequested(tr("Replaying with %1…").arg(words));
-  bridge_.replayWith(key, value, this, [this, words](const api::CommandResult& r) {
-    emit messageRequested(!r.ok ? coreSaid(r.error) : r.remark.empty() ? tr("New branch: replayed with %1").arg(words) : coreSaid(r.remark));
-  });
-}
-
-void TimeBar::askOtherSettings() {
-  auto* dialog = new OtherSettingsDialog(bridge_, this);
-  dialog->setAttribute(Qt::WA_DeleteOnClose);
-  connect(dialog, &OtherSettingsDialog::ran, this, &TimeBar::messageRequested);
   dialog->open();
 }
 

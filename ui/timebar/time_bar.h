@@ -9,6 +9,7 @@
 #include <memory>
 
 #include "ui/bridge/host_bridge.h"
+#include "ui/timebar/client_chart.h"
 #include "ui/timebar/next_line.h"
 #include "ui/timebar/track.h"
 
@@ -22,6 +23,7 @@ class TimeBar : public QWidget {
   explicit TimeBar(HostBridge& bridge, QWidget* parent = nullptr);
   void apply(const std::shared_ptr<const api::Snapshot>& snapshot);
   TimeTrack* track() const { return track_; }
+  ClientChart* chart() const { return chart_; }
   QToolButton* backButton() const { return back_; }
   QToolButton* reverseButton() const { return reverse_; }
   QToolButton* undoButton() const { return undo_; }
@@ -38,9 +40,6 @@ class TimeBar : public QWidget {
   void stepBack();
   void playBackwards();
   void restyle();
-  /// Asks which settings should be others, and replays.
-  void askOtherSettings();
-  void replayWith(const QString& key, const QString& value);
 
  signals:
   void messageRequested(QString text);
@@ -59,6 +58,7 @@ class TimeBar : public QWidget {
   HostBridge& bridge_;
   std::shared_ptr<const api::Snapshot> snapshot_;
   TimeTrack* track_;
+  ClientChart* chart_;
   QToolButton *back_, *reverse_, *undo_, *redo_;
   QPushButton* live_;
   QLabel* sentence_;

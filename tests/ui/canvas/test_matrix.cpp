@@ -110,7 +110,7 @@ class TestMatrix : public QObject, private HandWindow {
     QVERIFY(QTest::qWaitFor([this] { return (show(), !canvas().controlRect("heir/orders-1/2").isEmpty()); }, tests::kPatienceMs));
     expectText("cell/orders-4/0", "Becomes leader in 3.0 s");
     QVERIFY(canvas().controlRect("heir/orders-1/0").isEmpty());
-    expectText("producer/checkout", "Acked but lost");
+    expectText("producer/checkout", "losses");
     // A dead leader is louder than a healthy one.
     QVERIFY(pixelsIn("cell/orders-1/1", Tone::loss) > 3 * pixelsIn("cell/orders-0/0", Tone::leader));
     run("advance 4s");

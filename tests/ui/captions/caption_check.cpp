@@ -52,6 +52,7 @@ class CaptionChecker {
     addOutageDetailRules();
     addWaitRules();
     addStallRules();
+    addSummaryRules();
   }
 
   bool holds(const QString& sentence) {
@@ -196,7 +197,7 @@ class CaptionChecker {
            });
          });
     rule("automatic rebalance", "Automatic leader rebalance", [this](const Words&) { return newest(isAutomatic) != nullptr; });
-    rule("session", "The sessions? of IDS timed out after # s", [this](const Words& w) {
+    rule("session", "The sessions? of IDS timed out # s after (?:its|their) last heartbeats?", [this](const Words& w) {
       Ids fenced;
       for (const Event& event : evidence_.events)
         if (event.kind == EventKind::broker_fenced && inChain(event)) fenced.insert(event.broker);
@@ -207,6 +208,28 @@ class CaptionChecker {
     });
     rule("recorded reason", "Cause: (.*)", [this](const Words& w) {
       return newest([&](const Event& event) { return inChain(event) && ui::text::because(event) == w[0]; }) != nullptr;
+    });
+  }
+
+  void addSummaryRules() {
+    const auto sum = [this](std::int64_t api::LedgerView::*field) {
+      std::int64_t records = 0;
+      for (const api::ProducerView& producer : now_.producers) records += producer.ledger.*field;
+      return records;
+    };
+    rule("totals", "Nothing was lost or duplicated|Records in this run: # lost, # duplicated(?:, # failed)?",
+         [sum](const Words& w) {
+           using Ledger = api::LedgerView;
+           return w.value(0).toInt() == sum(&Ledger::acked_then_lost) + sum(&Ledger::unconfirmed_lost) &&
+                  w.value(1).toInt() == sum(&Ledger::duplicated) && w.value(2).toInt() == sum(&Ledger::failed);
+         });
+    rule("past stall", R"((?:Some writes|Writes|Writes to \d+ partitions?) stopped for [\d.]+ s \(.*\))", [this](const Words&) {
+      return std::ranges::any_of(now_.producers,
+                                 [](const auto& each) { return each.longest_ack_wait > secs(1) || each.ledger.failed > 0; });
+    });
+    rule("no stall", R"(Writes did not stop|Only reads stopped, for [\d.]+ s \(.*\))", [this](const Words&) {
+      return std::ranges::none_of(now_.producers,
+                                  [this](const auto& each) { return now_.now - each.waits_since.value_or(now_.now) > secs(2); });
     });
   }
 

@@ -119,7 +119,8 @@ class TestCaptions : public QObject, private HandWindow {
     run.run({"advance 20s"});
     QCOMPARE(run.headline(), "Broker 0 killed at 00:17. 2 new leaders: orders-0 on broker 1, orders-1 on broker 1.");
     QCOMPARE(run.explanation(),
-             "The session of broker 0 timed out after 9 s. Broker 1 was the first remaining in-sync replica in the list 2, 0, 1 of "
+             "The session of broker 0 timed out 9 s after its last heartbeat. Broker 1 was the first remaining in-sync replica in "
+             "the list 2, 0, 1 of "
              "orders-0. 3 partitions under-replicated. Preferred leaders wait for the controller's check, in 261 s (every 300 s).");
   }
 
@@ -143,8 +144,8 @@ class TestCaptions : public QObject, private HandWindow {
     NarratedRun run({"cluster brokers=3", "topic create orders assignment=0:1:2",
                      "producer start web topic=orders rate=10/s acks=1", "advance 3s", "pause broker 0", "advance 11s",
                      "resume broker 0", "advance 1s"});
-    QCOMPARE(run.now()->producers.front().ledger.acked_then_lost, 5);
-    QCOMPARE(run.headline(), "Broker 0 paused at 00:03. 5 records lost. 1 new leader: orders-0 on broker 1.");
+    QCOMPARE(run.now()->producers.front().ledger.acked_then_lost, 112);
+    QCOMPARE(run.headline(), "Broker 0 paused at 00:03. 112 records lost. 1 new leader: orders-0 on broker 1.");
   }
 
   void aNewControllerAndACompactionAreMentioned() {
@@ -163,7 +164,8 @@ class TestCaptions : public QObject, private HandWindow {
     QVERIFY2(
         run.headline().startsWith("Brokers 0, 1 killed (SIGKILL). Broker 2 paused (SIGSTOP). 1 partition offline. 3 new leaders"),
         qPrintable(run.headline()));
-    QVERIFY2(run.explanation().startsWith("The sessions of brokers 0, 1, 2 timed out after 9 s."), qPrintable(run.explanation()));
+    QVERIFY2(run.explanation().startsWith("The sessions of brokers 0, 1, 2 timed out 9 s after their last heartbeats."),
+             qPrintable(run.explanation()));
   }
 
   void aNewTopicIsNotCreditedWithTheAutomaticRebalance() {
@@ -172,7 +174,8 @@ class TestCaptions : public QObject, private HandWindow {
              "advance 300s"});
     QCOMPARE(run.headline(), "Automatic leader rebalance. 1 new leader: orders-0 on broker 2.");
     QCOMPARE(run.explanation(),
-             "Broker 2 is the preferred leader of orders-0, because it is first in the list 2, 0, 1. All replicas are in sync.");
+             "Broker 2 is the preferred leader of orders-0, because it is first in the list 2, 0, 1. Writes did not stop. Nothing "
+             "was lost or duplicated. All replicas are in sync.");
   }
 
   void aBrokerIsNotStoppedUntilItStops() {
@@ -268,7 +271,8 @@ class TestCaptions : public QObject, private HandWindow {
     QCOMPARE(wrong("Broker 0 killed at 00:07. 2 new leaders: orders-0 on broker 1, orders-1 on broker 1.", ""), 0);
     QCOMPARE(wrong("Broker 0 killed at 00:07. 3 new leaders: orders-0 on broker 1, orders-1 on broker 1.", ""), 1);
     QCOMPARE(wrong("Broker 2 running. 2 new leaders: orders-0 on broker 1, orders-1 on broker 1.", ""), 1);
-    QCOMPARE(wrong("Broker 2 running.", "The session of broker 0 timed out after 9 s. All replicas are in sync."), 2);
+    QCOMPARE(
+        wrong("Broker 2 running.", "The session of broker 0 timed out 9 s after its last heartbeat. All replicas are in sync."), 2);
   }
 
   void noCleanElectionIsPromisedAfterACrash() {

@@ -104,10 +104,10 @@ class TestClientCards : public QObject, private HandWindow {
   void theCardsSayWhatALaggingFollowerBlocks() {
     const canvas::SideLayout cards = cardsOf(snapshotAfter(kFollowerLags));
     HW_CARD_SAYS(cards.producers.at(0), "Waiting 22 s for broker 2");
-    HW_CARD_SAYS(cards.producers.at(0), "1 In the log, waiting 4 Sent, waiting 18 Not sent yet");
+    HW_CARD_SAYS(cards.producers.at(0), "23 Waiting");
     QCOMPARE(cards.producers.at(1).verdict_tone, Tone::notice);
     HW_CARD_SAYS(cards.producers.at(1), "45 Acked, not committed");
-    HW_CARD_SAYS(cards.consumers.at(0), "Nothing new to read on partition 0");
+    HW_CARD_SAYS(cards.consumers.at(0), "Stalled for 21 s: waiting for broker 2");
   }
 
   void aKilledConsumerOwnsItsPartitionsWithACountdown() {

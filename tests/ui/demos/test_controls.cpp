@@ -176,10 +176,10 @@ class TestControls : public QObject, private HandWindow {
     window_->bridge().run(scenario::parse_line("kill broker 2").value(), false, this, [](const api::CommandResult&) {});
     run("advance 1s");
     click("broker/1/kill", "1s");
-    QVERIFY(hasLabel(*window_->statusBar(), "kill broker 1"));
+    QVERIFY(hasLabel(*window_->statusBar(), "Broker 1 killed"));
     press(window_->timeBar().undoButton());
     QVERIFY(runs(1) && !runs(2) && shown().time.undo.empty());
-    QVERIFY(!hasLabel(*window_->statusBar(), "kill broker 1"));
+    QVERIFY(!hasLabel(*window_->statusBar(), "Broker 1 killed"));
   }
 
   void undoRemovesTheActionAndRedoRestoresIt() {

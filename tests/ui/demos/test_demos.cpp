@@ -247,6 +247,26 @@ class TestDemos : public QObject, private HandWindow {
     QVERIFY2(explanation.endsWith("20 acknowledged records exist only on broker 0."), qPrintable(explanation));
   }
 
+  void theAcksDemoShowsThePriceBeforeTheLoss() {
+    open();
+    click(window_->topBar().demoButton(Demo::acks));
+    QVERIFY(until([this] {
+      sandbox_->pass(std::chrono::milliseconds{100});
+      return headline().startsWith("One record at a time");
+    }));
+    QCOMPARE(headline(), "One record at a time: acks=0 writes 1,000 per second, acks=1 writes 500, acks=all writes 167.");
+    QVERIFY(strip().explanation()->text().contains("acks=1 takes 4 ms, and acks=all takes 12 ms"));
+  }
+
+  void waitingForTheCompleteReplicaIsACleanElection() {
+    open();
+    for (const bool waits : {false, true}) {
+      demos().start(Demo::unclean_election, waits);
+      playToTheEnd(1000);
+      QCOMPARE(std::ranges::count(*shown().time.story->notes, EventKind::leader_unclean, &history::Note::kind), waits ? 0 : 1);
+    }
+  }
+
   void aRejectedCommandEndsOnlyItsOwnDemo() {
     open();
     auto* player = demos().findChild<LessonPlayer*>();

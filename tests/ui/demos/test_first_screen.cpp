@@ -30,6 +30,7 @@
 #include "ui/map/cluster_map.h"
 #include "ui/map/map_picture.h"
 #include "ui/shell/views.h"
+#include "ui/timebar/time_bar.h"
 #include "ui/timebar/track.h"
 
 namespace test_first_screen {
@@ -106,8 +107,9 @@ class TestFirstScreen : public QObject, private HandWindow {
   void theClusterFillsTheWindow() {
     for (const QSize size : {QSize(1280, 720), QSize(1440, 900), QSize(1920, 1080)}) {
       open(size);
-      const double share = 1.0 * canvas().width() * canvas().height() / size.width() / size.height();
-      qInfo("%dx%d: the canvas has %.0f %% of the window", size.width(), size.height(), share * 100);
+      const double share =
+          1.0 * canvas().width() * (canvas().height() + window_->timeBar().chart()->height()) / size.width() / size.height();
+      qInfo("%dx%d: the canvas and its chart have %.0f %% of the window", size.width(), size.height(), share * 100);
       QVERIFY(share >= 0.68);
     }
   }
@@ -124,7 +126,7 @@ class TestFirstScreen : public QObject, private HandWindow {
         controls << widget->metaObject()->className() + widget->accessibleName();
     // A row of segments, such as acks 0 / 1 / all, is one control.
     controls << canvas().controlIds().filter(
-        QRegularExpression("/(power|kill|pause|lag|acks/0|replication/1|min_isr/1|unclean)$|^add/"));
+        QRegularExpression("/(power|kill|pause|lag|acks/0|replication/1|min_isr/1|unclean)$|^add/|^reruns$"));
     qInfo("%d controls", static_cast<int>(controls.size()));
     // The button that copies the bootstrap servers is missing here, because this core has no ports.
     QVERIFY2(controls.size() + 1 <= 40, qPrintable(controls.join(", ")));
@@ -196,9 +198,9 @@ class TestFirstScreen : public QObject, private HandWindow {
     QVERIFY(canvas().controlRect("crown/test_repli-1").isEmpty());
     run("advance 60s");
     QCOMPARE(headline(), "Broker 2 stopped. 2 new leaders: test_repli-0 on broker 0, test_repli-4 on broker 1.");
-    QCOMPARE(
-        explanation(),
-        "Broker 0 was the first remaining in-sync replica in the list 2, 0, 1 of test_repli-0. 6 partitions under-replicated.");
+    QCOMPARE(explanation(),
+             "Broker 0 was the first remaining in-sync replica in the list 2, 0, 1 of test_repli-0. Writes did not stop. Nothing "
+             "was lost or duplicated. 6 partitions under-replicated.");
     expectText("cell/test_repli-0/0", "New leader, from broker 2");
     expectText("cell/test_repli-4/1", "New leader, from broker 2");
     expectText("cell/test_repli-0/2", "was leader");
@@ -216,7 +218,7 @@ class TestFirstScreen : public QObject, private HandWindow {
     QTest::addColumn<QString>("reason");
     QTest::newRow("kill") << QStringList{"kill broker 2"} << "0"
                           << "from broker 2"
-                          << "The session of broker 2 timed out after 9 s";
+                          << "The session of broker 2 timed out 9 s after its last heartbeat";
     QTest::newRow("preferred") << QStringList{"stop broker 2", "start broker 2", "elect preferred all"} << "2"
                                << "from broker 0"
                                << "Broker 2 is the preferred leader";
@@ -265,7 +267,7 @@ class TestFirstScreen : public QObject, private HandWindow {
     run("advance 100ms");
     expectText("producer/orders", "Leader unreachable");
     run("advance 8s");
-    expectText("producer/orders", "Not sent yet");
+    expectText("producer/orders", "Waiting 8 s for broker 2");
   }
 
   void theWhatIfCardCountsOnTopOfAnOutage() {

@@ -62,13 +62,22 @@ def follow_tour(desktop):
     desktop.click("Play")
     desktop.find("Broker 1 killed (SIGKILL). 2 new leaders")
     desktop.find("Why?")
+    desktop.find("Nothing was lost or duplicated.")
+
+    desktop.click("Compare settings")
+    desktop.click("acks=1, min ISR")
+    wait_for("the rerun", lambda: not any(each.name == "Update" for each in desktop.shown()))
+    desktop.find("History: an action here starts a new branch")
+    desktop.click("acks=1, min ISR")
+    desktop.find("Broker 1 killed (SIGKILL). 2 new leaders")
+    desktop.click("Close")
 
     desktop.click("min.insync.replicas=3")
     desktop.find("6 partitions under min ISR.")
     desktop.click("acks 1 for producer")
     desktop.find("acks=0 or acks=1 still write")
     desktop.click("Start broker 1")
-    desktop.find("All replicas are in sync.")
+    desktop.find("Broker 1 joined the ISR of 6 partitions.")
 
     desktop.click("Undo")
     desktop.find("under min ISR.")

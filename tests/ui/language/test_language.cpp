@@ -416,7 +416,7 @@ class TestLanguage : public QObject, private HandWindow {
     open(scenario::Session::article());
     window_->run(cmd::BrokerAction{cmd::BrokerVerb::kill, BrokerId{2}, 0});
     window_->run(cmd::BrokerAction{cmd::BrokerVerb::kill, BrokerId{2}, 0});
-    QTRY_COMPARE(window_->statusBar()->currentMessage(), QStringLiteral("kill broker 2: broker 2 未在執行"));
+    QTRY_COMPARE(window_->statusBar()->currentMessage(), QStringLiteral("broker 2 未在執行"));
     auto* dialog = new StartProducerDialog(window_->bridge(), window_.get());
     const auto guard = qScopeGuard([&] { delete dialog; });
     dialog->show();

@@ -218,7 +218,7 @@ class TestJourney : public QObject {
       QCOMPARE(busy.scene.snapshot, busy.latest);
       QVERIFY(std::ranges::count_if(busy.traffic.journeys(), [&](const Journey& j) { return j.end_ms > busy.now; }) <= 1);
     }
-    QVERIFY(busy.seen["ack"].times >= 1 && busy.sawDot(PacketKind::produce));
+    QVERIFY(!busy.saw("ack") && !busy.saw(oneRecord()) && busy.sawDot(PacketKind::produce));
 
     Film calm(cluster({"producer start p topic=t rate=10/s count=1"}));
     calm.play(300);
@@ -238,6 +238,14 @@ class TestJourney : public QObject {
       for (const Journey& journey : film.traffic.journeys()) QVERIFY(journey.part.partition == kPartition);
     }
     QVERIFY(film.inOrder(oneRecord(), "in log 0"));
+  }
+
+  void aWriteThatWaitsAtItsBrokerLeavesNoDot() {
+    Film film(cluster({"producer start p topic=t rate=10/s", "advance 1s", "pause broker 0"}));
+    film.play(4000);
+    film.seen.clear();
+    film.frame();
+    QVERIFY(!film.sawDot(PacketKind::produce));
   }
 
   // Empty fetches and the replication of offset commits used to cross under the lag sliders.

@@ -9,12 +9,12 @@
 #include <QtTest/QtTest>
 
 #include "tests/ui/window_program.h"
+#include "ui/docks/compare_panel.h"
 #include "ui/export/shot.h"
 #include "ui/shared/style.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/top_bar.h"
 #include "ui/timebar/difference_model.h"
-#include "ui/timebar/other_settings_dialog.h"
 #include "ui/timebar/side_by_side.h"
 #include "ui/timebar/time_bar.h"
 
@@ -133,11 +133,7 @@ class TestBeside : public QObject, private TimeWindow {
     for (const char* line : {"advance 3s", "freeze replica test_repli-0 0", "freeze replica test_repli-0 1", "freeze replica test_repli-0 2", "advance 3s", "kill leader test_repli-0",
                              "advance 15s"})
       run(line);
-    QAction* action = nullptr;
-    for (QAction* a : window_->actions())
-      if (a->shortcut() == QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_A)) action = a;
-    QVERIFY(action);
-    action->trigger();
+    core_->replay_with({{"acks", "all"}}, "");
     QVERIFY(becomes([](const Snapshot& s) { return s.time.branches.size() == 2; }));
     QVERIFY(shown().beside != nullptr);  // at once
     QCOMPARE(shown().producers[0].acks, api::Acks::all);
@@ -153,24 +149,16 @@ class TestBeside : public QObject, private TimeWindow {
     QCOMPARE(sides().differenceModel()->row(row).tone, Tone::loss);
   }
 
-  void settingsOfBrokersByTheDialog() {
+  void settingsOfBrokersByTheComparePanel() {
     open();
     run("advance 3s");
-    bar().askOtherSettings();
-    auto* dialog = bar().findChild<OtherSettingsDialog*>();
-    QVERIFY(dialog);
-    dialog->owner()->setCurrentIndex(2);
-    QCOMPARE(dialog->key()->itemText(0), QStringLiteral("min.insync.replicas"));
-    dialog->key()->setEditText(QStringLiteral("replica.lag.time.max.ms"));
-    dialog->value()->setText(QStringLiteral("soon"));
-    auto* ok = dialog->findChild<QDialogButtonBox*>()->button(QDialogButtonBox::Ok);
-    QTest::mouseClick(ok, Qt::LeftButton);
-    QTRY_VERIFY(dialog->error()->isVisible());
-    QVERIFY2(dialog->error()->text().contains(QStringLiteral("replica.lag.time.max.ms")), qPrintable(dialog->error()->text()));
-    QPointer<QDialog> closes = dialog;
-    dialog->value()->setText(QStringLiteral("2000"));
-    QTest::mouseClick(ok, Qt::LeftButton);
-    QTRY_VERIFY(!closes || !closes->isVisible());
+    ComparePanel& panel = window_->panels().compare();
+    window_->panels().raise(panel);
+    panel.vary()->setText(QStringLiteral("brokers:replica.lag.time.max.ms=2000"));
+    settle();
+    panel.run();
+    QVERIFY(until([&] { return settle(), panel.model()->rowCount() == 1; }));
+    emit panel.table()->activated(panel.table()->model()->index(0, 0));
     QVERIFY(becomes([](const Snapshot& s) { return s.lag_time_max == secs(2) && s.beside && s.beside->lag_time_max == secs(30); }));
     QCOMPARE(shown().now, Time{3000000});
   }
@@ -199,7 +187,7 @@ class TestBeside : public QObject, private TimeWindow {
     QCOMPARE(track().keyLane(), BranchId{12});
     QVERIFY(track().laneY(BranchId{12}) > 0);
     QVERIFY(track().laneY(BranchId{19}) > 0 && track().laneY(BranchId{0}) > 0);
-    QVERIFY2(track().accessibleDescription().contains(QStringLiteral("lag broker 1")), qPrintable(track().accessibleDescription()));
+    QVERIFY2(track().accessibleDescription().contains(QStringLiteral("Broker 1's fetches are delayed")), qPrintable(track().accessibleDescription()));
     QSignalSpy menus(&track(), &TimeTrack::menuRequested);
     QContextMenuEvent menu(QContextMenuEvent::Keyboard, {}, {});
     QApplication::sendEvent(&track(), &menu);

@@ -221,6 +221,7 @@ class TestDemonstration : public QObject, private TimeWindow {
       QStringList out;
       for (const auto* dock : window_->findChildren<QDockWidget*>())
         if (!dock->isHidden()) out << dock->objectName();
+      out.sort();
       return out;
     };
     const QStringList before = docks();

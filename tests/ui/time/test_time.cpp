@@ -207,7 +207,7 @@ class TestTime : public QObject, private TimeWindow {
   void theSameCommandsWithAnotherSettingAreOneAction() {
     open();
     run("advance 3s");
-    bar().replayWith(QStringLiteral("acks"), QStringLiteral("1"));
+    core_->replay_with({{"acks", "1"}}, "");
     QVERIFY(becomes([](const Snapshot& s) { return s.time.branches.size() == 2; }));
     QCOMPARE(shown().producers[0].acks, api::Acks::leader);
     QCOMPARE(QString::fromStdString(shown().time.branches[1].name), QStringLiteral("acks=1"));
@@ -231,6 +231,12 @@ class TestTime : public QObject, private TimeWindow {
     const auto branch = [&] { return shown().time.branches[below(static_cast<unsigned>(shown().time.branches.size()))].id; };
     std::vector<api::Moment> moments;
     const char* const lines[] = {"lag broker 1 30s", "lag broker 1 0ms", "freeze replica test_repli-0 1", "cut 0->1", "heal", "kill broker 0", "start broker 0"};
+    // A change of the replication factor can ask for confirmation.
+    QTimer dismiss;
+    dismiss.callOnTimeout([] {
+      if (QWidget* dialog = QApplication::activeModalWidget()) dialog->close();
+    });
+    dismiss.start(0);
     for (int i = 0; i < 250; ++i) {
       const QStringList controls = window_->canvas().controlIds();
       moments.push_back(shown().time.moment);
@@ -244,8 +250,8 @@ class TestTime : public QObject, private TimeWindow {
         case 6: core_->switch_branch(branch()); break;
         case 7: core_->compare_with(branch()); break;
         case 8:
-          if (below(6) == 0) bar().replayWith(QStringLiteral("acks"), below(2) ? QStringLiteral("all") : QStringLiteral("1"));
-          if (below(6) == 0) bar().replayWith(QStringLiteral("brokers:replica.lag.time.max.ms"), QStringLiteral("1000"));
+          if (below(6) == 0) core_->replay_with({{"acks", below(2) ? "all" : "1"}}, "");
+          if (below(6) == 0) core_->replay_with({{"brokers:replica.lag.time.max.ms", "1000"}}, "");
           if (below(4) == 0) core_->remove_branch(branch());
           break;
         case 9: window_->bridge().togglePaused(); break;

@@ -54,7 +54,7 @@ QStringList endTexts(const api::ReplicaView& r) {
 // The longest pair of texts that fits in one line wins; the state comes before the log end.
 void placeTopLine(CellLayout& out, const api::ReplicaView& r, const Fonts& f, double x, double right, double y, double h, const CellNote& note) {
   const FontRole role = out.band.isEmpty() ? FontRole::small : FontRole::small_bold;
-  const QStringList states = cellStateTexts(r, note, !out.gap_label.text.contains(QLatin1Char(' '))), ends = note.details ? endTexts(r) : QStringList();
+  const QStringList states = cellStateTexts(r, note, out.gap_label.text.isEmpty()), ends = note.details ? endTexts(r) : QStringList();
   const Tone tone = stateTone(out, r);
   for (const QString& s : states) {
     for (const QString& e : ends) {
@@ -189,15 +189,11 @@ void placeLog(CellLayout& out, const api::PartitionView& p, const api::ReplicaVi
   const bool troubled = explain::holds_up_commits(r.status()) || (r.online && !r.in_isr);
   const std::optional<FontRole> fitting = countFont(out.log.gap.height(), f);
   if (!troubled || !fitting) return;
-  const FontRole font = fitting == FontRole::tiny ? FontRole::tiny : FontRole::small_bold;
-  const QString count = countText(out.log.missing);
+  const QString text = CanvasText::tr("%1 behind").arg(countText(out.log.missing));
   const QRectF gap = out.log.gap;
-  for (const QString& text : {CanvasText::tr("%1 record(s) behind", nullptr, pluralOf(out.log.missing)).arg(count), CanvasText::tr("%1 behind").arg(count), QChar(0x2212) + count}) {
-    const double w = std::ceil(f.width(font, text)), h = std::min(bar.height(), f.height(font));
-    if (w + 8 > gap.width()) continue;
-    out.gap_label = {QRectF(gap.center().x() - w / 2, bar.center().y() - h / 2, w, h), text, font, Tone::trouble};
-    return;
-  }
+  const FontRole font = fitting == FontRole::tiny || f.width(FontRole::small_bold, text) + 9 > gap.width() ? FontRole::tiny : FontRole::small_bold;
+  const double w = std::ceil(f.width(font, text)), h = std::min(bar.height(), f.height(font));
+  if (w + 4 <= gap.width()) out.gap_label = {QRectF(gap.center().x() - w / 2, bar.center().y() - h / 2, w, h), text, font, Tone::trouble};
 }
 
 constexpr double kPlainRecordHeight = 19;

@@ -6,10 +6,11 @@
 #include <tuple>
 
 #include "core/api/client_views.h"
+#include "core/api/source.h"
 #include "core/base/sort.h"
-#include "ui/language/core_text.h"
 #include "ui/language/language.h"
 #include "ui/shared/client_words.h"
+#include "ui/shared/cost_words.h"
 #include "ui/shared/incident_words.h"
 #include "ui/shared/words.h"
 
@@ -53,11 +54,18 @@ void ClientNotes::addSession(const api::ConsumerView& consumer, Time now) {
 }
 
 void ClientNotes::addConsumer(const api::Snapshot& snapshot, const api::ConsumerView& consumer) {
-  if (consumer.stalled) {
-    addNotice({stalledText(consumer)}, Tone::notice);
-  } else if (consumer.wait && consumer.wait->is_stall && consumer.wait->obstacle.reason < api::StallReason::rebalance) {
-    // The reasons from a rebalance on have their own lines.
-    addNotice({coreSaid(Text::of("stall.card"_msg, api::obstacle_text(consumer.wait->obstacle)))}, Tone::notice);
+  using Kind = explain::ReadProgress::Kind;
+  const explain::ReadProgress progress = explain::read_progress_of(snapshot, consumer);
+  const QString words = CostWords::readProgress(progress, consumer, snapshot.now);
+  if (progress.kind == Kind::stalled || progress.kind == Kind::delayed) {
+    const int hidden = consumer.stalled ? pluralOf(consumer.stalled->uncommitted) : 0;
+    addNotice({words, hidden > 0 ? CanvasText::tr("%n record(s) above the high watermark", nullptr, hidden) : QString()},
+              Tone::notice);
+  } else {
+    addWrapped(words, FontRole::small,
+               progress.records > 0            ? Tone::loss
+               : progress.kind == Kind::behind ? Tone::text_dim
+                                               : Tone::good);
   }
   if (consumer.running && consumer.poll_loop && consumer.poll_loop->overran)
     addLine({CanvasText::tr("Poll interval exceeded"), CanvasText::tr("Poll timeout")}, Tone::loss);
@@ -91,6 +99,14 @@ void ClientNotes::addProcessing(const api::GroupView& group) {
     addLine({CanvasText::tr("%1 skipped").arg(countText(skipped))}, Tone::loss);
 }
 
+void ClientNotes::addOutcome(const api::Snapshot& snapshot, const api::ProducerView& producer, bool always) {
+  const api::LedgerView& ledger = producer.ledger;
+  const bool has_harm = ledger.acked_then_lost + ledger.unconfirmed_lost + ledger.failed > 0;
+  if (has_harm || ledger.duplicated > 0) return addNotice({CostWords::outcome(producer)}, has_harm ? Tone::loss : Tone::notice);
+  if (always && api::has(snapshot, api::Capability::internals))
+    addWrapped(CostWords::outcome(producer), FontRole::small, Tone::text_dim);
+}
+
 void ClientNotes::addSingleRecord(const api::ProducerView& producer) {
   if (!producer.single) return;
   const api::SentRecordView& record = *producer.single;
@@ -117,16 +133,19 @@ void ClientNotes::addLine(const QStringList& forms, Tone tone) {
   bottom_ = texts_.back().rect.bottom() + 1;
 }
 
+void ClientNotes::addWrapped(const QString& sentence, FontRole role, Tone tone) {
+  constexpr int kLinesMax = 6;
+  if (sentence.isEmpty()) return;
+  for (const QString& part : fonts_.wrap(role, sentence, width_, kLinesMax)) {
+    texts_.push_back(textAt(fonts_, role, tone, part, left_, bottom_, width_));
+    bottom_ = texts_.back().rect.bottom();
+  }
+}
+
 void ClientNotes::addNotice(const QStringList& sentences, Tone tone) {
-  constexpr int kLinesMax = 5;
   const double top = bottom_ + 3;
   bottom_ = top + 3;
-  for (const QString& sentence : sentences) {
-    for (const QString& part : fonts_.wrap(FontRole::small_bold, sentence, width_ - 2, kLinesMax)) {
-      texts_.push_back(textAt(fonts_, FontRole::small_bold, tone, part, left_ + 1, bottom_, width_ - 2));
-      bottom_ = texts_.back().rect.bottom();
-    }
-  }
+  for (const QString& sentence : sentences) addWrapped(sentence, FontRole::small_bold, tone);
   indicators_.chips.push_back({.rect = QRectF(left_ - 5, top, width_ + 10, bottom_ + 3 - top), .tone = tone});
   bottom_ += 7;
 }

@@ -19,12 +19,14 @@ class ClientNotes {
 
   /// What an ended process of the consumer still owns, and the countdown of its session.
   void addSession(const api::ConsumerView& consumer, Time now);
-  /// The lag of each of the member's partitions, a stalled high watermark, and a poll interval that it exceeded.
+  /// Whether the member has read everything, the lag of each of its partitions, and a poll interval that it exceeded.
   void addConsumer(const api::Snapshot& snapshot, const api::ConsumerView& consumer);
   /// The partitions that no member owns.
   void addStoppedPartitions(const api::Snapshot& snapshot, const api::GroupView& group);
   /// The records that the group processed twice or skipped.
   void addProcessing(const api::GroupView& group);
+  /// Errors, retries, losses and duplicates. Without `always`, it is added only if there was harm.
+  void addOutcome(const api::Snapshot& snapshot, const api::ProducerView& producer, bool always);
   /// The record of a `produce` command with count=1, and its partition.
   void addSingleRecord(const api::ProducerView& producer);
   void addInjected(const api::Snapshot& snapshot, const std::string& client);
@@ -33,6 +35,7 @@ class ClientNotes {
  private:
   /// Uses the first of the forms that fits.
   void addLine(const QStringList& forms, Tone tone);
+  void addWrapped(const QString& sentence, FontRole role, Tone tone);
   /// Wraps the sentences inside a frame.
   void addNotice(const QStringList& sentences, Tone tone);
   void addPartitions(const api::GroupView& group, ConsumerIndex owner, Time now);

@@ -150,6 +150,7 @@ QString controlName(const api::Snapshot& s, const Control& c) {
     case ControlKind::unclean: return CanvasText::tr("%1: unclean leader election").arg(selectionTitle(s, c.target));
     case ControlKind::add_producer: return CanvasText::tr("Start another producer");
     case ControlKind::send_record: return CanvasText::tr("Send a record with the topic and acks of %1").arg(nodeWord(node(c.target.client.producer), s));
+    case ControlKind::rerun: return c.name;
     case ControlKind::add_consumer: return CanvasText::tr("Start another consumer");
     case ControlKind::controller: return selectionTitle(s, c.target);
     case ControlKind::rack:
@@ -197,6 +198,7 @@ Html controlTip(const api::Snapshot& s, const Control& c) {
       return name + lineBreak()
           + CanvasText::tr("Adds this delay to each of the broker's replica fetches.") + QStringLiteral(" ")
           + CanvasText::tr("Above the mark (%1, replica.lag.time.max.ms), its followers leave the ISR.").arg(durationText(s.lag_time_max));
+    case ControlKind::rerun: return name + lineBreak() + c.help;
     case ControlKind::cell: return cellTip(s, c);
     case ControlKind::partition: return partitionWords(s, c);
     case ControlKind::producer: {

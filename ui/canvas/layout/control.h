@@ -12,7 +12,7 @@ namespace hw::ui::canvas {
 
 enum class ControlKind {
   broker, power, kill, pause, lag, topic, partition, cell, producer, acks, consumer, group, died, add_producer, add_consumer,
-  add_broker, add_topic, replication, min_isr, unclean, send_record, rack, rack_isolate, rack_kill, rack_link, open_records,
+  add_broker, add_topic, replication, min_isr, unclean, send_record, rerun, rack, rack_isolate, rack_kill, rack_link, open_records,
   controller, heartbeat, records_row, records_shares, records_head, records_gone, records_back
 };
 
@@ -24,6 +24,7 @@ struct Control {
   int value = 0;      // acks: -1, 0 or 1
   bool on = false;    // acks: this one is set; power: the process runs; pause: it is paused
   api::WhyNot why = api::WhyNot::possible;  // why a click would do nothing
+  QString name, help;  // Of ControlKind::rerun, which the snapshot does not describe.
 
   bool enabled() const { return why == api::WhyNot::possible; }
   /// Reached by Tab; cells and headers are reached by arrows too.

@@ -71,11 +71,16 @@ std::vector<Countdown> layoutCountdowns(const Scene& scene, const Fonts& f) {
     one.cell = cell->rect;
     one.crown = cell->glyphs.front().rect;
   }
-  for (const api::Coming* c : explain::expected_events(s)) {
+  for (const api::Coming* c : explain::next_events(s)) {
     if (c->kind != EventKind::isr_shrunk || level == Level::compact) continue;
     for (const TopicPartition tp : c->out_of_isr) {
       const std::optional<CellLayout> cell = told.emplace(c->broker, tp).second ? cellOf(scene, tp, c->broker, f) : std::nullopt;
-      if (cell && cell->state == ReplicaState::in_sync) out.push_back(countdownIn(*cell, countdownTexts(c->at - s.now), Tone::trouble, level, f));
+      if (!cell || cell->state != ReplicaState::in_sync) continue;
+      QStringList forms = countdownTexts(c->at - s.now);
+      // It covers the state, which had the count if the gap is too small for it.
+      const QString behind = QStringLiteral(" · ") + CanvasText::tr("%1 behind").arg(countText(cell->log.missing));
+      if (cell->gap_label.text.isEmpty() && cell->log.missing > 0) forms = QStringList{forms[0] + behind, forms[1] + behind} + forms;
+      out.push_back(countdownIn(*cell, forms, Tone::trouble, level, f));
     }
   }
   return out;

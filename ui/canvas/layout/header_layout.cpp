@@ -93,6 +93,7 @@ void layoutCompact(HeaderLayout& h, const api::BrokerView& b, const Fonts& f, Du
     const double beside = right - std::max(h.texts.back().rect.right(), h.crown.right()) - 8;
     if (f.width(FontRole::small, rack) <= beside) h.texts.push_back(textEndingAt(f, FontRole::small, Tone::text_dim, rack, right, y, beside, line));
   }
+  const double name_end = std::max(h.texts.back().rect.right(), h.crown.right());
   y += line;
   h.state_glyph = QRectF(left, y + 2, small - 4, small - 4);
   const double x = h.state_glyph.right() + 4;
@@ -102,8 +103,14 @@ void layoutCompact(HeaderLayout& h, const api::BrokerView& b, const Fonts& f, Du
   if (f.width(role, state) <= right - x) h.texts.push_back(textAt(f, role, brokerStateTone(b), state, x, y, right - x, small));
   const QString leads = leadersText(b);
   const double end = std::max(x, h.texts.back().rect.right() + 8);
-  if (f.width(FontRole::small, leads) < right - end)
+  const QString count = QString::number(b.leads);
+  const double sign = small - 6, short_form = sign + 2 + f.width(FontRole::small, count);
+  if (f.width(FontRole::small, leads) < right - end) {
     h.texts.push_back(textEndingAt(f, FontRole::small, Tone::text_dim, leads, right, y, right - end, small));
+  } else if (const bool beside_name = short_form + 4 <= right - name_end; beside_name || short_form - 4 <= right - end) {
+    h.texts.push_back(textEndingAt(f, FontRole::small, Tone::text_dim, count, right, beside_name ? y - small : y, room, small));
+    h.leaders_glyph = QRectF(right - short_form, h.texts.back().rect.top() + 3, sign, sign);
+  }
   y += small + 3;
   if (!buttons) return addLagText(h.texts, lag, QRectF(left, y, room, small), f);
   const double button = std::min(22 * f.controlScale(), (room - 4) / 2);
@@ -151,9 +158,11 @@ void addLagText(std::vector<TextBox>& texts, Duration lag, const QRectF& line, c
   texts.push_back(textAt(f, FontRole::small_bold, Tone::trouble, words, line.left(), line.top(), line.width(), line.height()));
 }
 
-void addLagScale(std::vector<TextBox>& texts, const QRectF& slider, double right, const api::BrokerView& b, Duration limit, const Fonts& f) {
-  if (slider.isEmpty() || brokerIsDown(b)) return;
+void addLagScale(std::vector<TextBox>& texts, const QRectF& slider, double right, const api::BrokerView& b, Duration limit, const Fonts& f, bool with_name) {
+  if (slider.isEmpty()) return;
   TextLine line(f, QRectF(slider.left(), slider.bottom(), right - slider.left(), f.height(FontRole::tiny)), texts);
+  if (with_name && (brokerIsDown(b) || b.replicas > b.leads)) line.place({{CanvasText::tr("Lag")}, FontRole::tiny, Tone::text_dim, slider.left() + 2});
+  if (brokerIsDown(b)) return;
   if (b.replicas == b.leads) {
     const QStringList forms{CanvasText::tr("No effect: it follows no leader"), CanvasText::tr("No effect: no followers"), CanvasText::tr("No effect")};
     line.place({forms, FontRole::tiny, b.lag.us > 0 ? Tone::notice : Tone::text_dim, slider.left()});

@@ -17,6 +17,7 @@ struct HeaderLayout {
   QRectF state_glyph;
   QRectF crown;               // it is the controller, or (crown_tone: trouble) believes so; empty: neither
   Tone crown_tone = Tone::leader;
+  QRectF leaders_glyph;       // A crown before the number of leaders, where there is no room for the word.
   BrokerButtons buttons;      // empty: not drawn (tiny header)
   QRectF lag;                 // the slider's place to grab; the track runs in its middle
   bool up = false, down = false;
@@ -31,7 +32,7 @@ HeaderLayout layoutHeader(const api::BrokerView& b, const QRectF& rect, HeaderMo
 void addLagText(std::vector<TextBox>& texts, Duration lag, const QRectF& line, const Fonts& fonts);
 inline constexpr Duration kLagTicks[] = {secs(0), secs(1), secs(10)};
 /// Labels the ticks and the mark at `limit` below the slider, or says why lag does nothing to this broker. Labels end at `right`.
-void addLagScale(std::vector<TextBox>& texts, const QRectF& slider, double right, const api::BrokerView& b, Duration limit, const Fonts& fonts);
+void addLagScale(std::vector<TextBox>& texts, const QRectF& slider, double right, const api::BrokerView& b, Duration limit, const Fonts& fonts, bool with_name = false);
 
 /// The slider is not even: a tenth of a second needs as much room as ten seconds. t in 0..1 and back.
 Duration lagAt(double t);

@@ -1,6 +1,7 @@
 #include "ui/canvas/layout/layout.h"
 #include "ui/canvas/layout/broker_notes.h"
 #include "ui/canvas/layout/rack_band.h"
+#include "ui/canvas/layout/rerun_table.h"
 #include "ui/canvas/layout/row_label.h"
 #include "ui/shared/words.h"
 #include "core/api/source.h"
@@ -19,9 +20,11 @@ void placeSides(Layout& l, const api::Snapshot& s, const Fonts& f) {
   const double want = std::clamp(w * 0.155, 158.0 * f.scale(), 236.0 * f.scale());
   // Many columns need the room more than the clients do.
   const bool tight = w < 760 || (l.columns() > 4 && w < 440 + 112 * l.columns());
-  const double side = tight ? std::min(want, 150 * f.scale()) : l.columns() > 8 ? std::min(want, 200 * f.scale()) : want;
-  const double right = s.consumers.empty() && s.groups.empty() ? 0 : side;
-  const double foot = !l.view.presenting && h > 360 ? 28 * f.scale() : 0;
+  const double usual = tight ? std::min(want, 150 * f.scale()) : l.columns() > 8 ? std::min(want, 200 * f.scale()) : want;
+  const bool has_table = l.view.reruns && l.view.reruns->is_open;
+  const double side = has_table ? kRerunTableWidth * f.scale() : usual;
+  const double right = s.consumers.empty() && s.groups.empty() ? 0 : has_table ? std::clamp(2 * usual - side, std::min(usual, 150 * f.scale()), usual) : usual;
+  const double foot = !l.view.presenting && h > 360 ? (h < 500 ? 19 : 28) * f.scale() : 0;
   // Out of sight they lie beyond the edges: what clients send still comes from there.
   const double side_h = h - kMargin - std::max(kMargin, foot + 6);
   l.left = QRectF(l.view.sides ? kMargin : -side, kMargin, side, side_h);
@@ -113,7 +116,7 @@ void placeRows(Layout& l, const Fonts& f) {
   const double fit = fitRow(l.rows_area.height() - headings * heading_tall - 6, cells, f);
   // Whole pixels, so that a row can be painted again without its neighbours.
   l.row_h = std::floor(std::clamp(fit * l.view.zoom, 3.0, (kRowMost + 8) * f.scale()));
-  l.row_gap = l.row_h >= 66 ? 2 * std::floor(std::clamp(l.row_h * 0.1, 7.0, 12.0)) : l.row_h >= 50 ? 10 : l.row_h >= 24 ? 8 : l.row_h >= 8 ? 2 : 1;
+  l.row_gap = l.row_h >= 66 ? 2 * std::floor(std::clamp(l.row_h * 0.1, 7.0, 12.0)) : l.row_h >= 50 ? 10 : l.row_h >= 42 && l.row_h < 46 ? 6 : l.row_h >= 36 && l.row_h < 42 ? 4 : l.row_h >= 24 ? 8 : l.row_h >= 8 ? 2 : 1;
   const double cell_h = l.row_h - l.row_gap;
   const double heading = cell_h >= 16 || heading_tall == 0 ? heading_tall : std::ceil(std::max(14.0 * f.scale(), 14.0));
   double y = 0;

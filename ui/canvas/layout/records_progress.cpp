@@ -22,13 +22,6 @@ double fractionOf(std::int64_t part, std::int64_t whole) {
 
 std::optional<Progress> progressOf(const RecordsInput& input, const api::LogLandmarks& landmarks) {
   const std::int64_t start = std::max<std::int64_t>(0, landmarks.start);
-  if (const api::PartitionView& partition = input.partition;
-      explain::status_of(partition) == explain::PartitionStatus::under_min_isr) {
-    const std::int64_t in_sync = std::ssize(partition.isr);
-    return Progress{CanvasText::tr("acks=all writes are rejected"),
-                    CanvasText::tr("In sync: %1 of the %2 replicas that min ISR requires").arg(in_sync).arg(partition.min_isr),
-                    fractionOf(in_sync, partition.min_isr), Tone::loss};
-  }
   for (const api::ReplicaView& replica : input.partition.replicas) {
     if (!replica.adding || replica.in_isr || replica.leo.v < 0) continue;
     const std::int64_t copied = std::max<std::int64_t>(0, replica.leo.v - start);

@@ -152,9 +152,7 @@ class ReplicaRowBuilder {
     const QString count = countText(row_.log.missing);
     const bool is_reason = replica_.online && replica_.behind > 0 && !words_.why.isEmpty();
     std::vector<TextBox> label;
-    const QStringList forms{is_reason ? words_.why : QString(),
-                            CanvasText::tr("%1 record(s) behind", nullptr, pluralOf(row_.log.missing)).arg(count),
-                            CanvasText::tr("%1 behind").arg(count)};
+    const QStringList forms{is_reason ? words_.why : QString(), CanvasText::tr("%1 behind").arg(count)};
     TextLine line(fonts_, QRectF(gap.left() + 8, gap.center().y() - line_ / 2, gap.width() - 16, line_), label);
     const int form =
         line.place({forms, FontRole::small_bold, row_.offline ? Tone::text_dim : Tone::trouble, gap.center().x(), 0.5});

@@ -84,7 +84,7 @@ ReplicaWords followerWords(const api::Snapshot& s, const api::PartitionView& p, 
   const bool led = leader && !isGone(*leader);
   const bool timed = led && close && close->caught_up != kNever;
   const Duration late = timed ? s.now - close->caught_up : Duration{};
-  const QString behind = CanvasText::tr("%1 record(s) behind", nullptr, pluralOf(r.behind)).arg(countText(r.behind));
+  const QString behind = CanvasText::tr("%1 behind").arg(countText(r.behind));
   QStringList why;
   if (p.leader.v < 0) {
     why << (r.in_isr || r.in_elr ? CanvasText::tr("can lead") : CanvasText::tr("can lead only by unclean election"));

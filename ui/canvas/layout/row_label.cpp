@@ -10,6 +10,12 @@ double rowChipHeight(const Fonts& fonts) { return std::ceil(fonts.height(FontRol
 
 double recordsButtonSide(const Fonts& fonts) { return std::round(20 * fonts.controlScale()); }
 
+QStringList isrForms(std::ptrdiff_t in_sync, std::ptrdiff_t replicas, int min_isr) {
+  const QString size = CanvasText::tr("ISR %1 of %2").arg(in_sync).arg(replicas);
+  if (min_isr < 0) return {size};
+  return {CanvasText::tr("%1, needs %2").arg(size).arg(min_isr), size};
+}
+
 /// Places the lines of one label from top to bottom, aligned at the right.
 class RowLabelBuilder {
  public:
@@ -23,19 +29,27 @@ class RowLabelBuilder {
         left_(std::max(label.rect.left(), label.open_records.right()) + 2),
         right_(label.rect.right() - 4) {}
 
-  void place() {
+  void place(double gap) {
+    if (label_.rect.height() < line_ - 4) return;
+    // The texts may use the gap between two rows.
+    label_.rect.adjust(0, -gap / 2, 0, gap / 2);
     const double height = label_.rect.height();
-    if (height < line_ - 4) return;
-    if (height < line_ + chip_ + 1 || right_ - left_ < 2 * chip_ + 20) return placeOneLine();
+    const double note = std::min(line_, std::max(line_ - 3, height - chip_));
     std::vector<std::pair<QString, Tone>> notes = noteLines();
-    notes.resize(std::min(notes.size(), static_cast<std::size_t>((height - line_ - chip_ - 1) / line_)));
-    double y = label_.rect.center().y() - (line_ * static_cast<double>(1 + notes.size()) + chip_ + 1) / 2;
-    placeName({CanvasText::tr("Partition %1").arg(partition_.id.partition.v) + times(), shortName()}, right_, y);
-    placeReplicas(left_, std::round(y + line_));
-    y += line_ + chip_ + 1;
+    const bool is_stacked = height >= 2 * line_ + chip_ + 4 || (!fitsOneLine() && height >= line_ + chip_ + 1);
+    const double head = is_stacked ? line_ + chip_ : chip_;
+    notes.resize(std::min(notes.size(), static_cast<std::size_t>(std::max(0.0, height - head) / note)));
+    double y = std::floor(label_.rect.center().y() - (note * static_cast<double>(notes.size()) + head) / 2);
+    if (is_stacked && right_ - left_ >= 2 * chip_ + 20) {
+      placeName({CanvasText::tr("Partition %1").arg(partition_.id.partition.v) + times(), shortName()}, right_, y);
+      placeReplicas(left_, std::round(y + line_));
+    } else {
+      placeOneLine(y + head / 2);
+    }
+    y += head;
     for (const auto& [text, tone] : notes) {
-      label_.texts.push_back(textEndingAt(fonts_, FontRole::small, tone, text, right_, y, right_ - left_, line_));
-      y += line_;
+      label_.texts.push_back(textEndingAt(fonts_, FontRole::small, tone, text, right_, y, right_ - left_, note));
+      y += note;
     }
   }
 
@@ -52,23 +66,36 @@ class RowLabelBuilder {
     };
     QStringList trouble{rowTroubleWord(label_.trouble)};
     if (label_.trouble == explain::PartitionStatus::not_preferred) trouble << CanvasText::tr("not preferred");
-    if (label_.trouble != explain::PartitionStatus::none) add(trouble, rowTroubleTone(label_.trouble));
+    using Status = explain::PartitionStatus;
+    const bool is_about_isr = label_.trouble == Status::under_replicated || label_.trouble == Status::under_min_isr ||
+                              label_.trouble == Status::at_min_isr;
+    const bool lacks_leader = label_.trouble == Status::offline || label_.trouble == Status::unreachable_leader;
+    if (partition_.isr_known)
+      add(isrForms(std::ssize(partition_.isr), std::ssize(partition_.replicas), partition_.min_isr),
+          is_about_isr || lacks_leader ? rowTroubleTone(label_.trouble) : Tone::text_dim);
+    if (label_.trouble != Status::none && (!is_about_isr || out.empty())) add(trouble, rowTroubleTone(label_.trouble));
+    if (lacks_leader) std::ranges::reverse(out);
     // In a real cluster, a broker can be cut off from the newest metadata.
     if (!partition_.told_otherwise.empty())
       add({CanvasText::tr("broker %1 disagrees").arg(partition_.told_otherwise.front().by.v), CanvasText::tr("disputed")},
           Tone::notice);
+    if (!partition_.told_otherwise.empty() && !lacks_leader) std::ranges::reverse(out);
     return out;
   }
 
-  void placeOneLine() {
-    const double y = label_.rect.center().y() - line_ / 2;
-    // The sign always has its room, so that a row keeps its form when its ISR changes.
-    const double name_width = line_ + 2 + fonts_.width(FontRole::small_bold, shortName()) + 4;
+  /// The sign always has its room, so that a row keeps its form when its ISR changes.
+  bool fitsOneLine() const {
+    return line_ + 6 + fonts_.width(FontRole::small_bold, shortName()) + replicaListWidth(partition_, chip_, fonts_) <=
+           right_ - left_;
+  }
+
+  void placeOneLine(double middle) {
+    const double y = middle - line_ / 2;
     const double list_width = replicaListWidth(partition_, chip_, fonts_);
-    if (label_.rect.height() < chip_ || name_width + list_width > right_ - left_)
+    if (label_.rect.height() < chip_ || !fitsOneLine())
       return placeName({CanvasText::tr("Partition %1").arg(partition_.id.partition.v) + times(), shortName()}, right_, y);
     placeName({shortName()}, right_ - list_width - 4, y);
-    placeReplicas(right_ - list_width, std::round(label_.rect.center().y() - chip_ / 2));
+    placeReplicas(right_ - list_width, std::round(middle - chip_ / 2));
   }
 
   void placeName(QStringList forms, double right, double y) {
@@ -110,7 +137,7 @@ RowLabel layoutRowLabel(const api::Snapshot& snapshot, const Layout& layout, int
   if (const double side = recordsButtonSide(fonts);
       layout.view.buttons && out.rect.height() >= side - 2 && out.rect.width() > 4 * side)
     out.open_records = QRectF(out.rect.left() + 2, std::round(out.rect.center().y() - side / 2), side, side);
-  RowLabelBuilder(out, *partition, place.count, fonts).place();
+  RowLabelBuilder(out, *partition, place.count, fonts).place(layout.row_gap);
   return out;
 }
 
@@ -126,7 +153,9 @@ double rowLabelWidth(const api::Snapshot& snapshot, const Fonts& fonts) {
   const double list = replicas * (std::max(chip, std::ceil(id) + 7) + 2);
   const double one_line = sign + fonts.width(FontRole::small_bold, QStringLiteral("P00")) + 4 + std::min(list, 3 * (chip + 2));
   const double name = sign + fonts.width(FontRole::small_bold, CanvasText::tr("Partition %1").arg(0));
-  return 8 + recordsButtonSide(fonts) + std::max({one_line, std::min(list, 130 * fonts.scale()), name});
+  return 8 + recordsButtonSide(fonts) +
+         std::max(
+             {one_line, std::min(list, 130 * fonts.scale()), name, fonts.width(FontRole::small, isrForms(0, 0, 0).front()) + 1});
 }
 
 }  // namespace hw::ui::canvas

@@ -35,7 +35,7 @@ void addProducerControls(Scene& s, const ProducerCard& c) {
   for (std::size_t i = 0; i < 3; ++i)
     s.controls.push_back({base + names[i], ControlKind::acks, c.acks[i], target, values[i], static_cast<int>(p.acks) == values[i],
                           p.real ? api::WhyNot::real_client : api::WhyNot::possible});
-  if (!c.send.isEmpty()) s.controls.push_back({base + "/send", ControlKind::send_record, c.send, target});
+  s.controls.insert(s.controls.end(), c.buttons.begin(), c.buttons.end());
 }
 
 void addPartitionRow(Scene& s, int row, const Fonts& f) {
@@ -127,6 +127,9 @@ TopicHeading layoutTopicHeading(const api::Snapshot& s, const Layout& l, int row
   Tone tone{};
   QStringList troubles = troubleSummary(t, tone);
   if (const std::optional<int> capped = explain::capped_min_isr(s, t)) troubles << CanvasText::tr("min ISR capped at %1").arg(*capped);
+  // With many brokers, the rows do not show that at a glance.
+  const auto is_led = [](const auto& p) { return explain::status_of(*p) < explain::PartitionStatus::unreachable_leader && explain::status_of(*p) != explain::PartitionStatus::unknown; };
+  if (!troubles.isEmpty() && l.header_mode != HeaderMode::full && std::ranges::all_of(t.partitions, is_led)) troubles << CanvasText::tr("none offline");
   const auto together = [&] { return troubles.join(QStringLiteral(" · ")); };
   while (troubles.size() > 1 && f.width(FontRole::small_bold, together()) > right - x) troubles.removeLast();
   const QString trouble = together();
@@ -173,7 +176,7 @@ Scene makeScene(std::shared_ptr<const api::Snapshot> snapshot, const ViewState& 
     // The band above names the rack.
     if (!l.racks->all.empty()) std::erase_if(header.texts, [rack = CanvasText::tr("rack %1").arg(QString::fromStdString(b.rack))](const TextBox& t) { return t.text == rack; });
     layoutBrokerNotes(header, b, l.notes_h, f);
-    if (!view.presenting) addLagScale(header.texts, header.lag, header.rect.right() - 3, b, snap.lag_time_max, f);
+    if (!view.presenting) addLagScale(header.texts, header.lag, header.rect.right() - 3, b, snap.lag_time_max, f, s.layout.header_mode == HeaderMode::compact);
     addHeaderControls(s, c);
   }
   const double add_side = 22 * f.controlScale(), add_left = l.columnX(l.columns()) - l.column_gap + 6;
@@ -295,6 +298,7 @@ QRectF Scene::visibleRect(const Control& c) const {
     case ControlKind::partition: return c.rect.intersected(layout.rows_area.united(layout.gutter));
     case ControlKind::producer:
     case ControlKind::send_record:
+    case ControlKind::rerun:
     case ControlKind::acks: return c.rect.intersected(sides.left_clip);
     case ControlKind::consumer:
     case ControlKind::group: return c.rect.intersected(sides.right_clip);

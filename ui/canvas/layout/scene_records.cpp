@@ -9,7 +9,7 @@ namespace hw::ui::canvas {
 
 namespace {
 
-bool isOfProducers(const Control& c) { return c.kind == ControlKind::producer || c.kind == ControlKind::acks || c.kind == ControlKind::add_producer || c.kind == ControlKind::send_record; }
+bool isOfProducers(const Control& c) { return c.kind == ControlKind::producer || c.kind == ControlKind::acks || c.kind == ControlKind::add_producer || c.kind == ControlKind::send_record || c.kind == ControlKind::rerun; }
 
 void addRecordsControls(Scene& s, const api::PartitionView& p) {
   const RecordsLayout& r = *s.records;

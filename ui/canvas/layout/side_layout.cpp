@@ -1,5 +1,6 @@
 #include "ui/canvas/layout/side_layout.h"
 #include "core/explain/stall.h"
+#include "ui/canvas/layout/rerun_table.h"
 #include "ui/canvas/layout/verdict.h"
 
 #include <algorithm>
@@ -12,6 +13,7 @@
 #include "ui/canvas/layout/died_card.h"
 #include "ui/language/core_text.h"
 #include "ui/shared/client_words.h"
+#include "ui/shared/cost_words.h"
 #include "ui/shared/incident_words.h"
 
 namespace hw::ui::canvas {
@@ -40,16 +42,10 @@ std::vector<LedgerLine> ledgerLines(const api::Snapshot& s, const api::ProducerV
   const api::LedgerView& l = p.ledger;
   static const api::PendingRecordsView nothing;
   const api::PendingRecordsView& pending = p.pending ? *p.pending : nothing;
-  // Some records are always on their way. They are counted only while the producer is blocked.
-  const bool blocked = waitsTooLong(s, p);
-  const std::int64_t in_log = blocked ? pending.in_log : 0;
-  const std::int64_t not_in_log = blocked ? std::max<std::int64_t>(0, l.in_flight - in_log) : 0;
-  const std::int64_t queued = blocked ? std::max<std::int64_t>(0, p.unanswered - l.in_flight) : 0;
   const bool shows_sent = full || p.acks == api::Acks::none;
   const std::int64_t uncommitted = full || pending.acked_uncommitted != pending.acked_on_one_broker ? pending.acked_uncommitted : 0;
-  // Whoever sees a failure asks whether anything is lost.
-  const bool after_trouble = p.acks != api::Acks::none && api::has(s, api::Capability::internals) &&
-                             (blocked || hasStalled(p) || pending.acked_uncommitted > 0 || std::ranges::any_of(s.brokers, [](const auto& b) { return !brokerIsUp(*b); }));
+  // A healthy producer has a record under way for a few milliseconds, and the count would only flicker.
+  const bool waits = waitsTooLong(s, p) || p.wait || p.draining > 0 || p.ack_latency > millis(100);
   QStringList uncommitted_labels{CanvasText::tr("Not committed")};
   if (p.acks != api::Acks::none) uncommitted_labels.prepend(CanvasText::tr("Acked, not committed"));
   std::vector<LedgerLine> all{
@@ -57,18 +53,19 @@ std::vector<LedgerLine> ledgerLines(const api::Snapshot& s, const api::ProducerV
       {{CanvasText::tr("Acked")}, l.acked, Tone::text, p.acks != api::Acks::none && !fewest},
       {uncommitted_labels, uncommitted, Tone::notice, false},
       {{CanvasText::tr("On one broker only"), CanvasText::tr("One replica")}, pending.acked_on_one_broker, Tone::notice, false},
-      {{CanvasText::tr("Acked but lost")}, l.acked_then_lost, l.acked_then_lost > 0 ? Tone::loss : Tone::text, full || (after_trouble && !fewest)},
-      {{CanvasText::tr("In the log, waiting"), CanvasText::tr("In the log")}, in_log, Tone::notice, false},
-      {{CanvasText::tr("Sent, waiting")}, not_in_log, Tone::notice, false},
-      {{CanvasText::tr("Not sent yet")}, queued, Tone::notice, false},
-      {{CanvasText::tr("Failed")}, l.failed, l.failed > 0 ? Tone::loss : Tone::text, full},
+      {{CanvasText::tr("Waiting")}, waits || s.paused ? p.unanswered : 0, waits ? Tone::notice : Tone::text, !p.real && p.running && !fewest},
       {{CanvasText::tr("Failed but written")}, l.kept_unacked, l.kept_unacked > 0 ? Tone::notice : Tone::text, full},
-      {{CanvasText::tr("Duplicated")}, l.duplicated, l.duplicated > 0 ? Tone::notice : Tone::text, full && p.duplicates_known},
       {{CanvasText::tr("Out of order")}, l.out_of_order, Tone::notice, false},
-      {{CanvasText::tr("Sent with acks=0"), CanvasText::tr("With acks=0")}, p.acks == api::Acks::none && l.unconfirmed == l.sent ? 0 : l.unconfirmed, Tone::text, false},
-      {{CanvasText::tr("Lost (acks=0)")}, l.unconfirmed_lost, Tone::loss, false}};
+      {{CanvasText::tr("Sent with acks=0"), CanvasText::tr("With acks=0")}, p.acks == api::Acks::none && l.unconfirmed == l.sent ? 0 : l.unconfirmed, Tone::text, false}};
   std::erase_if(all, [](const LedgerLine& x) { return !x.always && x.value == 0; });
   return all;
+}
+
+QString latencyText(const api::Snapshot& s, const api::ProducerView& p) {
+  if (p.acks == api::Acks::none) return CanvasText::tr("no acks");
+  if (waitsTooLong(s, p)) return QStringLiteral("> ") + CostWords::seconds(secs((s.now - *p.waits_since).ms() / 1000));
+  if (p.wait && p.wait->is_stall) return CanvasText::tr("no acks");
+  return p.ack_latency.us > 0 ? CostWords::latency(p.ack_latency) : CanvasText::tr("unknown");
 }
 
 // "librdkafka 2.0.2"; clients that say nothing of themselves are just real.
@@ -110,7 +107,7 @@ bool offersSending(const api::Snapshot& s, const api::ProducerView& p, const Vie
   return selection.client.producer == p.index || (shown && shown->name == p.topic && s.producers.size() <= 2);
 }
 
-ProducerCard layoutProducer(const api::Snapshot& s, int index, double x, double y, double w, Counters counters, bool sends, bool with_latency, const Fonts& f) {
+ProducerCard layoutProducer(const api::Snapshot& s, int index, double x, double y, double w, Counters counters, bool sends, const RerunTable* reruns, const Fonts& f) {
   const api::ProducerView& p = s.producers[static_cast<std::size_t>(index)];
   ProducerCard c;
   c.index = index;
@@ -135,29 +132,28 @@ ProducerCard layoutProducer(const api::Snapshot& s, int index, double x, double 
   const double seg_x = c.texts.back().rect.right() + 9, seg_w = (right - seg_x) / 3;
   for (int i = 0; i < 3; ++i) c.acks[static_cast<std::size_t>(i)] = QRectF(seg_x + i * seg_w, y, seg_w, seg_h);
   y = layoutVerdict(c, verdictOf(s, p), left, right, y + seg_h + 5, f);
-  const auto addLine = [&](const QStringList& labels, const QString& value, FontRole font, Tone tone, bool loud = false) {
-    const double h = loud ? line + 4 : line;
-    if (loud) c.indicators.chips.push_back({.rect = QRectF(left - 5, y, right - left + 10, h - 1), .tone = Tone::loss});
-    c.texts.push_back(textEndingAt(f, loud ? FontRole::small_bold : font, tone, value, right, y, w / 2, h));
-    c.texts.push_back(fitting(f, labels, loud, loud ? Tone::loss : Tone::text_dim, left, y, c.texts.back().rect.left() - 4 - left, h));
-    y += h;
+  const auto addLine = [&](const QStringList& labels, const QString& value, FontRole font, Tone tone) {
+    c.texts.push_back(textEndingAt(f, font, tone, value, right, y, w / 2, line));
+    c.texts.push_back(fitting(f, labels, false, Tone::text_dim, left, y, c.texts.back().rect.left() - 4 - left, line));
+    y += line;
   };
-  for (const LedgerLine& l : ledgerLines(s, p, counters)) addLine(l.labels, countText(l.value), FontRole::mono, l.tone, l.tone == Tone::loss && l.value > 0);
+  if (p.running || counters != Counters::fewest) addLine({CanvasText::tr("Latency")}, latencyText(s, p), FontRole::mono, waitsTooLong(s, p) ? Tone::notice : Tone::text);
+  for (const LedgerLine& l : ledgerLines(s, p, counters)) addLine(l.labels, countText(l.value), FontRole::mono, l.tone);
   if (!p.rack.empty()) addLine({CanvasText::tr("Rack")}, QString::fromStdString(p.rack), FontRole::small, Tone::text);
-  if (with_latency && p.running && p.acks != api::Acks::none && explain::is_acknowledged_steadily(p, s.now))
-    addLine({CanvasText::tr("Ack latency")}, durationText(millis((p.ack_latency.us + 500) / 1000)), FontRole::mono, Tone::text);
   // What a stall has cost stays on the card when it is over.
   if (counters != Counters::fewest && hasStalled(p))
-    addLine({CanvasText::tr("Longest wait for ack"), CanvasText::tr("Longest wait")}, durationText(millis(p.longest_ack_wait.ms() / 100 * 100)), FontRole::small_bold, Tone::notice);
+    addLine({CanvasText::tr("Slowest record"), CanvasText::tr("Slowest")}, durationText(millis(p.longest_ack_wait.ms() / 100 * 100)), FontRole::small_bold, Tone::notice);
   ClientNotes notes(c.texts, c.indicators, f, {left, y}, right - left);
+  notes.addOutcome(s, p, counters != Counters::fewest);
   notes.addSingleRecord(p);
   notes.addInjected(s, p.name);
   y = notes.bottom();
   if (sends) {
-    c.send = QRectF(left, y + 5, right - left, seg_h);
-    c.texts.push_back({c.send, f.fit(FontRole::control_bold, CanvasText::tr("Send a record"), c.send.width() - 8), FontRole::control_bold, Tone::accent, Qt::AlignCenter});
-    y = c.send.bottom() + 1;
+    addCardButton(c, {QStringLiteral("producer/%1/send").arg(name), ControlKind::send_record, QRectF(left, y + 5, right - left, seg_h), Selection::ofProducer(p.index)},
+                  CanvasText::tr("Send a record"), f);
+    y += seg_h + 6;
   }
+  if (reruns != nullptr) y = layoutRerunTable(*reruns, p.index, QRectF(left, y + 5, right - left, seg_h), f, c);
   c.rect = QRectF(x, top, w, y + 8 - top);
   return c;
 }
@@ -175,8 +171,8 @@ void layoutLeft(SideLayout& out, const api::Snapshot& s, const Layout& l, const 
     double y = out.left_clip.top() + 2 - scroll;
     for (int i = 0; i < static_cast<int>(s.producers.size()); ++i) {
       const bool sends = offersSending(s, s.producers[static_cast<std::size_t>(i)], l.view, selection);
-      const bool with_latency = !l.racks->all.empty() || l.view.details || selection.client.producer == s.producers[static_cast<std::size_t>(i)].index;
-      out.producers.push_back(layoutProducer(s, i, x, y, w, counters, sends, with_latency, f));
+      const bool reruns = l.view.buttons && explain::producer_to_rerun(s) == &s.producers[static_cast<std::size_t>(i)];
+      out.producers.push_back(layoutProducer(s, i, x, y, w, counters, sends, reruns ? l.view.reruns.get() : nullptr, f));
       y = out.producers.back().rect.bottom() + 10;
     }
     return y - 10 + scroll - out.left_clip.top();
@@ -184,8 +180,9 @@ void layoutLeft(SideLayout& out, const api::Snapshot& s, const Layout& l, const 
   const auto fits = [&](Counters counters) { return place(counters, 0) <= out.left_clip.height(); };
   // Counters give way before a card is cut off. A list that must scroll anyway keeps the usual ones.
   if (!(l.view.details && fits(Counters::all)) && !fits(Counters::usual) && !fits(Counters::fewest)) {
-    out.max_left_scroll = place(Counters::usual, 0) - out.left_clip.height() + 4;
-    place(Counters::usual, std::min(l.view.left_scroll, out.max_left_scroll));
+    const Counters counters = l.view.reruns && l.view.reruns->is_open ? Counters::fewest : Counters::usual;
+    out.max_left_scroll = place(counters, 0) - out.left_clip.height() + 4;
+    place(counters, std::min(l.view.left_scroll, out.max_left_scroll));
   }
   if (s.producers.empty())
     out.titles.push_back(textAt(f, FontRole::small, Tone::text_dim, !mayStart(s) ? CanvasText::tr("not reported") : CanvasText::tr("none yet"), x + 2, out.left_clip.top(), w));
@@ -354,6 +351,11 @@ double layoutRight(SideLayout& out, const api::Snapshot& s, const Layout& l, con
 }
 
 }  // namespace
+
+void addCardButton(ProducerCard& card, Control button, const QString& label, const Fonts& f) {
+  card.texts.push_back({button.rect, f.fit(FontRole::control_bold, label, button.rect.width() - 4), FontRole::control_bold, Tone::accent, Qt::AlignCenter});
+  card.buttons.push_back(std::move(button));
+}
 
 SideLayout layoutSides(const api::Snapshot& s, const Layout& l, const Fonts& f, const Selection& selection) {
   SideLayout out;

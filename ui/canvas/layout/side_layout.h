@@ -4,6 +4,7 @@
 #include <array>
 #include <vector>
 
+#include "ui/canvas/layout/control.h"
 #include "ui/canvas/layout/icon_names.h"
 #include "ui/canvas/layout/indicators.h"
 #include "ui/canvas/layout/layout.h"
@@ -17,7 +18,7 @@ struct ProducerCard {
   QRectF rect, dot;
   std::array<QRectF, 3> acks;  // 0, 1, all
   QRectF verdict, verdict_glyph;  // below acks: what it hears of its records; the place is kept for as long as it runs
-  QRectF send;                 // The button that sends a typed record. It is empty on most cards.
+  std::vector<Control> buttons;  // With the rows of the table of reruns. Their labels are among the texts.
   Icon verdict_icon = Icon::ring;
   Tone verdict_tone = Tone::text_dim;
   std::vector<TextBox> texts;
@@ -58,6 +59,8 @@ struct SideLayout {
   DiedCard died;
   double max_left_scroll = 0, max_right_scroll = 0;
 };
+
+void addCardButton(ProducerCard& card, Control button, const QString& label, const Fonts& fonts);
 
 SideLayout layoutSides(const api::Snapshot& s, const Layout& layout, const Fonts& fonts, const Selection& selection);
 

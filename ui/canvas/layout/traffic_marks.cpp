@@ -37,20 +37,31 @@ class TrafficPlacer {
         router_(router),
         traffic_(traffic),
         reduced_motion_(reduced_motion),
-        has_labels_(!scene.snapshot->paused || (scene.snapshot->caption && scene.snapshot->caption->steps > 0)),
         area_(trafficArea(scene)) {}
 
   std::vector<TrafficMark> place() {
     for (const Track& track : traffic_.tracks())
       if (track.started) placeTrack(track);
-    if (!has_labels_) return std::move(marks_);
-    for (const Journey& journey : traffic_.journeys()) placeError(journey);
-    for (const Journey& journey : traffic_.journeys()) placeRecord(journey);
+    for (const Journey& journey : traffic_.journeys()) {
+      if (!isFollowed(journey)) continue;
+      placeError(journey);
+      placeRecord(journey);
+    }
     std::ranges::stable_sort(marks_, {}, &TrafficMark::kind);
     return std::move(marks_);
   }
 
  private:
+  /// The user follows a record by stepping through its path, or by sending it alone. In a paused picture, its label would stay on
+  /// top of the logs.
+  bool isFollowed(const Journey& journey) const {
+    const api::Snapshot& snapshot = *scene_.snapshot;
+    if (snapshot.caption && snapshot.caption->steps > 0) return true;
+    const api::ProducerView* producer =
+        journey.producer.kind == NodeKind::producer ? findProducer(snapshot, ProducerIndex{journey.producer.id}) : nullptr;
+    return !snapshot.paused && producer != nullptr && producer->sends_one_record;
+  }
+
   const Route* routeOf(NodeId from, NodeId to, TopicPartition partition) {
     // The records of a hidden topic have no row. Under the headers they would mean nothing.
     const Layout& layout = scene_.layout;
@@ -98,6 +109,8 @@ class TrafficPlacer {
 
   void placeTrack(const Track& track) {
     const api::PacketView& packet = track.packet;
+    // A request that has arrived can wait long for its turn, or for a paused broker.
+    if (track.place >= 1 && !track.gone && !packet.held && packet.arrives < scene_.snapshot->now) return;
     const bool is_fetch = packet.kind == PacketKind::fetch || packet.kind == PacketKind::fetch_answer ||
                           packet.kind == PacketKind::consume || packet.kind == PacketKind::consume_answer;
     const bool is_routine = track.journey < 0 && packet.error == 0 && !packet.held;
@@ -110,7 +123,7 @@ class TrafficPlacer {
     mark.failed = packet.error != 0 || packet.kind == PacketKind::disconnect;
     const std::vector<Journey>& journeys = traffic_.journeys();
     const auto journey = std::ranges::find_if(journeys, [&](const Journey& j) { return j.part.batch == track.journey; });
-    if (!has_labels_ || journey == journeys.end() || (scene_.layout.level == Level::overview && !scene_.records)) {
+    if (journey == journeys.end() || !isFollowed(*journey) || (scene_.layout.level == Level::overview && !scene_.records)) {
       const double radius = dotRadius(packet, track.retry);
       // On whole pixels, all dots of a kind share one sprite.
       const QPointF center = route->at(reduced_motion_ ? 0.5 : track.place).toPoint();
@@ -182,8 +195,6 @@ class TrafficPlacer {
   Router& router_;
   const Traffic& traffic_;
   bool reduced_motion_;
-  /// In a paused picture, a label would stay on top of the logs. Only the steps of one traced record keep theirs.
-  bool has_labels_;
   QRectF area_;
   std::vector<TrafficMark> marks_;
 };

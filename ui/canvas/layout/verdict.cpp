@@ -12,7 +12,14 @@ constexpr std::size_t kBrokersNamed = 3;
 constexpr Duration kLongTransaction = secs(3);  // others come and go too fast for the eye
 
 /// NOT_ENOUGH_REPLICAS as words: that fits a card, and can be broken.
-QString errorWords(const std::string& error) { return QString::fromStdString(error).toLower().replace(QLatin1Char('_'), QLatin1Char(' ')); }
+QString errorWords(const std::string& error) {
+  if (error.starts_with("NOT_ENOUGH_REPLICAS")) return CanvasText::tr("not enough replicas");
+  if (error == "NOT_LEADER_OR_FOLLOWER") return CanvasText::tr("not the leader");
+  if (error == "REQUEST_TIMED_OUT") return CanvasText::tr("request timed out");
+  if (error == "NETWORK_EXCEPTION") return CanvasText::tr("connection lost");
+  if (error == "OUT_OF_ORDER_SEQUENCE_NUMBER") return CanvasText::tr("sequence gap");
+  return QString::fromStdString(error).toLower().replace(QLatin1Char('_'), QLatin1Char(' '));
+}
 
 /// "Waiting 22 s for broker 2", or nothing if the reason is not known.
 QString awaitedWords(const api::ClientWait& wait, Time now) {
@@ -40,7 +47,7 @@ Verdict verdictOf(const api::Snapshot& s, const api::ProducerView& p) {
   // Who was told yes since then has got over it.
   const bool open = !p.last_error.empty() && (!p.acked_at || *p.acked_at <= p.last_error_at);
   const bool news = open && s.now - p.last_error_at < kRefusalIsNews;
-  if (news || (!p.running && open)) return {{errorWords(p.last_error)}, Icon::cross, news ? Tone::loss : Tone::text_dim};
+  if (news || (!p.running && open)) return {{errorWords(p.last_error)}, Icon::cross, news ? Tone::loss : Tone::text_dim, true};
   if (!p.running) return {};
   if (p.acks == api::Acks::none) return {{CanvasText::tr("No acks requested"), CanvasText::tr("No acks")}, Icon::ring, Tone::text_dim};
   if (waitsTooLong(s, p)) {

@@ -124,6 +124,7 @@ void paintHeader(QPainter& p, const Fonts& f, const api::BrokerView& b, const He
   paintStateGlyph(p, b, h.state_glyph);
   paintIndicators(p, h.indicators);
   if (!h.crown.isEmpty()) drawIcon(p, Icon::crown, h.crown, toneColor(h.crown_tone));
+  if (!h.leaders_glyph.isEmpty()) drawIcon(p, Icon::crown, h.leaders_glyph, toneColor(Tone::text_dim));
   if (h.buttons.power.isEmpty()) return paintTexts(p, f, h.texts);
   const QString base = QStringLiteral("broker/%1").arg(b.id.v);
   for (const Control& button : brokerButtonControls(b, h.buttons)) paintBrokerButton(p, f, button, hovered, pressed);

@@ -98,6 +98,22 @@ QRectF paintLogStack(QPainter& painter, const QRectF& rect, const LogInk& ink) {
   return rect.adjusted(0, 0, -2 * kSheet, 0);
 }
 
+/// The break of an axis. It shows that the width of a fold says nothing about its size.
+void paintFoldBreak(QPainter& painter, const QRectF& fold, bool offline) {
+  if (fold.width() < 9) return;
+  const QRectF place(std::round(fold.center().x()) - 4, fold.top(), 8, fold.height());
+  const QColor ground = toneColor(offline ? Tone::offline_fill : Tone::panel);
+  drawSprite(painter, place, PieceLook(ground.rgba()), [&ground](QPainter& target, const QRectF& box) {
+    target.setRenderHint(QPainter::Antialiasing);
+    target.setPen(QPen(ground, 1.8, Qt::SolidLine, Qt::FlatCap));
+    const double third = box.height() / 3;
+    target.drawPolyline(QPolygonF({{box.right() - 2, box.top()},
+                                   {box.left() + 2, box.top() + third},
+                                   {box.right() - 2, box.bottom() - third},
+                                   {box.left() + 2, box.bottom()}}));
+  });
+}
+
 void paintLogTexts(QPainter& painter, const Fonts& fonts, const RecordBox& box, const QRectF& face, const LogInk& ink,
                    bool with_shape) {
   const double first = fonts.height(box.number_font) - 1;
@@ -143,6 +159,7 @@ void paintRecordBox(QPainter& painter, const Fonts& fonts, const RecordBox& box,
   const LogInk ink = logInkOf(box, colors, offline);
   const QRectF face = box.count > 1 && colors != LogColors::by_state ? paintLogStack(painter, box.rect, ink) : box.rect;
   paintLogShape(painter, face, ink);
+  if (box.count > 1 && colors == LogColors::by_state && !ink.edge.isValid()) paintFoldBreak(painter, face, offline);
   if (box.look == LogLook::divergent)
     drawHatch(painter, face.adjusted(1, 1, -1, -1), withAlpha(ink.edge, box.number.isEmpty() ? 150 : 45), 5);
   if (!box.number.isEmpty()) {

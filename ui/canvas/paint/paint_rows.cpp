@@ -16,7 +16,7 @@ void paintTopicHeading(QPainter& p, const Fonts& f, const TopicHeading& h, bool 
 
 void paintRowLabel(QPainter& p, const Fonts& f, const RowLabel& l, bool selected, bool button_hovered) {
   if (selected || l.trouble >= explain::PartitionStatus::under_min_isr)
-    paintBox(p, l.rect, 6, Qt::NoPen, toneColor(selected ? Tone::accent_soft : Tone::loss_fill));
+    paintBox(p, l.rect.adjusted(0, 1, 0, -1), 6, Qt::NoPen, toneColor(selected ? Tone::accent_soft : Tone::loss_fill));
   paintIconButton(p, l.open_records, Icon::magnifier, button_hovered);
   if (!l.glyph.isEmpty()) {
     const Icon icon = l.trouble >= explain::PartitionStatus::unreachable_leader       ? Icon::broken

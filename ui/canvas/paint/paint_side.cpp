@@ -32,9 +32,9 @@ void paintProducer(QPainter& p, const Fonts& f, const api::ProducerView& v, cons
     if (c.verdict_tone != Tone::text_dim) paintBox(p, c.verdict, 4, Qt::NoPen, mix(toneColor(Tone::panel), toneColor(c.verdict_tone), 0.12));
     drawIcon(p, c.verdict_icon, c.verdict_glyph, toneColor(c.verdict_tone));
   }
-  if (!c.send.isEmpty()) {
-    const bool hot = hovered && hovered->kind == ControlKind::send_record && hovered->target.client.producer == v.index;
-    paintBox(p, shrunk(c.send, 0.5), 6, toneColor(hot ? Tone::accent : Tone::panel_border), toneColor(hot ? Tone::accent_soft : Tone::raised));
+  for (const Control& button : c.buttons) {
+    const bool hot = hovered && hovered->id == button.id, is_row = button.kind == ControlKind::rerun && button.value >= 0;
+    if (hot || !is_row) paintBox(p, shrunk(button.rect, 0.5), 6, toneColor(hot ? Tone::accent : Tone::panel_border), toneColor(hot ? Tone::accent_soft : Tone::raised));
   }
   paintIndicators(p, c.indicators);
   paintTexts(p, f, c.texts);

@@ -139,6 +139,7 @@ class ControlAccessible : public QAccessibleInterface,
       case ControlKind::open_records:
       case ControlKind::add_producer:
       case ControlKind::send_record:
+      case ControlKind::rerun:
       case ControlKind::add_consumer:
       case ControlKind::rack:
       case ControlKind::rack_isolate:

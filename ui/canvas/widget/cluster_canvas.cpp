@@ -295,6 +295,12 @@ void ClusterCanvas::setRecentChanges(std::shared_ptr<const explain::RecentChange
   d_->wake();
 }
 
+void ClusterCanvas::setReruns(std::shared_ptr<const RerunTable> table) {
+  d_->view.reruns = std::move(table);
+  d_->invalidate(true);
+  d_->wake();
+}
+
 void CanvasImpl::setOption(bool& option, bool on) {
   if (std::exchange(option, on) == on) return;
   refont();

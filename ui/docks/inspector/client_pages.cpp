@@ -41,9 +41,6 @@ class ProducerPage : public ClientPage {
     form_ = form();
     why_error_ = whyErrorButton(tr("&Explain last error"));
     why_lost_ = why(tr("Explain &lost records"), [this] { return lost_; });
-    again_ = button(tr("Replay with acks=&all"), [this] {
-      bridge().replayWith(QStringLiteral("acks"), QStringLiteral("all"), this, [this](const api::CommandResult& r) { refused_ = r.ok ? QString() : coreSaid(r.error); });
-    });
     own_ = section(tr("Settings"));
     settings_ = add(new ProducerForm(this));
     apply_ = button(tr("&Apply"), [this] {
@@ -86,8 +83,6 @@ class ProducerPage : public ClientPage {
     form_->setOrHide(tr("last error"), text::qs(p->last_error), Tone::trouble);
     why_error_->setVisible(!p->last_error.empty());
     why_lost_->setVisible(!p->lost.empty());
-    again_->setVisible(!p->real && p->acks != api::Acks::all && l.acked_then_lost + l.unconfirmed_lost > 0);
-    again_->setReason(refused_);
     if (!p->lost.empty()) {
       const auto topic = findTopic(s, p->lost.back().partition.topic);
       lost_.partition = {topic ? topic->name : std::string(), p->lost.back().partition.partition.v};
@@ -129,8 +124,6 @@ class ProducerPage : public ClientPage {
   ProducerForm* settings_;
   QLabel* own_;
   ReasonButton *apply_, *stop_, *why_error_, *why_lost_, *transcript_;
-  ReasonButton* again_;
-  QString refused_;  // why the same could not be run with another setting
   cmd::Why lost_{.about = cmd::Why::About::lost};  // about the newest lost records
 };
 

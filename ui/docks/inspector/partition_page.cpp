@@ -166,13 +166,19 @@ class PartitionPage : public InspectorPage {
     full_ = p->name;
     setTitle(text::qs(p->name));
     const std::vector<BrokerId> replicas = replicaBrokers(*p);
-    form_->set(tr("state"), text::trouble(*p), text::troubleTone(*p));
-    form_->set(tr("leader"), text::broker(p->leader), p->leader == kNoBroker ? Tone::loss : Tone::leader);
+    // A dead broker stays the leader, and in the ISR, until its session times out.
+    std::vector<BrokerId> down;
+    for (const api::ReplicaView& r : p->replicas)
+      if (canvas::replicaState(r) == canvas::ReplicaState::offline) down.push_back(r.broker);
+    if (!down.empty() && explain::status_of(*p) == explain::PartitionStatus::none) form_->set(tr("state"), tr("an ISR member is offline"), Tone::trouble);
+    else form_->set(tr("state"), text::trouble(*p), text::troubleTone(*p));
+    form_->set(tr("leader"), text::broker(p->leader), p->leader == kNoBroker || std::ranges::count(down, p->leader) > 0 ? Tone::loss : Tone::leader);
     form_->set(tr("preferred"), text::broker(p->preferred), p->leader == p->preferred ? Tone::text : Tone::notice);
     form_->set(tr("leader epoch"), text::knownNumber(p->leader_epoch.v));
     form_->set(tr("partition epoch"), text::knownNumber(p->partition_epoch.v));
     form_->set(tr("Replicas"), brokersPhrase(replicas));
-    form_->set(tr("Isr"), !p->isr_known ? tr("unknown") : p->isr.empty() ? tr("empty") : brokersPhrase(p->isr), p->under_replicated ? Tone::notice : Tone::in_sync);
+    form_->set(tr("Isr"), !p->isr_known ? tr("unknown") : p->isr.empty() ? tr("empty") : brokersPhrase(p->isr), p->under_replicated || !down.empty() ? Tone::notice : Tone::in_sync);
+    form_->setOrHide(tr("offline replicas"), brokersPhrase(down), Tone::loss);
     form_->setOrHide(tr("Elr"), brokersPhrase(p->elr));
     form_->setOrHide(tr("LastKnownElr"), brokersPhrase(p->last_known_elr));
     form_->setOrHide(tr("adding"), brokersPhrase(p->adding), Tone::adding);

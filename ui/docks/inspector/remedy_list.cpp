@@ -65,9 +65,10 @@ void RemedyList::rebuild() {
     if (i >= shown_.size()) continue;
     const api::Remedy& r = shown_[i];
     const QString line = text::qs(r.command), saves = inWords(r.saves), costs = inWords(r.costs);
-    rows_[i].act->setText(escapeMnemonics(line));
+    rows_[i].act->setText(escapeMnemonics(coreSaid(r.label)));
+    rows_[i].act->setToolTip(line);
     rows_[i].act->setProperty("line", line);
-    rows_[i].act->setAccessibleName(line);
+    rows_[i].act->setAccessibleName(coreSaid(r.label));
     const QString told = costs.isEmpty() ? tr("Result: %1").arg(saves) : tr("Result: %1, but %2").arg(saves, costs);
     rows_[i].tried->setText(told);
     rows_[i].act->setAccessibleDescription(told);

@@ -128,6 +128,10 @@ class RecordPage : public InspectorPage {
         what = offset_ < other.hw ? tr("below the high watermark") : tr("above the high watermark");
         tone = offset_ < other.hw ? Tone::in_sync : Tone::notice;
       }
+      if (canvas::replicaState(other) == canvas::ReplicaState::offline) {
+        what = tr("offline, %1").arg(what);
+        tone = Tone::offline;
+      }
       where_->set(tr("broker %1").arg(other.broker.v), what, tone);
     }
   }

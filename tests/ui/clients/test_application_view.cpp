@@ -1,0 +1,184 @@
+// What the first screen says of the application: the chart, the cards, the summary and the table of reruns.
+#include "tests/ui/hand_window.h"
+
+#include <QLabel>
+#include <QPushButton>
+
+#include "painted_texts.h"
+#include "tests/ui/window_program.h"
+#include "ui/caption/caption_strip.h"
+#include "ui/docks/why_panel.h"
+#include "ui/language/language.h"
+#include "ui/timebar/side_by_side.h"
+#include "ui/timebar/time_bar.h"
+
+namespace test_application_view {
+
+using namespace hw;
+using namespace hw::ui;
+
+#define HW_SHOWS(part) QVERIFY2(painted().contains(QRegularExpression(part)), qPrintable(painted()))
+
+class TestApplicationView : public QObject, private HandWindow {
+  Q_OBJECT
+
+  ClientChart& chart() { return *window_->timeBar().chart(); }
+  bool has(const QString& id) { return !window_->canvas().controlRect(id).isEmpty(); }
+
+  QString painted() {
+    QStringList all;
+    for (const PaintedText& text : paintedTexts(*window_)) all << text.text;
+    return all.join(' ').remove(QChar(0x200b));
+  }
+
+  void play(const QString& lines, bool what_if = false) {
+    with_panels_ = false;
+    start(scenario::Session::article(), {.paused = true, .what_if = what_if, .foresight = !what_if}, {1280, 720});
+    for (const QString& line : ("advance 10s;" + lines).split(';')) run(line.toStdString());
+  }
+
+  void click(const QString& id) {
+    QVERIFY2(until([&] { return has(id); }, 20000), qPrintable(id));
+    QTest::mouseClick(&window_->canvas(), Qt::LeftButton, {}, window_->canvas().controlRect(id).center().toPoint());
+    pass(20);
+    settle();
+  }
+
+  void explainFirstMark() {
+    QTest::mouseClick(&chart(), Qt::LeftButton, {}, chart().marks().at(0).rect.center().toPoint());
+    QVERIFY(until([this] { return window_->why().shown() > 0; }, 2000));
+    settle();
+  }
+
+  void loseRecords() {
+    play(
+        "producer set orders acks=1;lag broker 0 5s;lag broker 2 5s;advance 3s;kill broker 1;lag broker 0 0s;lag broker 2 "
+        "0s;advance 15s");
+  }
+
+ private slots:
+  void init() {
+    Language::instance().choose("en");
+    applyStyle(*qApp, {});
+  }
+  void cleanup() {
+    if (const QString folder = qEnvironmentVariable("HIGHWATER_PICTURES"); !folder.isEmpty())
+      window_->grab().save(folder + '/' + QTest::currentTestFunction() + ".png");
+    closeAll();
+  }
+
+  void oneScreenTellsWhatAKillCost() {
+    play("set topic test_repli min.insync.replicas=2;advance 1s;kill broker 1;advance 15s", true);
+    QTRY_VERIFY_WITH_TIMEOUT((pass(100), painted().contains("One more broker failure can stop acks=all writes.")),
+                             tests::kPatienceMs);
+    HW_SHOWS(R"(Writes stopped for 9 s \(leader unreachable\)\. Nothing was lost or duplicated\.)");
+    QCOMPARE(painted().count(" s: leader unreachable"), 2);
+    QCOMPARE(painted().count("ISR 2 of 3, needs 2"), 6);
+    HW_SHOWS("Has read every acked record since it joined");
+    const api::RecordFlow& writes = shown().experience->writes;
+    QCOMPARE(std::accumulate(writes.per_second.begin(), writes.per_second.end(), 0.0), 260.0);
+    QCOMPARE(writes.per_second.at(15), 0.0);
+  }
+
+  void aStalledConsumerSaysWhy() {
+    play("producer set orders acks=1;set topic test_repli min.insync.replicas=3;stop broker 1;advance 10s");
+    HW_SHOWS(R"(Stalled for \d+ s: under min ISR \d+ records above the high watermark)");
+    QVERIFY(!painted().contains("Has read every"));
+  }
+
+  void aClickOnAPastStallExplainsIt() {
+    play("kill broker 1;advance 20s");
+    explainFirstMark();
+    HW_SHOWS("Broker 1 killed.*Producer orders has");
+    QCOMPARE(chart().marks().size(), 2U);
+  }
+
+  void aClickOnALossNamesTheActionsAndTheAcks() {
+    loseRecords();
+    HW_SHOWS(QStringLiteral("%1 lost").arg(shown().producers.front().ledger.acked_then_lost));
+    explainFirstMark();
+    QStringList why;
+    for (const QLabel* label : window_->why().findChildren<QLabel*>()) why << label->text().remove(QChar(0x200b));
+    for (const char* part : {"acks=1", "5 s", "Broker 1 killed"}) QVERIFY2(why.join(' ').contains(part), qPrintable(why.join(' ')));
+    QVERIFY(window_->why().mapTo(window_.get(), QPoint()).x() >= window_->canvas().width());
+  }
+
+  void twoRunsGetTheWholeCanvasAndAVerdict() {
+    loseRecords();
+    explainFirstMark();
+    for (QPushButton* button : window_->why().findChildren<QPushButton*>())
+      if (button->accessibleDescription().startsWith("Broker 1 killed")) button->click();
+    QVERIFY(until([this] { return window_->sideBySide().bothShown(); }));
+    pass(100);
+    settle();
+    HW_SHOWS(R"(The left run has 0 records lost and 0 s without writes, against [1-9]\d* records lost)");
+    HW_SHOWS("Without: Broker 1 killed");
+    QVERIFY(has("cell/test_repli-5/2") && !window_->why().isVisible());
+  }
+
+  void aRowPlaysItsRunAndOneMoreClickReturns() {
+    play("kill broker 1;advance 20s");
+    const api::Moment own = shown().time.moment;
+    click("reruns");
+    click("reruns/1/1");
+    HW_SHOWS(R"(8\.6 s\*.*only some of the writes)");
+    QCOMPARE(shown().producers.front().acks, api::Acks::leader);
+    QVERIFY(!shown().paused && !shown().beside && shown().now < Time{} + secs(10));
+    click("reruns/all/3");
+    QCOMPARE(shown().topics.front()->partitions.front()->min_isr, 3);
+    QVERIFY(shown().time.experience->writes.is_stalled());
+    click("reruns/all/3");
+    QVERIFY(shown().time.moment == own && shown().paused);
+    QCOMPARE(shown().time.branches.size(), 1U);
+    QVERIFY(window_->canvas().controlName("reruns/all/1").endsWith("(current settings)"));
+  }
+
+  void theOfferedFailureEndsTheLuckOfAcksOne() {
+    play("advance 1s");
+    click("reruns");
+    click("reruns/failure");
+    QVERIFY(until([this] { return has("reruns/update"); }));
+    QVERIFY(!painted().contains("lucky"));
+    QVERIFY(window_->canvas().controlTip("reruns/all/1").contains(">0 acked but lost"));
+    const QString promised = window_->canvas().controlTip("reruns/1/1");
+    click("reruns/1/1");
+    core_->go_live();
+    pass(20);
+    const std::int64_t lost = shown().producers.front().ledger.acked_then_lost;
+    QVERIFY2(lost > 0 && promised.contains(QStringLiteral(">%1 acked but lost").arg(lost)), qPrintable(promised));
+  }
+
+  void aRunThatChangedItsSettingsHasItsOwnRow() {
+    play("kill broker 1;advance 12s;set topic test_repli min.insync.replicas=3;advance 5s;producer set orders acks=1;advance 5s");
+    click("reruns");
+    QVERIFY(until([this] { return has("reruns/own"); }, 2000));
+  }
+
+  void aComparisonCanBeCancelled() {
+    play("advance 5s");
+    window_->canvas().activate("reruns");
+    QCOMPARE(window_->canvas().controlName("reruns"), "Cancel");
+    window_->canvas().activate("reruns");
+    pass(100);
+    QVERIFY(!shown().compared && !has("reruns/1/1"));
+  }
+
+  void twelveBrokersKeepTheirLabels() {
+    play("cluster brokers=12;topic create t partitions=12 replication=3;advance 1s;kill broker 3;advance 12s");
+    QCOMPARE(painted().count(" Lag "), 12 + painted().count("Failover Lag"));
+    HW_SHOWS("none offline");
+  }
+
+  void theInspectorShowsADeadMemberOfTheIsr() {
+    play("topic create t assignment=0:1:2;advance 1s;kill broker 1;advance 1s");
+    emit window_->canvas().activated(Selection::ofPartition(shown().topics.back()->partitions.front()->id));
+    settle();
+    HW_SHOWS("an ISR member is offline");
+  }
+};
+
+HW_WINDOW_SUITE("ui.application_view", TestApplicationView)
+
+}  // namespace test_application_view
+
+#include "test_application_view.moc"

@@ -1,0 +1,167 @@
+#include "ui/canvas/layout/rerun_table.h"
+
+#include <cmath>
+
+#include "ui/language/core_text.h"
+#include "ui/shared/cost_words.h"
+
+namespace hw::ui::canvas {
+namespace {
+
+class RerunTableLayout {
+  Q_DECLARE_TR_FUNCTIONS(RerunTableLayout)
+
+ public:
+  RerunTableLayout(const RerunTable& table, ProducerIndex producer, const QRectF& button, const Fonts& fonts, ProducerCard& card)
+      : table_(table), target_(Selection::ofProducer(producer)), button_(button), fonts_(fonts), card_(card), y_(button.top()) {}
+
+  double place() {
+    if (!table_.is_open) {
+      addButton(RerunTable::kToggle, tr("Compare settings"), tr("Reruns your actions with each acks value and each min ISR."), 0,
+                1);
+      return button_.bottom() + 1;
+    }
+    const bool is_ready = table_.progress.isEmpty();
+    addText(is_ready ? tr("Your actions up to %1, with:").arg(clockText(table_.until).section(QLatin1Char('.'), 0, 0))
+                     : table_.progress,
+            FontRole::small_bold, Tone::text);
+    if (!table_.rows.empty()) addRows();
+    if (table_.playing >= 0) {
+      addText(tr("This is a rerun. Click its row again to return."), FontRole::small, Tone::accent);
+    } else if (table_.was_lucky) {
+      addText(tr("acks=1 was lucky so far. It loses records if a leader fails while its followers lag."), FontRole::small,
+              Tone::notice);
+    } else if (is_ready) {
+      addText(tr("Click a row to play that run."), FontRole::small, Tone::text_dim);
+    }
+    y_ += 3;
+    if (table_.playing < 0 && table_.offers_failure)
+      addButton(RerunTable::kFailure, tr("Try that failure"), tr("Delays the followers, kills a leader, and compares again."), 0,
+                0.46);
+    if (table_.playing < 0 && is_ready)
+      addButton(RerunTable::kUpdate, tr("Update"), tr("Compares again, up to the moment shown."), 0.48, 0.73);
+    addButton(RerunTable::kToggle, is_ready ? tr("Close") : tr("Cancel"), tr("Closes the table, and returns to your run."), 0.75,
+              1);
+    return y_ + button_.height() + 1;
+  }
+
+ private:
+  enum Column : std::uint8_t { kAcks, kMinIsr, kLatency, kStall, kLost };
+
+  void addButton(int value, const QString& label, const QString& help, double from, double to) {
+    const QString id = QLatin1String(value == RerunTable::kToggle   ? "reruns"
+                                     : value == RerunTable::kUpdate ? "reruns/update"
+                                                                    : "reruns/failure");
+    const QRectF rect(std::round(button_.left() + from * button_.width()), y_, std::round((to - from) * button_.width()),
+                      button_.height());
+    addCardButton(card_, {id, ControlKind::rerun, rect, target_, value, false, api::WhyNot::possible, label, help}, label, fonts_);
+  }
+
+  void addText(const QString& text, FontRole role, Tone tone) {
+    for (const QString& part : fonts_.wrap(role, text, button_.width(), 3)) {
+      card_.texts.push_back(textAt(fonts_, role, tone, part, button_.left(), y_, button_.width()));
+      y_ = card_.texts.back().rect.bottom();
+    }
+  }
+
+  void addCell(Column first, Column last, const QStringList& forms, FontRole role, Tone tone) {
+    constexpr std::array kEdges{0.0, 0.12, 0.24, 0.56, 0.77, 1.0};
+    const double left = button_.left() + kEdges.at(first) * button_.width();
+    const double room = (kEdges.at(last + 1U) - kEdges.at(first)) * button_.width() - 2;
+    const QString text = fonts_.first(role, forms, room);
+    card_.texts.push_back(first <= kMinIsr ? textAt(fonts_, role, tone, text, left, y_, room)
+                                           : textEndingAt(fonts_, role, tone, text, left + room + 2, y_, room));
+  }
+
+  void addRows() {
+    const QStringList headings{QStringLiteral("\nacks"), QStringLiteral("min\nISR"), tr("Latency\np50 / p99"),
+                               tr("Without\nwrites"), tr("Lost\nrecords")};
+    for (const int line : {0, 1}) {
+      for (const Column column : {kAcks, kMinIsr, kLatency, kStall, kLost})
+        addCell(column, column, {headings[column].section(QLatin1Char('\n'), line, line)}, FontRole::tiny, Tone::text_dim);
+      y_ += fonts_.height(FontRole::tiny) - 1;
+    }
+    y_ = std::ceil(y_) + 2;
+    for (int index = 0; const explain::RerunRow& row : table_.rows) addRow(row, index++);
+    QStringList legend{QStringLiteral("\u2022 ") + tr("current settings")};
+    if (std::ranges::any_of(table_.rows, [](const explain::RerunRow& row) { return row.result.stalls_are_partial; }))
+      legend << QStringLiteral("* ") + tr("only some of the writes");
+    addText(legend.join(QLatin1String("    ")), FontRole::tiny, Tone::text_dim);
+    y_ += 2;
+  }
+
+  void addRow(const explain::RerunRow& row, int index) {
+    const QRectF rect(button_.left() - 5, y_, button_.width() + 10, std::ceil(fonts_.height(FontRole::small)) + 1);
+    if (table_.playing < 0 ? row.is_own_run : table_.playing == index)
+      card_.indicators.chips.push_back({.rect = rect, .tone = Tone::accent});
+    const QString acks = QString::fromStdString(row.acks);
+    QString min_isr = QString::number(row.first_min_isr);
+    if (row.last_min_isr > row.first_min_isr) min_isr += QStringLiteral("\u2013%1").arg(row.last_min_isr);
+    QString name = acks.isEmpty() ? tr("Your run") : tr("acks=%1, min ISR %2").arg(acks, min_isr);
+    const Tone tone = row.has_current_settings ? Tone::accent : Tone::text;
+    if (acks.isEmpty()) {
+      addCell(kAcks, kMinIsr, {name}, FontRole::small_bold, tone);
+    } else {
+      addCell(kAcks, kAcks, {row.has_current_settings ? acks + QStringLiteral(" \u2022") : acks}, FontRole::small_bold, tone);
+      addCell(kMinIsr, kMinIsr, {min_isr}, FontRole::small_bold, tone);
+    }
+    if (row.has_current_settings) name = tr("%1 (current settings)").arg(name);
+    if (row.refused.empty())
+      addResult(row.result);
+    else
+      addCell(kLatency, kLost, {tr("An action was rejected")}, FontRole::small, Tone::text_dim);
+    const QString id =
+        acks.isEmpty() ? QStringLiteral("reruns/own") : QStringLiteral("reruns/%1/%2").arg(acks).arg(row.first_min_isr);
+    card_.buttons.push_back({id, ControlKind::rerun, rect, target_, index, false, api::WhyNot::possible, name,
+                             row.refused.empty() ? details(row.result) : coreSaid(row.refused)});
+    y_ = rect.bottom();
+  }
+
+  static Duration ofMillis(double value) { return micros(std::llround(value * 1000)); }
+  static QString count(double records) { return countText(std::llround(records)); }
+
+  void addResult(const api::Fared& result) {
+    const QString median = CostWords::latency(ofMillis(result.p50_ms));
+    const QString both = median + QStringLiteral(" / ") + CostWords::latency(ofMillis(result.p99_ms));
+    const QStringList latency{both, QString(both).remove(QLatin1Char(' ')), median};
+    addCell(kLatency, kLatency, result.acked > 0 ? latency : QStringList{CanvasText::tr("no acks")}, FontRole::small, Tone::text);
+    const QString stall =
+        CostWords::seconds(ofMillis(result.no_writes_s * 1000)) + QLatin1String(result.stalls_are_partial ? "*" : "");
+    if (result.ends_stalled)
+      addCell(kStall, kStall, {QStringLiteral("> ") + stall, QLatin1Char('>') + stall}, FontRole::small_bold, Tone::loss);
+    else
+      addCell(kStall, kStall, {stall}, FontRole::small, Tone::text);
+    const QString lost = count(result.lost + result.lost_unconfirmed);
+    if (result.lost + result.lost_unconfirmed == 0) return addCell(kLost, kLost, {lost}, FontRole::small, Tone::text);
+    const QString named = result.lost == 0               ? tr("%1 sent").arg(lost)
+                          : result.lost_unconfirmed == 0 ? tr("%1 acked").arg(lost)
+                                                         : lost;
+    addCell(kLost, kLost, {named, lost}, FontRole::small_bold, Tone::loss);
+  }
+
+  static QString details(const api::Fared& result) {
+    const QString counts = tr("%1 acked but lost, %2 sent with acks=0 but lost, %3 failed, %4 duplicated, %5 waiting.")
+                               .arg(count(result.lost), count(result.lost_unconfirmed), count(result.refused), count(result.twice),
+                                    count(result.waiting));
+    const QString stall = result.ends_stalled ? tr("At least one partition took no writes for %1, and that continues.")
+                                              : tr("At least one partition took no writes for %1.");
+    return result.no_writes_s > 0 ? counts + QLatin1Char(' ') + stall.arg(CostWords::seconds(ofMillis(result.no_writes_s * 1000)))
+                                  : counts;
+  }
+
+  const RerunTable& table_;
+  const Selection target_;
+  const QRectF button_;
+  const Fonts& fonts_;
+  ProducerCard& card_;
+  double y_;
+};
+
+}  // namespace
+
+double layoutRerunTable(const RerunTable& table, ProducerIndex producer, const QRectF& button, const Fonts& fonts,
+                        ProducerCard& card) {
+  return RerunTableLayout(table, producer, button, fonts, card).place();
+}
+
+}  // namespace hw::ui::canvas

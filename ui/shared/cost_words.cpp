@@ -1,0 +1,154 @@
+#include "ui/shared/cost_words.h"
+
+#include "ui/language/core_text.h"
+#include "ui/shared/broker_words.h"
+#include "ui/shared/words.h"
+
+namespace hw::ui {
+namespace {
+
+QString withCommas(const QStringList& parts) { return parts.join(CostWords::tr("%1, %2").arg(QString(), QString())); }
+
+}  // namespace
+
+QString CostWords::seconds(Duration span) {
+  const std::int64_t tenths = (span.ms() + 50) / 100;
+  return tr("%1 s").arg(span.seconds(), 0, 'f', tenths < 1000 && tenths % 10 != 0 ? 1 : 0);
+}
+
+QString CostWords::latency(Duration span) {
+  return span < secs(1) ? canvas::durationText(millis((span.us + 500) / 1000)) : seconds(span);
+}
+
+QString CostWords::reason(const api::Obstacle& obstacle) {
+  using enum api::StallReason;
+  if (obstacle.reason == quorum) return tr("no controller");
+  if (obstacle.reason == offsets_topic || obstacle.reason == coordinator) return tr("coordinator unavailable");
+  switch (obstacle.detail) {
+    case no_leader:
+      return tr("no leader");
+    case dead_leader:
+      return tr("leader unreachable");
+    case stale_leader:
+      return tr("leader change");
+    case follower:
+      return tr("waiting for %1").arg(brokersPhrase(obstacle.brokers));
+    case min_isr:
+      return tr("under min ISR");
+    case rebalance:
+    case unowned:
+      return tr("rebalance");
+    default:
+      return coreSaid(api::obstacle_text(obstacle));
+  }
+}
+
+QString CostWords::reasons(const api::StallPeriod& stall) {
+  QStringList all;
+  for (const api::Obstacle& obstacle : stall.reasons) all << reason(obstacle);
+  all.removeDuplicates();
+  return all.isEmpty() ? reason({}) : withCommas(all);
+}
+
+QStringList CostWords::stallLabels(const api::StallPeriod& stall) {
+  const Duration span = stall.end - stall.start;
+  const QString length = seconds(stall.continues ? secs(span.ms() / 1000) : span);
+  QString label = stall.is_partial ? tr("Partly stopped for %1") : tr("Stopped for %1");
+  if (stall.is_partial && stall.partitions > 0)
+    label = tr("%n partition(s) stopped for %1", nullptr, static_cast<int>(stall.partitions));
+  label = label.arg(length);
+  return {tr("%1: %2").arg(label, reasons(stall)), label, length};
+}
+
+QString CostWords::stalls(const explain::Aftermath& aftermath) {
+  const auto length = [](const api::StallPeriod& stall) { return seconds(stall.end - stall.start); };
+  if (aftermath.writes == nullptr && aftermath.reads == nullptr) return tr("Writes did not stop.");
+  if (aftermath.writes == nullptr)
+    return tr("Only reads stopped, for %1 (%2).").arg(length(*aftermath.reads), reasons(*aftermath.reads));
+  const api::StallPeriod& writes = *aftermath.writes;
+  QString sentence = writes.is_partial ? tr("Some writes stopped for %1 (%2).") : tr("Writes stopped for %1 (%2).");
+  if (writes.is_partial && writes.partitions > 0)
+    sentence = tr("Writes to %n partition(s) stopped for %1 (%2).", nullptr, static_cast<int>(writes.partitions));
+  return sentence.arg(length(writes), reasons(writes));
+}
+
+QString CostWords::totals(const explain::DeliveryTotals& totals) {
+  QStringList parts{tr("%1 lost").arg(canvas::countText(totals.lost))};
+  if (totals.duplicated > 0 || totals.is_complete) parts << tr("%1 duplicated").arg(canvas::countText(totals.duplicated));
+  if (totals.failed > 0) parts << tr("%1 failed").arg(canvas::countText(totals.failed));
+  if (totals.lost + totals.duplicated + totals.failed == 0 && totals.is_complete) return tr("Nothing was lost or duplicated.");
+  return tr("Records in this run: %1.").arg(withCommas(parts));
+}
+
+QStringList CostWords::summary(const explain::Aftermath& aftermath) {
+  QStringList sentences{stalls(aftermath), totals(aftermath.totals)};
+  switch (aftermath.next_failure) {
+    using enum explain::NextFailure;
+    case unknown:
+      break;
+    case survived:
+      return sentences << tr("Writes would resume after one more broker failure.");
+    case stops_acks_all:
+      return sentences << tr("One more broker failure can stop acks=all writes.");
+    case loses_quorum:
+      return sentences << tr("One more broker failure can leave no controller.");
+    case takes_offline:
+      return sentences << tr("One more broker failure can take partitions offline.");
+    case loses_records:
+      return sentences << tr("One more broker failure can lose records.");
+  }
+  return sentences;
+}
+
+QString CostWords::outcome(const api::ProducerView& producer) {
+  const api::LedgerView& ledger = producer.ledger;
+  QStringList parts;
+  const auto add = [&parts](const QString& form, std::int64_t count) {
+    if (count > 0) parts << form.arg(canvas::countText(count));
+  };
+  add(tr("%1 acked but lost"), ledger.acked_then_lost);
+  add(tr("%1 sent but lost"), ledger.unconfirmed_lost);
+  add(tr("%1 failed"), ledger.failed);
+  add(tr("%1 duplicated"), ledger.duplicated);
+  add(tr("%1 retried"), producer.retried);
+  if (parts.isEmpty() && !producer.real) return tr("No errors, retries, losses or duplicates");
+  if (ledger.acked_then_lost + ledger.unconfirmed_lost == 0)
+    parts << (ledger.duplicated == 0 && producer.duplicates_known ? tr("none lost or duplicated") : tr("none lost"));
+  return withCommas(parts);
+}
+
+QString CostWords::readProgress(const explain::ReadProgress& progress, const api::ConsumerView& consumer, Time now) {
+  const int records = canvas::pluralOf(progress.records);
+  switch (progress.kind) {
+    using enum explain::ReadProgress::Kind;
+    case unknown:
+      break;
+    case stalled:
+      return tr("Stalled for %1: %2").arg(seconds(secs((now - consumer.wait->since).ms() / 1000)), reason(consumer.wait->obstacle));
+    case delayed:
+      return tr("Delayed: %1").arg(reason(consumer.wait->obstacle));
+    case behind:
+      return tr("Processing takes %1 per record").arg(canvas::durationText(consumer.poll_loop->work));
+    case missed_lost:
+      return tr("Up to date, but %n record(s) lost from the log", nullptr, records);
+    case skipped:
+      return tr("Up to date, but its group skipped %n record(s)", nullptr, records);
+    case complete_since_joining:
+      return tr("Has read every acked record since it joined");
+    case complete:
+      return tr("Has read every acked record");
+  }
+  return {};
+}
+
+QString CostWords::verdict(const api::Snapshot& left, const api::Snapshot& right) {
+  if (!left.experience || !right.experience || (left.producers.empty() && right.producers.empty())) return {};
+  const auto cost = [](const api::Snapshot& run) {
+    return tr("%n record(s) lost and %1 without writes", nullptr, canvas::pluralOf(explain::delivery_totals_of(run).lost))
+        .arg(seconds(run.experience->writes.stalled_time));
+  };
+  if (cost(left) == cost(right)) return tr("Both runs have %1.").arg(cost(left));
+  return tr("The left run has %1, against %2 on the right.").arg(cost(left), cost(right));
+}
+
+}  // namespace hw::ui

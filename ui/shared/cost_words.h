@@ -1,0 +1,38 @@
+// Words for what a failure has cost the application. The chart, the cards and the caption share them.
+#pragma once
+
+#include <QCoreApplication>
+#include <QStringList>
+
+#include "core/explain/client_cost.h"
+
+namespace hw::ui {
+
+class CostWords {
+  Q_DECLARE_TR_FUNCTIONS(CostWords)
+
+ public:
+  /// "8.4 s", or whole seconds for a long time.
+  static QString seconds(Duration span);
+  /// "9 ms" or "1.2 s".
+  static QString latency(Duration span);
+  /// A few words, such as "leader unreachable".
+  static QString reason(const api::Obstacle& obstacle);
+  static QString reasons(const api::StallPeriod& stall);
+  /// "Stopped for 8.4 s: leader unreachable", and shorter forms.
+  static QStringList stallLabels(const api::StallPeriod& stall);
+  /// The sentences that sum up an incident, the most important first.
+  static QStringList summary(const explain::Aftermath& aftermath);
+  /// The errors, retries, losses and duplicates of a producer.
+  static QString outcome(const api::ProducerView& producer);
+  /// It is empty if nothing is known.
+  static QString readProgress(const explain::ReadProgress& progress, const api::ConsumerView& consumer, Time now);
+  /// One sentence on how two runs differ for the application.
+  static QString verdict(const api::Snapshot& left, const api::Snapshot& right);
+
+ private:
+  static QString stalls(const explain::Aftermath& aftermath);
+  static QString totals(const explain::DeliveryTotals& totals);
+};
+
+}  // namespace hw::ui
