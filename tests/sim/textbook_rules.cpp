@@ -4,6 +4,8 @@
 
 #include <fmt/format.h>
 
+#include "core/picture/member_picture.h"
+
 namespace hw::tests {
 namespace textbook_rules {
 
@@ -178,7 +180,10 @@ class Judge {
     Offset position{-1};
     for (const ConsumedPartition& read : world_.consumers.front().assigned)
       if (read.tp.partition.v == partition_) position = read.position;
-    require(row, reading, position >= row.high_watermark && position <= row.log->end(), kPrompt);
+    // A consumer validates its position with a new leader only after it has found its coordinator
+    // (recorded-rules/consumer-without-coordinator.txt).
+    const bool has_coordinator = api::coordinator_of(world_, world_.consumers.front().group) != nullptr;
+    require(row, reading, !has_coordinator || (position >= row.high_watermark && position <= row.log->end()), kPrompt);
     if (position >= row.high_watermark) row.high_watermark = row.log->high_watermark();
     row.log_end = row.log->end();
   }
