@@ -827,8 +827,8 @@
         <translation>再有一个 broker 故障，分区就可能离线。</translation>
     </message>
     <message>
-        <source>Only reads stopped, for %1 (%2).</source>
-        <translation>只有读取中断了 %1（%2）。</translation>
+        <source>One more broker failure is tolerated.</source>
+        <translation>还能承受一个 broker 故障。</translation>
     </message>
     <message>
         <source>Partly stopped for %1</source>
@@ -837,6 +837,10 @@
     <message>
         <source>Processing takes %1 per record</source>
         <translation>每条消息需处理 %1</translation>
+    </message>
+    <message>
+        <source>Reads stopped for %1 (%2).</source>
+        <translation>读取中断了 %1（%2）。</translation>
     </message>
     <message>
         <source>Records in this run: %1.</source>
@@ -883,10 +887,6 @@
         <translation>
             <numerusform>%n 个分区的写入中断了 %1（%2）。</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Writes would resume after one more broker failure.</source>
-        <translation>再有一个 broker 故障，写入仍会恢复。</translation>
     </message>
     <message>
         <source>coordinator unavailable</source>

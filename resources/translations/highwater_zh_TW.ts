@@ -827,8 +827,8 @@
         <translation>再有一個 broker 故障，分割區就可能離線。</translation>
     </message>
     <message>
-        <source>Only reads stopped, for %1 (%2).</source>
-        <translation>只有讀取中斷了 %1（%2）。</translation>
+        <source>One more broker failure is tolerated.</source>
+        <translation>還能承受一個 broker 故障。</translation>
     </message>
     <message>
         <source>Partly stopped for %1</source>
@@ -837,6 +837,10 @@
     <message>
         <source>Processing takes %1 per record</source>
         <translation>每則訊息需處理 %1</translation>
+    </message>
+    <message>
+        <source>Reads stopped for %1 (%2).</source>
+        <translation>讀取中斷了 %1（%2）。</translation>
     </message>
     <message>
         <source>Records in this run: %1.</source>
@@ -883,10 +887,6 @@
         <translation>
             <numerusform>%n 個分割區的寫入中斷了 %1（%2）。</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Writes would resume after one more broker failure.</source>
-        <translation>再有一個 broker 故障，寫入仍會恢復。</translation>
     </message>
     <message>
         <source>coordinator unavailable</source>

@@ -63,8 +63,7 @@ QStringList CostWords::stallLabels(const api::StallPeriod& stall) {
 QString CostWords::stalls(const explain::Aftermath& aftermath) {
   const auto length = [](const api::StallPeriod& stall) { return seconds(stall.end - stall.start); };
   if (aftermath.writes == nullptr && aftermath.reads == nullptr) return tr("Writes did not stop.");
-  if (aftermath.writes == nullptr)
-    return tr("Only reads stopped, for %1 (%2).").arg(length(*aftermath.reads), reasons(*aftermath.reads));
+  if (aftermath.writes == nullptr) return tr("Reads stopped for %1 (%2).").arg(length(*aftermath.reads), reasons(*aftermath.reads));
   const api::StallPeriod& writes = *aftermath.writes;
   QString sentence = writes.is_partial ? tr("Some writes stopped for %1 (%2).") : tr("Writes stopped for %1 (%2).");
   if (writes.is_partial && writes.partitions > 0)
@@ -87,7 +86,7 @@ QStringList CostWords::summary(const explain::Aftermath& aftermath) {
     case unknown:
       break;
     case survived:
-      return sentences << tr("Writes would resume after one more broker failure.");
+      return sentences << tr("One more broker failure is tolerated.");
     case stops_acks_all:
       return sentences << tr("One more broker failure can stop acks=all writes.");
     case loses_quorum:

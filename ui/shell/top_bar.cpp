@@ -61,6 +61,10 @@ TopBar::TopBar(QWidget* parent) : QWidget(parent) {
   play_->setProperty("role", "play");
   step_ = signButton(Sign::step, this);
   box->addWidget(play_);
+  // It appears in a pause, and must not move its neighbors then.
+  QSizePolicy keeps_room = step_->sizePolicy();
+  keeps_room.setRetainSizeWhenHidden(true);
+  step_->setSizePolicy(keeps_room);
   box->addWidget(step_);
   speed_ = new QSlider(Qt::Horizontal, this);
   speed_->setRange(0, kLastTick);
@@ -155,7 +159,8 @@ QPushButton* TopBar::addButton() {
 
 void TopBar::setPresenting(bool presenting) {
   presenting_ = presenting;
-  for (QWidget* widget : std::initializer_list<QWidget*>{menu_row_, step_, lessons_, present_}) widget->setHidden(presenting);
+  for (QWidget* widget : std::initializer_list<QWidget*>{menu_row_, lessons_, present_}) widget->setHidden(presenting);
+  step_->setHidden(presenting || !paused_);
   QMargins margins = layout()->contentsMargins();
   margins.setTop(presenting ? margins.bottom() : 0);
   layout()->setContentsMargins(margins);
@@ -211,6 +216,7 @@ void TopBar::apply(const api::Snapshot& s) {
   backwards_ = s.speed < 0 && !s.paused;
   if (paused_ != s.paused || play_->property("shown").isNull()) {
     paused_ = s.paused;
+    step_->setHidden(menu_row_->isHidden() || !paused_);
     play_->setProperty("shown", true);
     play_->setIcon(signIcon(paused_ ? Sign::play : Sign::pause, Tone::accent));
     sayPlay();

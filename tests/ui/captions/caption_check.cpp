@@ -42,6 +42,7 @@ class CaptionChecker {
     for (const auto& topic : now_.topics)
       for (const auto& partition : topic->partitions)
         if (!topic->internal) partitions_[partition->id] = partition.get();
+    addSummaryRules();
     addCauseRules();
     addNewLeaderRule();
     addIsrRule();
@@ -52,7 +53,6 @@ class CaptionChecker {
     addOutageDetailRules();
     addWaitRules();
     addStallRules();
-    addSummaryRules();
   }
 
   bool holds(const QString& sentence) {
@@ -227,7 +227,7 @@ class CaptionChecker {
       return std::ranges::any_of(now_.producers,
                                  [](const auto& each) { return each.longest_ack_wait > secs(1) || each.ledger.failed > 0; });
     });
-    rule("no stall", R"(Writes did not stop|Only reads stopped, for [\d.]+ s \(.*\))", [this](const Words&) {
+    rule("no stall", R"(Writes did not stop|Reads stopped for [\d.]+ s \(.*\))", [this](const Words&) {
       return std::ranges::none_of(now_.producers,
                                   [this](const auto& each) { return now_.now - each.waits_since.value_or(now_.now) > secs(2); });
     });

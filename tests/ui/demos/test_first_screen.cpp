@@ -198,9 +198,10 @@ class TestFirstScreen : public QObject, private HandWindow {
     QVERIFY(canvas().controlRect("crown/test_repli-1").isEmpty());
     run("advance 60s");
     QCOMPARE(headline(), "Broker 2 stopped. 2 new leaders: test_repli-0 on broker 0, test_repli-4 on broker 1.");
-    QCOMPARE(explanation(),
-             "Broker 0 was the first remaining in-sync replica in the list 2, 0, 1 of test_repli-0. Writes did not stop. Nothing "
-             "was lost or duplicated. 6 partitions under-replicated.");
+    QTRY_COMPARE(
+        (settle(), explanation()),
+        "Broker 0 was the first remaining in-sync replica in the list 2, 0, 1 of test_repli-0. Writes did not stop. Nothing "
+        "was lost or duplicated. One more broker failure is tolerated.");
     expectText("cell/test_repli-0/0", "New leader, from broker 2");
     expectText("cell/test_repli-4/1", "New leader, from broker 2");
     expectText("cell/test_repli-0/2", "was leader");

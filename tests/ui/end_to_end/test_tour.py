@@ -67,8 +67,9 @@ def follow_tour(desktop):
     desktop.click("Compare settings")
     desktop.click("acks=1, min ISR")
     wait_for("the rerun", lambda: not any(each.name == "Update" for each in desktop.shown()))
-    desktop.find("History: an action here starts a new branch")
+    desktop.find("Writes to 2 partitions stopped for")
     desktop.click("acks=1, min ISR")
+    desktop.find("Update")
     desktop.find("Broker 1 killed (SIGKILL). 2 new leaders")
     desktop.click("Close")
 

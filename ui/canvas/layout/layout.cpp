@@ -116,7 +116,7 @@ void placeRows(Layout& l, const Fonts& f) {
   const double fit = fitRow(l.rows_area.height() - headings * heading_tall - 6, cells, f);
   // Whole pixels, so that a row can be painted again without its neighbours.
   l.row_h = std::floor(std::clamp(fit * l.view.zoom, 3.0, (kRowMost + 8) * f.scale()));
-  l.row_gap = l.row_h >= 66 ? 2 * std::floor(std::clamp(l.row_h * 0.1, 7.0, 12.0)) : l.row_h >= 50 ? 10 : l.row_h >= 42 && l.row_h < 46 ? 6 : l.row_h >= 36 && l.row_h < 42 ? 4 : l.row_h >= 24 ? 8 : l.row_h >= 8 ? 2 : 1;
+  l.row_gap = l.row_h >= 80 ? 2 * std::floor(std::clamp(l.row_h * 0.1, 7.0, 12.0)) : l.row_h >= 50 ? 10 : l.row_h >= 42 && l.row_h < 46 ? 6 : l.row_h >= 36 && l.row_h < 42 ? 4 : l.row_h >= 24 ? 8 : l.row_h >= 8 ? 2 : 1;
   const double cell_h = l.row_h - l.row_gap;
   const double heading = cell_h >= 16 || heading_tall == 0 ? heading_tall : std::ceil(std::max(14.0 * f.scale(), 14.0));
   double y = 0;

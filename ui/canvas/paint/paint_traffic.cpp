@@ -78,7 +78,7 @@ std::uint64_t linksKey(const Scene& s, const std::vector<LinkLine>& links) {
   for (const LegendEntry& e : s.legend) look.add(e.term);  // It is kept with the links.
   for (const api::ProducerView& producer : s.snapshot->producers) look.add(producer.acks);
   for (const ProducerCard& c : s.sides.producers) look.add(c.rect.top());
-  for (const ConsumerCard& c : s.sides.consumers) look.add(c.rect.top());
+  for (const ConsumerCard& c : s.sides.consumers) look.add(PieceLook(c.rect.top(), c.rect.bottom()).sum());
   return look.sum();
 }
 
