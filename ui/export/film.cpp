@@ -6,6 +6,7 @@
 
 #include "core/api/snapshot_lookup.h"
 #include "core/explain/key_moments.h"
+#include "core/explain/situation.h"
 #include "ui/caption/narration.h"
 #include "ui/export/without_window.h"
 #include "ui/language/core_text.h"
@@ -95,7 +96,11 @@ bool FilmRecorder::takeNarrated(bool rests) {
     failure_ = tr("The run has no partition %1.").arg(QString::fromStdString(records_));
     return false;
   }
-  const CaptionText caption = narrate(*shown, explain::recent_events_of(events_.log(), *shown));
+  const explain::RecentEvents recent = explain::recent_events_of(events_.log(), *shown);
+  explain::Situation situation = explain::situation_of(*shown, recent);
+  // It is calculated in the background, so two exports of one run would differ.
+  if (situation.aftermath) situation.aftermath->next_failure = explain::NextFailure::unknown;
+  const CaptionText caption = narrate(*shown, recent, situation);
   return take({shown->now, caption.headline.value(0), caption.explanation.value(0), rests, std::nullopt});
 }
 

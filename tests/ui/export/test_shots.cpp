@@ -107,6 +107,7 @@ class TestShots : public QObject {
     QCOMPARE(png.size(), QSize(1280, 720));
     QCOMPARE(visibleDifference(png, rendered(contents("e.svg"), png.size())), QString());
     QVERIFY(contents("e.svg").contains("Broker 0 killed (SIGKILL)") && contents("e.svg").contains("High watermark"));
+    QVERIFY(contents("e.svg").contains("Writes stopped for") && !contents("e.svg").contains("One more"));
   }
 
   void aLessonBecomesOneSmallPage() {
