@@ -34,6 +34,17 @@ Offset replicated_until(const World& world, Slot slot, const PartitionLog& log) 
   return until;
 }
 
+/// A new leader's high watermark can be behind the records that its predecessor has committed and acknowledged.
+Offset committed_until(const World& world, const PartitionLog& log) {
+  Offset until = std::max(log.high_watermark(), log.start());
+  while (const LogEntry* entry = until < log.end() ? log.find(until) : nullptr) {
+    const BatchFate* fate = world.ledger.find(entry->batch->id);
+    if (fate == nullptr || fate->told != BatchFate::Told::acked || fate->acks != -1 || entry->base + fate->count <= until) break;
+    until = entry->base + fate->count;
+  }
+  return until;
+}
+
 bool expects_fast_replication(const World& world, const PartitionState& state) {
   const auto lags = [&](BrokerId id) { return id != state.leader && world.broker(id)->faults.lag >= kLagThatCounts; };
   return state.isr.size() > 1 && std::none_of(state.isr.begin(), state.isr.end(), lags);
@@ -117,7 +128,7 @@ void PendingRecords::update(const World& world, Slot slot) {
   const Offset replicated = replicated_until(world, slot, log);
   // A replica that does not lead may have an old high watermark, which does not tell what is committed.
   const bool leads = leader->role == Replica::Role::leader && world.broker(newest_leader(partition))->process_alive();
-  const Offset committed = leads ? std::max(log.high_watermark(), log.start()) : log.end();
+  const Offset committed = leads ? committed_until(world, log) : log.end();
   if (replicated == log.end() && committed == log.end()) return void(partitions_.erase(slot));
 
   Exposed& exposed = partitions_[slot];

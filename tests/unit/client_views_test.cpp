@@ -85,6 +85,14 @@ TEST_F(ClientViews, AHealthyClusterNeverShowsPendingRecordsOrStalledReads) {
   }
 }
 
+TEST_F(ClientViews, ARecordThatTheFormerLeaderCommittedStaysCommitted) {
+  play({"topic create t assignment=0:1:2 min.insync.replicas=3", "advance 1s", "producer start all topic=t rate=1/s count=1"});
+  while (lab_.ledger("all").acked == 0) lab_.wait(millis(1));
+  play({"kill broker 0", "advance 14s"});
+  ASSERT_LT(lab_.leader_log("t", 0).high_watermark(), lab_.leader_log("t", 0).end());
+  EXPECT_FALSE(snapshot()->producers.at(0).pending);
+}
+
 TEST_F(ClientViews, ALaggingFollowerBlocksAcksAllAndStallsTheConsumer) {
   play({"topic create t assignment=0:1:2 min.insync.replicas=2", "producer start all topic=t rate=1/s",
         "producer start one topic=t rate=2/s acks=1", "consumer start c group=g topic=t", "advance 10s", "lag broker 2 60s",
