@@ -137,7 +137,7 @@ ProducerCard layoutProducer(const api::Snapshot& s, int index, double x, double 
     c.texts.push_back(fitting(f, labels, false, Tone::text_dim, left, y, c.texts.back().rect.left() - 4 - left, line));
     y += line;
   };
-  if (p.running || counters != Counters::fewest) addLine({CanvasText::tr("Latency")}, latencyText(s, p), FontRole::mono, waitsTooLong(s, p) ? Tone::notice : Tone::text);
+  if ((p.running && p.acks != api::Acks::none) || counters != Counters::fewest) addLine({CanvasText::tr("Latency")}, latencyText(s, p), FontRole::mono, waitsTooLong(s, p) ? Tone::notice : Tone::text);
   for (const LedgerLine& l : ledgerLines(s, p, counters)) addLine(l.labels, countText(l.value), FontRole::mono, l.tone);
   if (!p.rack.empty()) addLine({CanvasText::tr("Rack")}, QString::fromStdString(p.rack), FontRole::small, Tone::text);
   // What a stall has cost stays on the card when it is over.
@@ -178,9 +178,9 @@ void layoutLeft(SideLayout& out, const api::Snapshot& s, const Layout& l, const 
     return y - 10 + scroll - out.left_clip.top();
   };
   const auto fits = [&](Counters counters) { return place(counters, 0) <= out.left_clip.height(); };
-  // Counters give way before a card is cut off. A list that must scroll anyway keeps the usual ones.
+  // Counters give way before a card is cut off. A long list must scroll anyway, and keeps the usual ones.
   if (!(l.view.details && fits(Counters::all)) && !fits(Counters::usual) && !fits(Counters::fewest)) {
-    const Counters counters = l.view.reruns && l.view.reruns->is_open ? Counters::fewest : Counters::usual;
+    const Counters counters = s.producers.size() <= 3 || (l.view.reruns && l.view.reruns->is_open) ? Counters::fewest : Counters::usual;
     out.max_left_scroll = place(counters, 0) - out.left_clip.height() + 4;
     place(counters, std::min(l.view.left_scroll, out.max_left_scroll));
   }
