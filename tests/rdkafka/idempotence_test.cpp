@@ -128,7 +128,11 @@ TEST(Paused, TheLeaderMovesWhenTheSessionEndsAndTheProducerFollows) {
   EXPECT_NE(moved.leader, leader);
   EXPECT_EQ(moved.isr.size(), 2u);
   serve.resume(leader);
-  EXPECT_TRUE(wait_until([&] { return look(producer, "t", 0).isr.size() == 3; }, 30));
+  // The resumed broker first answers with the leader and the ISR from before its pause.
+  EXPECT_TRUE(wait_until([&] {
+    const PartitionView view = look(producer, "t", 0);
+    return view.isr.size() == 3 && view.leader == moved.leader;
+  }, 30));
   EXPECT_EQ(look(producer, "t", 0).leader, moved.leader);
   producer.send("t", 0, "after");
   ASSERT_TRUE(producer.flush());

@@ -136,6 +136,8 @@ class TestKeys : public QObject, private HandWindow {
   }
 
   void spaceOnAButtonPressesIt() {
+    press(Qt::Key_Space);
+    QTRY_VERIFY(window_->topBar().stepButton()->isVisible());
     window_->topBar().stepButton()->setFocus();
     const std::int64_t before = steps();
     press(Qt::Key_Space);
