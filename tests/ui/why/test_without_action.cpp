@@ -52,7 +52,7 @@ class TestWithoutAction : public QObject, private HandWindow {
 
     omitButtons("Broker 0 killed").front()->click();
     QVERIFY(becomes([](const api::Snapshot& s) { return s.time.branches.size() == 2 && s.beside; }));
-    QVERIFY(shown().time.branches.back().name.starts_with("Without: Broker 0 killed"));
+    QVERIFY(becomes([](const api::Snapshot& s) { return s.time.branches.back().name.starts_with("Without: Broker 0 killed"); }));
     QCOMPARE(shown().now, end);
     QCOMPARE(partition().leader, BrokerId{0});
     QCOMPARE(shown().beside->topics.front()->partitions.front()->leader, kNoBroker);
