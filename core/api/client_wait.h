@@ -63,6 +63,8 @@ struct ClientWait {
   std::vector<BrokerId> brokers;
   /// False while the client is only slow, or the wait is still short.
   bool is_stall = false;
+  /// The start of the client's stall. It precedes `since` if the stall began on a partition that has recovered.
+  Time stalled_since;
 };
 
 /// A short clause, such as "the high watermark does not advance: follower 2 is behind".

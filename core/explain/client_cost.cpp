@@ -98,23 +98,10 @@ std::string stalled_client(const api::Snapshot& snapshot) {
   return found == snapshot.consumers.end() ? std::string() : found->name;
 }
 
-namespace {
-
-/// The stall can have begun on a partition that has recovered since. The chart of an only consumer shows that start.
-Time stall_start(const api::Snapshot& snapshot, const api::ConsumerView& consumer) {
-  Time since = consumer.wait->since;
-  if (!snapshot.experience || snapshot.consumers.size() != 1) return since;
-  for (const api::StallPeriod& stall : snapshot.experience->reads.stalls)
-    if (stall.continues) since = std::min(since, stall.start);
-  return since;
-}
-
-}  // namespace
-
 ReadProgress read_progress_of(const api::Snapshot& snapshot, const api::ConsumerView& consumer) {
   using Kind = ReadProgress::Kind;
   if (!consumer.running) return {};
-  if (consumer.wait && consumer.wait->is_stall) return {.kind = Kind::stalled, .stalled_since = stall_start(snapshot, consumer)};
+  if (consumer.wait && consumer.wait->is_stall) return {Kind::stalled};
   if (consumer.wait && !consumer.assigned.empty()) return {Kind::delayed};
   if (consumer.real || consumer.share || consumer.assigned.empty() || !snapshot.experience) return {};
   const auto group = std::ranges::find(snapshot.groups, consumer.group, &api::GroupView::id);

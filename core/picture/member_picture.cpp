@@ -62,7 +62,7 @@ std::shared_ptr<const LingeringMemberView> lingering_picture(const World& world,
 
 void show_waits(const World& world, ConsumerView& view) {
   const std::vector<client_waits::PartitionWait> waits = client_waits::of(world, view.index);
-  if (const auto wait = client_waits::longest(world, waits)) view.wait = std::make_shared<const ClientWait>(*wait);
+  if (const auto wait = client_waits::longest(world, view.index, waits)) view.wait = std::make_shared<const ClientWait>(*wait);
   StalledReadsView stalled;
   for (const client_waits::PartitionWait& wait : waits) {
     const bool is_about_commits =

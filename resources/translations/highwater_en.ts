@@ -250,10 +250,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>After an unclean shutdown, %n partition(s) can only get an unclean election, which waits for %1.</source>
+        <source>After an unclean shutdown, %n partition(s) can only get an unclean election, which ignores the setting and waits for %1.</source>
         <translation>
-            <numerusform>After an unclean shutdown, %n partition can only get an unclean election, which waits for %1.</numerusform>
-            <numerusform>After an unclean shutdown, %n partitions can only get an unclean election, which waits for %1.</numerusform>
+            <numerusform>After an unclean shutdown, %n partition can only get an unclean election, which ignores the setting and waits for %1.</numerusform>
+            <numerusform>After an unclean shutdown, %n partitions can only get an unclean election, which ignores the setting and waits for %1.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -275,6 +275,13 @@
         <translation>
             <numerusform>Commits on %n partition are delayed by %1.</numerusform>
             <numerusform>Commits on %n partitions are delayed by %1.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>In total, %n record(s) lost.</source>
+        <translation>
+            <numerusform>In total, %n record lost.</numerusform>
+            <numerusform>In total, %n records lost.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -422,13 +429,6 @@
         <translation>
             <numerusform>Then %n partition will be under min ISR and reject acks=all.</numerusform>
             <numerusform>Then %n partitions will be under min ISR and reject acks=all.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>This run has lost %n record(s).</source>
-        <translation>
-            <numerusform>This run has lost %n record.</numerusform>
-            <numerusform>This run has lost %n records.</numerusform>
         </translation>
     </message>
     <message numerus="yes">

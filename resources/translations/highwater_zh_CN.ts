@@ -877,8 +877,8 @@
         <translation>每条消息需处理 %1</translation>
     </message>
     <message>
-        <source>Records in this run: %1.</source>
-        <translation>本次运行的消息：%1。</translation>
+        <source>Records so far: %1.</source>
+        <translation>目前为止的消息：%1。</translation>
     </message>
     <message>
         <source>Some writes stopped for %1 (%2).</source>
@@ -2007,9 +2007,9 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>即将发生：%1</translation>
     </message>
     <message numerus="yes">
-        <source>After an unclean shutdown, %n partition(s) can only get an unclean election, which waits for %1.</source>
+        <source>After an unclean shutdown, %n partition(s) can only get an unclean election, which ignores the setting and waits for %1.</source>
         <translation>
-            <numerusform>未正常关闭之后，%n 个分区只能进行 Unclean 选举，该选举正在等待 %1。</numerusform>
+            <numerusform>未正常关闭之后，%n 个分区只能进行 Unclean 选举；这不受该设置影响，且要等待 %1。</numerusform>
         </translation>
     </message>
     <message>
@@ -2113,6 +2113,12 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message>
         <source>Every replica is in the ISR.</source>
         <translation>每个副本都在 ISR 中。</translation>
+    </message>
+    <message numerus="yes">
+        <source>In total, %n record(s) lost.</source>
+        <translation>
+            <numerusform>总共丢失 %n 条消息。</numerusform>
+        </translation>
     </message>
     <message>
         <source>It is not known whether the election of broker %1 for %3 was clean.</source>
@@ -2309,8 +2315,8 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>滞后上限为 %1，每 %2 检查一次。</translation>
     </message>
     <message>
-        <source>The ISR and the ELR of %3 were empty, so broker %1, the last known leader, was elected.</source>
-        <translation>%3 的 ISR 和 ELR 都为空，所以选出最后已知的 Leader：broker %1。</translation>
+        <source>The ISR and the ELR of %3 were empty, so broker %1, the last known leader, was elected regardless of the unclean setting.</source>
+        <translation>%3 的 ISR 和 ELR 都为空，因此无论 Unclean 选举如何设置，都选出最后已知的 Leader broker %1。</translation>
     </message>
     <message numerus="yes">
         <source>The ISR keeps %1 on %n partition(s) without new records.</source>
@@ -2371,6 +2377,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message>
         <source>The lag of group %1 is growing.</source>
         <translation>组 %1 的滞后持续增加。</translation>
+    </message>
+    <message>
+        <source>The last known leader lacks them, and Kafka elects it even with unclean elections off.</source>
+        <translation>最后已知的 Leader 没有这些消息；即使关闭 Unclean 选举，Kafka 仍会选它。</translation>
     </message>
     <message>
         <source>The link between %1 is cut.</source>
@@ -2447,12 +2457,6 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message>
         <source>There are no topics.</source>
         <translation>没有任何主题。</translation>
-    </message>
-    <message numerus="yes">
-        <source>This run has lost %n record(s).</source>
-        <translation>
-            <numerusform>本次运行已丢失 %n 条消息。</numerusform>
-        </translation>
     </message>
     <message>
         <source>Topic %1</source>
@@ -3417,10 +3421,6 @@ Type its name to continue: %1</source>
         <translation>重新比较，直到当前显示的时刻。</translation>
     </message>
     <message>
-        <source>Delays the followers, kills a leader, and compares again.</source>
-        <translation>让 Follower 延迟、强制终止一个 Leader，然后重新比较。</translation>
-    </message>
-    <message>
         <source>Latency
 p50 / p99</source>
         <translation>延迟
@@ -3441,6 +3441,10 @@ records</source>
 reads</source>
         <translation>读取
 停滞</translation>
+    </message>
+    <message>
+        <source>Takes two actions in your cluster: delays the followers, and kills a leader. Then compares again.</source>
+        <translation>在你的集群中执行两个操作：延迟 Follower，再强制终止一个 Leader，然后重新比较。</translation>
     </message>
     <message>
         <source>This is a rerun. Click its row again to return.</source>
@@ -10364,6 +10368,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
 </context>
 <context>
     <name>hw::ui::MainWindow</name>
+    <message>
+        <source>%1: start one of its brokers first</source>
+        <translation>%1：请先启动它的其中一个 broker</translation>
+    </message>
     <message>
         <source>At %1: %2</source>
         <translation>%1：%2</translation>

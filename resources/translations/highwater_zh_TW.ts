@@ -877,8 +877,8 @@
         <translation>每則訊息需處理 %1</translation>
     </message>
     <message>
-        <source>Records in this run: %1.</source>
-        <translation>本次執行的訊息：%1。</translation>
+        <source>Records so far: %1.</source>
+        <translation>目前為止的訊息：%1。</translation>
     </message>
     <message>
         <source>Some writes stopped for %1 (%2).</source>
@@ -2007,9 +2007,9 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>即將發生：%1</translation>
     </message>
     <message numerus="yes">
-        <source>After an unclean shutdown, %n partition(s) can only get an unclean election, which waits for %1.</source>
+        <source>After an unclean shutdown, %n partition(s) can only get an unclean election, which ignores the setting and waits for %1.</source>
         <translation>
-            <numerusform>未正常關閉之後，%n 個分割區只能進行 Unclean 選舉，該選舉正在等待 %1。</numerusform>
+            <numerusform>未正常關閉之後，%n 個分割區只能進行 Unclean 選舉；這不受該設定影響，且要等待 %1。</numerusform>
         </translation>
     </message>
     <message>
@@ -2113,6 +2113,12 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message>
         <source>Every replica is in the ISR.</source>
         <translation>每個副本都在 ISR 中。</translation>
+    </message>
+    <message numerus="yes">
+        <source>In total, %n record(s) lost.</source>
+        <translation>
+            <numerusform>總共遺失 %n 則訊息。</numerusform>
+        </translation>
     </message>
     <message>
         <source>It is not known whether the election of broker %1 for %3 was clean.</source>
@@ -2309,8 +2315,8 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>落後上限為 %1，每 %2 檢查一次。</translation>
     </message>
     <message>
-        <source>The ISR and the ELR of %3 were empty, so broker %1, the last known leader, was elected.</source>
-        <translation>%3 的 ISR 和 ELR 都是空的，所以選出最後已知的 Leader：broker %1。</translation>
+        <source>The ISR and the ELR of %3 were empty, so broker %1, the last known leader, was elected regardless of the unclean setting.</source>
+        <translation>%3 的 ISR 與 ELR 都是空的，因此不論 Unclean 選舉的設定，都選出最後已知的 Leader broker %1。</translation>
     </message>
     <message numerus="yes">
         <source>The ISR keeps %1 on %n partition(s) without new records.</source>
@@ -2371,6 +2377,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message>
         <source>The lag of group %1 is growing.</source>
         <translation>群組 %1 的落後持續增加。</translation>
+    </message>
+    <message>
+        <source>The last known leader lacks them, and Kafka elects it even with unclean elections off.</source>
+        <translation>最後已知的 Leader 沒有這些訊息；即使關閉 Unclean 選舉，Kafka 仍會選它。</translation>
     </message>
     <message>
         <source>The link between %1 is cut.</source>
@@ -2447,12 +2457,6 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message>
         <source>There are no topics.</source>
         <translation>沒有任何主題。</translation>
-    </message>
-    <message numerus="yes">
-        <source>This run has lost %n record(s).</source>
-        <translation>
-            <numerusform>這次執行已遺失 %n 則訊息。</numerusform>
-        </translation>
     </message>
     <message>
         <source>Topic %1</source>
@@ -3417,10 +3421,6 @@ Type its name to continue: %1</source>
         <translation>重新比較，直到目前顯示的時刻。</translation>
     </message>
     <message>
-        <source>Delays the followers, kills a leader, and compares again.</source>
-        <translation>讓 Follower 延遲、強制終止一個 Leader，然後重新比較。</translation>
-    </message>
-    <message>
         <source>Latency
 p50 / p99</source>
         <translation>延遲
@@ -3441,6 +3441,10 @@ records</source>
 reads</source>
         <translation>讀取
 停滯</translation>
+    </message>
+    <message>
+        <source>Takes two actions in your cluster: delays the followers, and kills a leader. Then compares again.</source>
+        <translation>在你的叢集中執行兩個動作：延遲 Follower，再強制終止一個 Leader，然後重新比較。</translation>
     </message>
     <message>
         <source>This is a rerun. Click its row again to return.</source>
@@ -10364,6 +10368,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
 </context>
 <context>
     <name>hw::ui::MainWindow</name>
+    <message>
+        <source>%1: start one of its brokers first</source>
+        <translation>%1：請先啟動它的其中一個 broker</translation>
+    </message>
     <message>
         <source>At %1: %2</source>
         <translation>%1：%2</translation>

@@ -6,6 +6,7 @@
 
 #include "core/api/snapshot_lookup.h"
 #include "core/api/source.h"
+#include "core/explain/elections.h"
 #include "core/explain/situation.h"
 #include "ui/caption/cause_words.h"
 #include "ui/caption/outage.h"
@@ -169,7 +170,10 @@ class Narrator {
   QString lossCause() const {
     if (now_.loss.is_due_to_acks) return tr("Without acks=all, those writes did not wait for followers.");
     const bool was_unclean = now_.election != nullptr && now_.election->kind == EventKind::leader_unclean;
-    return now_.loss.lost > 0 && was_unclean ? tr("Unclean election: the new leader does not have them.") : QString();
+    if (now_.loss.lost == 0 || !was_unclean) return {};
+    return explain::rule_of_election(*now_.election, snapshot_) == explain::ElectionRule::last_known_leader
+               ? tr("The last known leader lacks them, and Kafka elects it even with unclean elections off.")
+               : tr("Unclean election: the new leader does not have them.");
   }
 
   QString blockedConsumer() const {
@@ -215,8 +219,7 @@ class Narrator {
   /// Keeps a loss in sight when the headline has moved on, or counts only a part of it.
   QString earlierLoss() const {
     const std::int64_t records = explain::records_lost_in_run(snapshot_);
-    return records > now_.loss.lost && records > 0 ? tr("This run has lost %n record(s).", nullptr, text::plural(records))
-                                                   : QString();
+    return records > now_.loss.lost && records > 0 ? tr("In total, %n record(s) lost.", nullptr, text::plural(records)) : QString();
   }
 
   QString newController() const {

@@ -40,7 +40,7 @@ QStringList offlineExplanation(const explain::Situation& now, const api::Snapsho
       sentences << CaptionWords::tr("Unclean election is enabled, so any replica that returns first is elected.");
   } else if (outage.unclean_only > 0) {
     sentences << CaptionWords::tr(
-                     "After an unclean shutdown, %n partition(s) can only get an unclean election, which waits for %1.", nullptr,
+                     "After an unclean shutdown, %n partition(s) can only get an unclean election, which ignores the setting and waits for %1.", nullptr,
                      outage.unclean_only)
                      .arg(brokersInCaption(outage.unclean_brokers));
   }

@@ -86,7 +86,7 @@ QString CostWords::totals(const explain::DeliveryTotals& totals) {
   if (totals.duplicated > 0 || totals.is_complete) parts << tr("%1 duplicated").arg(canvas::countText(totals.duplicated));
   if (totals.failed > 0) parts << tr("%1 failed").arg(canvas::countText(totals.failed));
   if (totals.lost + totals.duplicated + totals.failed == 0 && totals.is_complete) return tr("Nothing was lost or duplicated.");
-  return tr("Records in this run: %1.").arg(withCommas(parts));
+  return tr("Records so far: %1.").arg(withCommas(parts));
 }
 
 QStringList CostWords::summary(const explain::Aftermath& aftermath) {
@@ -136,7 +136,7 @@ QString CostWords::readProgress(const explain::ReadProgress& progress, const api
       break;
     case stalled:
       return tr("Stalled for %1: %2")
-          .arg(seconds(secs((now - progress.stalled_since).ms() / 1000)), reason(consumer.wait->obstacle));
+          .arg(seconds(secs((now - consumer.wait->stalled_since).ms() / 1000)), reason(consumer.wait->obstacle));
     case delayed:
       return tr("Delayed: %1").arg(reason(consumer.wait->obstacle));
     case behind:

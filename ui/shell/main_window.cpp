@@ -380,7 +380,8 @@ void MainWindow::onAnswer(const api::CommandResult& result) {
     if (!first.isEmpty() && result.warning.empty() && !has_event) showMessage(first);
     return;
   }
-  const QString error = coreSaid(result.error);
+  QString error = coreSaid(result.error);
+  if (result.error.id() == "partition.error.no_leader"_msg) error = tr("%1: start one of its brokers first").arg(error);
   showMessage(error);
   // The status bar is far from the control that was clicked.
   if (canvas_->underMouse()) QToolTip::showText(QCursor::pos(), error, canvas_);

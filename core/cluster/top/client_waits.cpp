@@ -266,7 +266,7 @@ std::vector<PartitionWait> of(const World& world, ClientIndex client) {
   return waits.take();
 }
 
-std::optional<api::ClientWait> longest(const World& world, const std::vector<PartitionWait>& waits) {
+std::optional<api::ClientWait> longest(const World& world, ClientIndex client, const std::vector<PartitionWait>& waits) {
   const auto rank = [&world](const PartitionWait& wait) {
     return std::tuple(world.now() - wait.since < kHealthyWait, !wait.gap.is_stall(), !wait.obstacle.blocks,
                       wait.obstacle.reason == StallReason::earlier_request, wait.since);
@@ -276,8 +276,14 @@ std::optional<api::ClientWait> longest(const World& world, const std::vector<Par
   std::set<BrokerId> brokers;
   for (const PartitionWait& wait : waits)
     if (wait.obstacle.detail == first->obstacle.detail) brokers.insert(wait.obstacle.brokers.begin(), wait.obstacle.brokers.end());
-  return api::ClientWait{
-      first->gap.partition, first->since, first->obstacle, {brokers.begin(), brokers.end()}, first->gap.is_stall()};
+  const std::vector<ClientStall>& stalls = client_records::of(world, client).stalls;
+  const bool extends_stall = !stalls.empty() && stalls.back().end >= first->gap.start;
+  return api::ClientWait{.partition = first->gap.partition,
+                         .since = first->since,
+                         .obstacle = first->obstacle,
+                         .brokers = {brokers.begin(), brokers.end()},
+                         .is_stall = first->gap.is_stall(),
+                         .stalled_since = extends_stall ? std::min(stalls.back().start, first->since) : first->since};
 }
 
 void check_before(World& world, Time until) {

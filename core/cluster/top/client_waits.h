@@ -24,8 +24,10 @@ struct PartitionWait {
 /// Of a real producer, only the requests that a leader holds or rejects are known.
 std::vector<PartitionWait> of(const World& world, ClientIndex client);
 /// Returns nothing if no wait is longer than a healthy cluster can take.
-std::optional<api::ClientWait> longest(const World& world, const std::vector<PartitionWait>& waits);
-inline std::optional<api::ClientWait> present(const World& world, ClientIndex client) { return longest(world, of(world, client)); }
+std::optional<api::ClientWait> longest(const World& world, ClientIndex client, const std::vector<PartitionWait>& waits);
+inline std::optional<api::ClientWait> present(const World& world, ClientIndex client) {
+  return longest(world, client, of(world, client));
+}
 /// What the next record of a simulated producer for that partition would meet.
 api::Obstacle obstacle_of(const World& world, const Producer& producer, std::int32_t partition);
 

@@ -217,7 +217,7 @@ class CaptionChecker {
       for (const api::ProducerView& producer : now_.producers) records += producer.ledger.*field;
       return records;
     };
-    rule("totals", "Nothing was lost or duplicated|Records in this run: # lost, # duplicated(?:, # failed)?",
+    rule("totals", "Nothing was lost or duplicated|Records so far: # lost, # duplicated(?:, # failed)?",
          [sum](const Words& w) {
            using Ledger = api::LedgerView;
            return w.value(0).toInt() == sum(&Ledger::acked_then_lost) + sum(&Ledger::unconfirmed_lost) &&
@@ -230,6 +230,12 @@ class CaptionChecker {
     rule("loss by election", "Unclean election: the new leader does not have them", [this](const Words&) {
       return newest([this](const Event& e) { return e.kind == EventKind::leader_unclean && inChain(e); }) != nullptr;
     });
+    rule("loss by last known leader", "The last known leader lacks them, and Kafka elects it even with unclean elections off",
+         [this](const Words&) {
+           return newest([this](const Event& e) {
+                    return e.kind == EventKind::leader_unclean && e.knows<fact::Election>()->last_known_leader && inChain(e);
+                  }) != nullptr;
+         });
     rule("past stall", R"((?:Some writes|Writes|Writes mostly|Writes to \d+ partitions?) stopped for [\d.]+ s \(.*\))",
          [this](const Words&) {
            return std::ranges::any_of(now_.producers,
@@ -290,7 +296,7 @@ class CaptionChecker {
   }
 
   void addLossRules() {
-    rule("earlier loss", "This run has lost # records?", [this](const Words& w) {
+    rule("earlier loss", "In total, # records? lost", [this](const Words& w) {
       std::int64_t lost = 0;
       for (const api::ProducerView& producer : now_.producers)
         lost += producer.ledger.acked_then_lost + producer.ledger.unconfirmed_lost;
@@ -348,7 +354,7 @@ class CaptionChecker {
            return electionHolds(w[1], w[0], {},
                                 [](const Event&, const fact::Election& e) { return !among(e.isr, e.to) && among(e.elr, e.to); });
          });
-    rule("last known leader", R"(The ISR and the ELR of (\S+) were empty, so broker #, the last known leader, was elected)",
+    rule("last known leader", R"(The ISR and the ELR of (\S+) were empty, so broker #, the last known leader, was elected regardless of the unclean setting)",
          [this](const Words& w) {
            return electionHolds(w[1], w[0], {}, [](const Event&, const fact::Election& e) { return e.last_known_leader; });
          });
@@ -394,7 +400,7 @@ class CaptionChecker {
       return std::ranges::includes(replicasWhere(isOffline, is_eligible), idSetOf(w[0]));
     });
     rule("awaited crashed brokers",
-         "After an unclean shutdown, # partitions? can only get an unclean election, which waits for IDS", [this](const Words& w) {
+         "After an unclean shutdown, # partitions? can only get an unclean election, which ignores the setting and waits for IDS", [this](const Words& w) {
            const auto is_down = [](const api::ReplicaView& replica) { return !replica.online; };
            return w[0].toInt() <= count(isOffline) && std::ranges::includes(replicasWhere(isOffline, is_down), idSetOf(w[1]));
          });

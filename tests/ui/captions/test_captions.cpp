@@ -132,7 +132,7 @@ class TestCaptions : public QObject, private HandWindow {
                      "thaw replica orders-0 2", "advance 10s"});
     QCOMPARE(run.headline(), "Broker 0 killed (SIGKILL). 5 records lost. 1 new leader: orders-0 on broker 1.");
     run.run({"producer stop logs", "advance 10s"});
-    QVERIFY2(run.explanation().endsWith("This run has lost 5 records."), qPrintable(run.explanation()));
+    QVERIFY2(run.explanation().endsWith("In total, 5 records lost."), qPrintable(run.explanation()));
   }
 
   void aQuickRestartIsNotBlamedForTheSessionTimeout() {
@@ -278,7 +278,7 @@ class TestCaptions : public QObject, private HandWindow {
   void noCleanElectionIsPromisedAfterACrash() {
     NarratedRun run({"cluster brokers=3", "topic create orders assignment=0:1:2 min.insync.replicas=2", "advance 2s",
                      "kill broker 2", "advance 12s", "kill broker 1", "advance 12s", "kill broker 0", "advance 12s"});
-    QVERIFY2(run.explanation().contains("can only get an unclean election, which waits for brokers 0, 1."),
+    QVERIFY2(run.explanation().contains("can only get an unclean election, which ignores the setting and waits for brokers 0, 1."),
              qPrintable(run.explanation()));
     QVERIFY(!run.explanation().contains("A clean election"));
   }

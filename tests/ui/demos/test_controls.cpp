@@ -183,6 +183,22 @@ class TestControls : public QObject, private HandWindow {
     QVERIFY(!hasLabel(*window_->statusBar(), "Broker 1 killed"));
   }
 
+  void aNewClusterClearsTheLastAction() {
+    open();
+    click("broker/1/kill", "1s");
+    QVERIFY(hasLabel(*window_->statusBar(), "Broker 1 killed"));
+    run("cluster brokers=2");
+    QTRY_VERIFY(!hasLabel(*window_->statusBar(), "Broker 1 killed"));
+  }
+
+  void aRefusedReplicationFactorNamesTheNextStep() {
+    open();
+    click("topic/test_repli/replication/1", "5s");
+    click("broker/1/kill", "12s");
+    click("topic/test_repli/replication/2", "1ms");
+    QVERIFY(window_->statusBar()->currentMessage().endsWith("has no leader: start one of its brokers first"));
+  }
+
   void undoRemovesTheActionAndRedoRestoresIt() {
     open();
     click("broker/1/kill", "20s");
