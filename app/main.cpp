@@ -10,6 +10,7 @@
 
 #include "app/program.h"
 #include "app/replay_command.h"
+#include "core/api/imported.h"
 #include "core/api/link.h"
 #include "core/base/printable.h"
 #include "core/base/strings.h"
@@ -86,7 +87,7 @@ hw::ui::WindowOptions options_of(const WindowArguments& arguments, bool theme_gi
 int run_window(hw::app::Window& window, const WindowArguments& arguments, bool theme_given, int& argc, char** argv) {
   if (arguments.file.ends_with(".hwreplay") && !arguments.from_desktop) return hw::app::run_replay({.paths = {arguments.file}}, &window);
   // A faulty file is told where it was named: on a terminal before the window opens, after a double click in the window.
-  const bool is_compose = (arguments.file.ends_with(".yml") || arguments.file.ends_with(".yaml")) && hw::scenario::read_text_file(arguments.file).ok();
+  const bool is_compose = hw::api::is_compose_path(arguments.file) && hw::scenario::read_text_file(arguments.file).ok();
   if (!arguments.file.empty() && !arguments.from_desktop && !is_compose) {
     const hw::Result<std::string> linked = hw::api::read_link(arguments.file);
     if (linked ? !hw::api::holds_session(linked.value()) : !hw::scenario::is_session_file(arguments.file))

@@ -11,6 +11,9 @@
 
 namespace hw::api {
 
+/// Whether the window opens a file of that name as a Compose file.
+inline bool is_compose_path(const std::string& path) { return path.ends_with(".yml") || path.ends_with(".yaml"); }
+
 struct ImportWanted {
   std::string text;                // pasted
   std::vector<std::string> files;  // and these

@@ -221,12 +221,14 @@ void Attachment::fill_time(api::Snapshot& out) const {
 
 void Attachment::answer(api::CommandId id, std::string text, const scenario::Answer& given) {
   const api::Moment moment{cluster_, BranchId{0}, shown_.value_or(watcher_->now()), inputs_};
-  mailbox_.add_result({id, given.ok, std::move(text), given.output, given.ok ? Text() : given.error.text, given.why, given.found, given.imported, moment, given.remark});
+  mailbox_.add_result({id, given.ok, std::move(text), given.output, given.ok ? Text() : given.error.text, given.why, given.found, given.imported, moment, given.remark, {}, given.warning});
 }
 
 /// The one place that answers a line, whoever gave it.
 awaitable<void> Attachment::take(api::CommandId id, ConsoleLine line) {
-  const scenario::Answer given = co_await answer_to(line);
+  scenario::Answer given = co_await answer_to(line);
+  if (given.ok && !line.options.unused.empty())
+    given.warning = english("console.tool.no_effect"_msg, "--" + fmt::to_string(fmt::join(line.options.unused, ", --")));
   answer(id, line.text, without_secrets(given, line.commands));
   tell_news();
 }

@@ -56,6 +56,7 @@ class Printer {
       answered = answered || r.id == id;
       refused_ = refused_ || !r.ok;
       if (!r.output.empty()) out_ << printable_lines(r.output) << std::endl;
+      if (!r.warning.empty()) errors_ << "warning: " << printable_lines(r.warning.english()) << std::endl;
       if (!r.ok) errors_ << printable_lines(r.error.english()) << std::endl;
     }
     return answered;

@@ -212,15 +212,19 @@ std::string double_quoted(std::string_view text) {
 
 bool is_open_shell_line(const std::string& text) {
   static const RE2 shell(R"(^(?:(?:cat|echo|printf|seq|for|while|sudo|docker|docker-compose)\s|[A-Z_]+=|\S*kafka-console-))");
+  static const RE2 here_document(R"([^<]<<-? *['"]?(\w+))");
+  static const RE2 quoted(R"re((?s)\\.|'[^']*'|"(?:[^"\\]|\\.)*"|\s#[^\n]*)re");
+  static const RE2 open_end(R"(['"]|(?:\||&&|\\)$)");
+  static const RE2 loop(R"((?:^|[;\n]|\bdo )\s*(?:for|while) )");
+  static const RE2 loop_end(R"([;\n]\s*done\b)");
   if (!RE2::PartialMatch(text, shell)) return false;
   std::string bare = text;
-  if (std::string tag;
-      RE2::PartialMatch(text, R"([^<]<<-? *['"]?(\w+))", &tag) && !RE2::Replace(&bare, "(?s)\n(?:.*\n)?" + tag + "\\b", ""))
+  if (std::string tag; RE2::PartialMatch(text, here_document, &tag) && !RE2::Replace(&bare, "(?s)\n(?:.*\n)?" + tag + "\\b", ""))
     return true;
-  RE2::GlobalReplace(&bare, R"re((?s)\\.|'[^']*'|"(?:[^"\\]|\\.)*"|\s#[^\n]*)re", "_");
-  return RE2::PartialMatch(bare, R"(['"]|(?:\||&&|\\)$)") ||
-         RE2::GlobalReplace(&bare, R"((?:^|[;\n]|\bdo )\s*(?:for|while) )", ";") >
-             RE2::GlobalReplace(&bare, R"([;\n]\s*done\b)", ";");
+  RE2::GlobalReplace(&bare, quoted, "_");
+  if (RE2::PartialMatch(bare, open_end)) return true;
+  const int loops = RE2::GlobalReplace(&bare, loop, ";");
+  return loops > RE2::GlobalReplace(&bare, loop_end, ";");
 }
 
 std::optional<std::string> CommandJoiner::add(std::string_view line) {

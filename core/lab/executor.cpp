@@ -111,7 +111,7 @@ scenario::Answer LabExecutor::on_real(const std::vector<Command>& line, const st
     for (const api::CommandResult& r : host_->take_results()) {
       if (r.id != id) continue;
       now_ = r.moment.at;
-      return {r.ok, r.output, Error{ErrorCode::UNKNOWN_SERVER_ERROR, r.error}};
+      return {.ok = r.ok, .output = r.output, .error = {ErrorCode::UNKNOWN_SERVER_ERROR, r.error}, .warning = r.warning};
     }
     if (const std::optional<api::Failure> failure = host_->failure()) return {false, "", refuse(failure->what)};
   }

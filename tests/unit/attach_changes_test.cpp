@@ -198,6 +198,13 @@ TEST_F(AttachChanges, AdvertisedAndMappedAddressesBothNameTheCluster) {
   EXPECT_EQ(relay_->requests(create_topics), 1);
 }
 
+TEST_F(AttachChanges, AnOptionWithoutAnEffectGetsAWarning) {
+  serve_behind_relay();
+  attach_unlocked();
+  EXPECT_EQ(tests::enter(*host_, "kafka-topics.sh --list --partitions 3").warning.english(), "--partitions has no effect here");
+  EXPECT_EQ(tests::enter(*host_, "kafka-topics.sh --list").warning.english(), "");
+}
+
 TEST_F(AttachChanges, TheSettingsOfOneLineAreOneRequest) {
   serve_behind_relay();
   attach_unlocked();

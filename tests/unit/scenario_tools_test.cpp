@@ -77,6 +77,8 @@ TEST(KafkaTools, FaultyLines) {
   EXPECT_THAT(ours("topics --create --topic"), HasSubstr("Option topic requires an argument"));
   EXPECT_THAT(ours("topics --create --topic z2 --partitions x"), HasSubstr("Cannot parse argument 'x' of option partitions"));
   EXPECT_THAT(ours("topics --alter --topic dup --replication-factor 2"), HasSubstr("Missing required argument \"[partitions]\""));
+  EXPECT_THAT(ours("topics --alter --topic dup --replication-factor 2"), HasSubstr("topic alter TOPIC replication=N"));
+  EXPECT_THAT(ours("topics --alter --topic dup --partitions 2 --config a=1"), HasSubstr("kafka-configs --alter"));
   EXPECT_THAT(ours("topics --descibe"), HasSubstr("did you mean '--describe'?"));
   EXPECT_THAT(ours("topics --describe t"), HasSubstr("unexpected argument 't'"));
   EXPECT_THAT(ours("kafka-topic.sh --list"), HasSubstr("did you mean 'kafka-topics'?"));

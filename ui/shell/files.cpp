@@ -57,7 +57,7 @@ void Files::open(const QString& what) {
   if (api::is_link(what.toStdString())) return sharing_->openText(what);
   const QString path = what.startsWith(QLatin1String("file:")) ? QUrl(what).toLocalFile() : what;
   if (path.endsWith(QLatin1String(".hwreplay"))) return incidents_->open({path});
-  if (path.endsWith(QLatin1String(".yml")) || path.endsWith(QLatin1String(".yaml"))) return work_.leave([this, path] { openCompose(path); });
+  if (api::is_compose_path(path.toStdString())) return work_.leave([this, path] { openCompose(path); });
   if (QFile file(path); file.open(QIODevice::ReadOnly) && api::holds_session(file.peek(api::kSessionPeekBytes).toStdString())) return openSession(path);
   openScenario(path);
 }

@@ -194,8 +194,8 @@ void Panels::raise(const QWidget& panel) {
   if (const int tab = tables_->indexOf(&panel); tab >= 0) tables_->setCurrentIndex(tab);
   dock->show();
   dock->raise();
-  // Events and the console are read line by line, and leave more room to the canvas than the tables do.
-  const bool lines = &panel == events_ || &panel == console_;
+  // Events are read line by line, and leave more room to the canvas than the tables and a tool's output do.
+  const bool lines = &panel == events_;
   int usual_height = lines ? std::max(scaled(150), window_.height() * 22 / 100)
                            : std::max(scaled(&panel == compare_ ? 340 : 240), window_.height() * (&panel == compare_ ? 45 : 30) / 100);
   // The default topic has a heading and six partitions.

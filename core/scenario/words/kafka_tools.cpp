@@ -38,8 +38,15 @@ Commands topics(const ToolOptions& options) {
                              "under-replicated-partitions", "under-min-isr-partitions", "at-min-isr-partitions", "unavailable-partitions"});
   if (action == "delete") return {cmd::TopicDelete{options.single_topic()}};
   if (action == "alter") {
-    if (!options.has("partitions")) options.required("partitions");
-    options.exclude("alter", {"replication-factor", "config"});
+    try {
+      options.required("partitions");
+      options.exclude("alter", {"replication-factor", "config"});
+    } catch (ParseFault& fault) {
+      // Kafka's error does not say which tool makes these changes.
+      if (options.is_given("replication-factor")) fault.text += '\n' + english("console.tool.alter_replication"_msg);
+      else if (options.is_given("config")) fault.text += '\n' + english("console.tool.alter_config"_msg);
+      throw;
+    }
     if (options.has("replica-assignment")) throw ParseFault{english("console.error.alter_with_assignment"_msg)};
     return {cmd::TopicAlter{options.single_topic(), *options.integer("partitions")}};
   }
@@ -293,7 +300,8 @@ Commands parse_tool_line(std::vector<Word> words, PastedOptions& call) {
   for (const std::string& list : options.all("bootstrap-server"))
     for (std::string& server : split_list(list)) call.bootstrap_servers.push_back(std::move(server));
   Commands commands = commands_of_tool(options, call);
-  call.needs_terminal = call.needs_terminal || !options.unused().empty();
+  call.unused = options.unused();
+  call.needs_terminal = call.needs_terminal || !call.unused.empty();
   return commands;
 }
 

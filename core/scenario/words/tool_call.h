@@ -18,6 +18,8 @@ struct PastedOptions {
   bool additional = false;
   /// The reassignment plan names a log directory other than "any".
   bool moves_log_dirs = false;
+  /// The options that the line's commands have no use for.
+  std::vector<std::string> unused;
   /// A simulation runs the line as a cmd::Terminal, which knows files, variables and further options.
   bool needs_terminal = false;
 };
