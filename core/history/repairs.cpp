@@ -202,7 +202,14 @@ std::vector<std::string> repairs_of(const World& world, ClientIndex client, Slot
                                     const FixPlan& plan, FixScope scope) {
   const Partition& partition = world.meta.partition(slot);
   std::vector<std::string> commands;
-  add_controllers(world, commands);
+  // A running leader takes acks=1 writes without a controller.
+  const Broker* leader = world.broker(partition.now().leader);
+  if (scope != FixScope::acks_1 || leader == nullptr || leader->state != ProcessState::running || leader->fenced ||
+      !restore_command(*leader).empty())
+    add_controllers(world, commands);
+  // A combined node that the fix restores brings its controller with it.
+  for (const BrokerId broker : plan.brokers)
+    if (plan.restores_processes) std::erase(commands, restore_command(*world.broker(broker)));
   for (const BrokerId broker : needed) add_broker_repairs(world, slot, *world.broker(broker), plan, commands);
   // An isolation also cuts the links to clients, which the fixes for a follower do not name.
   if (scope != FixScope::links && (!world.rack_links.isolations().empty() || has_link_fault(world, client, needed, plan)))

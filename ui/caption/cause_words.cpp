@@ -71,7 +71,9 @@ QString electionPattern(explain::ElectionRule rule) {
     case Rule::possibly_unclean:
       return CaptionWords::tr("It is not known whether the election of broker %1 for %3 was clean.");
     case Rule::last_known_leader:
-      return CaptionWords::tr("The ISR and the ELR of %3 were empty, so broker %1, the last known leader, was elected regardless of the unclean setting.");
+      return CaptionWords::tr(
+          "The ISR and the ELR of %3 were empty, so broker %1, the last known leader, was elected regardless of the unclean "
+          "setting.");
     case Rule::unclean:
       return CaptionWords::tr(
           "Unclean election: broker %1 was out of sync, but is the first available replica in the list %2 of %3.");

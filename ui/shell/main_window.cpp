@@ -329,6 +329,7 @@ void MainWindow::onSnapshot(const std::shared_ptr<const api::Snapshot>& s) {
     panels_->beginCluster(shown_cluster_ == 0);
     selected_->choose({});
     if (shown_cluster_ != 0) statusBar()->clearMessage();
+    if (shown_cluster_ != 0) presenter_->dropHint();
   }
   shown_cluster_ = s->cluster;
   canvas::setClockOrigin(s->source ? std::optional(s->source->began_unix_ms) : std::nullopt, api::has(*s, api::Capability::incident));

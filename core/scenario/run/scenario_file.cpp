@@ -7,6 +7,7 @@
 
 #include <fmt/format.h>
 
+#include "core/api/imported.h"
 #include "core/api/link.h"
 #include "core/base/command_input.h"
 #include "core/base/secret_lines.h"
@@ -184,7 +185,8 @@ Result<Scenario> load_scenario(const std::string& path) {
   if (api::is_link(path) && api::holds_session(text.value())) return fault(english("console.error.session_link"_msg));
   if (api::holds_session(text.value())) return fault(fmt::format("{}:1: this file is not a scenario. If it is a session, open it in the window, "
                                                                  "which can save it as a scenario", name));
-  return parse_scenario(name, text.value());
+  Result<Scenario> scenario = parse_scenario(name, text.value());
+  return scenario || !api::is_compose_path(path) ? scenario : fault(english("console.error.compose_is_no_scenario"_msg, name));
 }
 
 }  // namespace hw::scenario

@@ -212,7 +212,8 @@ void type_record(Run& run, const std::string& text) {
   run.execute(commands);
   if (tools::at_prompt(run.world()) == nullptr) {
     run.warn(english("console.tool.producer_exited"_msg));
-  } else if (RE2::FullMatch(text, R"((kill|stop|start|pause|resume) (broker|controller) \d+)")) {
+  } else if (RE2::FullMatch(text,
+                            R"((kill|stop|start|pause|resume) (broker|controller) \d+|why (error|lost) .+|latency \S+|ledger)")) {
     run.warn(english("console.tool.sent_as_record"_msg));
   }
   await_producer(run, tool);

@@ -21,6 +21,7 @@ constexpr auto kEquivalents = std::to_array<EquivalentRow>({
     {"cd pwd mkdir chmod tar wget git java brew apt apt-get yum clear exit pip pip3 ulimit docker-config docker-system docker-pull "
      "docker-build docker-cp",
      "console.shell.unneeded"_msg, true},
+    {"undo redo", "console.shell.undo"_msg},
     {"storage", "console.shell.storage"_msg, true},
     {"cp mv sed vi vim nano code source", "console.shell.editor"_msg},
     {"rm docker-rm docker-volume", "console.shell.remove"_msg},

@@ -217,12 +217,11 @@ class CaptionChecker {
       for (const api::ProducerView& producer : now_.producers) records += producer.ledger.*field;
       return records;
     };
-    rule("totals", "Nothing was lost or duplicated|Records so far: # lost, # duplicated(?:, # failed)?",
-         [sum](const Words& w) {
-           using Ledger = api::LedgerView;
-           return w.value(0).toInt() == sum(&Ledger::acked_then_lost) + sum(&Ledger::unconfirmed_lost) &&
-                  w.value(1).toInt() == sum(&Ledger::duplicated) && w.value(2).toInt() == sum(&Ledger::failed);
-         });
+    rule("totals", "Nothing was lost or duplicated|Records so far: # lost, # duplicated(?:, # failed)?", [sum](const Words& w) {
+      using Ledger = api::LedgerView;
+      return w.value(0).toInt() == sum(&Ledger::acked_then_lost) + sum(&Ledger::unconfirmed_lost) &&
+             w.value(1).toInt() == sum(&Ledger::duplicated) && w.value(2).toInt() == sum(&Ledger::failed);
+    });
     rule("loss by acks", "Without acks=all, those writes did not wait for followers", [this](const Words&) {
       return std::ranges::any_of(now_.producers,
                                  [](const auto& each) { return each.acks != api::Acks::all && !each.lost.empty(); });
@@ -354,10 +353,12 @@ class CaptionChecker {
            return electionHolds(w[1], w[0], {},
                                 [](const Event&, const fact::Election& e) { return !among(e.isr, e.to) && among(e.elr, e.to); });
          });
-    rule("last known leader", R"(The ISR and the ELR of (\S+) were empty, so broker #, the last known leader, was elected regardless of the unclean setting)",
-         [this](const Words& w) {
-           return electionHolds(w[1], w[0], {}, [](const Event&, const fact::Election& e) { return e.last_known_leader; });
-         });
+    rule(
+        "last known leader",
+        R"(The ISR and the ELR of (\S+) were empty, so broker #, the last known leader, was elected regardless of the unclean setting)",
+        [this](const Words& w) {
+          return electionHolds(w[1], w[0], {}, [](const Event&, const fact::Election& e) { return e.last_known_leader; });
+        });
     rule("return", R"(Broker # was still in the ISR of (\S+), so it was elected when it returned)", [this](const Words& w) {
       return electionHolds(w[0], w[1], {},
                            [](const Event&, const fact::Election& e) { return e.from == kNoBroker && among(e.isr, e.to); });
@@ -400,7 +401,8 @@ class CaptionChecker {
       return std::ranges::includes(replicasWhere(isOffline, is_eligible), idSetOf(w[0]));
     });
     rule("awaited crashed brokers",
-         "After an unclean shutdown, # partitions? can only get an unclean election, which ignores the setting and waits for IDS", [this](const Words& w) {
+         "After an unclean shutdown, # partitions? can only get an unclean election, which ignores the setting and waits for IDS",
+         [this](const Words& w) {
            const auto is_down = [](const api::ReplicaView& replica) { return !replica.online; };
            return w[0].toInt() <= count(isOffline) && std::ranges::includes(replicasWhere(isOffline, is_down), idSetOf(w[1]));
          });
