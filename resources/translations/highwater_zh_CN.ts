@@ -3485,8 +3485,8 @@ writes</source>
         <translation>有错误</translation>
     </message>
     <message>
-        <source>• current settings   &gt; still stalled   – not known</source>
-        <translation>• 当前设置   &gt; 仍停滞   – 未知</translation>
+        <source>• current settings   &gt; still stalled   – not comparable</source>
+        <translation>• 当前设置   &gt; 仍停滞   – 无法比较</translation>
     </message>
 </context>
 <context>
@@ -7004,6 +7004,14 @@ writes</source>
     <message>
         <source>Waiting %1 s for the high watermark</source>
         <translation>等待高水位 %1 秒</translation>
+    </message>
+    <message>
+        <source>Waiting %1 s, now for %2</source>
+        <translation>已等待 %1 秒，目前在等 %2</translation>
+    </message>
+    <message>
+        <source>Waiting %1 s: new leader not reached</source>
+        <translation>已等待 %1 秒：尚未连上新的 Leader</translation>
     </message>
     <message>
         <source>Waiting %1 s: under min ISR</source>

@@ -3485,8 +3485,8 @@ writes</source>
         <translation>有錯誤</translation>
     </message>
     <message>
-        <source>• current settings   &gt; still stalled   – not known</source>
-        <translation>• 目前設定   &gt; 仍停滯   – 未知</translation>
+        <source>• current settings   &gt; still stalled   – not comparable</source>
+        <translation>• 目前設定   &gt; 仍停滯   – 無法比較</translation>
     </message>
 </context>
 <context>
@@ -7004,6 +7004,14 @@ writes</source>
     <message>
         <source>Waiting %1 s for the high watermark</source>
         <translation>等待高水位 %1 秒</translation>
+    </message>
+    <message>
+        <source>Waiting %1 s, now for %2</source>
+        <translation>已等待 %1 秒，目前在等 %2</translation>
+    </message>
+    <message>
+        <source>Waiting %1 s: new leader not reached</source>
+        <translation>已等待 %1 秒：尚未連上新的 Leader</translation>
     </message>
     <message>
         <source>Waiting %1 s: under min ISR</source>

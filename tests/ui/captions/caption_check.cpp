@@ -401,7 +401,7 @@ class CaptionChecker {
       return std::ranges::includes(replicasWhere(isOffline, is_eligible), idSetOf(w[0]));
     });
     rule("awaited crashed brokers",
-         "After an unclean shutdown, # partitions? can only get an unclean election, which ignores the setting and waits for IDS",
+         "After an unclean shutdown, # partitions? can only get an unclean election, which waits for IDS while the setting is off",
          [this](const Words& w) {
            const auto is_down = [](const api::ReplicaView& replica) { return !replica.online; };
            return w[0].toInt() <= count(isOffline) && std::ranges::includes(replicasWhere(isOffline, is_down), idSetOf(w[1]));

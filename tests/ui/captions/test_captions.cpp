@@ -278,7 +278,7 @@ class TestCaptions : public QObject, private HandWindow {
   void noCleanElectionIsPromisedAfterACrash() {
     NarratedRun run({"cluster brokers=3", "topic create orders assignment=0:1:2 min.insync.replicas=2", "advance 2s",
                      "kill broker 2", "advance 12s", "kill broker 1", "advance 12s", "kill broker 0", "advance 12s"});
-    QVERIFY2(run.explanation().contains("can only get an unclean election, which ignores the setting and waits for brokers 0, 1."),
+    QVERIFY2(run.explanation().contains("can only get an unclean election, which waits for brokers 0, 1 while the setting is off."),
              qPrintable(run.explanation()));
     QVERIFY(!run.explanation().contains("A clean election"));
   }

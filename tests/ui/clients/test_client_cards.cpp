@@ -116,6 +116,12 @@ class TestClientCards : public QObject, private HandWindow {
     HW_CARD_SAYS(cards.producers.at(0), "offers 0");
   }
 
+  void aWaitIsNotBlamedOnABrokerThatFailedDuringIt() {
+    const std::string run =
+        "topic create t assignment=0:1:2;producer start p topic=t rate=10/s;advance 1s;lag broker 1 25s;advance 9s;kill broker 0;";
+    HW_CARD_SAYS(cardsOf(snapshotAfter(run + "advance 3s")).producers.at(0), "now for broker 0");
+  }
+
   void aConsumersStallStartsWhereTheChartsDoes() {
     const canvas::SideLayout cards =
         cardsOf(snapshotAfter("topic create t assignment=0:1,0:2;producer start p topic=t acks=1 key=sequence rate=20/s;consumer "

@@ -87,7 +87,7 @@ class RerunTableLayout {
     }
     y_ = std::ceil(y_) + 2;
     for (int index = 0; const explain::RerunRow& row : table_.rows) addRow(row, index++);
-    addText(tr("• current settings   > still stalled   – not known"), FontRole::tiny, Tone::text_dim);
+    addText(tr("• current settings   > still stalled   – not comparable"), FontRole::tiny, Tone::text_dim);
     std::set<std::size_t> stalled;
     for (const explain::RerunRow& row : table_.rows)
       if (row.result.stalls_are_partial) stalled.insert(row.result.stalled_partitions);
