@@ -250,10 +250,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>After an unclean shutdown, %n partition(s) can only get an unclean election, which ignores the setting and waits for %1.</source>
+        <source>After an unclean shutdown, %n partition(s) can only get an unclean election, which waits for %1 while the setting is off.</source>
         <translation>
-            <numerusform>After an unclean shutdown, %n partition can only get an unclean election, which ignores the setting and waits for %1.</numerusform>
-            <numerusform>After an unclean shutdown, %n partitions can only get an unclean election, which ignores the setting and waits for %1.</numerusform>
+            <numerusform>After an unclean shutdown, %n partition can only get an unclean election, which waits for %1 while the setting is off.</numerusform>
+            <numerusform>After an unclean shutdown, %n partitions can only get an unclean election, which waits for %1 while the setting is off.</numerusform>
         </translation>
     </message>
     <message numerus="yes">

@@ -2007,9 +2007,9 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>即将发生：%1</translation>
     </message>
     <message numerus="yes">
-        <source>After an unclean shutdown, %n partition(s) can only get an unclean election, which ignores the setting and waits for %1.</source>
+        <source>After an unclean shutdown, %n partition(s) can only get an unclean election, which waits for %1 while the setting is off.</source>
         <translation>
-            <numerusform>未正常关闭之后，%n 个分区只能进行 Unclean 选举；这不受该设置影响，且要等待 %1。</numerusform>
+            <numerusform>未正常关闭之后，%n 个分区只能进行 Unclean 选举；设置关闭时，该选举要等待 %1。</numerusform>
         </translation>
     </message>
     <message>

@@ -2007,9 +2007,9 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>即將發生：%1</translation>
     </message>
     <message numerus="yes">
-        <source>After an unclean shutdown, %n partition(s) can only get an unclean election, which ignores the setting and waits for %1.</source>
+        <source>After an unclean shutdown, %n partition(s) can only get an unclean election, which waits for %1 while the setting is off.</source>
         <translation>
-            <numerusform>未正常關閉之後，%n 個分割區只能進行 Unclean 選舉；這不受該設定影響，且要等待 %1。</numerusform>
+            <numerusform>未正常關閉之後，%n 個分割區只能進行 Unclean 選舉；設定關閉時，該選舉要等待 %1。</numerusform>
         </translation>
     </message>
     <message>

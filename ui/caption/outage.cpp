@@ -40,8 +40,8 @@ QStringList offlineExplanation(const explain::Situation& now, const api::Snapsho
       sentences << CaptionWords::tr("Unclean election is enabled, so any replica that returns first is elected.");
   } else if (outage.unclean_only > 0) {
     sentences << CaptionWords::tr(
-                     "After an unclean shutdown, %n partition(s) can only get an unclean election, which ignores the setting and "
-                     "waits for %1.",
+                     "After an unclean shutdown, %n partition(s) can only get an unclean election, which waits for %1 while the "
+                     "setting is off.",
                      nullptr, outage.unclean_only)
                      .arg(brokersInCaption(outage.unclean_brokers));
   }

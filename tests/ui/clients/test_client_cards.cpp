@@ -117,7 +117,7 @@ class TestClientCards : public QObject, private HandWindow {
   }
 
   void aWaitIsNotBlamedOnABrokerThatFailedDuringIt() {
-    const std::string run =
+    const QString run =
         "topic create t assignment=0:1:2;producer start p topic=t rate=10/s;advance 1s;lag broker 1 25s;advance 9s;kill broker 0;";
     HW_CARD_SAYS(cardsOf(snapshotAfter(run + "advance 3s")).producers.at(0), "now for broker 0");
   }

@@ -1,7 +1,7 @@
 #include "ui/canvas/layout/verdict.h"
 
-#include "core/api/snapshot_lookup.h"
 #include "core/api/client_views.h"
+#include "core/api/snapshot_lookup.h"
 #include "core/explain/client_targets.h"
 #include "ui/shared/broker_words.h"
 #include "ui/shared/words.h"
