@@ -229,6 +229,19 @@ Result<std::vector<PartitionMove>> plan_balance(const World& world, const cmd::R
   return moves;
 }
 
+std::string nothing_to_move(const World& world, const cmd::ReassignPlan& scope) {
+  std::int64_t led_elsewhere = 0;
+  for (const Topic& topic : world.meta.topics()) {
+    if (topic.deleted || (!scope.topics.empty() && std::ranges::count(scope.topics, topic.name) == 0)) continue;
+    led_elsewhere += std::ranges::count_if(topic.slots, [&world](Slot slot) {
+      const PartitionState& state = world.meta.partition(slot).now();
+      return state.leader != state.replicas.front();
+    });
+  }
+  return led_elsewhere == 0 ? english("console.balance.nothing_to_move"_msg)
+                            : english("console.balance.only_leaders"_msg, led_elsewhere);
+}
+
 Result<std::string> balance(World& world, const cmd::Balance& command) {
   std::optional<BalanceProgress>& balance = world.operations.balance;
   if (command.cancel) return balance ? Result(cancel_balance(world, *balance)) : refusal("balance.error.not_in_progress"_msg);
@@ -241,7 +254,7 @@ Result<std::string> balance(World& world, const cmd::Balance& command) {
     if (broker.state == ProcessState::starting) return refusal(Text::of("balance.error.broker_starting"_msg, broker.id.v));
   Result<std::vector<PartitionMove>> plan = plan_balance(world, {});
   if (!plan) return plan.error();
-  if (plan.value().empty()) return english("console.balance.nothing_to_move"_msg);
+  if (plan.value().empty()) return nothing_to_move(world, {});
   BalanceProgress& begun =
       balance.emplace(BalanceProgress{.moves = std::move(plan.value()), .throttle_bytes_per_s = command.throttle_bytes_per_s});
   const auto is_of_user = [&world](const PartitionMove& move) {

@@ -17,5 +17,7 @@ void on_timer(World& world);
 
 /// The moves that even out the replicas and the preferred leaders. Replicas leave the brokers that `scope` does not list.
 Result<std::vector<PartitionMove>> plan_balance(const World& world, const cmd::ReassignPlan& scope);
+/// The output for an empty plan. A plan only chooses preferred leaders, so the present ones can still be uneven.
+std::string nothing_to_move(const World& world, const cmd::ReassignPlan& scope);
 
 }  // namespace hw::operations

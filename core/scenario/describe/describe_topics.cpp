@@ -316,7 +316,7 @@ Result<std::string> verify_reassignment(const World& world, const std::string& p
 Result<std::string> show_reassignment_plan(const World& world, const cmd::ReassignPlan& scope) {
   const Result<std::vector<PartitionMove>> moves = operations::plan_balance(world, scope);
   if (!moves) return moves.error();
-  if (moves.value().empty()) return english("console.balance.nothing_to_move"_msg);
+  if (moves.value().empty()) return operations::nothing_to_move(world, scope);
   std::vector<cmd::Reassign> current, proposed;
   for (const PartitionMove& move : moves.value()) {
     const TopicPartition tp = world.meta.partition(move.slot).tp;

@@ -100,6 +100,7 @@ std::string show_if_controller_died(const history::IfControllerDied& found) {
   const std::string who = fmt::format("controller {}: ", found.controller);
   if (!found.runs) return who + wording_of("console.whatif.controller.not_running"_msg);
   if (!found.votes) return who + wording_of("console.whatif.controller.not_voter"_msg);
+  if (!found.decides && found.left > found.voters / 2) return who + english("console.whatif.controller.majority_impaired"_msg, found.left, found.voters);
   if (!found.decides)
     return who + english("console.whatif.controller.quorum_lost"_msg, found.left, found.voters, found.voters / 2 + 1);
   return who + (found.led ? english("console.whatif.controller.failover"_msg, fmt::format("{:.1f}", found.undecided.seconds())) : std::string(wording_of("console.whatif.controller.leader_unchanged"_msg)));

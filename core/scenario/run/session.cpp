@@ -101,6 +101,30 @@ Answer wait_in(Cluster& cluster, Wait wait) {
   }
 }
 
+/// With ZooKeeper, the broker that was elected controller last before that event. A new cluster has its first broker.
+BrokerId controller_before(const World& world, EventSeq seq) {
+  BrokerId out = world.brokers.front().id;
+  for (const auto& event : world.events)
+    if (event->seq < seq && event->title == "zookeeper.controller_elected"_msg) out = event->broker;
+  return out;
+}
+
+/// A fault between `controller` and `zookeeper` is set on the broker that is the controller then, and a cut deposes that broker.
+cmd::Heal resolve_controller(const World& world, const cmd::Heal& heal) {
+  const bool is_outgoing = heal.link == std::pair(kControllerNode, kZookeeperNode);
+  if (!world.zookeeper.exists || (!is_outgoing && heal.link != std::pair(kZookeeperNode, kControllerNode))) return heal;
+  cmd::Heal out = heal;
+  EventSeq newest{0};
+  for (const auto& [link, fault] : world.links.faults()) {
+    const auto [end, other] = is_outgoing ? link : std::pair(link.second, link.first);
+    if (fault.healthy() || other != kZookeeperNode || !world.link_events.contains(link)) continue;
+    if (end == kControllerNode || end == node(world.zookeeper.controller)) return {link};
+    const EventSeq changed = world.link_events.at(link);
+    if (changed > newest && end == node(controller_before(world, changed))) out.link = link, newest = changed;
+  }
+  return out;
+}
+
 }  // namespace
 
 Answer refusal(const Command& command, Error error) {
@@ -132,6 +156,8 @@ Command Session::resolve(const Command& command) const {
     }
   } else if (const auto* elect = get_if<cmd::Elect>(&command); elect != nullptr && elect->topic) {
     if (const auto name = whole_name(*elect->topic, elect->partition)) return cmd::Elect{elect->kind, *name, std::nullopt};
+  } else if (const auto* heal = get_if<cmd::Heal>(&command); heal != nullptr && cluster_) {
+    return resolve_controller(cluster_->world(), *heal);
   }
   return command;
 }
