@@ -152,8 +152,8 @@ hw::Result<Session> session_of(const std::string& file, std::optional<hw::Time> 
   return session;
 }
 
-hw::Result<std::unique_ptr<hw::api::Host>> host_for_shot(const std::string& file, std::optional<hw::Time> at) {
-  if (hw::replay::is_incident_path(file)) return hw::app::replay_host_at(file, at);
+hw::Result<std::unique_ptr<hw::api::Host>> host_for_shot(const std::string& file, std::optional<hw::Time> at, hw::Texts& damage) {
+  if (hw::replay::is_incident_path(file)) return hw::app::replay_host_at(file, at, damage);
   hw::Result<Session> session = session_of(file, at);
   if (!session.ok()) return session.error();
   session.value().show_topic_ids(true);
@@ -171,7 +171,8 @@ int run_shot(const ShotArguments& arguments, int& argc, char** argv) {
   const hw::Result<std::optional<hw::Time>> at = read_moment(arguments.at);
   if (!at.ok()) return fail(at.error().text);
   const bool is_session = names_session(arguments.file);
-  const hw::Result<std::unique_ptr<hw::api::Host>> made = is_session ? host_for_shot({}, std::nullopt) : host_for_shot(arguments.file, at.value());
+  hw::Texts damage;
+  const hw::Result<std::unique_ptr<hw::api::Host>> made = is_session ? host_for_shot({}, std::nullopt, damage) : host_for_shot(arguments.file, at.value(), damage);
   if (!made.ok()) return fail(made.error().text);
   hw::api::Host& host = *made.value();
   if (is_session) options.session = arguments.file;
@@ -183,7 +184,10 @@ int run_shot(const ShotArguments& arguments, int& argc, char** argv) {
   std::string error;
   const int code = ended(host, hw::ui::runShot(host, argc, argv, options, &error));
   if (code == hw::server::kFaultOfProgram) return code;
-  return code == 0 ? 0 : fail(error.empty() ? "could not render the screenshot" : error);
+  if (code != 0) return fail(error.empty() ? "could not render the screenshot" : error);
+  int status = 0;
+  for (const hw::Text& each : damage) status = fail(each.english());
+  return status;
 }
 
 /// Decides where the run comes from, and returns the session that the host begins with.
@@ -301,8 +305,8 @@ void add_shot_options(CLI::App& shot, ShotArguments& arguments) {
   shot.add_option("FILE", arguments.file, "Scenario (.hw or link), session (.hwsession), saved replay (.hwreplay), .log file or "
                                           "log folder. Omit it for the default cluster");
   shot.add_option("--out", arguments.options.path, "Output file (.png or .svg)")->required();
-  shot.add_option("--at", arguments.at, "Virtual time, such as 12s. Scenario waits can overrun it, and recordings can end "
-                                        "earlier (default: the scenario's end, or where a session or replay opens)");
+  shot.add_option("--at", arguments.at, "Virtual time, such as 12s. Recordings can end earlier "
+                                        "(default: the scenario's end, or where a session or replay opens)");
   shot.add_option("--size", arguments.size, "WIDTHxHEIGHT")->capture_default_str();
   shot.add_option("--theme", arguments.theme, "light or dark")->check(CLI::IsMember({"light", "dark"}))->capture_default_str();
   shot.add_option("--language", arguments.options.language, kLanguages)->check(CLI::IsMember({"en", "zh_TW", "zh_CN"}));
@@ -319,8 +323,8 @@ void add_shot_options(CLI::App& shot, ShotArguments& arguments) {
 void add_export_options(CLI::App& command, ExportArguments& arguments) {
   command.add_option("FILE", arguments.file, "Scenario or lesson (.hw or link), or session (.hwsession)")->required();
   command.add_option("-o,--out", arguments.out, "Output file: .png or .svg for one moment, .gif for an animation, or .html for a player")->required();
-  command.add_option("--at", arguments.at, "Virtual time of the picture, or the end of a run's animation, such as 12s. Scenario "
-                                           "waits can overrun it, and recordings can end earlier (default: the end, but a "
+  command.add_option("--at", arguments.at, "Virtual time of the picture, or the end of a run's animation, such as 12s. "
+                                           "Recordings can end earlier (default: the end, but a "
                                            "session's picture is where it opens)");
   command.add_option("--view", arguments.view, "map or matrix (default: depends on the cluster size)")->check(CLI::IsMember({"map", "matrix"}));
   command.add_option("--partition", arguments.partition, "Shows this partition record by record, such as orders-0. A lesson can "
@@ -334,8 +338,7 @@ void add_report_options(CLI::App& report, ReportArguments& arguments) {
   report.add_option("FILE", arguments.file, "Scenario (.hw or link), session (.hwsession), or incident, which uses only --out "
                                             "and --title: a saved replay (.hwreplay), .log file or log folder")->required();
   report.add_option("-o,--out", arguments.out, "Output file, required for a link (default: FILE with extension .html)");
-  report.add_option("--at", arguments.at, "Virtual time, such as 12s. Scenario waits can overrun it, and recordings can end "
-                                          "earlier (default: the end)");
+  report.add_option("--at", arguments.at, "Virtual time, such as 12s. Recordings can end earlier (default: the end)");
   report.add_option("--title", arguments.options.title, "Title of the report");
   report.add_flag("--rerun", arguments.options.rerun, "Reports the replay of a session under today's rules, even if it differs from the saved run");
   report.add_flag("--every-event", arguments.options.every_event, "Includes minor events");

@@ -51,9 +51,14 @@ int report_incident(const std::string& path, const std::string& out, const std::
                           std::cerr);
 }
 
-Result<std::unique_ptr<api::Host>> replay_host_at(const std::string& path, std::optional<Time> at) {
+Result<std::unique_ptr<api::Host>> replay_host_at(const std::string& path, std::optional<Time> at, Texts& damage) {
   Result<replay::ReplayInput> input = replay::input_of({.paths = {path}});
   if (!input) return input.error();
+  replay::ReadProgress progress;
+  const auto incident = std::make_shared<replay::Incident>(input.value().read(progress));
+  for (const replay::Note& note : incident->notes)
+    if (note.is_damage || incident->is_empty()) damage.emplace_back(note.text);
+  input.value().read = [incident](replay::ReadProgress&) { return std::move(*incident); };
   std::unique_ptr<api::Host> host = replay::make_replay_host(std::move(input.value()));
   if (at) host->seek(*at);
   return host;

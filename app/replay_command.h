@@ -17,6 +17,7 @@ int run_replay(const replay::ToolOptions& options, Window* window);
 /// If `out` is empty, the page is written beside the input.
 int report_incident(const std::string& path, const std::string& out, const std::string& title);
 /// Without `at`, the replay is just before its first failure.
-Result<std::unique_ptr<api::Host>> replay_host_at(const std::string& path, std::optional<Time> at);
+/// `damage` receives what could not be read.
+Result<std::unique_ptr<api::Host>> replay_host_at(const std::string& path, std::optional<Time> at, Texts& damage);
 
 }  // namespace hw::app

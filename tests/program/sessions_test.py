@@ -28,6 +28,23 @@ class Sessions(unittest.TestCase):
         done = run("report", session, "--language", "en", "--out", page, *options)
         return done, re.sub(r"(<[^>]*>|\s)+", " ", page.read_text(encoding="utf-8")) if page.exists() else ""
 
+    def test_a_shot_of_an_unreadable_replay_fails(self):
+        replay = self.folder / "bad.hwreplay"
+        replay.write_text("nothing\n", encoding="utf-8")
+        done = run("shot", replay, "--size", "320x240", "--out", self.folder / "shot.png")
+        self.assertEqual(done.returncode, 2)
+        self.assertIn("bad.hwreplay", done.stderr)
+
+    def test_at_ends_a_wait_of_a_scenario(self):
+        scenario = self.folder / "waits.hw"
+        start = "cluster brokers=3\ntopic create t assignment=0:1:2\nadvance 1s\nkill broker 0\n"
+        for wait in ("settle", "produce t", "step 2000", "sleep 1; docker kill broker-1; sleep 20; docker kill broker-2"):
+            scenario.write_text(f"{start}{wait}\n", encoding="utf-8")
+            done, page = self.report(scenario, "--at", "3s")
+            self.assertEqual(done.returncode, 0, done.stderr)
+            self.assertIn("00:03.000", page, wait)
+            self.assertEqual(("Broker 1 killed" in page, "Broker 2 killed" in page), ("docker" in wait, False), wait)
+
     def test_a_whole_session_has_no_warning(self):
         done, _ = self.report(TESTS / "data/inputs/session.clean.hwsession")
         self.assertEqual(done.returncode, 0)

@@ -254,6 +254,22 @@ void for_each_cluster(Scenario& scenario, const std::function<void(cmd::CreateCl
       if (auto* cluster = get_if<cmd::CreateCluster>(&command)) change(*cluster);
 }
 
+/// How long a command waits is known only afterwards. If it ends after `until`, this repeats what it did up to then.
+static Answer execute_until(Session& session, const Command& command, Time until) {
+  if (!is_time(command) && !holds_alternative<cmd::Produce>(command) && !holds_alternative<cmd::Terminal>(command)) return session.execute(command);
+  Session before = session;
+  Answer answer = session.execute(command);
+  if (session.cluster().now() <= until) return answer;
+  const std::vector<history::Entry> journal = session.take_journal();
+  session = std::move(before);
+  for (std::size_t i = Session(session).take_journal().size(); i < journal.size() && journal[i].before.at < until; ++i) {
+    session.cluster().advance_to(journal[i].before.at);
+    session.begin(get<Command>(journal[i].input), nullptr);
+  }
+  session.cluster().advance_to(until);
+  return {};
+}
+
 Result<Session> run_scenario(const Scenario& scenario, std::optional<Time> until) {
   Session session;
   for (const ScenarioStep& step : scenario.steps) {
@@ -264,7 +280,7 @@ Result<Session> run_scenario(const Scenario& scenario, std::optional<Time> until
         if (now >= *until) return session;
         if (auto* advance = get_if<cmd::Advance>(&command)) advance->span = std::min(advance->span, *until - now);
       }
-      Answer answer = session.execute(command);
+      Answer answer = until && session.has_cluster() ? execute_until(session, command, *until) : session.execute(command);
       if (!answer.ok) hide_secrets(answer, secret_tail(step.text));
       if (!answer.ok && (!step.expected || !session.has_cluster()))
         return Error{answer.error.code, fmt::format("{}:{}: {}", scenario.name, step.line, answer.error.text)};
