@@ -253,10 +253,12 @@ int run_play(PlayArguments& arguments) {
 struct CheckArguments {
   scenario::CheckOptions options;
   lab::CheckOptions real;
+  const CLI::App* given = nullptr;
   Junit junit;
 };
 
 void add_check_options(CLI::App& check, CheckArguments& arguments) {
+  arguments.given = &check;
   check.add_option("--runs", arguments.options.runs, "Maximum number of runs")->required()->check(CLI::Range(1, 100000000));
   check.add_option("--seed", arguments.options.seed, "Seed of the first run");
   check.add_option("--preset", arguments.options.preset, "Kafka version to simulate")->check(CLI::IsMember(preset_names()));
@@ -286,7 +288,14 @@ int run_checks(CheckArguments& arguments) {
   arguments.options.in_parallel = on_all_cores;
   if (const Status allowed = arguments.junit.check({}); !allowed) return fail(allowed.error().text);
   arguments.options.verdicts = arguments.junit.wanted();
-  if (arguments.real.kafka.empty()) return arguments.junit.end("highwater.check", scenario::run_check(arguments.options, std::cout));
+  if (arguments.real.kafka.empty()) {
+    const std::optional<std::string>& preset = arguments.options.preset;
+    if (arguments.options.controllers > 0 && preset && !find_preset(*preset).value_or(Preset{}).has(Rule::kraft))
+      std::cerr << "highwater: warning: --controllers has no effect, because preset " << *preset << " uses ZooKeeper\n";
+    return arguments.junit.end("highwater.check", scenario::run_check(arguments.options, std::cout));
+  }
+  for (const char* name : {"--preset", "--seconds", "--compacted", "--flaws"})
+    if (arguments.given->count(name) > 0) std::cerr << "highwater: warning: " << name << " has no effect with --on\n";
   arguments.real.kafka.erase(0, kKafka.size());
   return arguments.junit.end("highwater.check", lab::run_check(arguments.options, arguments.real, std::cout));
 }

@@ -224,11 +224,21 @@ void Attachment::answer(api::CommandId id, std::string text, const scenario::Ans
   mailbox_.add_result({id, given.ok, std::move(text), given.output, given.ok ? Text() : given.error.text, given.why, given.found, given.imported, moment, given.remark, {}, given.warning});
 }
 
+/// The part of a command that only a simulation can carry out, or null. Scenarios that have one still run on real brokers.
+static const char* ignored_word(const std::vector<Command>& commands) {
+  for (const Command& command : commands) {
+    if (const auto* create = get_if<cmd::TopicCreate>(&command); create != nullptr && !create->state.empty()) return "state=";
+    if (const auto* action = get_if<cmd::BrokerAction>(&command); action != nullptr && action->empty_disk) return "disk=empty";
+  }
+  return nullptr;
+}
+
 /// The one place that answers a line, whoever gave it.
 awaitable<void> Attachment::take(api::CommandId id, ConsoleLine line) {
   scenario::Answer given = co_await answer_to(line);
   if (given.ok && !line.options.unused.empty())
     given.warning = english("console.tool.no_effect"_msg, "--" + fmt::to_string(fmt::join(line.options.unused, ", --")));
+  if (const char* word = ignored_word(line.commands); given.ok && word != nullptr) given.warning = english("console.attach.word_ignored"_msg, word);
   answer(id, line.text, without_secrets(given, line.commands));
   tell_news();
 }
@@ -360,7 +370,9 @@ awaitable<scenario::Answer> Attachment::change_by_hand(const ConsoleLine& line) 
     if (!given.output.empty() && !said.value().empty()) given.output += '\n';
     given.output += said.value();
   }
-  if (sort_of(line.commands.front()) == cmd::Sort::act) log_change(line, given);
+  if (sort_of(line.commands.front()) != cmd::Sort::act) co_return given;
+  if (given.ok) log_change(line, given);
+  else log_outcome(line, Text::of("attach.outcome.failed"_msg, given.error.text));
   co_return given;
 }
 
@@ -390,7 +402,8 @@ awaitable<scenario::Answer> Attachment::administer(const ConsoleLine& line) {
     }
     if (said.ok()) inputs_ += static_cast<std::int64_t>(line.commands.size());
     const scenario::Answer given = said.ok() ? scenario::Answer{true, said.value(), {}} : refusal_of_line(line, said.error());
-    log_change(line, given);
+    if (prepared.ok()) log_change(line, given);
+    else log_outcome(line, Text::of("attach.outcome.not_sent"_msg, given.error.text));
     co_return given;
   }
 }
@@ -400,7 +413,7 @@ void Attachment::log_change(const ConsoleLine& line, const scenario::Answer& giv
   course_.note(watcher_->now(), Asked{line.text, given.ok ? Text() : without_secrets(given.error.text, line.commands)});
 }
 
-/// Asked::answer is shown as a rejection, so an unknown outcome is logged as part of the command.
+/// Asked::answer is shown as a rejection by the cluster, so any other outcome is logged as part of the command.
 void Attachment::log_outcome(const ConsoleLine& line, const Text& outcome) {
   course_.note(watcher_->now(), Asked{line.text + ": " + without_secrets(outcome, line.commands), {}});
 }

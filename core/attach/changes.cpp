@@ -56,7 +56,8 @@ struct Writer {
     out["leader"] = c.state.leader.v;
     out["epoch"] = c.state.epoch.v;
     for (const auto& [key, list] : {std::pair("replicas", &c.state.replicas), std::pair("isr", &c.state.isr), std::pair("elr", &c.state.elr),
-                                    std::pair("last_elr", &c.state.last_known_elr), std::pair("adding", &c.state.adding), std::pair("removing", &c.state.removing)})
+                                    std::pair("last_elr", &c.state.last_known_elr), std::pair("adding", &c.state.adding), std::pair("removing", &c.state.removing),
+                                    std::pair("offline", &c.state.offline)})
       if (!list->empty()) out[key] = ids(*list);
   }
   void operator()(const ControllerIs& c) const {
@@ -74,7 +75,7 @@ Change read_change(const Json& j) {
   if (j.contains("of"))
     return PartitionIs{j.at("of"), j.at("n"),
                        {BrokerId{j.at("leader").get<std::int32_t>()}, LeaderEpoch{j.at("epoch").get<std::int32_t>()}, ids(j, "replicas"), ids(j, "isr"), ids(j, "elr"),
-                        ids(j, "last_elr"), ids(j, "adding"), ids(j, "removing")}};
+                        ids(j, "last_elr"), ids(j, "adding"), ids(j, "removing"), ids(j, "offline")}};
   if (j.contains("topic")) return TopicIs{j.at("topic"), j.at("id"), j.value("internal", false), j.at("settings"), j.at("partitions"), j.value("settings_known", true)};
   if (j.contains("deleted")) return TopicGone{j.at("deleted")};
   if (j.contains("broker")) {

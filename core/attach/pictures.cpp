@@ -25,6 +25,7 @@ void fill_replicas(PartitionView& view, const remote::SeenPartition& p, const Pa
     r.broker = id;
     r.leader = id == p.leader;
     r.online = std::ranges::binary_search(alive, id);
+    r.dir_offline = r.online && contains(p.offline, id);
     r.in_isr = contains(p.isr, id);
     r.in_elr = contains(p.elr, id);
     r.adding = contains(p.adding, id);
@@ -44,7 +45,7 @@ void fill_replicas(PartitionView& view, const remote::SeenPartition& p, const Pa
 }
 
 void fill_controls(PartitionView& view, const std::vector<BrokerId>& alive, bool unlocked) {
-  const bool any = std::any_of(view.replicas.begin(), view.replicas.end(), [](const api::ReplicaView& r) { return r.online; });
+  const bool any = std::any_of(view.replicas.begin(), view.replicas.end(), [](const api::ReplicaView& r) { return r.online && !r.dir_offline; });
   if (view.leader == view.preferred) view.can_elect_preferred = WhyNot::is_preferred;
   else if (!std::ranges::binary_search(alive, view.preferred)) view.can_elect_preferred = WhyNot::preferred_offline;
   else if (!contains(view.isr, view.preferred)) view.can_elect_preferred = WhyNot::preferred_not_in_isr;

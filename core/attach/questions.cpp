@@ -54,7 +54,7 @@ Answer log(const cmd::Log& what, const remote::Seen& seen, const Numbers& number
   std::string out;
   for (const BrokerId b : p->replicas) {
     const bool leads = b == p->leader;
-    out += (out.empty() ? "" : "\n") + api::replica_text(b, !is_alive(seen, b) ? "offline" : leads ? "leader" : "follower", leads ? p->epoch : LeaderEpoch{-1}, end_of(b),
+    out += (out.empty() ? "" : "\n") + api::replica_text(b, !is_alive(seen, b) || contains(p->offline, b) ? "offline" : leads ? "leader" : "follower", leads ? p->epoch : LeaderEpoch{-1}, end_of(b),
                                                          leads && known != nullptr ? known->high_watermark : Offset{-1}, "-");
   }
   return {true, out, {}};

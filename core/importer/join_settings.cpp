@@ -59,6 +59,23 @@ void take_riskiest(const char* key, const NodeSettings& nodes, Layout& layout) {
     layout.remarks.push_back({Remark::Kind::warning, {}, hw::Text::of("import.brokers_disagree"_msg, key, *values.rbegin())});
 }
 
+/// Properties files without an id may belong to different brokers, so their order must not decide.
+void take_riskiest_of_files(const std::vector<const Account*>& accounts, cmd::Settings& shared, Layout& layout) {
+  NodeSettings files;
+  for (const Account* account : accounts) {
+    if (account->format != Format::server_properties) continue;
+    cmd::Settings& file = files[BrokerId{static_cast<std::int32_t>(files.size())}];
+    for (const auto& [key, value] : account->defaults) {
+      if (is_simulated_setting(key, to_lower(value))) file[key] = to_lower(value);
+    }
+  }
+  for (const char* key : {setting::kMinIsr, setting::kUncleanElection}) {
+    if (std::ranges::count_if(files, [key](const auto& file) { return file.second.contains(key); }) < 2) continue;
+    take_riskiest(key, files, layout);
+    shared[key] = layout.settings.at(key);
+  }
+}
+
 /// With ELR, Kafka 4 stores the active controller's min.insync.replicas as the cluster default, which outranks the brokers' files.
 void check_min_isr_in_force(const NodeSettings& files, const TopicEvidence& evidence, Layout& layout) {
   const auto in_files = layout.settings.find(setting::kMinIsr);
@@ -136,6 +153,7 @@ void join_broker_settings(const std::vector<const Account*>& accounts, const Top
     merge_settings(account->defaults, account->line, shared, layout);
     merge_broker_settings(*account, nodes, layout);
   }
+  take_riskiest_of_files(accounts, shared, layout);
   // kafka-configs shows what is in force, so it comes after the files.
   cmd::Settings dynamic_defaults;
   bool min_isr_reported = false;
@@ -150,6 +168,8 @@ void join_broker_settings(const std::vector<const Account*>& accounts, const Top
       if (shared.contains(key)) nodes[broker.id].emplace(key, shared.at(key));
     }
     if (nodes.contains(broker.id)) broker.settings = nodes.at(broker.id);
+    if (const auto dirs = broker.settings.find(setting::kCordoned); dirs != broker.settings.end() && !dirs->second.empty())
+      layout.remarks.push_back({Remark::Kind::warning, {}, hw::Text::of("import.cordon_ignored"_msg, broker.id.v)});
   }
   for (const auto& [key, value] : shared) {
     if (is_simulated_setting(key, value)) layout.settings[key] = value;

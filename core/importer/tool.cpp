@@ -40,6 +40,7 @@ class Tool {
     layout_ = join(found_, {options_.take, options_.as_meant});
     if (!options_.lose.empty()) add_loss_assumptions();
     if (!options_.lose.empty() && !options_.as.empty()) errors_ << "highwater: --lose was not simulated, because --as prints only the cluster\n";
+    warn_of_unused_options();
     remarks_ = remarks_of(found_, layout_);
     const std::size_t damage = report_input();
     const int code = analyse(damage == 0);
@@ -53,6 +54,15 @@ class Tool {
 
  private:
   bool is_quiet() const { return options_.json || !options_.as.empty(); }
+
+  void warn_of_unused_options() {
+    const auto warn = [this](const char* option, const std::string& why) { errors_ << "highwater: warning: " << option << " has no effect" << why << '\n'; };
+    if (options_.take > found_.accounts.size()) warn("--take", fmt::format(", because no input has the number {}", options_.take));
+    if (options_.batch > 0 && options_.plan_out.empty()) warn("--batch", " without --plan-out");
+    if (!options_.token_command.empty() && options_.from.empty()) warn("--token-command", " without --from");
+    // The commands that --plan-out prints name that file.
+    if (!options_.config.empty() && options_.from.empty() && options_.plan_out.empty()) warn("--config", " without --from");
+  }
 
   void print_json() {
     if (options_.json && options_.as.empty()) out_ << as_json(layout_, remarks_, losses_, searches_) << '\n';
@@ -167,7 +177,23 @@ class Tool {
       remarks_.push_back({Remark::Kind::warning, {}, fmt::format("{}: {}", shown(one.partition), one.why)});
     }
     goal_missed_ = !stuck.value().empty();
+    if (std::ranges::count(options_.goals, "racks") > 0) warn_of_too_few_racks();
     return 0;
+  }
+
+  /// The goal uses every rack that there is, which need not give each replica its own.
+  void warn_of_too_few_racks() {
+    const Layout then = after(layout_, layout_.plan);
+    std::size_t crowded = 0;
+    for (const LayoutTopic& topic : then.topics)
+      for (const LayoutPartition& partition : topic.partitions) {
+        std::set<std::string> racks;
+        for (const BrokerId id : partition.target()) racks.insert(then.broker(id) != nullptr ? then.broker(id)->rack : "");
+        crowded += racks.size() < partition.target().size();
+      }
+    if (crowded == 0 || goal_missed_) return;
+    remarks_.push_back({Remark::Kind::warning, {}, english("console.import.too_few_racks"_msg, crowded)});
+    errors_ << "highwater: warning: " << remarks_.back().text << '\n';
   }
 
   bool write_plan(bool complete) {

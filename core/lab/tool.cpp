@@ -18,6 +18,7 @@
 #include "core/lab/allowed_settings.h"
 #include "core/lab/shared.h"
 #include "core/scenario/words/command_text.h"
+#include "core/system/system.h"
 
 namespace hw::lab {
 namespace {
@@ -132,6 +133,7 @@ int run_text(attach::HostOptions options, std::istream& lines, std::ostream& out
   std::atomic<bool> over = false;
   boost::asio::io_context loop{1};
   boost::asio::signal_set signals(loop, SIGINT, SIGTERM);
+  if (const std::optional<int> hangup = os::hangup_signal()) signals.add(*hangup);
   signals.async_wait([&](const boost::system::error_code& error, int) { over = !error; });
   std::thread waiting([&] { loop.run(); });
   const int code = attach::run_text(std::move(options), lines, out, errors, &over);

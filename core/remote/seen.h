@@ -27,6 +27,7 @@ struct SeenPartition {
   BrokerId leader = kNoBroker;
   LeaderEpoch epoch{-1};  // -1: not told (before Kafka 2.1)
   std::vector<BrokerId> replicas, isr, elr, last_known_elr, adding, removing;
+  std::vector<BrokerId> offline{};  // Replicas whose broker is down, or whose log directory has failed.
   bool operator==(const SeenPartition&) const = default;
 };
 

@@ -51,6 +51,7 @@ SeenTopic topic_of(const MetadataResponse::Topic& t, const SeenTopic* before, st
     row.epoch = LeaderEpoch{p.leader_epoch};
     row.replicas = brokers_of(p.replica_nodes);
     row.isr = brokers_of(p.isr_nodes);
+    row.offline = brokers_of(p.offline_replicas);
     if (row.isr.size() >= row.replicas.size()) row.elr.clear(), row.last_known_elr.clear();
   }
   return out;

@@ -45,6 +45,7 @@ class Serving {
   }
 
   Result<int> run() {
+    if (const std::optional<int> hangup = os::hangup_signal()) signals_.add(*hangup);
     for (const auto step : {&Serving::check_outputs, &Serving::open_brokers, &Serving::open_metrics, &Serving::open_control, &Serving::tell, &Serving::begin_child})
       if (const Status done = (this->*step)(); !done) return done.error();
     if (options_.begun) options_.begun(core_);

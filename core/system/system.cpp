@@ -67,9 +67,16 @@ void catch_interrupts() {
   for (const int number : {SIGINT, SIGTERM}) std::signal(number, note);
 #if !defined(_WIN32)
   std::signal(SIGPIPE, note);
-  // Under nohup, a hangup stays ignored.
-  if (std::signal(SIGHUP, note) == SIG_IGN) std::signal(SIGHUP, SIG_IGN);
 #endif
+  if (const std::optional<int> hangup = hangup_signal()) std::signal(*hangup, note);
+}
+
+std::optional<int> hangup_signal() {
+#if !defined(_WIN32)
+  struct sigaction action {};
+  if (::sigaction(SIGHUP, nullptr, &action) == 0 && action.sa_handler != SIG_IGN) return SIGHUP;
+#endif
+  return std::nullopt;
 }
 
 bool was_interrupted() { return interrupted; }

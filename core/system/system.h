@@ -63,6 +63,8 @@ void kill_processes_with(const std::string& variable, const std::string& value);
 /// From now on, Ctrl-C, SIGTERM, a hangup and a closed pipe do not end this program. They make was_interrupted() true.
 void catch_interrupts();
 bool was_interrupted();
+/// The signal of a closed terminal. There is none under nohup, which ignores it, or on Windows.
+std::optional<int> hangup_signal();
 /// Its exit code, or the signal that ended it, below 0; nothing while it runs.
 std::optional<int> reap(int process);
 

@@ -1,5 +1,5 @@
 # The program as people and their scripts call it: its commands for other people's tests, and every command that the guides show.
-set(names commands compare_clients ignored_settings import_files import_inputs import_plans import_sources input limits link_faults names output replay replay_coverage replay_inputs replay_mutations replay_outages replay_starts tools)
+set(names commands compare_clients ignored_settings import_files import_inputs import_plans import_sources input limits link_faults names output replay replay_coverage replay_inputs replay_mutations replay_outages replay_starts tools unmet_requests)
 if(HIGHWATER_UI)
   # These use commands that paint, such as `report` and `shot`.
   list(APPEND names docs sessions)

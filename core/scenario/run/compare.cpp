@@ -190,6 +190,21 @@ std::optional<std::string> value_now(const Scenario& scenario, const std::string
   return std::nullopt;
 }
 
+/// Names the topics that keep fewer replicas than a row says.
+Text assignment_warning_of(const Scenario& scenario, const std::vector<Vary>& settings) {
+  std::size_t most = 0;
+  for (const Vary& vary : settings)
+    for (const std::string& value : vary.values)
+      if (vary.name == kReplication) most = std::max<std::size_t>(most, std::stoul(value));
+  const auto is_shorter = [most](const std::vector<BrokerId>& replicas) { return replicas.size() < most; };
+  std::set<std::string> topics;
+  for (const ScenarioStep& step : scenario.steps)
+    for (const Command& command : step.commands)
+      if (const auto* create = get_if<cmd::TopicCreate>(&command); create != nullptr && std::ranges::any_of(create->assignment, is_shorter))
+        topics.insert(create->name);
+  return topics.empty() ? Text() : Text::of("compare.warning.short_assignment"_msg, most, fmt::format("{}", fmt::join(topics, ", ")));
+}
+
 /// Names the varied settings that cannot change any row.
 Text warning_of(const Scenario& scenario, const std::vector<Vary>& settings) {
   std::set<std::string> ignored;
@@ -208,7 +223,10 @@ Text warning_of(const Scenario& scenario, const std::vector<Vary>& settings) {
       }
     if (!has_effect) ignored.insert(vary.name);
   }
-  return ignored.empty() ? Text() : Text::of("compare.warning.no_effect"_msg, fmt::format("{}", fmt::join(ignored, ", ")));
+  const Text assignments = assignment_warning_of(scenario, settings);
+  if (ignored.empty()) return assignments;
+  const Text no_effect = Text::of("compare.warning.no_effect"_msg, fmt::format("{}", fmt::join(ignored, ", ")));
+  return assignments.empty() ? no_effect : Text::of("{0}; {1}"_msg, no_effect, assignments);
 }
 
 /// Replaces each terminal line by the commands and waits that it comes to, so that their settings can be varied.
