@@ -1,5 +1,7 @@
 #include "core/base/secrets.h"
 
+#include <re2/re2.h>
+
 #include <algorithm>
 #include <array>
 
@@ -49,6 +51,19 @@ std::string without_private_keys(std::string_view text) {
   return out.append(text);
 }
 
+/// Hides the credentials that no `key=value` names: those in a URL, in an HTTP header, and after an option.
+std::string without_credentials(std::string text) {
+  static const RE2 in_url(R"((\w://[^\s/:@]*:)[^\s/]+@)", RE2::Latin1);
+  static const RE2 in_header(R"((?i)(\bauthorization["']?\s*[:=]\s*["']?(?:bearer|basic|token) +)[^\s"']+)", RE2::Latin1);
+  static const RE2 after_option(
+      R"re((?i)((?:^|[\s"'])(?:--?[\w.-]*(?:password|passwd|passphrase|secret|token|api-key) +|(?:-u|--user) +["']?[^\s:]+:))("[^"]*"|'[^']*'|[^\s"'-][^\s"']*))re",
+      RE2::Latin1);
+  RE2::GlobalReplace(&text, in_url, "\\1[hidden]@");
+  RE2::GlobalReplace(&text, in_header, "\\1[hidden]");
+  RE2::GlobalReplace(&text, after_option, "\\1[hidden]");
+  return text;
+}
+
 }  // namespace
 
 bool is_secret_key(std::string_view key) {
@@ -63,7 +78,7 @@ bool is_secret_key(std::string_view key) {
 }
 
 std::string redact_secrets(std::string_view text) {
-  const std::string without_keys = without_private_keys(text);
+  const std::string without_keys = without_credentials(without_private_keys(text));
   text = without_keys;
   std::string out;
   std::size_t copied = 0;

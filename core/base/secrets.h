@@ -15,7 +15,8 @@ inline constexpr std::string_view kHiddenValue = "[hidden]";
 bool is_secret_key(std::string_view key);
 
 /// Returns `text` with the value of each secret `key=value`, `key: value` or `"key": "value"` replaced by kHiddenValue. A JAAS
-/// entry is hidden to the end of its line, and a PEM private key to its last line.
+/// entry is hidden to the end of its line, and a PEM private key to its last line. Passwords in URLs, in
+/// Authorization headers and after options such as --password are hidden too.
 std::string redact_secrets(std::string_view text);
 
 }  // namespace hw

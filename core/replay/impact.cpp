@@ -1,7 +1,9 @@
-// Opens the story of an incident with what it cost clients: lost records first, and then the times without writes.
+// Opens the story of an incident with what it cost clients: a total outage, lost records, and then the times without writes.
 #include <algorithm>
 #include <cstdlib>
+#include <map>
 #include <set>
+#include <utility>
 
 #include "core/replay/statements.h"
 #include "core/replay/wall_time.h"
@@ -12,6 +14,7 @@ namespace {
 constexpr api::SummarySection kImpactSection = api::SummarySection::story;
 constexpr std::size_t kImpactsTold = 3;
 constexpr std::int64_t kFencingEffectsMs = 3000;
+constexpr std::int64_t kLastLinesMs = 30000;
 
 /// Truncations of one kind.
 class Discarded {
@@ -20,6 +23,19 @@ class Discarded {
     partitions.push_back({TopicIndex{truncation.topic}, PartitionIndex{truncation.partition}});
     ends_[truncation.first] = std::max(ends_[truncation.first], end);
     is_whole_ = is_whole_ && end == truncation.end;
+    // Several replicas can discard the same records.
+    std::int64_t& count = counts_[{partitions.back(), truncation.first}];
+    count = std::max(count, end - truncation.first);
+  }
+
+  /// It is 0 if the end of a truncation is unknown.
+  std::int64_t records() const {
+    std::int64_t total = 0;
+    for (const auto& [place, count] : counts_) {
+      if (count == 0) return 0;
+      total += count;
+    }
+    return total;
   }
 
   /// "clicks-1, at offsets 9 to 11", or only the names if there is more than one range.
@@ -34,6 +50,7 @@ class Discarded {
 
  private:
   std::map<std::int64_t, std::int64_t> ends_;
+  std::map<std::pair<TopicPartition, std::int64_t>, std::int64_t> counts_;
   bool is_whole_ = true;
 };
 
@@ -43,6 +60,7 @@ class ImpactTeller {
       : out_(out), timeline_(out.timeline), incident_(timeline_.incident()), period_(period) {}
 
   void tell() {
+    tell_total_outage();
     const bool has_loss = tell_losses();
     tell_controller_gaps();
     tell_blocked_writes();
@@ -52,6 +70,28 @@ class ImpactTeller {
   }
 
  private:
+  void tell_total_outage() {
+    const Coverage& coverage = timeline_.coverage();
+    std::set<UnixMs> changes{period_.from, std::min(period_.to, coverage.end())};
+    for (const BrokerChange& change : incident_.broker_changes)
+      if (period_.has(change.ms)) changes.insert(change.ms);
+    std::int64_t total = 0;
+    bool is_open = false;
+    for (auto from = changes.begin(); std::next(from) != changes.end(); ++from) {
+      const Period part{*from, *std::next(from) - 1};
+      const auto is_away = [&](const auto& broker) { return coverage.is_known_down_throughout(broker.first, part); };
+      if (!std::ranges::all_of(incident_.brokers, is_away)) continue;
+      total += *std::next(from) - *from;
+      is_open = *std::next(from) == coverage.end();
+    }
+    // The logs of a cluster that was shut down end within moments.
+    if (incident_.brokers.empty() || total < (is_open ? kLastLinesMs : kCoverageSlackMs)) return;
+    const Text span = is_open ? Text::of("replay.summary.open_span"_msg, least_span_text(total)) : Text(span_text(total));
+    out_.add(kImpactSection, EventTone::loss,
+             incident_.brokers.size() == 1 ? Text::of("replay.story.only_broker_down"_msg, span)
+                                           : Text::of("replay.story.all_brokers_down"_msg, span, incident_.brokers.size()));
+  }
+
   bool tell_losses() {
     Discarded committed;
     Discarded accepted;
@@ -75,7 +115,9 @@ class ImpactTeller {
     if (!at_risk.empty())
       out_.add(kImpactSection, EventTone::trouble, Text::of("replay.story.may_be_lost"_msg, out_.names_of(at_risk)));
     if (!accepted.partitions.empty())
-      out_.add(kImpactSection, EventTone::loss, Text::of("replay.story.accepted_lost"_msg, accepted.text(out_)));
+      out_.add(kImpactSection, EventTone::trouble,
+               Text::of(accepted.records() > 0 ? "replay.story.discarded_records"_msg : "replay.story.discarded"_msg,
+                        accepted.text(out_), accepted.records()));
     return !known.empty() || !at_risk.empty() || !accepted.partitions.empty();
   }
 
@@ -111,7 +153,8 @@ class ImpactTeller {
     std::ranges::stable_sort(silences, std::greater(), [](const Silence* silence) { return silence->period.length(); });
     silences.resize(std::min(silences.size(), kImpactsTold));
     for (const Silence* silence : silences) {
-      const auto [led, followed] = partitions_in_sync_on(silence->broker, silence->period.from);
+      auto [led, followed] = partitions_in_sync_on(silence->broker, silence->period.from);
+      if (silence->may_be_frozen && !led.empty()) tell_frozen_leader(*silence, std::exchange(led, {}));
       // The bound ends at the fencing, and the outage that begins there has its own sentence.
       const bool goes_on = std::ranges::any_of(out_.replay.episodes, [silence](const Episode& episode) {
         return (episode.condition == Episode::Condition::offline || episode.condition == Episode::Condition::under_min_isr) &&
@@ -130,6 +173,15 @@ class ImpactTeller {
     }
   }
 
+  /// An election does not free a client whose request waits at a frozen leader.
+  void tell_frozen_leader(const Silence& silence, const std::vector<TopicPartition>& led) {
+    const bool has_returned = silence.returned >= 0;
+    out_.add(
+        kImpactSection, EventTone::trouble,
+        Text::of(has_returned ? "replay.story.frozen_leader"_msg : "replay.story.frozen_leader_open"_msg, out_.names_of(led, true),
+                 span_text((has_returned ? silence.returned : silence.period.to) - silence.period.from)));
+  }
+
   /// The partitions that the broker led, and those in whose ISR it followed.
   std::pair<std::vector<TopicPartition>, std::vector<TopicPartition>> partitions_in_sync_on(std::int32_t broker, UnixMs ms) const {
     std::vector<TopicPartition> led;
@@ -146,9 +198,30 @@ class ImpactTeller {
     return {led, followed};
   }
 
+  /// The sections below list each period. Here those of a like length share a sentence, so that it is not repeated for each
+  /// partition.
+  static void merge_alike(std::vector<EpisodeGroup>& groups) {
+    const auto is_alike = [](const Episode& first, const Episode& other) {
+      const auto [shorter, longer] = std::minmax({first.period().length(), other.period().length()});
+      return (first.is_open || first.begins_earlier) == (other.is_open || other.begins_earlier) &&
+             longer <= std::max(kFencingEffectsMs, shorter * 10);
+    };
+    std::vector<EpisodeGroup> merged;
+    for (EpisodeGroup& group : groups) {
+      if (merged.empty() || !is_alike(*merged.back().episodes.front(), *group.episodes.front())) {
+        merged.push_back(std::move(group));
+        continue;
+      }
+      merged.back().episodes.insert(merged.back().episodes.end(), group.episodes.begin(), group.episodes.end());
+      merged.back().from = std::min(merged.back().from, group.from);
+    }
+    groups = std::move(merged);
+  }
+
   void tell_episodes(Episode::Condition condition) {
     std::vector<EpisodeGroup> groups = out_.groups_of(condition, period_, true);
     out_.sort_by_harm(groups);
+    merge_alike(groups);
     for (std::size_t i = 0; i < std::min(groups.size(), kImpactsTold); ++i) {
       const Text text = out_.add_group(kImpactSection, groups[i]).text;
       // Without their times, two periods of unknown length read the same.

@@ -126,7 +126,8 @@ void LogExport::add_event(const Fields& fields, std::string_view outer_stream, s
     if (!join_parts(text, is_part)) return;
   }
   if (depth < kWrappersMax && text.starts_with("{\"") && take_json(text, stream, depth + 1)) return;
-  const std::string_view level = first_field(fields, kLevelFields);
+  std::string level(first_field(fields, kLevelFields));
+  for (char& letter : level) letter = letter >= 'a' && letter <= 'z' ? static_cast<char>(letter - 'a' + 'A') : letter;
   const std::optional<UnixMs> ms = level.empty() ? std::nullopt : event_time(fields);
   const std::string_view logger = first_field(fields, kLoggerFields);
   const bool is_log_line = ms && read_log_line(text.substr(0, text.find('\n')));

@@ -62,7 +62,9 @@ std::optional<Silence> silence_at(const BrokerChange& change, const Incident& in
                  .onset = is_timeout_known || from == change.last_line_ms ? from : noticed,
                  .is_crash = restarts && start->happening == BrokerHappening::unclean_restart,
                  .lacks_controller = gap != nullptr,
-                 .is_timeout_known = is_timeout_known};
+                 .is_timeout_known = is_timeout_known,
+                 .may_be_frozen = !restarts,
+                 .returned = back != nullptr ? back->ms : -1};
 }
 
 }  // namespace

@@ -22,6 +22,10 @@ struct Silence {
   /// For some of the time, no controller could have fenced it.
   bool lacks_controller = false;
   bool is_timeout_known = false;
+  /// No restart followed, so its process may have kept its connections open without answering.
+  bool may_be_frozen = false;
+  /// When it ran again, or -1.
+  UnixMs returned = -1;
 };
 
 /// In the order of their changes.

@@ -144,7 +144,7 @@ api::Statement& Statements::add_group(api::SummarySection section, const Episode
   for (const Episode* episode : group.episodes)
     partitions.push_back({TopicIndex{episode->topic}, PartitionIndex{episode->partition}});
   const Text finding = Text::of(is_offline ? "replay.summary.offline"_msg : "replay.summary.under_min_isr"_msg,
-                                names_of(partitions), duration_of(group), partitions.size());
+                                names_of(partitions), duration_of(group), std::set(partitions.begin(), partitions.end()).size());
   // The story goes on to name the cause.
   const Text cause = partitions.size() > 1 && section != api::SummarySection::story ? cause_of(group) : Text();
   api::Statement& statement = add(section, is_offline ? EventTone::loss : EventTone::trouble,

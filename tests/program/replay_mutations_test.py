@@ -173,7 +173,7 @@ class Mutations(unittest.TestCase):
             story = " ".join(each["text"] for each in statements(replay(*paths), "story"))
             return Counter(
                 re.findall(
-                    r"Broker \d+ (?:was shut down|crashed)|no active controller|Committed records were lost|had accepted", story
+                    r"Broker \d+ (?:was shut down|crashed)|no active controller|Committed records were lost|discarded in", story
                 )
             )
 
@@ -203,7 +203,7 @@ class Mutations(unittest.TestCase):
                     min((Comparison(clean[folder], changed, offset).differences() for offset in logs.clocks), key=len), []
                 )
                 applied.update(logs.applied)
-                with_loss += any(" were lost in " in each["text"] for each in statements(changed, "story"))
+                with_loss += any(re.search(" (were lost|discarded) in ", each["text"]) for each in statements(changed, "story"))
                 conclusive += bool(statements(changed, "first_failure")) and not any(
                     each["limits"] for each in statements(changed, "first_failure")
                 )

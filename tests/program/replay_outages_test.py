@@ -83,9 +83,7 @@ class RecordedOutages(ReplayCase):
             for key, offsets in expected["lost"].items():
                 with self.subTest(name):
                     losses += 1
-                    pattern = (
-                        rf"Records that a leader had accepted were lost in {key.split()[0]}, at offsets? (\d+)(?: to (\d+))?\."
-                    )
+                    pattern = rf"\d+ uncommitted records? w\w+ discarded in {key.split()[0]}, at offsets? (\d+)(?: to (\d+))?\."
                     told = re.match(pattern, story_of(replay)[0]["text"])
                     self.assertEqual((int(told[1]), int(told[2] or told[1])), (offsets[0], offsets[-1]))
         self.assertEqual(losses, 4)
@@ -144,9 +142,36 @@ class WrittenIncidents(ReplayCase):
         logs = {name: re.sub(r"(?=\[2024-03-04 09:02:00)", doubt * ("node-3" in name.parts), text) for name, text in logs.items()}
         self.assertNotIn("controller for", said(self.replay(*self.write_logs(logs)), "story"))
 
-    def test_records_that_a_leader_discarded_are_a_loss(self):
+    def test_a_frozen_leader_blocks_writes_for_longer_than_the_session_timeout(self):
+        setting = "KafkaConfig values: \n\tbroker.session.timeout.ms = 9000\n"
+        logs = {path.relative_to(LOGS): path.read_text() for path in (LOGS / "acks1").glob("*/*.log")}
+        logs = {name: text.replace("KafkaConfig values: \n", setting) for name, text in logs.items()}
+        self.assertIn(
+            "blocked for up to 25.2 s, because clients of a frozen leader", said(self.replay(*self.write_logs(logs)), "story")
+        )
+
+    def test_an_outage_of_every_broker_is_the_headline(self):
+        self.assertRegex(texts(self.replay(LOGS / "only-broker"), "story")[0], "^The only broker in the logs was down for")
+        self.assertNotIn("were down", said(self.replay(OUTAGES[0] / "logs"), "story"))
+
+    def test_partitions_share_a_clause(self):
+        story = said(self.replay(OUTAGES[1] / "logs"), "story")
+        self.assertEqual(story.count("under min ISR for"), 1, story)
+        self.assertIn("orders-0, orders-1 and orders-2 were under min ISR", story)
+
+    def test_a_level_in_lower_case_is_read(self):
+        self.assertGreater(len(self.replay(LOGS / "json-lower-level.log")["events"]), 10)
+
+    def test_credentials_in_a_url_or_header_are_hidden(self):
+        replay = json.dumps(self.replay(LOGS / "secret-in-url.log"))
+        self.assertIn("https://svc:[hidden]@", replay)
+        self.assertNotIn("Madeup", replay)
+
+    def test_records_above_the_high_watermark_are_no_loss_for_acks_all(self):
         story = said(self.replay(LOGS / "acks1"), "story")
-        self.assertRegex(story, "^Records that a leader had accepted were lost in parcels-0, at offsets 119 to 142. .*acks=1")
+        self.assertRegex(
+            story, "^24 uncommitted records were discarded in parcels-0, at offsets 119 to 142. That is no loss for acks=all"
+        )
         self.assertNotIn("No replica truncated", story)
 
     def test_an_idle_broker_is_no_gap(self):

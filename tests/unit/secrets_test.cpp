@@ -24,6 +24,14 @@ TEST(Secrets, KeysAreRecognizedInEverySpelling) {
   }
 }
 
+TEST(Secrets, CredentialsWithoutAKeyAreHidden) {
+  for (const char* text : {"url=https://svc:MARKER@host/", "Authorization: Bearer MARKER", R"({"authorization": "Basic MARKER"})",
+                           "app --db-password 'two MARKER'", "curl -u svc:MARKER host"})
+    EXPECT_THAT(redact_secrets(text), testing::AllOf(Not(HasSubstr("MARKER")), HasSubstr("[hidden]")));
+  for (const char* text : {"PLAINTEXT://host:9092,SSL://host:9093", "app --password --verbose", "kcat -u -q"})
+    EXPECT_EQ(redact_secrets(text), text);
+}
+
 TEST(Secrets, ValuesAreHiddenInEveryFormat) {
   for (const char* text : {"ssl.key.password=two MARKER", "ssl.key.password = one\\\n  MARKER\na=1",
                            "  KAFKA_SSL_KEY_PASSWORD: MARKER", R"({"ssl.key.password": "MARKER"})",
