@@ -65,6 +65,7 @@ struct PartitionAccount {
   std::vector<BrokerId> elr, last_known_elr, adding, removing;
   Line line;
   bool order_known = true;  // False if the tool sorts the replicas, so that the first need not be the preferred leader.
+  bool is_unavailable = false;  // --unavailable-partitions lists it, so a leader that it names is not running.
 };
 
 struct TopicAccount {

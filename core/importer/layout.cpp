@@ -117,6 +117,7 @@ class Joining {
         if (row.adding.empty() && row.removing.empty()) row.adding = old->second.adding, row.removing = old->second.removing;
         if (row.elr.empty() && !differ(row, old->second)) row.elr = old->second.elr, row.last_known_elr = old->second.last_known_elr;
       }
+      if (row.is_unavailable) row.leader = kNoBroker;
       topic.rows.insert_or_assign(p.number, std::move(row));
     }
     topic.last = t.placement.empty() && !before.placement.empty() ? before : t;

@@ -1,5 +1,6 @@
 // What is wrong with an imported cluster before anything is lost, and what has to be assumed about it.
 #include <algorithm>
+#include <utility>
 
 #include "core/api/settings.h"
 #include "core/cluster/world/world.h"
@@ -24,6 +25,50 @@ std::vector<Place> under_min_isr(const Layout& layout) {
     }
   }
   return out;
+}
+
+/// Visits each partition that has a leader and a known ISR.
+template <class Visit>
+void for_each_online(const Layout& layout, Visit visit) {
+  for (const LayoutTopic& topic : layout.topics) {
+    for (std::int32_t number = 0; const LayoutPartition& p : topic.partitions) {
+      if (p.isr && p.leader && p.leader->v >= 0) visit(topic, number, p);
+      ++number;
+    }
+  }
+}
+
+/// When all members of an ISR die together, the stored state can keep them and their leader. Such brokers are missing from several
+/// other ISRs, and share none with a broker that is not.
+void report_frozen_rows(Layout& layout) {
+  std::map<BrokerId, int> missing;
+  for_each_online(layout, [&missing](const LayoutTopic&, std::int32_t, const LayoutPartition& p) {
+    for (const BrokerId id : p.replicas) missing[id] += contains(*p.isr, id) || contains(p.adding, id) ? 0 : 1;
+  });
+  std::set<BrokerId> absent;
+  for (const auto& [id, count] : missing) {
+    if (count >= 2) absent.insert(id);
+  }
+  const auto is_absent = [&absent](BrokerId id) { return absent.contains(id); };
+  for (std::size_t before = 0; std::exchange(before, absent.size()) != absent.size();) {
+    for_each_online(layout, [&](const LayoutTopic&, std::int32_t, const LayoutPartition& p) {
+      if (std::ranges::all_of(*p.isr, is_absent)) return;
+      for (const BrokerId id : *p.isr) absent.erase(id);
+    });
+  }
+  std::vector<Place> rows;
+  std::set<BrokerId> brokers;
+  bool has_other_leader = false;
+  for_each_online(layout, [&](const LayoutTopic& topic, std::int32_t number, const LayoutPartition& p) {
+    has_other_leader = has_other_leader || !is_absent(*p.leader);
+    if (!is_absent(*p.leader)) return;
+    rows.push_back(place_of(topic.name, number));
+    brokers.insert(p.isr->begin(), p.isr->end());
+  });
+  if (rows.empty() || !has_other_leader) return;
+  const std::string ids = hw::join(std::vector(brokers.begin(), brokers.end()));
+  layout.remarks.push_back(
+      {Remark::Kind::warning, {}, hw::Text::of("import.frozen_isr"_msg, some_of(rows), ids, brokers.size()), rows.front()});
 }
 
 void add_partition_evidence(const TopicAccount& topic, const PartitionAccount& row, TopicEvidence& out) {
@@ -75,6 +120,7 @@ void report_problems(const TopicEvidence& evidence, Layout& layout) {
   remark_on(evidence.offline, Kind::problem, "import.problem.offline"_msg, layout);
   remark_on(under_min_isr(layout), Kind::problem, "import.problem.under_min_isr"_msg, layout);
   remark_on(evidence.marked_for_deletion, Kind::problem, "import.problem.marked_for_deletion"_msg, layout);
+  report_frozen_rows(layout);
   remark_on(evidence.reassigning, Kind::warning, "import.reassignment_in_progress"_msg, layout);
   remark_on(evidence.without_order, Kind::warning, "import.replica_order_unknown"_msg, layout);
   remark_on(evidence.without_header, Kind::assumption, "import.assumption.no_header"_msg, layout);

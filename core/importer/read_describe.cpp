@@ -5,6 +5,7 @@
 
 #include <re2/re2.h>
 
+#include "core/base/strings.h"
 #include "core/importer/describe_fields.h"
 #include "core/importer/pieces.h"
 #include "core/importer/wrapped.h"
@@ -77,6 +78,8 @@ class Describe {
     if (line.find("kafka-topics") == std::string_view::npos || line.find("--describe") == std::string_view::npos) return false;
     static const RE2 kFilter(R"(--(?:under-replicated|unavailable|under-min-isr|at-min-isr)-partitions)"), kCut(R"(\|\s*(?:head|tail)\b)");
     filtered_ = RE2::PartialMatch(text_.lines[i], kFilter);
+    // With several filters, a row need match only one.
+    only_unavailable_ = has_substring(line, "--unavailable-partitions") && !has_substring(line, "-replicated-") && !has_substring(line, "-min-isr-");
     if (RE2::PartialMatch(text_.lines[i], kCut)) add_damage(found_, text_.at(i), "import.describe.shortened"_msg);
     last_ = Last::other;
     return true;
@@ -103,6 +106,8 @@ class Describe {
   }
 
   bool take_header(const DescribeFields& fields, std::size_t i) {
+    // A filtered listing has no headers, so this is another one.
+    only_unavailable_ = false;
     // The same topic once more: another look at the cluster.
     begin_topic(*fields.topic, i, true);
     TopicAccount& t = topic();
@@ -127,6 +132,7 @@ class Describe {
     }
     PartitionAccount& row = read.value();
     row.line = text_.at(i);
+    row.is_unavailable = only_unavailable_;
     const std::string& name = *fields.topic;
     if (topic_ == nullptr || topic().name != name) begin_topic(name, i, false);
     if (numbers().contains(row.number)) begin_topic(name, i, true);
@@ -222,7 +228,7 @@ class Describe {
   Last last_ = Last::other;       // what the previous line was
   std::size_t last_line_ = 0;     // of the record that is being read
   std::vector<Line> rows_ending_in_isr_;
-  bool filtered_ = false, has_elr_column_ = false, asked_for_ids_ = false;
+  bool filtered_ = false, only_unavailable_ = false, has_elr_column_ = false, asked_for_ids_ = false;
 };
 
 }  // namespace

@@ -24,6 +24,16 @@ def describe(brokers: int, partitions: int) -> str:
     return "".join(lines)
 
 
+def three_new_brokers(partitions: int, per_topic: int) -> str:
+    """Six of nine brokers hold all replicas."""
+    lines = ["Topic: __new\tPartition: 0\tLeader: 7\tReplicas: 7,8,9\tIsr: 7,8,9\n"]
+    for partition in range(partitions):
+        ids = ",".join(str((partition + i) % 6 + 1) for i in range(3))
+        topic, number = divmod(partition, per_topic)
+        lines.append(f"Topic: t{topic}\tPartition: {number}\tLeader: {ids[0]}\tReplicas: {ids}\tIsr: {ids}\n")
+    return "".join(lines)
+
+
 def log(lines: int) -> str:
     line = "[2026-01-01 10:00:00,000] INFO [ReplicaFetcher replicaId=1, leaderId=2] Truncating partition t-0 (kafka.server)\n"
     return line * lines + describe(3, 3)
@@ -46,6 +56,8 @@ CASES: list[tuple[str, Callable[[int], str], str]] = [
     ("200 brokers, 50,000 partitions", lambda n: describe(20 * n, 5000 * n), "import FILE"),
     ("200 brokers, 50,000 partitions", lambda n: describe(20 * n, 5000 * n), "import FILE --lose broker=1"),
     ("200 brokers, 50,000 partitions", lambda n: describe(20 * n, 5000 * n), "import FILE --goal drain=1 --as reassignment"),
+    ("one topic of 60,000 partitions", lambda n: three_new_brokers(6000 * n, 6000 * n), "import FILE --goal balance"),
+    ("6,000 topics of 10 partitions", lambda n: three_new_brokers(6000 * n, 10), "import FILE --goal balance"),
     ("a log of 3,000,000 lines", lambda n: log(300000 * n), "import FILE"),
 ]
 

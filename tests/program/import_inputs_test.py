@@ -39,6 +39,14 @@ class SharedInputs(unittest.TestCase):
         self.assertTrue(result["complete"])
         return result["losses"][0]
 
+    def test_a_frozen_isr_is_questioned_and_the_unavailable_listing_decides(self):
+        alone = json.loads(run_import("02-describe-windows-crlf.txt --json").stdout)
+        self.assertIn("billing-0 are probably frozen: brokers 1,2", str(alone["warnings"]))
+        both = json.loads(run_import("02-describe-windows-crlf.txt 02-unavailable-windows-crlf.txt --json").stdout)
+        self.assertIn("1 partition offline: billing-0", str(both["problems"]))
+        self.assertEqual([broker["id"] for broker in both["brokers"] if broker["down"]], [1, 2])
+        self.assertNotIn("frozen", run_import("describe.clean.txt").stdout)
+
     def test_a_note_after_the_isr_is_not_part_of_it(self):
         self.assertEqual(self.loss("isr.note.txt --lose broker=1")["offline"], ["t-0"])
 
