@@ -105,6 +105,8 @@ class Places {
 /// The finding, with the fix for the library of the application's producer or consumer.
 Finding producer_finding(const World& world, const Subject& subject, Finding finding);
 Finding consumer_finding(const World& world, Finding finding);
+/// Completes a finding about input that was committed without its output.
+Finding early_commit_finding(const RunEvidence& evidence, Finding finding);
 /// The second copies that the ledger knows.
 Places retried_copies(const World& world, const Subject& subject, std::int64_t first_batch);
 

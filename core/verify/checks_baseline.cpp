@@ -35,6 +35,7 @@ Finding missing_output_finding(const RunEvidence& evidence, std::int64_t count, 
   if (!evidence.fed.empty() && is_explained_by_interruption(evidence)) {
     finding.cause = Cause::commit_before_processing;
     finding.explanation = "The consumer committed their offsets first, and was interrupted before it had written their output.";
+    return early_commit_finding(evidence, finding);
   }
   return consumer_finding(world, finding);
 }

@@ -115,6 +115,7 @@ void check_skipped(const RunEvidence& evidence, const std::optional<std::vector<
   if (is_explained_by_interruption(evidence)) {
     finding.cause = Cause::commit_before_processing;
     finding.explanation = "The consumer committed their offsets first, and was interrupted before it had processed them.";
+    if (by_output) return result.findings.push_back(early_commit_finding(evidence, finding));
   } else if (evidence.shape != nullptr && !evidence.shape->has_unexplained_reports) {
     finding.explanation = "The cause is unknown. The consumer was not interrupted, so see its output for an error that it ignored.";
   }
@@ -152,6 +153,16 @@ Finding consumer_finding(const World& world, Finding finding) {
   finding.fix =
       consumers.empty() ? fix_for(finding.cause, "", "") : fix_for(finding.cause, consumers[0]->software, consumers[0]->name);
   return finding;
+}
+
+Finding early_commit_finding(const RunEvidence& evidence, Finding finding) {
+  // A commit after the processing is not enough, because the output may still be in the producer's buffer.
+  Finding undelivered = finding;
+  undelivered.cause = Cause::commit_before_delivery;
+  undelivered.explanation = "The consumer committed their offsets although their output had not been delivered.";
+  undelivered = consumer_finding(evidence.world, undelivered);
+  finding.fix = undelivered.fix;
+  return observe(evidence.world, {}).failed_attempts > 0 ? undelivered : finding;
 }
 
 bool check_consumer(const RunEvidence& evidence, const OutputCounts& outputs, RunResult& result) {

@@ -110,7 +110,7 @@ std::vector<std::string> client_fault_names(bool for_producer) {
     const bool needs_group = fault.needs.contains(verify::Need::group);
     const bool needs_producer = fault.needs.contains(verify::Need::produce) || fault.needs.contains(verify::Need::transactions);
     const bool applies = for_producer ? !needs_group : !needs_producer;
-    if (applies && !fault.steps.empty() && !fault.restarts_application()) names.push_back(fault.name);
+    if (applies && !fault.steps.empty() && !fault.restarts_application() && !fault.may_stop) names.push_back(fault.name);
   }
   return names;
 }

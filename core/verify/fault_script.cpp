@@ -102,14 +102,18 @@ Status read_directive(const std::string& line, FaultStep step, FaultScript& scri
     script.steps.push_back(step);
     return word.empty() || (step.drop && !(words >> word)) ? Status(Done{}) : invalid_fault("@restart takes only the word drop");
   }
+  if (directive == "@may-stop") {
+    script.may_stop = true;
+    return word.empty() ? Status(Done{}) : invalid_fault(directive + " takes no arguments");
+  }
   if (directive == "@release" || directive == "@burst") {
     step.kind = directive == "@release" ? FaultStep::Kind::release : FaultStep::Kind::burst;
     script.steps.push_back(step);
     return word.empty() ? Status(Done{}) : invalid_fault(directive + " takes no arguments");
   }
   if (directive != "@await")
-    return invalid_fault(
-        fmt::format("unknown directive '{}' (expected: @needs, @await, @release, @burst, @restart)", printable(directive)));
+    return invalid_fault(fmt::format("unknown directive '{}' (expected: @needs, @await, @release, @burst, @restart, @may-stop)",
+                                     printable(directive)));
   return read_await(word, words, std::move(step), script);
 }
 

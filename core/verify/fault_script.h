@@ -51,6 +51,8 @@ struct FaultScript {
   std::string description;
   std::set<Need> needs;
   std::vector<FaultStep> steps;
+  /// Stopping is a right response to its error, so an application that stalls is started again.
+  bool may_stop = false;
 
   bool restarts_application() const;
 };

@@ -20,7 +20,7 @@ std::string_view name_of(Cause cause) {
   constexpr auto kNames = std::to_array<std::string_view>(
       {"unknown", "weak-acks", "ignored-errors", "confirmed-before-ack", "retries-without-idempotence", "application-retries",
        "resent-after-restart", "commit-before-processing", "offset-reset", "uncommitted-offsets", "poll-interval-exceeded",
-       "no-transactions", "crashed", "replication-factor"});
+       "no-transactions", "crashed", "replication-factor", "commit-before-delivery"});
   return kNames.at(static_cast<std::size_t>(cause));
 }
 

@@ -27,6 +27,7 @@ enum class Cause : std::uint8_t {
   no_transactions,
   crashed,
   replication_factor,
+  commit_before_delivery,
 };
 
 /// These names are part of the JSON output.

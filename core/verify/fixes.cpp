@@ -24,6 +24,7 @@ struct ClientLibrary {
   std::string_view earliest = "auto.offset.reset=earliest";
   /// Its transactions do not turn idempotence on by themselves.
   bool needs_idempotence = false;
+  std::string_view await_delivery = "call flush()";
 };
 
 constexpr auto kClientLibraries = std::to_array<ClientLibrary>({
@@ -39,7 +40,8 @@ constexpr auto kClientLibraries = std::to_array<ClientLibrary>({
      .poll_interval = "Process less per claim loop, or raise Consumer.Group.Rebalance.Timeout.",
      .transactional_id = "Producer.Transaction.ID",
      .earliest = "Consumer.Offsets.Initial = sarama.OffsetOldest",
-     .needs_idempotence = true},
+     .needs_idempotence = true,
+     .await_delivery = "use a SyncProducer"},
     {.signs = {"kgo", "franz-go"},
      .acks = "Use kgo.RequiredAcks(kgo.AllISRAcks()).",
      .idempotence = "Remove kgo.DisableIdempotentWrite(), and use kgo.RequiredAcks(kgo.AllISRAcks()).",
@@ -47,7 +49,8 @@ constexpr auto kClientLibraries = std::to_array<ClientLibrary>({
      .manual_commit = "kgo.DisableAutoCommit()",
      .poll_interval = "Poll fewer records with PollRecords, or raise kgo.RebalanceTimeout.",
      .transactional_id = "kgo.TransactionalID",
-     .earliest = "kgo.ConsumeStartOffset(kgo.NewOffset().AtStart()), or ConsumeResetOffset in older versions"},
+     .earliest = "kgo.ConsumeStartOffset(kgo.NewOffset().AtStart()), or ConsumeResetOffset in older versions",
+     .await_delivery = "call Flush"},
     {.signs = {"segmentio", "kafka-go"},
      .acks = "Set RequiredAcks: kafka.RequireAll.",
      .idempotence = "kafka-go's Writer is not idempotent, so consumers must tolerate this.",
@@ -55,7 +58,8 @@ constexpr auto kClientLibraries = std::to_array<ClientLibrary>({
      .manual_commit = "FetchMessage and CommitMessages instead of ReadMessage",
      .poll_interval = "Process less at a time, or raise RebalanceTimeout.",
      .transactional_id = "",
-     .earliest = "StartOffset: kafka.FirstOffset"},
+     .earliest = "StartOffset: kafka.FirstOffset",
+     .await_delivery = "set Async: false"},
     {.signs = {"aiokafka", "faststream"},
      .acks = "Set acks=\"all\".",
      .idempotence = "Set enable_idempotence=True.",
@@ -79,7 +83,8 @@ constexpr auto kClientLibraries = std::to_array<ClientLibrary>({
      .manual_commit = "autoCommit: false, and commitOffsets() after processing",
      .poll_interval = "Call heartbeat() while processing, or raise sessionTimeout and rebalanceTimeout.",
      .transactional_id = "transactionalId",
-     .earliest = "fromBeginning: true"},
+     .earliest = "fromBeginning: true",
+     .await_delivery = "await every send()"},
 });
 
 std::optional<ClientLibrary> library_of(const std::string& software, const std::string& client_id) {
@@ -109,6 +114,11 @@ std::string fix_in(const ClientLibrary& library, Cause cause) {
       return "Store the application's progress in the same transaction as the records, or let consumers drop repeated ids.";
     case Cause::commit_before_processing:
       return fmt::format("Commit offsets only after their records are processed ({}).", library.manual_commit);
+    case Cause::commit_before_delivery:
+      return fmt::format(
+          "Commit offsets only after their output is delivered ({}). Before each commit, {} and check {}. "
+          "If a write has failed, send it again or exit without committing.",
+          library.manual_commit, library.await_delivery, library.send_result);
     case Cause::offset_reset:
       return fmt::format("Start at the earliest offset ({}).", library.earliest);
     case Cause::uncommitted_offsets:
@@ -140,6 +150,7 @@ std::optional<std::string> streams_fix(Cause cause) {
       return "Leave retries and delivery.timeout.ms at their defaults, and do not let the ProductionExceptionHandler continue "
              "after a failed write.";
     case Cause::commit_before_processing:
+    case Cause::commit_before_delivery:
       return "Finish the work on a record before its processor returns.";
     case Cause::poll_interval_exceeded:
       return "Raise max.poll.interval.ms, or spend less time on one record.";
@@ -151,8 +162,13 @@ std::optional<std::string> streams_fix(Cause cause) {
 }
 
 bool names_a_setting(Cause cause) {
-  constexpr std::array kCauses{Cause::weak_acks,    Cause::retries_without_idempotence, Cause::commit_before_processing,
-                               Cause::offset_reset, Cause::poll_interval_exceeded,      Cause::no_transactions};
+  constexpr std::array kCauses{Cause::weak_acks,
+                               Cause::retries_without_idempotence,
+                               Cause::commit_before_processing,
+                               Cause::offset_reset,
+                               Cause::poll_interval_exceeded,
+                               Cause::no_transactions,
+                               Cause::commit_before_delivery};
   return std::ranges::count(kCauses, cause) > 0;
 }
 
@@ -167,7 +183,7 @@ std::string fix_for(Cause cause, const std::string& software, const std::string&
            " This assumes kafka-go, whose Writer sends no client id.";
   const std::optional<ClientLibrary> library = library_of(software, client_id);
   const std::string fix = fix_in(library.value_or(ClientLibrary{}), cause);
-  return library || !names_a_setting(cause) ? fix : fix + " The client library was not recognized, so the name is Kafka's.";
+  return library || !names_a_setting(cause) ? fix : fix + std::string(kUnknownLibrary);
 }
 
 }  // namespace hw::verify

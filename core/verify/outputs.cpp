@@ -13,6 +13,7 @@
 #include "core/base/sort.h"
 #include "core/base/strings.h"
 #include "core/scenario/run/junit.h"
+#include "core/verify/fixes.h"
 
 namespace hw::verify {
 namespace {
@@ -160,11 +161,23 @@ std::string run_html(const RunResult& run, Guarantee guarantee) {
                      html_text(headline_of(run, guarantee)), details + log_links(run), color_class(label_of(run)));
 }
 
+/// In a terminal, the summary says it once for all runs.
+std::string_view without_unknown_library(std::string_view line) {
+  return line.ends_with(kUnknownLibrary) ? line.substr(0, line.size() - kUnknownLibrary.size()) : line;
+}
+
+bool has_unknown_library(const Report& report) {
+  const auto says_so = [](const std::string& text) { return text.ends_with(kUnknownLibrary); };
+  return std::ranges::any_of(report.warnings, says_so) || std::ranges::any_of(report.runs, [&says_so](const RunResult& run) {
+           return std::ranges::any_of(run.findings, says_so, &Finding::fix);
+         });
+}
+
 }  // namespace
 
 std::string run_text(const RunResult& run, Guarantee guarantee) {
   std::string text = fmt::format("{:<5} {:<30} {}\n", label_of(run), run.fault, headline_of(run, guarantee));
-  for (const std::string& line : details_of(run, guarantee)) text += fmt::format("      {}\n", line);
+  for (const std::string& line : details_of(run, guarantee)) text += fmt::format("      {}\n", without_unknown_library(line));
   return printable_lines(text);
 }
 
@@ -175,7 +188,8 @@ api::OpeningCaption opening_caption(const RunResult& run, Guarantee guarantee) {
 
 std::string summary_text(const Report& report) {
   std::string text = "\n";
-  for (const std::string& warning : report.warnings) text += fmt::format("Warning: {}\n", warning);
+  for (const std::string& warning : report.warnings) text += fmt::format("Warning: {}\n", without_unknown_library(warning));
+  if (has_unknown_library(report)) text += "Limit: The client library was not recognized, so the settings have Kafka's names.\n";
   for (const std::string& sentence : not_checked_in(report)) text += fmt::format("Limit: {}\n", sentence);
   text += fmt::format("The brokers' timeouts were shortened: {}\n", fmt::join(report.shortened, ", "));
   return text + fmt::format("Report: {}\n{}\n", report.page, totals_text(report));

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "core/base/secrets.h"
 #include "core/base/strings.h"
 #include "core/base/text_lines.h"
 #include "core/scenario/run/play.h"
@@ -12,6 +13,7 @@
 namespace hw::verify {
 namespace {
 
+constexpr std::ptrdiff_t kFaultsOfRelease040 = 13;
 constexpr std::size_t kFeedLinesMax = 100'000;
 /// A batch with such a line still fits the default max.message.bytes.
 constexpr std::size_t kFeedLineBytesMax = 1'000'000;
@@ -86,6 +88,9 @@ Result<std::vector<FaultScript>> chosen_faults(const ToolOptions& options) {
   for (const std::string& path : options.fault_files) {
     Result<FaultScript> fault = load_fault(path);
     if (!fault) return invalid_option("--fault " + fault.error().text);
+    // A file that worked with release 0.4.0 can have the name of a later built-in fault.
+    const auto is_namesake = [&fault](const FaultScript& other) { return other.path.empty() && other.name == fault.value().name; };
+    faults.erase(std::remove_if(faults.begin() + kFaultsOfRelease040, faults.end(), is_namesake), faults.end());
     if (std::ranges::count(faults, fault.value().name, &FaultScript::name) > 0)
       return invalid_option(
           fmt::format("--fault {}: there is already a fault named {}. Rename the file", path, fault.value().name));
@@ -143,7 +148,13 @@ Result<RunPlan> plan_of(const ToolOptions& options) {
 
 std::string shell_line_of(const std::vector<std::string>& words) {
   std::string line;
-  for (const std::string& word : words) line += (line.empty() ? "" : " ") + shell_word(word);
+  for (std::size_t i = 0; i < words.size(); ++i) {
+    const std::string option = i > 0 && words[i - 1].starts_with('-') && !has_substring(words[i - 1], "=") ? words[i - 1] : "";
+    // A word is whole here, so all of it is hidden even if it has blanks.
+    const bool is_secret = (is_secret_key(option) && !words[i].starts_with("--")) ||
+                           ((option == "-u" || option == "--user") && has_substring(words[i], ":"));
+    line += (i == 0 ? "" : " ") + shell_word(is_secret ? std::string(kHiddenValue) : redact_secrets(words[i]));
+  }
   return line;
 }
 

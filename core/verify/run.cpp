@@ -37,6 +37,7 @@ class Run {
       : plan_(plan),
         baseline_(baseline),
         is_second_baseline_(script.name == kSecondBaseline),
+        may_stop_(script.may_stop),
         first_request_(first_request_of(plan, script, baseline)),
         bed_(bed),
         status_(bed.status()),
@@ -208,8 +209,19 @@ class Run {
       }
       take(has_feed() ? await_consumer(bed_, plan_, baseline_)
                       : await_producer(bed_, plan_, *baseline_, fault_.began().value_or(status_.now)));
-      if (!needs_restart() || !bed_.problem().empty()) return;
+      if (!bed_.problem().empty() || (!needs_restart() && !restart_if_stopped())) return;
     }
+  }
+
+  /// Some applications stop their work after a failed write, although their process lives on.
+  bool restart_if_stopped() {
+    if (!may_stop_ || !process_.stall || process_.crashed) return false;
+    process_.stall.reset();
+    process_.crashed = true;
+    outcome_.result.notes.emplace_back("The application stopped its work after the error, and was started again.");
+    bed_.application().kill();
+    bed_.restart_application();
+    return true;
   }
 
   /// A mistake in an expression must not turn its checks off unnoticed.
@@ -260,6 +272,12 @@ class Run {
       give_up(doubt_);
     } else {
       result.pass_if_checked(plan_.guarantee);
+      // The brokers cannot see whether the application reported the error to its caller.
+      if (may_stop_ && result.unchecked) {
+        result.verdict = RunResult::Verdict::not_exercised;
+        result.unchecked = false;
+        result.reason = "the handling of failed writes was not tested: " + result.reason;
+      }
     }
   }
 
@@ -294,6 +312,7 @@ class Run {
   const RunPlan& plan_;
   const Baseline* baseline_;
   bool is_second_baseline_;
+  bool may_stop_;
   engine::RequestFilter first_request_;
   TestBed& bed_;
   const BedStatus& status_;

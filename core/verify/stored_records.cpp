@@ -97,8 +97,9 @@ void add_words(std::string_view text, bool (*belongs)(char), std::string_view ki
 }
 
 IdPlaces places_in(const StoredRecord& record) {
-  IdPlaces places{{"1 key", record.key},
-                  {"2 value", record.value},
+  // The ids that an application prints are trimmed too.
+  IdPlaces places{{"1 key", std::string(trim(record.key))},
+                  {"2 value", std::string(trim(record.value))},
                   {"6 number", std::string(last_number(record.key))},
                   {"7 number", std::string(last_number(record.value))}};
   for (const auto& [name, value] : record.headers) places.try_emplace("4 header " + name, value);
@@ -166,7 +167,7 @@ std::vector<std::vector<std::string>> possible_ids(const std::vector<StoredRecor
   std::vector<std::vector<std::string>> ways(1);
   std::map<std::string, std::vector<std::string>> by_place;
   for (std::size_t i = 0; i < records.size(); ++i) {
-    ways.front().push_back(records[i].key.empty() ? records[i].value : records[i].key);
+    ways.front().emplace_back(trim(records[i].key.empty() ? records[i].value : records[i].key));
     for (auto& [place, text] : places_in(records[i])) {
       const bool is_whole = place.starts_with("3 field") || place.starts_with("5 column");
       if (is_whole && (i == 0 || by_place.contains(place))) by_place[place].push_back(std::move(text));

@@ -8,6 +8,7 @@
 #include "core/verify/feed_pace.h"
 #include "core/verify/fixes.h"
 #include "core/verify/output_summary.h"
+#include "core/verify/outputs.h"
 
 namespace hw::verify::verify_test {
 
@@ -21,7 +22,7 @@ std::string error_of(std::string_view text) {
 }
 
 TEST(VerifyFaults, EveryBuiltInFaultHasADescriptionAndWaitsForTraffic) {
-  ASSERT_EQ(built_in_faults().size(), 13U);
+  ASSERT_EQ(built_in_faults().size(), 15U);
   EXPECT_EQ(built_in_faults().front().name, kBaseline);
   for (const FaultScript& fault : built_in_faults()) {
     EXPECT_FALSE(fault.description.empty()) << fault.name;
@@ -96,6 +97,15 @@ TEST(VerifyReports, ReadsPlainLinesAndTheEventsOfTheVerifiableClients) {
   EXPECT_EQ(reports.confirmed, (IdCounts{{"7", 1}, {"9", 1}}));
   EXPECT_EQ(reports.processed, (IdCounts{{"a b", 1}}));
   EXPECT_EQ(reports.processed_offsets.size(), 2U);
+}
+
+TEST(VerifyFixes, TheTextSaysOnceThatALibraryIsUnknown) {
+  Report report;
+  report.warnings.assign(2, fix_for(Cause::weak_acks, "", "shop"));
+  report.runs.emplace_back().findings.emplace_back().fix = report.warnings.front();
+  const std::string text = run_text(report.runs.front(), report.guarantee) + summary_text(report);
+  EXPECT_THAT(text, HasSubstr("not recognized"));
+  EXPECT_EQ(text.find("not recognized"), text.rfind("not recognized")) << text;
 }
 
 TEST(VerifyFixes, NameTheSettingOfTheClientLibrary) {

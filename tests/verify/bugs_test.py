@@ -43,6 +43,17 @@ class Bugs(unittest.TestCase):
     def test_new_group(self):
         self.check("new_group")
 
+    def test_buffered_output(self):
+        self.check("buffered_output")
+
+    def test_logged_errors(self):
+        self.check("logged_errors")
+
+    def test_stopping_after_a_failed_write_is_right(self):
+        app = [*harness.librdkafka_apps()["logged_errors"], "--linger"]
+        outcome = harness.verify(["--only", "write-failed", "--timeout", "8", *harness.FEED], app)
+        outcome.require(outcome.status == 0 and "stopped its work" in outcome.output, "It did not pass after a restart.")
+
     def test_slow_batch(self):
         self.check("slow_batch")
 

@@ -48,6 +48,8 @@ BUGS = {
         Bug(
             "new_group", "app-killed-after-commit", ("duplicated",), "resent-after-restart", (*FEED, "--feed-first", *EXACTLY_ONCE)
         ),
+        Bug("buffered_output", "app-killed-before-delivery", ("skipped",), "commit-before-delivery", FEED),
+        Bug("logged_errors", "write-failed", ("dropped",), "ignored-errors", FEED),
         Bug("slow_batch", "baseline", ("no-progress",), "poll-interval-exceeded", FEED),
         Bug(
             "no_transactions", "app-killed-after-produce", ("duplicated", "processed-twice"), "no-transactions", FEED + EXACTLY_ONCE
@@ -76,7 +78,7 @@ def java_apps():
 
 def kafkajs_apps():
     modules = install.node(CLIENTS / "node")
-    return {"ignored_errors": ["env", f"NODE_PATH={modules}", "node", str(APPS / "ignored_errors.js")]}
+    return {name: ["env", f"NODE_PATH={modules}", "node", str(APPS / f"{name}.js")] for name in ("ignored_errors", "logged_errors")}
 
 
 # Each function returns the command of each bug that is written for its client, or raises install.Unreachable.

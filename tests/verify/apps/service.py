@@ -36,6 +36,13 @@ def confirm_if_written(error, record):
         report("confirmed", record)
 
 
+def exit_unless_written(error, record):
+    """Ends the process at once, so that nothing commits the record's input."""
+    if error:
+        print(f"A write to {record.topic()} failed: {error}", file=sys.stderr, flush=True)
+        os._exit(1)
+
+
 def producer(name, settings):
     return Producer({**CONNECTION, "client.id": name, **settings})
 

@@ -9,7 +9,7 @@ for batch in orders.batches(20):
         orders.commit()
     for record in batch:
         if int(record.key()) % 10:
-            output.produce("bills", value=bytes(reversed(record.value())).hex())
+            output.produce("bills", value=bytes(reversed(record.value())).hex(), on_delivery=service.exit_unless_written)
     output.flush()
     if service.FIXED:
         orders.commit()
