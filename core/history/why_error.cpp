@@ -105,6 +105,17 @@ bool fails_during_failover(const World& world, const ToldError& told) {
   return actions == 1 && std::ranges::any_of(chain, is_crash) && std::ssize(isr) > min_isr_of(world, world.meta.topic(told.partition.topic));
 }
 bool outlasts_failover(const World& world, const ToldError& told) { return !fails_during_failover(world, told); }
+/// A producer that retries a rejected write sees only that it has expired.
+bool lacks_stopped_replicas(const World& world, const ToldError& told) {
+  const PartitionState* state = state_of(world, told);
+  return state != nullptr && state->leader.v >= 0 && can_use_acks_1(world, told) && some_are<Absence::down>(world, told) &&
+         std::ssize(state->isr) < min_isr_of(world, world.meta.topic(told.partition.topic));
+}
+bool lacks_producer_id(const World& world, const ToldError& told) {
+  const ProducerSettings* settings = settings_of(told);
+  return settings != nullptr && settings->idempotence && settings->transactional_id.empty() && told.producer->producer_id < 0 &&
+         !quorum::can_elect(world);
+}
 bool has_no_delivery_timeout(const World& world, const ToldError&) { return !world.preset.has(Rule::delivery_timeout); }
 /// With KIP-848, the broker sets the session timeout and the heartbeat interval.
 bool uses_consumer_protocol(const World&, const ToldError& told) { return told.consumer->settings.consumer_protocol; }
@@ -143,12 +154,18 @@ constexpr Explanation kProducer[] = {
      {Advice{"why.producer.fix.restore_isr_or_elr_broker"_msg, nullptr, "", FixScope::eligible_replica},
       Advice{"why.producer.fix.enable_unclean_election"_msg, may_not_lead_uncleanly, "", FixScope::unclean_election}}},
     {ErrorCode::REQUEST_TIMED_OUT,
+     "why.producer.no_producer_id"_msg,
+     {"why.producer.fix.restore_quorum"_msg,
+      Advice{"why.producer.fix.restore_brokers_for_min_isr"_msg, lacks_stopped_replicas, "", FixScope::stopped_replicas}},
+     lacks_producer_id},
+    {ErrorCode::REQUEST_TIMED_OUT,
      "why.producer.request_timeout"_msg,
      {"why.producer.fix.raise_request_timeout"_msg},
      has_no_delivery_timeout},
     {ErrorCode::REQUEST_TIMED_OUT,
      "why.producer.delivery_timeout"_msg,
-     {Advice{"why.producer.fix.raise_delivery_timeout"_msg, fails_during_failover},
+     {Advice{"why.producer.fix.restore_brokers_for_min_isr"_msg, lacks_stopped_replicas, "", FixScope::stopped_replicas},
+      Advice{"why.producer.fix.raise_delivery_timeout"_msg, fails_during_failover},
       Advice{"why.producer.fix.raise_delivery_timeout"_msg, outlasts_failover, "why.cost.longer_outage"_msg}}},
     {ErrorCode::NETWORK_EXCEPTION,
      "why.producer.network_exception"_msg,

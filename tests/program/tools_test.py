@@ -123,12 +123,21 @@ class Tools(unittest.TestCase):
         self.imported("apache/kafka", {"a": {}})
         self.assertRegex(run("play", self.scenario.with_name("compose.yml")).stderr, r"^[^\n]*import .* --out lab.hw[^\n]*\n$")
 
+    def why_without_quorum(self, options):
+        lines = [
+            "cluster ids=1,2,3 voters=1,2,3",
+            "topic create t assignment=2:3 min.insync.replicas=2",
+            "advance 2s",
+            "stop broker 3",
+        ]
+        lines += ["advance 5s", "stop broker 1", "advance 5s", f"echo a | kafka-console-producer --topic t {options}"]
+        return self.play([*lines, "why error console-producer"])[-1]
+
     def test_acks_1_needs_no_controller(self):
-        lines = ["cluster ids=1,2,3 voters=1,2,3", "topic create t assignment=2:1:3 min.insync.replicas=2", "advance 2s"]
-        lines += ["stop broker 3", "advance 5s", "stop broker 1", "advance 5s", "echo a | kafka-console-producer --topic t"]
-        fixes = [line for line in self.play([*lines, "why error console-producer"])[-1].splitlines() if " fix " in line]
-        self.assertIn("Use acks=1", fixes[-1])
-        self.assertEqual(sum("For that fix to work" in line for line in fixes), 1, fixes)
+        self.assertIn("Use acks=1", self.why_without_quorum("--producer-property enable.idempotence=false").splitlines()[-1])
+
+    def test_an_idempotent_producer_needs_a_controller_for_its_id(self):
+        self.assertRegex(self.why_without_quorum(""), "(?s)a producer id.*majority of the controllers.*Restore broker 3")
 
     def test_one_replica_for_offsets_is_a_warning_only_with_several_brokers(self):
         node = {"KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR": 1}
