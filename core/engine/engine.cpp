@@ -37,6 +37,11 @@ Engine::Engine(scenario::Session session, Mailbox& mailbox, Options options)
   if (travel_.has_cluster()) publisher_.collect_events(*cluster_world());
 }
 
+void Engine::publish_now() {
+  if (travel_.has_cluster()) publisher_.collect_events(*cluster_world());
+  publisher_.publish(travel_, pace_, wall());
+}
+
 void Engine::begin_cluster() {
   passed_.reset();
   drop_rerun("session.cancelled.run_replaced"_msg);

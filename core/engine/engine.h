@@ -125,6 +125,8 @@ class Engine {
   /// Runs what is due, for about kSlice at most, and hands out what is new. Returns when to call again: at once (a time that has
   /// passed), later, or never (nothing).
   std::optional<Clock::time_point> work();
+  /// Publishes the present events and snapshot, without waiting for the next frame.
+  void publish_now();
 
   static constexpr std::chrono::milliseconds kSlice = engine::kSlice, kTick = Pace::kTick, kFrame{50};
 

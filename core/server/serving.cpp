@@ -2,6 +2,7 @@
 #include <csignal>
 #include <deque>
 #include <filesystem>
+#include <future>
 #include <ostream>
 
 #include <boost/asio/post.hpp>
@@ -10,6 +11,7 @@
 
 #include "core/base/json.h"
 #include "core/cluster/settings/ignored_settings.h"
+#include "core/engine/engine.h"
 #include "core/remote/address.h"
 #include "core/scenario/run/output_paths.h"
 #include "core/scenario/words/command_text.h"
@@ -100,6 +102,14 @@ class Serving {
   Status open_metrics() {
     if (options_.metrics_port < 0) return Done{};
     Result<std::unique_ptr<MetricsPort>> port = MetricsPort::open(options_.listen.bind, options_.metrics_port, [this, counts = std::make_shared<Counts>()] {
+      // A test scrapes right after its command. A core that has failed or is very busy leaves the last snapshot.
+      const auto published = std::make_shared<std::promise<void>>();
+      const std::future<void> done = published->get_future();
+      core_.post([published](engine::Engine& engine) {
+        engine.publish_now();
+        published->set_value();
+      });
+      done.wait_for(std::chrono::seconds(5));
       std::int64_t dropped = 0;
       for (std::vector<Event> some; !(some = core_.take_events(4096, &dropped)).empty(); counts->add(some)) counts->miss(dropped);
       return metrics_text(*core_.latest(), *counts);

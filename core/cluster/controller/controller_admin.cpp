@@ -112,9 +112,7 @@ Status check_room(const World& world, std::int64_t partitions, std::int64_t repl
   // Not by their sum: a file may say any number.
   if (partitions > kPartitionsMax - static_cast<std::int64_t>(world.meta.partitions().size()))
     return Error{ErrorCode::INVALID_PARTITIONS, english("console.topic.error.partition_limit"_msg, kPartitionsMax)};
-  if (partitions * replication > kReplicasMax - world.meta.replicas())
-    return Error{ErrorCode::INVALID_PARTITIONS, english("console.topic.error.replica_limit"_msg, kReplicasMax)};
-  return Done{};
+  return check_room_for_replicas(world, partitions * replication);
 }
 
 /// The replicas that somebody wrote for a new partition, one of which must be able to lead.
@@ -144,6 +142,11 @@ Result<Assignment> assign_new_topic(World& world, const cmd::TopicCreate& how) {
 }
 
 }  // namespace
+
+Status check_room_for_replicas(const World& world, std::int64_t added) {
+  if (added <= 0 || added <= kReplicasMax - world.meta.replicas()) return Done{};
+  return Error{ErrorCode::INVALID_PARTITIONS, english("console.topic.error.replica_limit"_msg, kReplicasMax)};
+}
 
 Error no_such_topic(const std::string& name) {
   return {ErrorCode::UNKNOWN_TOPIC_OR_PARTITION, fmt::format("Topic '{}' does not exist as expected", name)};

@@ -28,6 +28,9 @@ void begin_shutdown(World& world, BrokerRegistration& broker);
 void move_away(World& world, BrokerId gone, Because because, const Texts& args, const causes::Causes& cause, bool led_only = false);
 void on_controlled_shutdown(World& world, const msg::Message& message);
 
+/// Fails if that many more replicas would exceed the limit of a simulated cluster.
+Status check_room_for_replicas(const World& world, std::int64_t added);
+
 /// A line in the event log about a topic.
 EventSeq tell_topic(World& world, EventKind kind, const Topic& topic, TextId title, Texts args);
 

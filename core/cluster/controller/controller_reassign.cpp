@@ -130,6 +130,8 @@ Status reassign(World& world, const cmd::Reassign& how) {
     if (!contains(s.replicas, b)) change_to.adding->push_back(b);
   for (BrokerId b : s.replicas)
     if (!contains(how.replicas, b)) change_to.removing->push_back(b);
+  // A move holds both replicas for a while, so only a longer list counts.
+  if (Status fine = check_room_for_replicas(world, std::ssize(how.replicas) - std::ssize(s.replicas)); !fine) return fine;
   std::sort(change_to.adding->begin(), change_to.adding->end());
   std::sort(change_to.removing->begin(), change_to.removing->end());
   change_to.replicas = how.replicas;
@@ -151,6 +153,11 @@ Result<std::size_t> set_replication_factor(World& world, const cmd::TopicReplica
   if (topic == nullptr) return Error{ErrorCode::UNKNOWN_TOPIC_OR_PARTITION, Text::of("topic.replication.error.no_such_topic"_msg, how.name)};
   if (how.replication < 1) return Error{ErrorCode::INVALID_REPLICATION_FACTOR, "topic.replication.error.not_positive"_msg};
   if (how.throttle_bytes_per_s.value_or(1) < 1) return Error{ErrorCode::INVALID_REQUEST, "topic.replication.error.throttle"_msg};
+  std::int64_t added = 0;
+  // More replicas than brokers get their own error below.
+  for (const Slot slot : topic->slots)
+    added += std::max<std::int64_t>(0, std::min<std::int64_t>(how.replication, std::ssize(world.meta.brokers)) - std::ssize(world.meta.partition(slot).now().replicas));
+  if (Status fine = check_room_for_replicas(world, added); !fine) return fine.error();
   api::ReplicaPlanner planner;
   for (const BrokerRegistration& b : world.meta.brokers) planner.add_broker(b.id, b.rack, b.registered && b.active() && !is_cordoned(world, b.id));
   for (const Partition& p : world.meta.partitions())

@@ -65,7 +65,12 @@ Text ignored_settings_warning(const Command& command, const Preset& preset) {
   std::string names;
   for (const auto& [name, has_effect] : setting_effects(command, preset))
     if (!has_effect) names += (names.empty() ? "" : ", ") + name;
-  return names.empty() ? Text() : Text::of("config.warning.no_effect"_msg, names);
+  Text ignored = names.empty() ? Text() : Text::of("config.warning.no_effect"_msg, names);
+  const auto* cluster = get_if<cmd::CreateCluster>(&command);
+  if (cluster == nullptr || cluster->controller_racks.empty() || cluster->controllers > 0 || !cluster->voters.empty())
+    return ignored;
+  const Text racks = "cluster.warning.racks_without_controllers"_msg;
+  return ignored.empty() ? racks : Text::of("{0}; {1}"_msg, racks, ignored);
 }
 
 }  // namespace hw

@@ -8,6 +8,7 @@
 #include <sstream>
 #include <system_error>
 
+#include "core/api/lesson.h"
 #include "core/base/decode.h"
 #include "core/scenario/run/play.h"
 #include "core/system/paths.h"
@@ -102,7 +103,11 @@ Status check_replaced_file(const OutputPath& output, const std::vector<std::stri
       return output_refusal("console.output.error.is_input"_msg, output, file);
   }
   if (!has_content(output.path)) return Done{};
-  if (const std::optional<TextId> name = missing_kind(output.kind, beginning_of_output(output.path)))
+  const std::string beginning = beginning_of_output(output.path);
+  // No command writes a lesson, so its texts would be lost.
+  if (output.kind == OutputKind::scenario && api::holds_lesson(beginning))
+    return output_refusal("console.output.error.is_lesson"_msg, output);
+  if (const std::optional<TextId> name = missing_kind(output.kind, beginning))
     return output_refusal("console.output.error.other_kind"_msg, output, Text(*name));
   return Done{};
 }
