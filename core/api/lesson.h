@@ -155,8 +155,6 @@ Result<LessonFile> read_script(std::string name, std::string_view text);
 Result<LessonFile> read_lesson(std::string name, std::string_view text);
 /// Applies the rules of an earlier release if the file names none and needs them. Returns what to tell the user, which may be empty.
 Text fall_back_to_older_rules(LessonFile& file);
-/// Adds the rules in use to the text of each `cluster` command that lacks them, before the file is saved.
-void name_rules(LessonFile& file);
 struct Snapshot;
 /// Reads a lesson that plays on a partition of a running cluster. resources/failures/README.md lists its variables.
 Result<LessonFile> read_lesson_for(const Snapshot& snapshot, TopicPartition partition, std::string name, std::string_view text);

@@ -2,10 +2,8 @@
 #pragma once
 
 #include <cstddef>
-#include <map>
 #include <optional>
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "core/api/lesson.h"
@@ -20,8 +18,9 @@ struct KeyMoment {
 
 class LessonDraft {
  public:
-  /// `ends` has the virtual time after each command, where it is known. The comment lines of `source` are kept.
-  LessonDraft(LessonFile file, std::vector<std::optional<Time>> ends, std::string_view source = {});
+  /// `ends` has the virtual time after each command, where it is known. `source` has the bytes that `file` was read from, or is
+  /// empty for a new lesson.
+  LessonDraft(LessonFile file, std::vector<std::optional<Time>> ends, std::string source = {});
 
   LessonFile& file() { return file_; }
   const LessonFile& file() const { return file_; }
@@ -38,10 +37,14 @@ class LessonDraft {
   std::optional<PausePlace> add_pause(Time at);
   /// Joins the two waits around the pause.
   void remove_pause(PausePlace place);
-  /// The question is asked before the step's commands, or after them if the step creates the cluster.
+  /// The last step takes its commands with it. Later steps depend on those of any other, so its neighbour runs them.
+  void remove_step(std::size_t step);
+  /// A new question is asked before the step's commands, or after them if the step creates the cluster. One from the source returns
+  /// to its place.
   void set_question(std::size_t step, std::optional<LessonQuestion> question);
 
-  /// The text of the file. read_lesson() says whether it is a valid lesson.
+  /// The bytes of the file. They differ from the source only in the lines that were edited. read_lesson() says whether they are a
+  /// valid lesson.
   std::string text() const;
 
  private:
@@ -51,8 +54,10 @@ class LessonDraft {
 
   LessonFile file_;
   std::vector<std::optional<Time>> ends_;
-  /// By their line in the source.
-  std::map<std::size_t, std::string> comments_;
+  std::string source_;
 };
+
+/// Removes the waits before a saved run's first producer or topic, so that its lesson begins with a cluster at work.
+void skip_setup_waits(LessonFile& file);
 
 }  // namespace hw::api

@@ -19,12 +19,15 @@ enum class GoalKind : std::uint8_t {
   durable,
   spare_replica,
   replicas,
-  retired
+  retired,
+  no_unclean,
+  isr
 };
 
 /// Such a condition holds until one event breaks it. The others describe a state to reach.
 constexpr bool forbids_an_event(GoalKind kind) {
-  return kind == GoalKind::no_loss || kind == GoalKind::no_rejection || kind == GoalKind::no_offline;
+  return kind == GoalKind::no_loss || kind == GoalKind::no_rejection || kind == GoalKind::no_offline ||
+         kind == GoalKind::no_unclean || kind == GoalKind::isr;
 }
 
 struct GoalSyntax {
@@ -45,7 +48,9 @@ inline constexpr auto kGoalSyntax = std::to_array<GoalSyntax>({{"no-loss"},
                                                                {"durable"},
                                                                {"spare-replica"},
                                                                {"replicas", GoalSyntax::Argument::number},
-                                                               {"retired", GoalSyntax::Argument::number}});
+                                                               {"retired", GoalSyntax::Argument::number},
+                                                               {"no-unclean"},
+                                                               {"isr", GoalSyntax::Argument::number}});
 
 struct GoalCondition {
   GoalKind kind = GoalKind::no_loss;

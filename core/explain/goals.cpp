@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <set>
 
+#include "core/api/settings.h"
+#include "core/base/strings.h"
 #include "core/explain/replica_status.h"
 
 namespace hw::explain {
@@ -32,12 +34,21 @@ class GoalJudge {
       case GoalKind::no_loss:
         return unless([](const Event& event) {
           const auto* loss = event.knows<fact::Loss>();
-          return event.kind == EventKind::records_lost && loss != nullptr && loss->acknowledged;
+          return event.kind == EventKind::topic_deleted ||
+                 (event.kind == EventKind::records_lost && loss != nullptr && loss->acknowledged);
         });
       case GoalKind::no_rejection:
         return unless(is_rejection);
       case GoalKind::no_offline:
         return unless([](const Event& event) { return event.kind == EventKind::leader_none; });
+      case GoalKind::no_unclean:
+        return unless(
+            [](const Event& event) { return event.kind == EventKind::leader_unclean || enables_unclean_elections(event); });
+      case GoalKind::isr:
+        return unless([&condition](const Event& event) {
+          const auto* isr = event.knows<fact::Isr>();
+          return event.kind == EventKind::isr_shrunk && isr != nullptr && std::ssize(isr->to) < condition.number;
+        });
       default:
         return {holds(condition) ? GoalState::Status::met : GoalState::Status::open};
     }
@@ -49,6 +60,12 @@ class GoalJudge {
     const auto* refusal = event.knows<fact::Refusal>();
     return refusal != nullptr && (event.tone >= EventTone::trouble || refusal->error == ErrorCode::NOT_ENOUGH_REPLICAS ||
                                   refusal->error == ErrorCode::NOT_ENOUGH_REPLICAS_AFTER_APPEND);
+  }
+
+  /// The setting counts, because only luck decides which broker the controller's next check finds.
+  static bool enables_unclean_elections(const Event& event) {
+    return event.kind == EventKind::config_changed && event.args.size() == 3 &&
+           event.args[1].english() == setting::kUncleanElection && to_lower(event.args[2].english()) == "true";
   }
 
   template <class Forbidden>

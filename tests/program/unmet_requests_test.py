@@ -7,6 +7,7 @@ import signal
 import subprocess
 import tempfile
 import unittest
+import urllib.request
 
 PROGRAM = os.path.abspath(os.environ["HIGHWATER_PROGRAM"])
 DESCRIBE = "Topic: t\tPartition: 0\tLeader: 1\tReplicas: 1,2,3\tIsr: 1,2,3\n"
@@ -33,6 +34,39 @@ class UnmetRequests(unittest.TestCase):
         for end in (process.stdin.close, process.stdout.close, process.wait, process.kill):
             self.addCleanup(end)
         return process, json.loads(process.stdout.readline())
+
+    def test_controller_racks_need_controllers(self):
+        for option, warns in (("", True), (" controllers=3", False)):
+            done = self.run_program("play", self.file("s.hw", f"cluster brokers=3 racks=a,b,c controller-racks=a,a,b{option}"))
+            self.assertEqual((done.returncode, "no effect without controllers=" in done.stderr), (0, warns), done.stderr)
+
+    def test_play_checks_the_goals_of_a_lesson(self):
+        setup = "@lesson;   en: T; @step;   en: S; cluster brokers=3; topic create t replication=2; advance 1s"
+        for goals, solution, fault in (
+            ("@goal replicas 3", "topic alter t replication=3; advance 2s", ""),
+            ("@goal replicas 3", "advance 2s", "is not met at the end"),
+            ("@goal replicas 2", "advance 2s", "met before"),
+            ("@goal replicas 3; @goal no-offline", "stop broker 0; stop broker 1; stop broker 2; advance 20s", "breaks this one"),
+            ("@goal writing wbe", "advance 2s", "the producer wbe"),
+            ("@goal retired 99", "advance 2s", "broker 99"),
+        ):
+            with self.subTest(goals=goals, solution=solution):
+                done = self.run_program("play", self.file("l.hw", f"{setup}; {goals}; {solution}"))
+                self.assertEqual(done.returncode, 1 if fault else 0, done.stderr)
+                self.assertIn(fault, done.stderr)
+
+    def test_import_does_not_replace_a_lesson(self):
+        lesson = self.file("l.hw", "@lesson;   en: T; @step;   en: S; cluster brokers=3")
+        done = self.run_program("import", self.file("describe.txt", DESCRIBE), "--out", lesson)
+        self.assertEqual(done.returncode, 2, done.stderr)
+        self.assertTrue((self.folder / lesson).read_text().startswith("@lesson"))
+
+    def test_a_scrape_after_settle_shows_the_settled_state(self):
+        _, ready = self.serve("--metrics", "0", "--topic", "orders:1:3")
+        for command, active in (("stop broker 1", 2), ("bring-back", 3)) * 3:
+            self.assertEqual(self.run_program("ctl", "--control", ready["control"], command, "settle").returncode, 0)
+            with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(ready["metrics"], timeout=60) as page:
+                self.assertIn(f"activebrokercount {active}\n", page.read().decode())
 
     def test_check_warns_of_controllers_with_zookeeper(self):
         for preset, warns in (("2.8", True), ("3.9", False)):

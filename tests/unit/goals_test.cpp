@@ -37,6 +37,24 @@ TEST_F(Goals, DeletingTheTopicSolvesNothing) {
   EXPECT_EQ(state({{GoalKind::online}}).outcome, Outcome::undecided);
 }
 
+TEST_F(Goals, DeletingTheTopicLosesItsRecords) {
+  run_.run({"produce t count=5", "topic delete t", "advance 1s"});
+  EXPECT_EQ(status(GoalKind::no_loss), Status::broken);
+}
+
+TEST_F(Goals, AnIsrMayShrinkToItsFloor) {
+  run_.run({"stop broker 1", "advance 2s"});
+  EXPECT_EQ(status(GoalKind::isr, 2), Status::kept);
+  EXPECT_EQ(status(GoalKind::isr, 3), Status::broken);
+}
+
+TEST_F(Goals, EnablingUncleanElectionsCountsAsOne) {
+  run_.run({"set topic t unclean.leader.election.enable=false"});
+  EXPECT_EQ(status(GoalKind::no_unclean), Status::kept);
+  run_.run({"set topic t unclean.leader.election.enable=true"});
+  EXPECT_EQ(status(GoalKind::no_unclean), Status::broken);
+}
+
 TEST_F(Goals, DurableNeedsAcksAllOfEveryRunningProducer) {
   run_.run({"producer start p topic=t rate=10/s acks=1"});
   EXPECT_EQ(status(GoalKind::durable), Status::open);

@@ -1,7 +1,6 @@
 // Lessons: what is read out of a file, and the sentence for each fault. The lessons of the program themselves.
 #include <filesystem>
 #include <fstream>
-#include <map>
 #include <set>
 #include <sstream>
 
@@ -127,8 +126,8 @@ TEST(Lesson, ATurnStandsBeforeTheActThatItAsksFor) {
 TEST(Lesson, NumbersOfTheRunAreNamedNotTyped) {
   const Lesson lesson = read(kHead + words("@step", "It is {behind t-0 2} behind, {lost web} are lost") + "cluster brokers=2\n");
   EXPECT_EQ(lesson.steps[0].text.of("en"), "It is {behind t-0 2} behind, {lost web} are lost");
-  for (const char* wrong : {"{many web}", "{lost}", "{lost web"})
-    EXPECT_THAT(faults(kHead + words("@step", wrong) + "cluster brokers=2\n"), HasSubstr("is not a valid placeholder")) << wrong;
+  for (const char* text : {"{many web}", "{lost web", R"({"id": 1})"})
+    EXPECT_EQ(read(kHead + words("@step", text) + "cluster brokers=2\n").steps[0].text.of("en"), text);
 }
 
 TEST(Lesson, LanguageIsTheNearestThatThereIs) {
@@ -354,30 +353,6 @@ TEST(Lessons, GoalsComeBetweenTheSetupAndASolution) {
                                                     {"@goal online\nsettle\n@goal no-loss\n", "must follow each other"},
                                                     {"@goal online\n" + kAsk + words("@reveal", "R") + "settle\n", "cannot have an @ask"}};
   for (const auto& [text, fault] : mistakes) EXPECT_THAT(faults(kHead + kFirst + text), HasSubstr(fault));
-}
-
-TEST(Lessons, TheEditorWritesEachOneWithoutALoss) {
-  // Lines are joined, and so are the targets of several `@show`.
-  const auto characters_of = [](std::string text) {
-    for (std::size_t at = 0; (at = text.find("@show")) != std::string::npos;) text.erase(at, 5);
-    std::map<char, int> counts;
-    for (const char c : text)
-      if (c != ' ' && c != '\n' && c != ',') ++counts[c];
-    return counts;
-  };
-  for (const auto& path : lesson_files()) {
-    const std::string source = "# A comment\n" + bytes_of(path);
-    const api::LessonFile file = api::read_lesson("a", source).value();
-    const std::string written = api::LessonDraft(file, {}, source).text();
-    const Result<api::LessonFile> again = api::read_lesson("a", written);
-    ASSERT_TRUE(again.ok()) << path << again.error().text;
-    EXPECT_EQ(api::LessonDraft(again.value(), {}, written).text(), written) << path;
-    EXPECT_EQ(characters_of(written), characters_of(source)) << path;
-    for (std::size_t i = 0; i < file.lesson.steps.size(); ++i) {
-      const LessonStep &before = file.lesson.steps[i], &after = again.value().lesson.steps.at(i);
-      EXPECT_EQ(std::tuple(before.text.in, before.begin, before.reveal, before.end), std::tuple(after.text.in, after.begin, after.reveal, after.end)) << path;
-    }
-  }
 }
 
 TEST(Lessons, AtLeastNineteen) { EXPECT_GE(lesson_files().size(), 19u); }

@@ -367,14 +367,18 @@ LessonText LessonReader::read_text(std::size_t line, std::string_view directive,
   std::array<bool, kLessonLanguages.size()> seen{};
   std::string* text = nullptr;
   std::string ignored;
+  std::size_t tag_indentation = SIZE_MAX;
   for (std::size_t i = line + 1; i < end; ++i) {
     std::string_view words = trimmed(scenario_.lines[i]);
     if (words.empty()) {
       if (text != nullptr && !text->empty() && !text->ends_with('\n')) *text += "\n\n";
       continue;
     }
-    if (const std::string_view tag = language_tag(words); !tag.empty()) {
-      const std::size_t place = language_place(tag);
+    const std::string_view tag = language_tag(words);
+    const std::size_t place = language_place(tag);
+    // A continued line can begin like a language code, as in "ok: the write succeeded".
+    if (!tag.empty() && (place < seen.size() || indentation_of(scenario_.lines[i]) <= tag_indentation)) {
+      tag_indentation = indentation_of(scenario_.lines[i]);
       text = &ignored;
       if (place == kLessonLanguages.size())
         say_(i, fmt::format("'{}' is not a supported lesson language (expected: {})", tag, language_list()));
@@ -390,14 +394,6 @@ LessonText LessonReader::read_text(std::size_t line, std::string_view directive,
     }
     join_line(*text, words);
   }
-  for (const std::string& in : out.in)
-    for (std::size_t at = in.find('{'); at != std::string::npos; at = in.find('{', at + 1)) {
-      const std::size_t end_of_word = std::min(in.find(' ', at), in.size()), close = in.find('}', at);
-      const std::string_view word = std::string_view(in).substr(at + 1, end_of_word - at - 1);
-      const bool known = std::find(kLessonNumbers.begin(), kLessonNumbers.end(), word) != kLessonNumbers.end();
-      if (!known || close == std::string::npos || close <= end_of_word + 1)
-        say_(line, fmt::format("'{}' is not a valid placeholder (expected: {{{} NAME}})", in.substr(at, 24), fmt::join(kLessonNumbers, " NAME}, {")));
-    }
   for (std::size_t place = 0; place < seen.size(); ++place) {
     while (out.in[place].ends_with('\n')) out.in[place].pop_back();
     if (seen[place] && out.in[place].empty())

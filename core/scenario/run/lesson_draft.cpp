@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "core/base/text_lines.h"
+#include "core/base/command_input.h"
 #include "core/scenario/words/command_text.h"
 
 namespace hw::api {
@@ -15,19 +15,32 @@ const cmd::Advance* wait_of(const LessonCommand& command) {
   return command.commands.size() == 1 ? get_if<cmd::Advance>(&command.commands.front()) : nullptr;
 }
 
+template <class T>
+bool is_command(const LessonCommand& command) {
+  return !command.commands.empty() && holds_alternative<T>(command.commands.front());
+}
+
+/// The comment at the end of the line, with the blanks before it.
+std::string comment_of(const LessonCommand& command) {
+  return command.text.substr(without_comment(command.text).find_last_not_of(" \t") + 1);
+}
+
 }  // namespace
 
-LessonDraft::LessonDraft(LessonFile file, std::vector<std::optional<Time>> ends, std::string_view source)
-    : file_(std::move(file)), ends_(std::move(ends)) {
+void skip_setup_waits(LessonFile& file) {
+  std::vector<LessonCommand>& commands = file.commands;
+  const auto first_action = std::ranges::find_if_not(commands, [](const LessonCommand& each) {
+    return is_command<cmd::Advance>(each) || is_command<cmd::CreateCluster>(each) || is_command<cmd::TopicCreate>(each) ||
+           is_command<cmd::SetTopic>(each) || is_command<cmd::ProducerStart>(each) || is_command<cmd::ConsumerStart>(each);
+  });
+  auto ready = std::find_if(commands.begin(), first_action, is_command<cmd::ProducerStart>);
+  if (ready == first_action) ready = std::find_if(commands.begin(), first_action, is_command<cmd::TopicCreate>);
+  if (ready != first_action) commands.erase(std::remove_if(commands.begin(), ready, is_command<cmd::Advance>), ready);
+}
+
+LessonDraft::LessonDraft(LessonFile file, std::vector<std::optional<Time>> ends, std::string source)
+    : file_(std::move(file)), ends_(std::move(ends)), source_(std::move(source)) {
   ends_.resize(file_.commands.size());
-  const Result<TextLines> read = read_text_lines(file_.name, source, source.size() + 1);
-  if (!read) return;
-  bool is_output = false;
-  for (std::size_t i = 0; i < read.value().lines.size(); ++i) {
-    const std::string& line = read.value().lines[i].text;
-    is_output = !line.empty() && (is_output || line.starts_with("----"));
-    if (!is_output && line.starts_with('#')) comments_[i + 1] = line;
-  }
 }
 
 std::optional<Time> LessonDraft::time_after(std::size_t commands) const { return commands == 0 ? Time{} : ends_.at(commands - 1); }
@@ -35,7 +48,7 @@ std::optional<Time> LessonDraft::time_after(std::size_t commands) const { return
 void LessonDraft::set_wait(std::size_t command, Duration span) {
   LessonCommand& wait = file_.commands[command];
   wait.commands = {cmd::Advance{span}};
-  wait.text = scenario::format_command(wait.commands.front());
+  wait.text = scenario::format_command(wait.commands.front()) + comment_of(wait);
 }
 
 void LessonDraft::shift_places(std::size_t first, std::ptrdiff_t by) {
@@ -100,9 +113,27 @@ void LessonDraft::remove_pause(PausePlace place) {
   const cmd::Advance* after = wait_of(file_.commands[next]);
   if (before == nullptr || after == nullptr) return;
   set_wait(next, before->span + after->span);
+  file_.commands[next].text += comment_of(file_.commands[next - 1]);
   file_.commands.erase(file_.commands.begin() + static_cast<std::ptrdiff_t>(next - 1));
   ends_.erase(ends_.begin() + static_cast<std::ptrdiff_t>(next - 1));
   shift_places(next, -1);
+}
+
+void LessonDraft::remove_step(std::size_t step) {
+  std::vector<LessonStep>& steps = file_.lesson.steps;
+  const std::size_t begin = steps.at(step).begin;
+  const std::size_t end = steps[step].end;
+  steps.erase(steps.begin() + static_cast<std::ptrdiff_t>(step));
+  if (step == steps.size()) {
+    file_.commands.resize(begin);
+    ends_.resize(begin);
+  } else if (step == 0) {
+    steps.front().begin = begin;
+  } else {
+    LessonStep& before = steps[step - 1];
+    before.end = end;
+    if (!before.question && !before.turn && before.goals.empty()) before.reveal = end;
+  }
 }
 
 void LessonDraft::set_question(std::size_t step, std::optional<LessonQuestion> question) {
@@ -110,9 +141,10 @@ void LessonDraft::set_question(std::size_t step, std::optional<LessonQuestion> q
   const bool was_asked = changed.question.has_value();
   changed.question = std::move(question);
   if (changed.turn || changed.question.has_value() == was_asked) return;
-  const bool creates_cluster =
-      changed.begin < changed.end && holds_alternative<cmd::CreateCluster>(file_.commands[changed.begin].commands.front());
-  changed.reveal = changed.question && !creates_cluster ? changed.begin : changed.end;
+  const std::size_t line = changed.question ? changed.question->line : SIZE_MAX;
+  const bool creates_cluster = changed.begin < changed.end && is_command<cmd::CreateCluster>(file_.commands[changed.begin]);
+  changed.reveal = line == 0 && creates_cluster ? changed.end : changed.begin;
+  while (changed.reveal < changed.end && file_.commands[changed.reveal].line < line) ++changed.reveal;
 }
 
 }  // namespace hw::api

@@ -61,13 +61,4 @@ Text fall_back_to_older_rules(LessonFile& file) {
   return notice;
 }
 
-void name_rules(LessonFile& file) {
-  for (LessonCommand& line : file.commands) {
-    const auto* cluster = line.commands.empty() ? nullptr : get_if<cmd::CreateCluster>(&line.commands.front());
-    if (cluster == nullptr || has_substring(line.text, "rules=")) continue;
-    // A comment would hide what follows it.
-    line.text.insert(std::min(line.text.find(" #"), line.text.size()), " rules=" + (cluster->rules.empty() ? scenario::release_names().back() : cluster->rules));
-  }
-}
-
 }  // namespace hw::api

@@ -142,6 +142,10 @@ class Player {
     }
     executor_->finish();
     if (options_.record) return record();
+    if (code_ == kAsExpected && scenario_.lesson && options_.check_exercises && !options_.always_live) {
+      for (const std::string& fault : options_.check_exercises(scenario_)) complain(fault + '\n');
+      return complaints_.empty() ? kAsExpected : kDiffers;
+    }
     if (code_ != kAsExpected && !names_rules && !options_.always_live && !options_.exact) complain(older_rules_hint(scenario_, code_ == kFaulty));
     return code_;
   }

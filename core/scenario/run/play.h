@@ -24,6 +24,7 @@
 #include <cstdint>
 #include <functional>
 #include <iosfwd>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -51,6 +52,7 @@ struct Scenario {
   std::string name;                      // as given, for messages
   std::vector<std::string> lines;        // without line ends
   std::vector<ScenarioStep> steps;
+  std::map<std::size_t, std::size_t> spans;  // The lines [begin, end), from 0, of each directive and command with its text or output.
   std::optional<Lesson> lesson;          // the file is a lesson: its words, and which commands belong to which step
 };
 
@@ -94,6 +96,8 @@ struct PlayOptions {
   /// Makes the executor for files with a `listen`, which need sockets and a clock. Without it `listen` is an error there.
   std::function<std::unique_ptr<Executor>()> live;
   bool always_live = false;              // for all other files too
+  /// Returns a `file:line: ...` sentence for each fault of a lesson's exercises. Judging them needs snapshots, so a higher layer does.
+  std::function<std::vector<std::string>(const Scenario&)> check_exercises;
   std::vector<Verdict>* verdicts = nullptr;  // gets one for each file
 };
 

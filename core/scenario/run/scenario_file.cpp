@@ -43,7 +43,7 @@ class FileParser {
         continue;
       }
       if (line[0] == '@') {
-        i = lesson_.directive(i);
+        i = scenario_.spans[i] = lesson_.directive(i);
         continue;
       }
       if (is_rule(i)) {
@@ -51,7 +51,7 @@ class FileParser {
         i = end_of_block(i + 1);
         continue;
       }
-      i = read_step(i);
+      i = scenario_.spans[i] = read_step(i);
       lesson_.command();
     }
     lesson_.finish();

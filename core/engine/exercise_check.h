@@ -1,0 +1,14 @@
+// Plays the solution of each exercise in a lesson, and judges it as the window does. Any thread.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "core/scenario/run/play.h"
+
+namespace hw::engine {
+
+/// Returns a `file:line: ...` sentence for each goal that names something unknown or that its solution misses.
+std::vector<std::string> check_exercises(const scenario::Scenario& scenario);
+
+}  // namespace hw::engine
