@@ -8,6 +8,8 @@
   const { frames, words } = film;
   const last = frames.length - 1;
   const chosen = new Map();
+  const narrow = matchMedia('(max-width: 600px)');
+  const wholeBox = part('picture').getAttribute('viewBox');
   let position = 0;
   let timer = null;
   let shownQuestion = '';
@@ -42,7 +44,9 @@
   function show(number) {
     position = Math.max(0, Math.min(last, number));
     const frame = frames[position];
-    part('picture').innerHTML = frame.pieces.map((piece) => film.pieces[piece]).join('');
+    const phone = narrow.matches && !part('picture').classList.contains('enlarged') && frame.phone;
+    part('picture').setAttribute('viewBox', phone ? phone.box.join(' ') : wholeBox);
+    part('picture').innerHTML = (phone || frame).pieces.map((piece) => film.pieces[piece]).join('');
     for (const name of ['headline', 'explanation', 'clock']) {
       // A screen reader would repeat a caption that is set again.
       if (part(name).textContent !== frame[name]) part(name).textContent = frame[name];
@@ -90,7 +94,11 @@
     event.preventDefault();
     keys[event.key]();
   });
-  part('picture').onclick = () => part('picture').classList.toggle('enlarged');
+  part('picture').onclick = () => {
+    part('picture').classList.toggle('enlarged');
+    show(position);
+  };
+  narrow.onchange = () => show(position);
   part('play').onclick = toggle;
   part('back').onclick = keys.PageUp;
   part('next').onclick = keys.PageDown;

@@ -1118,6 +1118,16 @@
     </message>
 </context>
 <context>
+    <name>hw::ui::GoalList</name>
+    <message numerus="yes">
+        <source>No ISR shrinks below %n replica(s)</source>
+        <translation>
+            <numerusform>No ISR shrinks below %n replica</numerusform>
+            <numerusform>No ISR shrinks below %n replicas</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>hw::ui::ImportDialog</name>
     <message numerus="yes">
         <source>%n broker(s)</source>

@@ -8148,8 +8148,16 @@ writes</source>
         <translation>本次运行即将发生：%1</translation>
     </message>
     <message>
+        <source>Exercise: read the canvas, and then act.</source>
+        <translation>练习：先观察画布，再采取行动。</translation>
+    </message>
+    <message>
         <source>No throttle</source>
         <translation>不限速</translation>
+    </message>
+    <message>
+        <source>The caption returns with your first action, or with the hints.</source>
+        <translation>执行第一个操作或显示提示后，说明就会恢复。</translation>
     </message>
 </context>
 <context>
@@ -9361,6 +9369,12 @@ writes</source>
         <source>Kept</source>
         <translation>保持中</translation>
     </message>
+    <message numerus="yes">
+        <source>No ISR shrinks below %n replica(s)</source>
+        <translation>
+            <numerusform>没有任何 ISR 缩减到少于 %n 个副本</numerusform>
+        </translation>
+    </message>
     <message>
         <source>No acknowledged record is lost</source>
         <translation>没有丢失任何已确认的消息</translation>
@@ -9368,6 +9382,10 @@ writes</source>
     <message>
         <source>No partition goes offline</source>
         <translation>没有分区离线</translation>
+    </message>
+    <message>
+        <source>No unclean election is run or enabled</source>
+        <translation>没有运行或启用 Unclean 选举</translation>
     </message>
     <message>
         <source>No write is rejected</source>
@@ -9992,6 +10010,13 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     </message>
 </context>
 <context>
+    <name>hw::ui::LessonDocument</name>
+    <message>
+        <source>The question of step %1 still needs a text, two answers, a correct one, or an explanation.</source>
+        <translation>步骤 %1 的问题还需要题目、两个答案、一个正确答案或解释。</translation>
+    </message>
+</context>
+<context>
     <name>hw::ui::LessonEditor</name>
     <message>
         <source>Actions on the cluster do not change this lesson. To add one, close the editor and make a new lesson.</source>
@@ -10002,12 +10027,24 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>添加暂停</translation>
     </message>
     <message>
+        <source>Another program has changed %1.</source>
+        <translation>其他程序已更改 %1。</translation>
+    </message>
+    <message>
+        <source>Another program has changed this lesson. Replace its changes with yours?</source>
+        <translation>其他程序已更改这个课程。要用你的更改替换吗？</translation>
+    </message>
+    <message>
         <source>At %1: %2</source>
         <translation>%1：%2</translation>
     </message>
     <message>
-        <source>Changes are saved to %1</source>
-        <translation>更改会保存到 %1</translation>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>Cannot be saved yet: %1</source>
+        <translation>还不能保存：%1</translation>
     </message>
     <message>
         <source>Click another moment on the timeline first. This one has a pause, or is outside the lesson.</source>
@@ -10022,12 +10059,32 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>关闭编辑器</translation>
     </message>
     <message>
+        <source>Could not save: %1</source>
+        <translation>无法保存：%1</translation>
+    </message>
+    <message>
+        <source>Discard my edits and reload</source>
+        <translation>放弃我的编辑并重新加载</translation>
+    </message>
+    <message>
+        <source>Do not save</source>
+        <translation>不保存</translation>
+    </message>
+    <message>
         <source>Editor status</source>
         <translation>编辑器状态</translation>
     </message>
     <message>
         <source>Export…</source>
         <translation>导出…</translation>
+    </message>
+    <message>
+        <source>Highwater</source>
+        <translation>Highwater</translation>
+    </message>
+    <message>
+        <source>Later steps depend on its actions, so the selected step now runs them.</source>
+        <translation>后面的步骤需要它的操作，因此改由选中的步骤执行。</translation>
     </message>
     <message>
         <source>Lesson title</source>
@@ -10062,8 +10119,36 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>移除暂停</translation>
     </message>
     <message>
+        <source>Remove the step</source>
+        <translation>移除步骤</translation>
+    </message>
+    <message>
+        <source>Replace</source>
+        <translation>替换</translation>
+    </message>
+    <message>
         <source>Running the lesson…</source>
         <translation>正在运行课程…</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>保存</translation>
+    </message>
+    <message>
+        <source>Save the lesson</source>
+        <translation>保存课程</translation>
+    </message>
+    <message>
+        <source>Save your changes to this lesson?</source>
+        <translation>要保存你对这个课程的更改吗？</translation>
+    </message>
+    <message>
+        <source>Saved: %1</source>
+        <translation>已保存：%1</translation>
+    </message>
+    <message>
+        <source>Saves the lesson, and plays it</source>
+        <translation>保存课程并播放</translation>
     </message>
     <message>
         <source>Step %1: %2</source>
@@ -10078,8 +10163,12 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>步骤或暂停的文字</translation>
     </message>
     <message>
-        <source>The question of step %1 still needs a text, two answers or an explanation.</source>
-        <translation>步骤 %1 的问题还缺少题目、两个答案或解释。</translation>
+        <source>Undo</source>
+        <translation>撤销</translation>
+    </message>
+    <message>
+        <source>Undo the last edit</source>
+        <translation>撤销上一次编辑</translation>
     </message>
     <message>
         <source>View of the step</source>
@@ -10221,6 +10310,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>显示解法</translation>
     </message>
     <message>
+        <source>Show hints</source>
+        <translation>显示提示</translation>
+    </message>
+    <message>
         <source>Show me</source>
         <translation>看答案</translation>
     </message>
@@ -10298,6 +10391,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>%1 (started)</source>
         <translation>%1（已开始）</translation>
+    </message>
+    <message>
+        <source>%1 has changed, and was reloaded.</source>
+        <translation>%1 已更改，并已重新加载。</translation>
     </message>
     <message>
         <source>%1 has no commands.</source>

@@ -8148,8 +8148,16 @@ writes</source>
         <translation>這次執行即將發生：%1</translation>
     </message>
     <message>
+        <source>Exercise: read the canvas, and then act.</source>
+        <translation>練習：先觀察畫布，再採取行動。</translation>
+    </message>
+    <message>
         <source>No throttle</source>
         <translation>不限速</translation>
+    </message>
+    <message>
+        <source>The caption returns with your first action, or with the hints.</source>
+        <translation>執行第一個動作或顯示提示後，說明就會恢復。</translation>
     </message>
 </context>
 <context>
@@ -9361,6 +9369,12 @@ writes</source>
         <source>Kept</source>
         <translation>維持中</translation>
     </message>
+    <message numerus="yes">
+        <source>No ISR shrinks below %n replica(s)</source>
+        <translation>
+            <numerusform>沒有任何 ISR 縮減到少於 %n 個副本</numerusform>
+        </translation>
+    </message>
     <message>
         <source>No acknowledged record is lost</source>
         <translation>沒有遺失任何已確認的訊息</translation>
@@ -9368,6 +9382,10 @@ writes</source>
     <message>
         <source>No partition goes offline</source>
         <translation>沒有分割區離線</translation>
+    </message>
+    <message>
+        <source>No unclean election is run or enabled</source>
+        <translation>沒有執行或啟用 Unclean 選舉</translation>
     </message>
     <message>
         <source>No write is rejected</source>
@@ -9992,6 +10010,13 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     </message>
 </context>
 <context>
+    <name>hw::ui::LessonDocument</name>
+    <message>
+        <source>The question of step %1 still needs a text, two answers, a correct one, or an explanation.</source>
+        <translation>步驟 %1 的問題還需要題目、兩個答案、一個正確答案或解說。</translation>
+    </message>
+</context>
+<context>
     <name>hw::ui::LessonEditor</name>
     <message>
         <source>Actions on the cluster do not change this lesson. To add one, close the editor and make a new lesson.</source>
@@ -10002,12 +10027,24 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>新增暫停</translation>
     </message>
     <message>
+        <source>Another program has changed %1.</source>
+        <translation>其他程式已變更 %1。</translation>
+    </message>
+    <message>
+        <source>Another program has changed this lesson. Replace its changes with yours?</source>
+        <translation>其他程式已變更這個課程。要以你的變更取代嗎？</translation>
+    </message>
+    <message>
         <source>At %1: %2</source>
         <translation>%1：%2</translation>
     </message>
     <message>
-        <source>Changes are saved to %1</source>
-        <translation>變更會儲存到 %1</translation>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>Cannot be saved yet: %1</source>
+        <translation>還不能儲存：%1</translation>
     </message>
     <message>
         <source>Click another moment on the timeline first. This one has a pause, or is outside the lesson.</source>
@@ -10022,12 +10059,32 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>關閉編輯器</translation>
     </message>
     <message>
+        <source>Could not save: %1</source>
+        <translation>無法儲存：%1</translation>
+    </message>
+    <message>
+        <source>Discard my edits and reload</source>
+        <translation>捨棄我的編輯並重新載入</translation>
+    </message>
+    <message>
+        <source>Do not save</source>
+        <translation>不儲存</translation>
+    </message>
+    <message>
         <source>Editor status</source>
         <translation>編輯器狀態</translation>
     </message>
     <message>
         <source>Export…</source>
         <translation>匯出…</translation>
+    </message>
+    <message>
+        <source>Highwater</source>
+        <translation>Highwater</translation>
+    </message>
+    <message>
+        <source>Later steps depend on its actions, so the selected step now runs them.</source>
+        <translation>後面的步驟需要它的動作，因此改由選取的步驟執行。</translation>
     </message>
     <message>
         <source>Lesson title</source>
@@ -10062,8 +10119,36 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>移除暫停</translation>
     </message>
     <message>
+        <source>Remove the step</source>
+        <translation>移除步驟</translation>
+    </message>
+    <message>
+        <source>Replace</source>
+        <translation>取代</translation>
+    </message>
+    <message>
         <source>Running the lesson…</source>
         <translation>正在執行課程…</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>儲存</translation>
+    </message>
+    <message>
+        <source>Save the lesson</source>
+        <translation>儲存課程</translation>
+    </message>
+    <message>
+        <source>Save your changes to this lesson?</source>
+        <translation>要儲存你對這個課程的變更嗎？</translation>
+    </message>
+    <message>
+        <source>Saved: %1</source>
+        <translation>已儲存：%1</translation>
+    </message>
+    <message>
+        <source>Saves the lesson, and plays it</source>
+        <translation>儲存課程並播放</translation>
     </message>
     <message>
         <source>Step %1: %2</source>
@@ -10078,8 +10163,12 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>步驟或暫停的文字</translation>
     </message>
     <message>
-        <source>The question of step %1 still needs a text, two answers or an explanation.</source>
-        <translation>步驟 %1 的問題還缺少題目、兩個答案或解說。</translation>
+        <source>Undo</source>
+        <translation>復原</translation>
+    </message>
+    <message>
+        <source>Undo the last edit</source>
+        <translation>復原上一次編輯</translation>
     </message>
     <message>
         <source>View of the step</source>
@@ -10221,6 +10310,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>顯示解法</translation>
     </message>
     <message>
+        <source>Show hints</source>
+        <translation>顯示提示</translation>
+    </message>
+    <message>
         <source>Show me</source>
         <translation>看答案</translation>
     </message>
@@ -10298,6 +10391,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>%1 (started)</source>
         <translation>%1（已開始）</translation>
+    </message>
+    <message>
+        <source>%1 has changed, and was reloaded.</source>
+        <translation>%1 已變更，並已重新載入。</translation>
     </message>
     <message>
         <source>%1 has no commands.</source>

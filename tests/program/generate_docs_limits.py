@@ -153,6 +153,8 @@ TABLES: dict[str, list[tuple[str, ...]]] = {
         ("Failures and recoveries that `replay --simulate` repeats", "{core/replay/simulation.cpp kActionsMax count}"),
         ("File for `verify --fault`", "{core/verify/fault_script.cpp kFaultLinesMax count} lines"),
         ("GIF or player of a run", "{ui/export/exporter.cpp kRunFramesMax count} frames after the first"),
+        ("GIF or player of a lesson", "{ui/export/film.cpp kFramesMax count} frames"),
+        ("Time with a producer in an export", "{ui/export/film.cpp kTrafficSecondsMax hours}"),
         (
             "HTML report",
             "{ui/export/report.h kEventsMax count} events and {ui/export/report.h kReplicasMax count} replicas",

@@ -92,6 +92,10 @@ class Simulation(InAFolder):
             (f"cluster brokers=3 controllers={controllers + 1}", f"{controllers} controllers"),
             (f"{start}topic create u partitions={partitions} replication=1", f"{partitions} partitions"),
             (f"{start}topic create u partitions={replicas // 4} replication=4", f"{replicas} replicas"),
+            (
+                "cluster brokers=100\ntopic create t partitions=10000 replication=1\ntopic alter t replication=100",
+                f"{replicas} replicas",
+            ),
             (f"{start}produce t count={records + 1}", records),
             (f"{start}advance {constant('core/scenario/words/reader.h', 'kLongestWait') + 1}s", "24h"),
             (f"{start}lag broker 1 {constant('core/cluster/top/execute.cpp', 'kFaultMax') + 1}s", "(1 ?h|one hour)"),
@@ -115,6 +119,18 @@ class Simulation(InAFolder):
         self.refuses(seeds, "compare", file, "--vary", "acks=1,all", "--seeds", str(seeds + 1))
         brokers = constant("app/program.cpp", "serve:--brokers")
         self.refuses(brokers, "serve", "--port", "0", "--brokers", str(brokers + 1))
+
+
+class Export(InAFolder):
+    def test_a_long_lesson_or_run_is_refused_at_once(self):
+        if "export" not in self.run_capped("--help", memory=4096 * MIB)[1]:
+            self.skipTest("this build has no window")
+        start = "cluster brokers=3\ntopic create t\nproducer start p topic=t rate=5/s\n"
+        steps = f"@lesson\n  en: T\n@step\n  en: S\n{start}" + "@step\n  en: S\nadvance 1s\n" * 5000
+        for text, naming in ((steps, "at most 2000"), (f"{start}advance 24h\n", "at most 2 h")):
+            (self.folder / "a.hw").write_text(text)
+            status, output = self.run_capped("export", "a.hw", "--out", "a.html", memory=4096 * MIB, seconds=3)
+            self.assertEqual((status, naming in output), (2, True), output)
 
 
 class Files(InAFolder):

@@ -52,7 +52,11 @@ void ExportedFile::add(const FilmFrame& frame, FilmScene& scene) {
   QPainter painter(&image);
   paint(painter);
   painter.end();
-  is_whole_ = is_whole_ && (gif_ ? gif_->add(image, hundredthsOf(frame)) : image.save(&buffer_, "PNG"));
+  // Words that were shown while the cluster moved have been read in part.
+  if (const QString words = frame.headline + frame.explanation; std::exchange(words_, words) != words) hundredths_shown_ = 0;
+  const int hundredths = hundredthsOf(frame, frame.question ? 0 : hundredths_shown_);
+  hundredths_shown_ += hundredths;
+  is_whole_ = is_whole_ && (gif_ ? gif_->add(image, hundredths) : image.save(&buffer_, "PNG"));
 }
 
 QString ExportedFile::write(const QString& path) {
@@ -63,6 +67,8 @@ QString ExportedFile::write(const QString& path) {
 QString exportRun(api::Host& host, const ExportOptions& options, const WindowExport& window) {
   const QString path = QString::fromStdString(options.path);
   if (QString failure = checkWritable(path); !failure.isEmpty()) return failure;
+  if (const std::string why = options.lesson ? export_refusal(*options.lesson) : ""; !why.empty())
+    return QString::fromStdString(why);
   HostBridge bridge(host);
   EventModel events(200000);
   QObject::connect(&bridge, &HostBridge::events, &events, &EventModel::append);
@@ -76,6 +82,7 @@ QString exportRun(api::Host& host, const ExportOptions& options, const WindowExp
   ExportedFile file(options, options.lesson ? plainWords(options.lesson->lesson.title, Language::instance().name())
                                             : QString::fromStdString(options.title));
   FilmScene scene(file.sceneSize(), view);
+  if (options.lesson && options.format == ExportFormat::html) scene.addPhoneScene();
   FilmFrame last;
   const auto add = [&](const FilmFrame& frame) {
     last = frame;

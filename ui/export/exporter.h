@@ -27,6 +27,9 @@ class ExportedFile {
   QBuffer buffer_;
   std::optional<GifWriter> gif_;
   FilmPage page_;
+  /// The caption of the last frame, and for how long it has been shown.
+  QString words_;
+  int hundredths_shown_ = 0;
   bool is_whole_ = true;
 };
 

@@ -1,15 +1,18 @@
 #include "ui/export/film.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <cmath>
 #include <map>
 
 #include "core/api/snapshot_lookup.h"
+#include "core/base/duration_text.h"
 #include "core/explain/key_moments.h"
 #include "core/explain/situation.h"
 #include "ui/caption/narration.h"
+#include "ui/export/run_export.h"
 #include "ui/export/without_window.h"
-#include "ui/language/core_text.h"
 #include "ui/language/language.h"
 #include "ui/lessons/lesson_words.h"
 
@@ -47,13 +50,8 @@ FilmRecorder::FilmRecorder(HostBridge& bridge, const EventModel& events, FilmSce
   });
 }
 
-bool FilmRecorder::run(const std::vector<Command>& commands, bool may_fail) {
-  const std::optional<api::CommandResult> result = resultOf(bridge_, bridge_.request(&api::Scenarios::run, commands, false));
-  if (!result) return false;
-  if (!result->ok && !may_fail) {
-    failure_ = QStringLiteral("%1: %2").arg(QString::fromStdString(result->command), coreSaid(result->error));
-    return false;
-  }
+bool FilmRecorder::awaitNewSnapshot() {
+  if (!resultOf(bridge_, bridge_.request(&api::Scenarios::run, std::vector<Command>(), false))) return false;
   // A snapshot that was made before the response may still be on its way. Pausing makes another.
   for (int snapshots = 0; snapshots < 2; ++snapshots) {
     const std::shared_ptr<const api::Snapshot> before = bridge_.current();
@@ -77,7 +75,7 @@ bool FilmRecorder::showSnapshot() {
     scene_.show(shown, std::make_shared<explain::RecentChanges>(explain::changes_of(recent.all)), targets);
     QCoreApplication::processEvents();
     if (!std::exchange(wants_detail_, false)) break;
-    if (!run({cmd::Topics{}}, true)) return false;
+    if (!awaitNewSnapshot()) return false;
   }
   return true;
 }
@@ -138,68 +136,94 @@ QString FilmRecorder::recordRun(Time from, std::size_t most_frames) {
 }
 
 bool FilmRecorder::takeText(const api::LessonText& text, bool rests) {
-  if (!showSnapshot()) return false;
+  if (!awaitNewSnapshot() || !showSnapshot()) return false;
+  if (rests) rested_on_ = &text;
   const api::Snapshot& shown = *bridge_.current();
   QStringList paragraphs = plainParagraphs(text, shown, at_pause_.get());
   const QString headline = headline_.isEmpty() ? paragraphs.takeFirst() : headline_;
   return take({shown.now, headline, paragraphs.join(QLatin1Char('\n')), rests, question_});
 }
 
-bool FilmRecorder::recordCommands(const api::LessonFile& file, const api::LessonStep& step, std::size_t begin, std::size_t end) {
-  for (std::size_t i = begin; i < end; ++i) {
-    const api::LessonCommand& command = file.commands[i];
-    done_ = static_cast<double>(i) / static_cast<double>(file.commands.size());
-    if (const auto* wait = get_if<cmd::Advance>(&command.commands.front())) {
-      const std::int64_t frames = framesFor(wait->span, step.speed);
-      for (std::int64_t frame = 0; frame < frames; ++frame) {
-        const Duration slice = micros(wait->span.us * (frame + 1) / frames - wait->span.us * frame / frames);
-        if (!run({cmd::Advance{slice}}, false) || !takeText(*text_, false)) return false;
-      }
-    } else if (!run(command.commands, command.expected.has_value())) {
-      return false;
-    }
-    const auto pause = std::ranges::find(step.pauses, i + 1, &api::LessonPause::after);
-    if (pause == step.pauses.end()) continue;
-    at_pause_ = bridge_.current();
+bool FilmRecorder::takeLessonFrame(const LessonPlayer& player) {
+  using Phase = LessonPlayer::Phase;
+  const api::LessonStep& step = player.current();
+  const scenario::Lesson& lesson = player.lesson()->lesson;
+  if (std::exchange(step_, &step) != &step) {
+    text_ = &step.text;
+    question_.reset();
+    if (!lesson.automatic)
+      headline_ =
+          tr("%1: step %2 of %3").arg(plainText(lesson.title), QString::number(player.step() + 1), QString::number(player.steps()));
+  }
+  done_ = static_cast<double>(player.command()) / static_cast<double>(player.lesson()->commands.size());
+  at_pause_ = player.atPause();
+  if (player.isAtFrame()) return takeText(*text_, false);
+  if (player.pause() != nullptr) {
     // The step's own text describes an earlier moment.
-    text_ = &pause->text;
-    if (!takeText(pause->text, true)) return false;
+    text_ = &player.pause()->text;
+    return takeText(*text_, true);
   }
-  return true;
-}
-
-bool FilmRecorder::recordStep(const api::LessonFile& file, const api::LessonStep& step) {
-  step_ = &step;
-  text_ = &step.text;
-  question_.reset();
-  if (!recordCommands(file, step, step.begin, step.reveal)) return false;
   if (step.question) {
-    FilmQuestion asked{.text = plainText(step.question->text)};
+    question_ = {.text = plainText(step.question->text), .revealed = player.revealed()};
     for (const api::LessonChoice& choice : step.question->choices) {
-      if (choice.right) asked.right = static_cast<int>(asked.choices.size());
-      asked.choices << plainText(choice.text);
+      if (choice.right) question_->right = static_cast<int>(question_->choices.size());
+      question_->choices << plainText(choice.text);
     }
-    question_ = asked;
+    return takeText(player.revealed() ? step.question->reveal : step.text, true);
   }
-  if ((step.question || !step.goals.empty()) && !takeText(step.text, true)) return false;
-  if (!recordCommands(file, step, step.reveal, step.end)) return false;
-  if (question_) question_->revealed = true;
-  if (file.lesson.automatic && !step.question && &step != &file.lesson.steps.back()) return true;
-  return takeText(step.question ? step.question->reveal : *text_, true);
+  if (player.phase() == Phase::exercise) return takeText(step.text, true);
+  // Nobody needs to read a pause's text twice.
+  return player.phase() == Phase::turn || (rested_on_ == text_ && text_ != &step.text && !player.isLast()) ||
+         takeText(*text_, true);
 }
 
 QString FilmRecorder::recordLesson(const api::LessonFile& file) {
-  // The forecast would give the answers away.
-  bridge_.hideFuture(true);
-  const std::vector<api::LessonStep>& steps = file.lesson.steps;
-  for (std::size_t i = 0; i < steps.size(); ++i) {
-    if (!file.lesson.automatic)
-      headline_ = tr("%1: step %2 of %3").arg(plainText(file.lesson.title), QString::number(i + 1), QString::number(steps.size()));
-    if (!recordStep(file, steps[i])) return failure_;
+  LessonPlayer player(bridge_);
+  player.playByFrames([&player](Duration span) { return framesFor(span, player.current().speed); });
+  QString rejection;
+  QObject::connect(&player, &LessonPlayer::complained, &player, [&rejection](const QString& sentence) {
+    if (rejection.isEmpty()) rejection = sentence;
+  });
+  player.open(file);
+  const auto stands = [&] { return player.isAtFrame() || player.pause() != nullptr || !player.running() || !rejection.isEmpty(); };
+  for (bool goes_on = true; goes_on; goes_on = player.forward()) {
+    if (!waitForCore(bridge_, stands)) return failure_;
+    if (!rejection.isEmpty()) return rejection;
+    if (!takeLessonFrame(player)) return failure_;
   }
   headline_ = tr("Takeaway");
   question_.reset();
-  return file.lesson.take.of("").empty() || takeText(file.lesson.take, true) ? QString() : failure_;
+  const bool is_whole = file.lesson.take.of("").empty() || takeText(file.lesson.take, true);
+  step_ = nullptr;
+  return is_whole ? QString() : failure_;
+}
+
+std::string export_refusal(const api::LessonFile& file, std::optional<Time> until) {
+  constexpr std::int64_t kFramesMax = 2000;
+  constexpr std::int64_t kTrafficSecondsMax = 7200;
+  constexpr Duration kTrafficMax = secs(kTrafficSecondsMax);
+  std::int64_t frames = 0;
+  for (const api::LessonStep& step : file.lesson.steps) {
+    frames += 1 + std::ssize(step.pauses);
+    for (std::size_t i = step.begin; i < step.end; ++i) {
+      if (const auto* wait = get_if<cmd::Advance>(&file.commands[i].commands.front())) frames += framesFor(wait->span, step.speed);
+    }
+  }
+  if (frames > kFramesMax)
+    return fmt::format("{}: the lesson has {} frames, and an export takes at most {}. Split it into shorter lessons", file.name,
+                       frames, kFramesMax);
+  // An idle cluster costs little, so only the time with a producer counts.
+  Time now;
+  std::optional<Time> first_producer;
+  Duration traffic;
+  for (const api::LessonCommand& line : file.commands) {
+    if (holds_alternative<cmd::ProducerStart>(line.commands.front())) first_producer = first_producer.value_or(now);
+    if (const auto* wait = get_if<cmd::Advance>(&line.commands.front())) now = now + std::min(wait->span, kTrafficMax * 100);
+  }
+  if (first_producer) traffic = until.value_or(now) - *first_producer;
+  if (traffic <= kTrafficMax) return {};
+  return fmt::format("{}: an export covers at most {} of traffic, and this run has {}. Shorten its waits", file.name,
+                     duration_text(kTrafficMax, Precision::rounded), duration_text(traffic, Precision::rounded));
 }
 
 }  // namespace hw::ui

@@ -10,6 +10,7 @@
 #include "core/api/lesson.h"
 #include "ui/bridge/host_bridge.h"
 #include "ui/export/film_scene.h"
+#include "ui/lessons/lesson_player.h"
 #include "ui/models/event_model.h"
 
 namespace hw::ui {
@@ -51,13 +52,12 @@ class FilmRecorder {
   void showRecords(std::string partition) { records_ = std::move(partition); }
 
  private:
-  bool run(const std::vector<Command>& commands, bool may_fail);
+  bool awaitNewSnapshot();
   bool showSnapshot();
   bool take(const FilmFrame& frame);
   bool takeNarrated(bool rests);
   bool takeText(const api::LessonText& text, bool rests);
-  bool recordCommands(const api::LessonFile& file, const api::LessonStep& step, std::size_t begin, std::size_t end);
-  bool recordStep(const api::LessonFile& file, const api::LessonStep& step);
+  bool takeLessonFrame(const LessonPlayer& player);
 
   HostBridge& bridge_;
   const EventModel& events_;
@@ -70,6 +70,8 @@ class FilmRecorder {
   std::string records_;
   const api::LessonStep* step_ = nullptr;
   const api::LessonText* text_ = nullptr;
+  /// The text of the last rest.
+  const api::LessonText* rested_on_ = nullptr;
   std::shared_ptr<const api::Snapshot> at_pause_;
   /// The canvas has asked for records that the snapshot does not have yet.
   bool wants_detail_ = false;

@@ -19,12 +19,11 @@ Html playerResource(const QString& name) {
 
 }  // namespace
 
-void FilmPage::add(const FilmFrame& frame, FilmScene& scene) {
-  size_ = scene.size();
-  const QRectF whole(QPointF(), size_);
-  QString svg = svgPicture(size_, {}, [&](QPainter& painter) {
+QJsonArray FilmPage::piecesOf(FilmScene& scene) {
+  const QRectF whole(QPointF(), scene.size());
+  QString svg = svgPicture(scene.size(), {}, [&](QPainter& painter) {
     if (!scene.isDense()) return scene.paint(painter, whole);
-    QImage image(size_, QImage::Format_RGB32);
+    QImage image(scene.size(), QImage::Format_RGB32);
     QPainter raster(&image);
     scene.paint(raster, whole);
     painter.drawImage(whole, image);
@@ -44,11 +43,22 @@ void FilmPage::add(const FilmFrame& frame, FilmScene& scene) {
     }
     numbers.append(piece_numbers_.value(piece));
   }
-  QJsonObject stored{{"pieces", numbers},
+  return numbers;
+}
+
+void FilmPage::add(const FilmFrame& frame, FilmScene& scene) {
+  size_ = scene.size();
+  QJsonObject stored{{"pieces", piecesOf(scene)},
                      {"clock", text::clock(frame.at)},
                      {"headline", frame.headline},
                      {"explanation", frame.explanation},
                      {"rests", frame.rests}};
+  if (FilmScene* phone = scene.phoneScene()) {
+    const QRectF card = scene.clientCard();
+    const QRectF box = card.isEmpty() ? QRectF(QPointF(), phone->size()) : card.adjusted(-4, -4, 4, 4);
+    stored["phone"] = QJsonObject{{"pieces", card.isEmpty() ? piecesOf(*phone) : stored["pieces"].toArray()},
+                                  {"box", QJsonArray{box.x(), box.y(), box.width(), box.height()}}};
+  }
   if (const std::optional<FilmQuestion>& question = frame.question) {
     stored["question"] = QJsonObject{{"text", question->text},
                                      {"choices", QJsonArray::fromStringList(question->choices)},

@@ -18,6 +18,8 @@ class FilmPage {
   Html player() const;
 
  private:
+  QJsonArray piecesOf(FilmScene& scene);
+
   QSize size_;
   /// Most of a picture is the same as in the frame before, so each distinct piece of SVG is stored once.
   QJsonArray pieces_;

@@ -51,10 +51,10 @@ void paintFilmFrame(QPainter& painter, QSize picture, const FilmFrame& frame, Fi
   scene.paint(painter, QRectF(QPointF(0, band), filmCanvasSize(picture)));
 }
 
-int hundredthsOf(const FilmFrame& frame) {
+int hundredthsOf(const FilmFrame& frame, int already_shown) {
   constexpr int kHundredthsPerLetter = 4;
   const auto letters = static_cast<int>(frame.headline.size() + explanationOf(frame).size());
-  return frame.rests ? std::clamp(letters * kHundredthsPerLetter, 200, 1200) : 100 / kFilmFramesPerSecond;
+  return frame.rests ? std::clamp(letters * kHundredthsPerLetter - already_shown, 200, 1200) : 100 / kFilmFramesPerSecond;
 }
 
 }  // namespace hw::ui

@@ -9,6 +9,6 @@ namespace hw::ui {
 QSize filmCanvasSize(QSize picture);
 void paintFilmFrame(QPainter& painter, QSize picture, const FilmFrame& frame, FilmScene& scene);
 /// How long a GIF shows the frame. A pause is long enough to read its caption.
-int hundredthsOf(const FilmFrame& frame);
+int hundredthsOf(const FilmFrame& frame, int already_shown);
 
 }  // namespace hw::ui

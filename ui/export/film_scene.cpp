@@ -12,6 +12,7 @@ namespace hw::ui {
 namespace {
 
 constexpr int kSceneWidth = 1280;
+constexpr QSize kPhoneSize(480, 520);
 
 }  // namespace
 
@@ -36,8 +37,30 @@ void FilmScene::setLayoutWidth(int width) {
   QCoreApplication::sendEvent(&canvas_, &resized);
 }
 
+void FilmScene::addPhoneScene() {
+  phone_ = std::make_unique<FilmScene>(kPhoneSize, FilmView{.map = false});
+  phone_->is_phone_ = true;
+  phone_->canvas_.setShowSides(false);
+  phone_->setLayoutWidth(kPhoneSize.width());
+}
+
+QRectF FilmScene::clientCard() const {
+  const QRectF card = map_ || client_id_.isEmpty() ? QRectF() : canvas_.controlRect(client_id_);
+  const double scale = static_cast<double>(size_.width()) / canvas_.width();
+  return {card.topLeft() * scale, card.size() * scale};
+}
+
 void FilmScene::show(const std::shared_ptr<const api::Snapshot>& snapshot, std::shared_ptr<const explain::RecentChanges> changes,
                      const ShownTargets& targets) {
+  if (phone_) phone_->show(snapshot, changes, targets);
+  const Selection subject = targets.things.empty() ? Selection{} : targets.things.front();
+  client_id_.clear();
+  for (const api::ProducerView& producer : snapshot->producers)
+    if (subject == Selection::ofProducer(producer.index))
+      client_id_ = QStringLiteral("producer/") + QString::fromStdString(producer.name);
+  for (const api::ConsumerView& consumer : snapshot->consumers)
+    if (subject == Selection::ofConsumer(consumer.index))
+      client_id_ = QStringLiteral("consumer/") + QString::fromStdString(consumer.name);
   is_dense_ = ui::isDense(*snapshot);
   if (std::exchange(shown_at_, snapshot->now) != snapshot->now) ++frames_;
   canvas_.setFilmTime(frames_ * 1000.0 / kFilmFramesPerSecond);
@@ -49,6 +72,7 @@ void FilmScene::show(const std::shared_ptr<const api::Snapshot>& snapshot, std::
   } else {
     canvas_.showRecords(targets.records);
     canvas_.mark(targets.things);
+    if (is_phone_) canvas_.reveal(subject);
   }
   canvas_.setRecentChanges(changes);
   if (canvas_.recordsShown().topic.v >= 0 || !view_.map.value_or(map::suits(*snapshot))) return map_.reset();

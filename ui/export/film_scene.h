@@ -34,6 +34,12 @@ class FilmScene {
   ClusterCanvas& canvas() { return canvas_; }
   /// Lays the canvas out at another width.
   void setLayoutWidth(int width);
+  /// From now on, a second scene shows the same without its clients, at the width of a phone.
+  void addPhoneScene();
+  /// It is null without one.
+  FilmScene* phoneScene() { return phone_.get(); }
+  /// The card of the client that the step is about, in the coordinates of size(). It is empty for any other subject.
+  QRectF clientCard() const;
 
  private:
   void showMap(const std::shared_ptr<const api::Snapshot>& snapshot);
@@ -47,6 +53,9 @@ class FilmScene {
   ClusterCanvas canvas_;
   /// It exists while the map is shown.
   std::unique_ptr<ClusterMap> map_;
+  std::unique_ptr<FilmScene> phone_;
+  bool is_phone_ = false;
+  QString client_id_;
 };
 
 /// Whether a drawing of its replicas is larger than a bitmap of them.

@@ -33,6 +33,9 @@ struct ExportOptions {
 
 inline bool is_export_size(int width, int height) { return width >= 320 && height >= 240 && width <= 7680 && height <= 4320; }
 
+/// Why a scenario or a lesson is too long to export up to that moment, or an empty string.
+std::string export_refusal(const api::LessonFile& file, std::optional<Time> until = std::nullopt);
+
 /// It needs no display. Returns why no file was written, or an empty string.
 std::string runExport(api::Host& host, int& argc, char** argv, const ExportOptions& options);
 

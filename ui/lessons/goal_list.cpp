@@ -3,7 +3,6 @@
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QPushButton>
-#include <algorithm>
 #include <array>
 
 #include "ui/language/language.h"
@@ -35,9 +34,8 @@ GoalList::GoalList(LessonPlayer& player, QWidget* parent)
   column->addLayout(buttons);
 
   connect(&player_, &LessonPlayer::changed, this, &GoalList::refresh);
-  connect(&player_, &LessonPlayer::entered, hints_, [this] { hints_->setChecked(false); });
   connect(&Theme::instance(), &Theme::changed, this, &GoalList::refresh);
-  connect(hints_, &QPushButton::toggled, this, &GoalList::refresh);
+  connect(hints_, &QPushButton::clicked, &player_, &LessonPlayer::showHints);
   connect(why_, &QPushButton::clicked, this, [this] { emit whyRequested(player_.exercise().failure); });
   connect(retry_, &QPushButton::clicked, this, [this] { player_.goTo(player_.step()); });
   inEveryLanguage(this, [this] {
@@ -72,6 +70,10 @@ QString GoalList::conditionText(const api::GoalCondition& condition) {
       return tr("The replication factor is at least %1").arg(condition.number);
     case GoalKind::retired:
       return tr("Broker %1 has no replicas and is stopped").arg(condition.number);
+    case GoalKind::no_unclean:
+      return tr("No unclean election is run or enabled");
+    case GoalKind::isr:
+      return tr("No ISR shrinks below %n replica(s)", nullptr, condition.number);
   }
   return {};
 }
@@ -80,6 +82,7 @@ void GoalList::refresh() {
   using Outcome = explain::ExerciseState::Outcome;
   const explain::ExerciseState& state = player_.exercise();
   setVisible(!state.goals.empty());
+  hints_->setChecked(player_.showsHints());
   if (state.goals.empty()) return;
   // In the order of GoalState::Status. The word says what the colour says.
   const std::array marks{std::pair(tr("To do"), Tone::text_dim), std::pair(tr("Done"), Tone::good),
@@ -104,7 +107,8 @@ void GoalList::refresh() {
   outcome_->setVisible(failed || player_.solved());
   why_->setVisible(failed);
   retry_->setVisible(failed || !is_learners || player_.solved());
-  hints_->setVisible(is_learners && std::ranges::any_of(goals, [](const api::LessonGoal& goal) { return goal.hint.has_value(); }));
+  // The page's main button shows them.
+  hints_->setVisible(is_learners && player_.showsHints());
 }
 
 }  // namespace hw::ui

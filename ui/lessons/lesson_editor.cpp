@@ -1,26 +1,25 @@
 #include "ui/lessons/lesson_editor.h"
 
+#include <QApplication>
 #include <QComboBox>
-#include <QDir>
 #include <QHBoxLayout>
 #include <QLineEdit>
 #include <QListWidget>
 #include <QPlainTextEdit>
 #include <QPushButton>
+#include <QRegularExpression>
 #include <QScrollArea>
 #include <QVBoxLayout>
 #include <algorithm>
 
 #include "core/explain/key_moments.h"
 #include "ui/caption/narration.h"
-#include "ui/language/core_text.h"
 #include "ui/language/language.h"
 #include "ui/lessons/lesson_words.h"
 #include "ui/lessons/question_form.h"
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"
 #include "ui/shared/words.h"
-#include "ui/shared/write_output.h"
 #include "ui/widgets/builders.h"
 #include "ui/widgets/controls.h"
 
@@ -29,18 +28,10 @@ namespace {
 
 constexpr int kPartitionsOffered = 50;
 
-bool isComplete(const api::LessonQuestion& question) {
-  return !question.text.of("").empty() && !question.reveal.of("").empty() && question.choices.size() >= 2 &&
-         std::ranges::count(question.choices, true, &api::LessonChoice::right) == 1;
-}
-
-/// Returns why the file stays as it was, or an empty string.
-QString writeLesson(const QString& path, const std::string& bytes) {
-  // The author does not see the file, so the line number of an error would not help.
-  if (const Result<api::LessonFile> read = api::read_lesson("", bytes); !read)
-    return coreSaid(read.error().text).section(QLatin1Char('\n'), 0, 0).section(QLatin1Char(' '), 1);
-  QDir().mkpath(QFileInfo(path).path());
-  return writeOutput(path, QByteArray::fromStdString(bytes));
+/// The caption's first paragraph, without the time before it.
+QString gistOf(const api::LessonText& text) {
+  static const QRegularExpression time(QStringLiteral("^\\D*\\d\\d:\\d\\d\\S*[:\uff1a] ?"));
+  return wordsOf(text, Language::instance().name()).section(QLatin1Char('\n'), 0, 0).remove(time);
 }
 
 }  // namespace
@@ -56,27 +47,38 @@ LessonEditor::LessonEditor(HostBridge& bridge, LessonPlayer& player, QWidget* pa
   connect(list_, &QListWidget::currentRowChanged, this, &LessonEditor::showPart);
   connect(view_, &QComboBox::activated, this, &LessonEditor::chooseView);
   connect(add_, &QPushButton::clicked, this, &LessonEditor::addPause);
-  connect(remove_, &QPushButton::clicked, this, &LessonEditor::removePause);
-  connect(play_, &QPushButton::clicked, this, &LessonEditor::playRequested);
+  connect(remove_, &QPushButton::clicked, this, &LessonEditor::removePart);
+  connect(save_, &QPushButton::clicked, this, &LessonEditor::save);
+  connect(undo_, &QPushButton::clicked, this, [this] { restore(false); });
+  connect(reload_, &QPushButton::clicked, this, [this] {
+    document_->discard();
+    emit reloadRequested();
+  });
+  connect(play_, &QPushButton::clicked, this, [this] {
+    if (!document_->isModified() || save()) emit playRequested();
+  });
   connect(export_, &QPushButton::clicked, this, &LessonEditor::exportRequested);
   connect(close_, &QPushButton::clicked, this, &LessonEditor::closeRequested);
   connect(title_, &QLineEdit::textEdited, this, [this](const QString& title) {
-    if (draft_) editedText(draft_->file().lesson.title) = title.toStdString();
-    save();
+    if (!isReady()) return;
+    edit(title_).file().lesson.title.in.at(title_language_) = title.toStdString();
+    showStatus();
   });
   connect(text_, &QPlainTextEdit::textChanged, this, [this] {
     const std::optional<Part> part = selected();
     if (!part) return;
-    editedText(textOf(*part)) = text_->toPlainText().toStdString();
+    textIn(edit(text_), *part).in.at(text_language_) = text_->toPlainText().toStdString();
     list_->currentItem()->setText(rowText(*part));
-    save();
+    showStatus();
   });
   connect(question_, &QuestionForm::clicked, this, &LessonEditor::beginQuestion, Qt::QueuedConnection);
-  connect(question_, &QuestionForm::edited, this, [this] {
-    if (const std::optional<Part> part = selected(); part && draft_) draft_->set_question(part->step, question_->question());
-    save();
+  connect(question_, &QuestionForm::edited, this, [this](const QObject* field) {
+    if (const std::optional<Part> part = selected()) edit(field).set_question(part->step, question_->question());
+    showStatus();
   });
 }
+
+api::LessonDraft& LessonEditor::edit(const QObject* field) { return document_->edit(list_->currentRow(), field); }
 
 void LessonEditor::build() {
   form_ = new QWidget(this);
@@ -85,7 +87,7 @@ void LessonEditor::build() {
   list_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
   list_->setMinimumHeight(scaled(110));
   add_ = makeButton(form_, [] { return tr("Add a pause"); });
-  remove_ = makeButton(form_, [] { return tr("Remove the pause"); });
+  remove_ = new QPushButton(form_);
   text_ = new QPlainTextEdit(form_);
   text_->setTabChangesFocus(true);
   setRole(text_, "code");
@@ -109,13 +111,19 @@ void LessonEditor::build() {
   export_ = makeButton(this, [] { return tr("Export…"); });
   play_ = makeButton(this, [] { return tr("Play the lesson"); });
   setRole(play_, "primary");
+  save_ = makeButton(this, [] { return tr("Save"); });
+  undo_ = makeButton(this, [] { return tr("Undo"); });
+  reload_ = makeButton(this, [] { return tr("Discard my edits and reload"); });
+  auto* file_buttons = new QHBoxLayout;
+  for (QPushButton* button : {undo_, save_, export_}) file_buttons->addWidget(button);
   auto* buttons = new QHBoxLayout;
   buttons->addWidget(close_);
-  buttons->addWidget(export_);
   buttons->addWidget(play_, 1);
   auto* foot = new QVBoxLayout;
   foot->setContentsMargins(scaled(12), 0, scaled(12), scaled(8));
   foot->addWidget(status_);
+  foot->addWidget(reload_);
+  foot->addLayout(file_buttons);
   foot->addLayout(buttons);
   auto* all = flushColumn(this);
   all->addWidget(area, 1);
@@ -124,6 +132,9 @@ void LessonEditor::build() {
 
 void LessonEditor::retranslate() {
   close_->setAccessibleName(tr("Close the editor"));
+  save_->setAccessibleName(tr("Save the lesson"));
+  undo_->setAccessibleName(tr("Undo the last edit"));
+  play_->setToolTip(tr("Saves the lesson, and plays it"));
   add_->setToolTip(tr("Pauses at the moment that the timeline shows"));
   title_->setAccessibleName(tr("Lesson title"));
   title_->setPlaceholderText(title_->accessibleName());
@@ -144,13 +155,16 @@ void LessonEditor::open(api::LessonFile file, const QString& path, QByteArray so
   opening_.emplace(std::move(file), std::move(source));
   status_->setText(tr("Running the lesson…"));
   setRole(status_, "small");
-  for (QWidget* widget : std::initializer_list<QWidget*>{form_, export_, play_}) widget->setEnabled(false);
+  reload_->hide();
+  for (QWidget* widget : std::initializer_list<QWidget*>{form_, export_, play_, save_, undo_}) widget->setEnabled(false);
+  QCoreApplication::instance()->installEventFilter(this);
 }
 
 void LessonEditor::shut() {
+  QCoreApplication::instance()->removeEventFilter(this);
   path_.clear();
   opening_.reset();
-  draft_.reset();
+  document_.reset();
   captions_wanted_.clear();
   parts_.clear();
   list_->clear();
@@ -161,11 +175,10 @@ void LessonEditor::follow() {
   if (!isOpen() || player_.running() || shown.time.seeking || !player_.eventLog().has_events_of(shown)) return;
   if (opening_ && shown.now == player_.timeAfter(opening_->first.commands.size() - 1)) beginDraft();
   // An action in the past starts a branch. The lesson's moments are on its own.
-  if (draft_ && shown.cluster == end_.cluster && shown.time.branch != end_.branch) {
+  if (document_ && shown.cluster == end_.cluster && shown.time.branch != end_.branch) {
     bridge_.host().seek_to(end_);
     showPart();
-    return status_->setText(
-        tr("Actions on the cluster do not change this lesson. To add one, close the editor and make a new lesson."));
+    return showStatus(tr("Actions on the cluster do not change this lesson. To add one, close the editor and make a new lesson."));
   }
   if (!captions_wanted_.empty() && shown.now == timeOf(captions_wanted_.back())) takeCaption();
 }
@@ -178,22 +191,30 @@ void LessonEditor::beginDraft() {
   std::vector<std::optional<Time>> ends;
   ends.reserve(file.commands.size());
   for (std::size_t i = 0; i < file.commands.size(); ++i) ends.push_back(player_.timeAfter(i));
-  const bool is_new = file.lesson.steps.empty();
-  api::LessonDraft& draft = draft_.emplace(std::move(file), std::move(ends), source.toStdString());
-  if (is_new) {
-    draft.make_steps(explain::key_moments_of(player_.eventLog(), *bridge_.current()));
-    editedText(draft.file().lesson.title) = tr("My lesson").toStdString();
+  is_new_ = file.lesson.steps.empty();
+  document_ = std::make_unique<LessonDocument>(api::LessonDraft(std::move(file), std::move(ends), source.toStdString()), path_,
+                                               source.toStdString());
+  // Reloading deletes the document.
+  connect(document_.get(), &LessonDocument::changedOnDisk, this, &LessonEditor::noticeChangeOnDisk, Qt::QueuedConnection);
+  if (is_new_) {
+    document_->amend().make_steps(explain::key_moments_of(player_.eventLog(), *bridge_.current()));
+    editedText(document_->amend().file().lesson.title) = tr("My lesson").toStdString();
   }
-  title_->setText(QString::fromStdString(editedText(draft.file().lesson.title)));
+  showTitle();
   listParts({});
-  if (is_new) {
+  if (is_new_) {
     captions_wanted_ = parts_;
     bridge_.host().seek(timeOf(captions_wanted_.back()).value_or(Time{}));
     return;
   }
-  status_->setText(tr("Changes are saved to %1").arg(QDir::toNativeSeparators(path_)));
-  for (QWidget* widget : std::initializer_list<QWidget*>{form_, export_, play_}) widget->setEnabled(true);
-  showPart();
+  form_->setEnabled(true);
+  showStatus();
+}
+
+void LessonEditor::showTitle() {
+  const api::LessonText& title = document_->draft().file().lesson.title;
+  title_language_ = editedLanguage(title);
+  title_->setText(QString::fromStdString(title.in.at(title_language_)));
 }
 
 void LessonEditor::takeCaption() {
@@ -204,29 +225,46 @@ void LessonEditor::takeCaption() {
   QString words = QStringLiteral("%1\n\n%2").arg(caption.headline.value(0), caption.explanation.value(0)).trimmed();
   // It stays on the page while the step plays, so it says which moment it describes.
   if (!part.pause && part.step > 0) words = tr("At %1: %2").arg(canvas::wholeSeconds(shown.now), words);
-  editedText(textOf(part)) = *captions_taken_.insert(words.toStdString()).first;
+  editedText(textIn(document_->amend(), part)) = *captions_taken_.insert(words.toStdString()).first;
   captions_wanted_.pop_back();
   if (!captions_wanted_.empty()) {
     bridge_.host().seek(timeOf(captions_wanted_.back()).value_or(Time{}));
     return follow();
   }
-  form_->setEnabled(true);
-  listParts(part);
-  save();
+  finishCaptions(part);
 }
 
-api::LessonText& LessonEditor::textOf(const Part& part) {
-  api::LessonStep& step = draft_.value().file().lesson.steps.at(part.step);
+void LessonEditor::finishCaptions(const Part& last) {
+  // The events of one failure can span several key moments with the same caption. The last of them shows most.
+  for (std::size_t i = parts_.size(); is_new_ && i-- > 1;) {
+    const Part& before = parts_[i - 1];
+    if (!parts_[i].pause || parts_[i].pause >= stepOf(parts_[i]).pauses.size() ||
+        gistOf(textOf(parts_[i])) != gistOf(textOf(before)))
+      continue;
+    document_->amend().remove_pause({before.step, before.pause.value_or(0)});
+  }
+  is_new_ = false;
+  form_->setEnabled(true);
+  listParts(last);
+  showStatus();
+}
+
+const api::LessonText& LessonEditor::textOf(const Part& part) const {
+  return part.pause ? stepOf(part).pauses.at(*part.pause).text : stepOf(part).text;
+}
+
+api::LessonText& LessonEditor::textIn(api::LessonDraft& draft, const Part& part) {
+  api::LessonStep& step = draft.file().lesson.steps.at(part.step);
   return part.pause ? step.pauses.at(*part.pause).text : step.text;
 }
 
 std::optional<Time> LessonEditor::timeOf(const Part& part) const {
-  if (!draft_) return std::nullopt;
-  const api::LessonStep& step = draft_->file().lesson.steps.at(part.step);
-  if (part.pause) return draft_->time_after(step.pauses.at(*part.pause).after);
-  if (part.step > 0) return draft_->time_after(step.begin);
+  const api::LessonDraft& draft = document_->draft();
+  const api::LessonStep& step = stepOf(part);
+  if (part.pause) return draft.time_after(step.pauses.at(*part.pause).after);
+  if (part.step > 0) return draft.time_after(step.begin);
   // The first step is about the cluster at work, so it is shown a little after its creation.
-  const std::optional<Time> until = draft_->time_after(step.pauses.empty() ? step.end : step.pauses.front().after);
+  const std::optional<Time> until = draft.time_after(step.pauses.empty() ? step.end : step.pauses.front().after);
   return until ? std::optional(Time{std::min(until->us / 2, secs(5).us)}) : std::nullopt;
 }
 
@@ -235,7 +273,7 @@ std::optional<LessonEditor::Part> LessonEditor::selected() const {
   return isReady() && row >= 0 ? std::optional(parts_.at(static_cast<std::size_t>(row))) : std::nullopt;
 }
 
-QString LessonEditor::rowText(const Part& part) {
+QString LessonEditor::rowText(const Part& part) const {
   const std::optional<Time> at = timeOf(part);
   const QString words = plainWords(textOf(part), Language::instance().name()).simplified();
   if (!part.pause) return tr("Step %1: %2").arg(part.step + 1).arg(words);
@@ -243,10 +281,9 @@ QString LessonEditor::rowText(const Part& part) {
 }
 
 void LessonEditor::listParts(const Part& select) {
-  if (!draft_) return;
   list_->clear();
   parts_.clear();
-  const std::vector<api::LessonStep>& steps = draft_->file().lesson.steps;
+  const std::vector<api::LessonStep>& steps = document_->draft().file().lesson.steps;
   for (std::size_t step = 0; step < steps.size(); ++step) {
     parts_.push_back({step, std::nullopt});
     for (std::size_t pause = 0; pause < steps[step].pauses.size(); ++pause) parts_.push_back({step, pause});
@@ -259,11 +296,13 @@ void LessonEditor::listParts(const Part& select) {
 
 void LessonEditor::showPart() {
   const std::optional<Part> part = selected();
-  if (!part || !draft_) return;
-  const api::LessonStep& step = draft_->file().lesson.steps.at(part->step);
+  if (!part) return;
+  const api::LessonStep& step = stepOf(*part);
   const QSignalBlocker quiet(text_);
-  text_->setPlainText(QString::fromStdString(editedText(textOf(*part))));
-  remove_->setEnabled(part->pause.has_value());
+  text_language_ = editedLanguage(textOf(*part));
+  text_->setPlainText(QString::fromStdString(textOf(*part).in.at(text_language_)));
+  setButtonText(remove_, part->pause ? tr("Remove the pause") : tr("Remove the step"));
+  remove_->setEnabled(part->pause || document_->draft().file().lesson.steps.size() > 1);
   listViews(step);
   question_->setQuestion(step.question);
   question_->setVisible(!part->pause && step.goals.empty() && (step.question || !step.turn));
@@ -287,59 +326,45 @@ void LessonEditor::listViews(const api::LessonStep& step) {
 
 void LessonEditor::chooseView() {
   const std::optional<Part> part = selected();
-  if (!part || !draft_) return;
-  std::vector<api::LessonTarget>& show = draft_->file().lesson.steps.at(part->step).show;
+  if (!part) return;
+  std::vector<api::LessonTarget>& show = edit().file().lesson.steps.at(part->step).show;
   std::erase_if(show, [](const api::LessonTarget& target) { return target.records; });
   const auto id = view_->currentData().value<TopicPartition>();
   if (const auto partition = findPartition(*bridge_.current(), id))
     show.insert(show.begin(), {.kind = api::LessonTarget::Kind::partition, .name = partition->name, .records = true});
   emit recordsRequested(id);
-  save();
+  showStatus();
 }
 
 void LessonEditor::beginQuestion() {
   const std::optional<Part> part = selected();
   if (!part || !question_->isChecked()) return;
   // The question comes before the step's action, and the caption of that action would give the answer away.
-  if (part->step > 0 && captions_taken_.contains(editedText(textOf(*part)))) text_->setPlainText(tr("Predict what happens next."));
+  if (part->step > 0 && captions_taken_.contains(textOf(*part).in.at(text_language_)))
+    text_->setPlainText(tr("Predict what happens next."));
   form_->layout()->activate();
   form_->resize(form_->width(), std::max(form_->height(), form_->minimumSizeHint().height()));
   findChild<QScrollArea*>()->ensureWidgetVisible(question_, 0, 0);
 }
 
 void LessonEditor::addPause() {
-  if (!draft_) return;
-  const std::optional<api::LessonDraft::PausePlace> place = draft_->add_pause(bridge_.current()->now);
-  if (!place)
-    return status_->setText(tr("Click another moment on the timeline first. This one has a pause, or is outside the lesson."));
+  if (!isReady()) return;
+  api::LessonDraft draft = document_->draft();
+  const std::optional<api::LessonDraft::PausePlace> place = draft.add_pause(bridge_.current()->now);
+  if (!place) return showStatus(tr("Click another moment on the timeline first. This one has a pause, or is outside the lesson."));
+  edit() = std::move(draft);
   captions_wanted_ = {{place->step, place->pause}};
   follow();
 }
 
-void LessonEditor::removePause() {
+void LessonEditor::removePart() {
   const std::optional<Part> part = selected();
-  if (!part || !part->pause || !draft_) return;
-  draft_->remove_pause({part->step, *part->pause});
-  listParts({part->step, std::nullopt});
-  save();
-}
-
-void LessonEditor::save() {
-  if (!draft_) return;
-  // A question that is half written must not keep the other changes from being saved.
-  api::LessonDraft complete = *draft_;
-  QString problem;
-  for (std::size_t step = 0; step < complete.file().lesson.steps.size(); ++step) {
-    const std::optional<api::LessonQuestion>& question = complete.file().lesson.steps[step].question;
-    if (!question || isComplete(*question)) continue;
-    complete.set_question(step, std::nullopt);
-    problem = tr("The question of step %1 still needs a text, two answers or an explanation.").arg(step + 1);
-  }
-  if (const QString failure = writeLesson(path_, complete.text()); !failure.isEmpty())
-    problem = tr("Not saved yet: %1").arg(failure);
-  for (QPushButton* button : {export_, play_}) button->setEnabled(problem.isEmpty());
-  setRole(status_, problem.isEmpty() ? "small" : "error");
-  status_->setText(problem.isEmpty() ? tr("Changes are saved to %1").arg(QDir::toNativeSeparators(path_)) : problem);
+  if (!part) return;
+  const bool is_last_step = part->step + 1 == document_->draft().file().lesson.steps.size();
+  part->pause ? edit().remove_pause({part->step, *part->pause}) : edit().remove_step(part->step);
+  listParts({part->pause || part->step == 0 ? part->step : part->step - 1, std::nullopt});
+  showStatus(part->pause || is_last_step ? QString()
+                                         : tr("Later steps depend on its actions, so the selected step now runs them."));
 }
 
 }  // namespace hw::ui

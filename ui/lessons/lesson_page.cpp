@@ -237,6 +237,7 @@ void LessonPage::restyle() {
 // --- what a person asks for -----------------------------------------------------------------------------------------------
 
 void LessonPage::forward() {
+  if (player_.offersHints()) return player_.showHints(true);
   if (!player_.forward()) emit leaveRequested();
 }
 
@@ -307,6 +308,7 @@ void LessonPage::sayWays() {
   else if (player_.halted() || player_.pause() != nullptr) next = tr("Continue");
   else if (player_.running()) next = player_.real() ? tr("Waiting…") : tr("Skip ahead");
   else if (player_.phase() == LessonPlayer::Phase::asking || player_.phase() == LessonPlayer::Phase::turn) next = tr("Show me");
+  else if (player_.offersHints()) next = tr("Show hints");
   else if (player_.phase() == LessonPlayer::Phase::exercise && !player_.solved()) next = tr("Show a solution");
   else if (player_.lesson() && player_.isLast()) next = tr("Finish");
   explore_->setVisible(player_.phase() != LessonPlayer::Phase::exercise);

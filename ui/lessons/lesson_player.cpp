@@ -37,10 +37,11 @@ LessonPlayer::LessonPlayer(HostBridge& bridge, QObject* parent) : QObject(parent
   connect(this, &LessonPlayer::changed, this, [this] {
     const bool open = phase_ == Phase::asking || (phase_ == Phase::entering && lesson_ && current().question);
     limitForecast();
-    bridge_.hideFuture(open);
+    bridge_.hideFuture(open || frames_for_);
+    updateHiddenAnswer();
   });
-  // The events of a snapshot arrive after it, and the event log takes them in its own turn.
-  connect(&bridge_, &HostBridge::snapshot, this, &LessonPlayer::followExercise);
+  // The events of a snapshot arrive after it, and the event log takes them in its own turn. Until then it has those of the last try.
+  connect(&bridge_, &HostBridge::snapshot, this, &LessonPlayer::followExercise, Qt::QueuedConnection);
   connect(&bridge_, &HostBridge::events, this, &LessonPlayer::followExercise, Qt::QueuedConnection);
   connect(this, &LessonPlayer::progressed, this, &LessonPlayer::limitForecast);
 }
@@ -208,6 +209,10 @@ bool LessonPlayer::forward() {
     resumeLesson();
     return true;
   }
+  if (std::exchange(is_at_frame_, false)) {
+    frame_ < frames_ ? runToNextFrame() : ended(seen_, 0);
+    return true;
+  }
   if (pause_ != nullptr) {
     proceed();
     return true;
@@ -304,8 +309,8 @@ void LessonPlayer::proceed() {
   busy_ = true;
   // The lesson has chosen a speed for each wait, so the core must not skip them.
   bridge_.host().tell(&api::Forecasts::set_pacing, scripted_ ? api::Pacing::scripted : api::Pacing::steady);
-  // A new sandbox is paused, and has no snapshot before it has a cluster.
-  if (bridge_.inSandbox() && !bridge_.showsSandbox() && here_.cluster == 0) return next();
+  // A new sandbox is paused, and has no snapshot before it has a cluster. So is the host of a film.
+  if ((frames_for_ || (bridge_.inSandbox() && !bridge_.showsSandbox())) && here_.cluster == 0) return next();
   // The lesson goes on from where it stands. Whoever looked back meanwhile only looked; whoever acted has a branch of their own.
   if (canTravel(here_)) {
     // What was done in one's turn is not lost: the lesson does the same.
@@ -356,7 +361,7 @@ void LessonPlayer::stopAll() {
   busy_ = false;
   wait_ = Wait::none;
   watched_ = true;
-  rerunning_ = behind_ = producing_ = false;
+  rerunning_ = behind_ = producing_ = is_at_frame_ = false;
   still_ = {};
 }
 

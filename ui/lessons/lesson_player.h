@@ -67,6 +67,18 @@ class LessonPlayer : public QObject {
   const explain::ExerciseState& exercise() const { return exercise_; }
   /// The learner has met the goals.
   bool solved() const;
+  /// From the setup of an exercise until the learner acts or asks for hints, the window must not name the fault.
+  bool hidesAnswer() const { return hides_answer_; }
+  bool showsHints() const { return shows_hints_; }
+  /// The exercise has hints that the learner has not seen.
+  bool offersHints() const;
+  void showHints(bool shown);
+
+  /// For a film: each wait stops as many times as `frames` returns for it, until forward(), and time never runs by itself.
+  void playByFrames(std::function<std::int64_t(Duration)> frames);
+  bool isAtFrame() const { return is_at_frame_; }
+  /// The place of the command that runs, or comes next.
+  std::size_t command() const { return at_; }
 
   /// Waits are to take about so many seconds for the eye; 0: none is watched.
   void setWatchSeconds(double seconds) { watch_s_ = seconds; }
@@ -112,6 +124,7 @@ class LessonPlayer : public QObject {
   void entered();
   /// Step, phase or outputs are others.
   void changed();
+  void answerHiddenChanged();
   /// A wait has come on.
   void progressed();
   /// A line was handed over; id 0: a wait, or a command that is shown again.
@@ -164,10 +177,12 @@ class LessonPlayer : public QObject {
   void beginExercise();
   void followExercise();
   void endExercise();
+  void updateHiddenAnswer();
   // commands and waits (lesson_run.cpp)
   void runCommand(const Item& item);
   void rerun(const Ran& ran, bool watched);
   void runWait(Duration span, bool watched);
+  void runToNextFrame();
   void runProduce(bool watched);
   void submit(bool watched, std::function<void(const api::CommandResult&)> then);
   void note(const api::LessonCommand& command, const api::CommandResult& result);
@@ -219,6 +234,10 @@ class LessonPlayer : public QObject {
   std::function<explain::EventLog()> event_log_;
   std::optional<api::Moment> exercise_start_;
   explain::ExerciseState exercise_;
+  bool hides_answer_ = false, shows_hints_ = false;
+  std::function<std::int64_t(Duration)> frames_for_;
+  std::int64_t frame_ = 0, frames_ = 0;  // Of the wait that runs.
+  bool is_at_frame_ = false;
   Turn turn_;
   std::string acted_;          // the newest command of the person, in their turn,
   api::Moment acted_at_;       // and where the cluster stood after it

@@ -153,7 +153,25 @@ void LessonPlayer::limitForecast() {
 
 void LessonPlayer::runWait(Duration span, bool watched) {
   seen_ = here_;
-  if (!watch(here_.at + span, speedFor(span), watched)) closeWait();
+  if (watch(here_.at + span, speedFor(span), watched)) return;
+  if (!frames_for_ || !watched) return closeWait();
+  frame_ = 0;
+  frames_ = frames_for_(span);
+  runToNextFrame();
+}
+
+void LessonPlayer::playByFrames(std::function<std::int64_t(Duration)> frames) {
+  frames_for_ = std::move(frames);
+  watch_s_ = 0;
+}
+
+void LessonPlayer::runToNextFrame() {
+  const Time to = from_ + micros((until_ - from_).us * ++frame_ / frames_);
+  bridge_.run({cmd::Advance{to - seen_.at}}, false, this, [this](const api::CommandResult& result) {
+    note(lesson_->commands[at_], result);
+    seen_ = result.moment;
+    is_at_frame_ = true;
+  });
 }
 
 /// The rest of a wait, at once and to the microsecond. Time stands still.

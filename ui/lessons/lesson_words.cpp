@@ -2,6 +2,9 @@
 
 #include <QRegularExpression>
 #include <QStringList>
+#include <algorithm>
+#include <utility>
+#include <vector>
 
 #include "core/explain/lesson_numbers.h"
 #include "ui/language/language.h"
@@ -20,33 +23,49 @@ namespace {
 constexpr int kCodePixels = 12;
 constexpr qsizetype kWhole = 34;
 
-/// What a text left open ends with it, so that a slip of a writer cannot set the rest of the page in code.
-Html marked(const QString& plain) {
+struct TextRun {
+  QString text;
+  bool is_code = false;
+  bool is_bold = false;
+};
+
+/// Only a pair of marks is markup, and asterisks must enclose words, so that "3*2" and "log.*" stay as they are.
+void addRuns(const QString& text, bool is_bold, std::vector<TextRun>& runs) {
+  static const QRegularExpression markup(
+      QStringLiteral(R"(`([^`]+)`|(?<![A-Za-z0-9*.=])\*(?=[^\s*])((?:`[^`]*`|[^*`])+)(?<![\s=])\*(?![A-Za-z0-9*]))"));
+  qsizetype end = 0;
+  for (const QRegularExpressionMatch& match : markup.globalMatch(text)) {
+    runs.push_back({text.mid(end, match.capturedStart() - end), false, is_bold});
+    end = match.capturedEnd();
+    if (match.capturedLength(1) > 0) runs.push_back({match.captured(1), true, is_bold});
+    else addRuns(match.captured(2), true, runs);
+  }
+  runs.push_back({text.mid(end), false, is_bold});
+}
+
+std::vector<TextRun> runsOf(const QString& paragraph) {
+  std::vector<TextRun> runs;
+  addRuns(paragraph, false, runs);
+  std::erase_if(runs, [](const TextRun& run) { return run.text.isEmpty(); });
+  return runs;
+}
+
+Html marked(const QString& paragraph) {
   const QString mono = QStringLiteral("font-family:'%1'; font-size:%2px").arg(Theme::instance().mono().family()).arg(scaled(kCodePixels));
   Html out;
-  QString run;
-  bool code = false, bold = false;
-  const auto put = [&] {
-    if (run.isEmpty()) return;
-    Html piece = code && run.size() > kWhole ? breakable(run) : run;
-    if (code) piece = tag("span", {{"style", mono}}, piece);
-    out += bold ? element("b", piece) : piece;
-    run.clear();
-  };
-  for (qsizetype i = 0; i < plain.size(); ++i) {
-    const QChar c = plain[i];
-    bool* const turned = c == QLatin1Char('`')                                                                    ? &code
-                         : c == QLatin1Char('*') && !code && (bold || plain.indexOf(QLatin1Char('*'), i + 1) > i) ? &bold
-                                                                                                                  : nullptr;
-    if (turned == nullptr) {
-      run += c;
-      continue;
-    }
-    put();
-    *turned = !*turned;
+  for (const TextRun& run : runsOf(paragraph)) {
+    Html piece = run.is_code && run.text.size() > kWhole ? breakable(run.text) : run.text;
+    if (run.is_code) piece = tag("span", {{"style", mono}}, piece);
+    out += run.is_bold ? element("b", piece) : piece;
   }
-  put();
   return out;
+}
+
+QStringList unmarkedParagraphs(const api::LessonText& text, const QString& language) {
+  QStringList paragraphs = wordsOf(text, language).split(QStringLiteral("\n\n"));
+  for (QString& paragraph : paragraphs)
+    for (const TextRun& run : runsOf(std::exchange(paragraph, {}))) paragraph += run.text;
+  return paragraphs;
 }
 
 }  // namespace
@@ -64,16 +83,14 @@ QString richWords(const api::LessonText& text, const QString& language) {
 }
 
 QString plainWords(const api::LessonText& text, const QString& language) {
-  QString out = wordsOf(text, language);
-  out.remove(QLatin1Char('`'));
-  out.remove(QLatin1Char('*'));
-  out.replace(QStringLiteral("\n\n"), QStringLiteral(" "));
-  return out;
+  return unmarkedParagraphs(text, language).join(QLatin1Char(' '));
 }
 
 QString withNumbers(QString words, const api::Snapshot& now, const api::Snapshot* at_pause) {
   static const QRegularExpression place(QStringLiteral("\\{(\\w+) ([^{}]+)\\}(?=( (?:acked |acknowledged )?(?:record|write|leader)s\\b)?)"));
-  for (auto found = place.match(words); found.hasMatch(); found = place.match(words)) {
+  for (auto found = place.match(words); found.hasMatch(); found = place.match(words, found.capturedStart() + 1)) {
+    // Any other braces are text.
+    if (std::ranges::count(api::kLessonNumbers, found.captured(1).toStdString()) == 0) continue;
     const auto number = explain::lesson_number(found.captured(1).toStdString(), found.captured(2).toStdString(), now, at_pause);
     QString value = number ? text::number(*number) : QStringLiteral("…");
     if (number && found.captured(1) == QLatin1String("wait")) {
@@ -88,7 +105,7 @@ QString withNumbers(QString words, const api::Snapshot& now, const api::Snapshot
 }
 
 QStringList plainParagraphs(const api::LessonText& text, const api::Snapshot& now, const api::Snapshot* at_pause) {
-  const QString words = wordsOf(text, Language::instance().name()).remove(QLatin1Char('`')).remove(QLatin1Char('*'));
+  const QString words = unmarkedParagraphs(text, Language::instance().name()).join(QStringLiteral("\n\n"));
   return withNumbers(words, now, at_pause).split(QStringLiteral("\n\n"));
 }
 

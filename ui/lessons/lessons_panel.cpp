@@ -89,6 +89,10 @@ LessonsPanel::LessonsPanel(HostBridge& bridge, QWidget* parent, QSettings* setti
     edit(path, path);
   });
   connect(editor_, &LessonEditor::closeRequested, this, &LessonsPanel::leave);
+  connect(editor_, &LessonEditor::reloadRequested, this, [this] {
+    const QString path = editor_->path();
+    if (edit(path, path)) emit complained(tr("%1 has changed, and was reloaded.").arg(path));
+  });
   connect(editor_, &LessonEditor::recordsRequested, this, &LessonsPanel::showRecords);
   connect(editor_, &LessonEditor::playRequested, this, [this] {
     if (QString error; !openFile(QString(editor_->path()), &error)) emit complained(error);
@@ -218,7 +222,7 @@ void LessonsPanel::chosen(QListWidgetItem* item) {
 
 void LessonsPanel::start(int number) {
   if (number < 0 || number >= static_cast<int>(library_.lessons().size())) return;
-  open(library_.lessons()[static_cast<std::size_t>(number)]);
+  if (!open(library_.lessons()[static_cast<std::size_t>(number)])) return;
   number_ = number;
   progress_.begin(text::qs(player_->lesson()->name));
 }
@@ -227,7 +231,7 @@ bool LessonsPanel::openFile(const QString& path, QString* error) {
   api::LessonFile lesson;
   if (!LessonLibrary::read(path, &lesson, error)) return false;
   const Text rules = player_->real() ? Text() : api::fall_back_to_older_rules(lesson);
-  open(std::move(lesson));
+  if (!open(std::move(lesson))) return true;
   if (!rules.empty()) page_->setNote(coreSaid(rules));
   page_->setEditable(!player_->real());
   return true;
@@ -235,11 +239,9 @@ bool LessonsPanel::openFile(const QString& path, QString* error) {
 
 std::optional<api::LessonFile> LessonsPanel::shownLesson() const {
   if (!editor_->isOpen()) return active() ? std::optional(*player_->lesson()) : std::nullopt;
-  api::LessonFile saved;
-  QString error;
-  if (!LessonLibrary::read(editor_->path(), &saved, &error)) return std::nullopt;
-  api::fall_back_to_older_rules(saved);
-  return saved;
+  std::optional<api::LessonFile> edited = editor_->lesson();
+  if (edited) api::fall_back_to_older_rules(*edited);
+  return edited;
 }
 
 void LessonsPanel::makeLesson() {
@@ -251,20 +253,26 @@ void LessonsPanel::makeLesson() {
   });
 }
 
-void LessonsPanel::edit(const QString& source, const QString& path) {
+bool LessonsPanel::edit(const QString& source, const QString& path) {
+  const auto refuse = [this](const QString& why) {
+    emit complained(why);
+    return false;
+  };
   QFile file(source);
-  if (!file.open(QIODevice::ReadOnly)) return emit complained(QStringLiteral("%1: %2").arg(source, file.errorString()));
+  if (!file.open(QIODevice::ReadOnly)) return refuse(QStringLiteral("%1: %2").arg(source, file.errorString()));
   const QByteArray bytes = file.readAll();
-  Result<api::LessonFile> read = api::read_script(path.toStdString(), bytes.toStdString());
-  if (!read) return emit complained(coreSaid(read.error().text));
-  if (read.value().commands.empty()) return emit complained(tr("%1 has no commands.").arg(source));
+  const bool is_new = source != path;
+  Result<api::LessonFile> read = (is_new ? api::read_script : api::read_lesson)(path.toStdString(), bytes.toStdString());
+  if (!read) return refuse(coreSaid(read.error().text));
+  if (read.value().commands.empty()) return refuse(tr("%1 has no commands.").arg(source));
   api::fall_back_to_older_rules(read.value());
-  api::name_rules(read.value());
-  open(LessonEditor::wholeRun(read.value()));
+  if (is_new) api::skip_setup_waits(read.value());
+  if (!open(LessonEditor::wholeRun(read.value()))) return false;
   player_->skip();
   // The comments of a saved scenario are about that scenario.
-  editor_->open(std::move(read.value()), path, source == path ? bytes : QByteArray());
+  editor_->open(std::move(read.value()), path, is_new ? QByteArray() : bytes);
   stack_->setCurrentWidget(editor_);
+  return true;
 }
 
 /// A lesson makes clusters of its own; what a person had before is put aside as a session, with all its branches.
@@ -325,7 +333,8 @@ void LessonsPanel::sayFarewell() {
                                       : tr("The lesson has ended, and you can keep using its cluster. Your previous cluster could not be restored: %1").arg(reason));
 }
 
-void LessonsPanel::open(api::LessonFile lesson) {
+bool LessonsPanel::open(api::LessonFile lesson) {
+  if (!editor_->mayClose()) return false;
   // Until the previous lesson has restored the user's cluster, the snapshot is still that lesson's. It is read before a demo is left,
   // because the demo has paused the cluster.
   if (const api::Snapshot& own = bridge_.ownSnapshot(); !away_)
@@ -346,10 +355,11 @@ void LessonsPanel::open(api::LessonFile lesson) {
     page_->setNote(tr("This lesson runs on real %1. Waits run in real time, and you cannot rewind.").arg(text::qs(source->software)));
   page_->nextButton()->setFocus();
   emit opened();
+  return true;
 }
 
 void LessonsPanel::leave() {
-  if (!active()) return;
+  if (!active() || !editor_->mayClose()) return;
   player_->close();
   to_show_ = -1;
   emit markRequested({});

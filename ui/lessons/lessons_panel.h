@@ -31,14 +31,15 @@ class LessonsPanel : public QWidget {
   bool openFile(const QString& path, QString* error);
   /// By its place in the library.
   void start(int number);
-  void open(api::LessonFile lesson);
+  /// False if the user keeps editing another lesson.
+  bool open(api::LessonFile lesson);
   /// A, B, C... answer a question that is open. False: none is, or it has no such choice.
   bool takeLetter(int key);
   /// A lesson is shown, also while its reader explores.
   bool active() const { return player_->lesson() != nullptr; }
   /// What was there before a lesson is not back yet.
   bool away() const { return away_; }
-  /// The lesson that is played, or the edited one as it is saved.
+  /// The lesson that is played, or the one that is edited.
   std::optional<api::LessonFile> shownLesson() const;
   LessonPlayer& player() { return *player_; }
   LessonEditor& editor() { return *editor_; }
@@ -85,7 +86,7 @@ class LessonsPanel : public QWidget {
   void showEvent(QShowEvent* event) override;
 
  private:
-  void edit(const QString& source, const QString& path);
+  bool edit(const QString& source, const QString& path);
   void addHeading(const QString& title);
   void keepBefore();
   void bringBack();

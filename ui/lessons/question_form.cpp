@@ -16,12 +16,11 @@ constexpr std::size_t kAnswersOffered = 4;
 
 }  // namespace
 
-std::string& editedText(api::LessonText& text) {
+std::size_t editedLanguage(const api::LessonText& text) {
   const std::string language = Language::instance().name().toStdString();
-  if (const std::string& shown = text.of(language); !shown.empty())
-    return text.in.at(static_cast<std::size_t>(&shown - text.in.data()));
+  if (const std::string& shown = text.of(language); !shown.empty()) return static_cast<std::size_t>(&shown - text.in.data());
   const auto place = static_cast<std::size_t>(std::ranges::find(api::kLessonLanguages, language) - api::kLessonLanguages.begin());
-  return text.in.at(place < text.in.size() ? place : 0);
+  return place < text.in.size() ? place : 0;
 }
 
 QuestionForm::QuestionForm(QWidget* parent)
@@ -36,21 +35,21 @@ QuestionForm::QuestionForm(QWidget* parent)
   auto* outer = flushColumn(this);
   outer->addWidget(fields_);
   connect(this, &QGroupBox::toggled, fields_, &QWidget::setVisible);
-  connect(this, &QGroupBox::clicked, this, &QuestionForm::edited);
+  connect(this, &QGroupBox::clicked, this, [this] { emit edited(nullptr); });
   setQuestion(std::nullopt);
   inEveryLanguage(this, [this] { retranslate(); });
 }
 
 QLineEdit* QuestionForm::addField() {
   auto* field = new QLineEdit(fields_);
-  connect(field, &QLineEdit::textEdited, this, &QuestionForm::edited);
+  connect(field, &QLineEdit::textEdited, this, [this, field] { emit edited(field); });
   return field;
 }
 
 void QuestionForm::addAnswer() {
   const Answer answer{new QCheckBox(fields_), addField()};
   answer.right->setAutoExclusive(true);
-  connect(answer.right, &QCheckBox::clicked, this, &QuestionForm::edited);
+  connect(answer.right, &QCheckBox::clicked, this, [this] { emit edited(nullptr); });
   auto* row = new QHBoxLayout;
   row->addWidget(answer.text, 1);
   row->addWidget(answer.right);

@@ -13,8 +13,9 @@ class QVBoxLayout;
 
 namespace hw::ui {
 
-/// The text that the window's language shows. A lesson in one language therefore stays in one language.
-std::string& editedText(api::LessonText& text);
+/// The language of the text that the window shows. A lesson in one language therefore stays in one language.
+std::size_t editedLanguage(const api::LessonText& text);
+inline std::string& editedText(api::LessonText& text) { return text.in.at(editedLanguage(text)); }
 
 class QuestionForm : public QGroupBox {
   Q_OBJECT
@@ -27,7 +28,8 @@ class QuestionForm : public QGroupBox {
   std::optional<api::LessonQuestion> question() const;
 
  signals:
-  void edited();
+  /// `field` is null for a click.
+  void edited(const QObject* field);
 
  private:
   struct Answer {

@@ -323,7 +323,7 @@ void Actions::addDemos() {
   for (const Demo demo : kDemos)
     add({.id = demoId(demo), .menu = InMenu::demos, .text = demoTitle(demo), .does = [this, demo] {
            parts_.panels.closeLessons();
-           parts_.demos.start(demo);
+           if (!parts_.panels.lessons().active()) parts_.demos.start(demo);
          }});
   add({.id = "demo.leave", .menu = InMenu::demos, .text = tr("Back to my cluster"), .does = [this] { parts_.bridge.leaveSandbox(); },
        .why_not = [this] { return parts_.bridge.inSandbox() ? QString() : tr("No demo is running."); }, .line_before = true});

@@ -148,6 +148,10 @@ void Captions::refresh() {
     return strip_.present({{headline}, {QString::fromStdString(opening->explanation)}, CaptionText::Mood::alarm}, false, buttons);
   }
 
+  if (hides_answer_)
+    return strip_.present(
+        {{tr("Exercise: read the canvas, and then act.")}, {tr("The caption returns with your first action, or with the hints.")}},
+        false, buttons);
   if (offers_balance_) buttons.insert(Button::balance);
   buttons.merge(operationButtons(*snapshot));
   if (moment && moment->waits) buttons.insert(Button::proceed);

@@ -23,7 +23,10 @@ class Captions : public QObject {
   void refresh();
   void setPresenting(bool presenting);
   /// A lesson has its own pace and actions, so the strip offers none.
-  void setInLesson(bool in_lesson) { in_lesson_ = in_lesson; }
+  void setInLesson(bool in_lesson, bool hides_answer) {
+    in_lesson_ = in_lesson;
+    hides_answer_ = hides_answer;
+  }
 
  signals:
   void recentChangesChanged(std::shared_ptr<const hw::explain::RecentChanges> changes);
@@ -40,6 +43,7 @@ class Captions : public QObject {
   Demos& demos_;
   bool presenting_ = false;
   bool in_lesson_ = false;
+  bool hides_answer_ = false;
   std::optional<explain::PendingElection> election_;
   /// The last action added a broker, which is still empty.
   bool offers_balance_ = false;

@@ -30,6 +30,7 @@
 #include "ui/docks/table_panel.h"
 #include "ui/language/core_text.h"
 #include "ui/language/language.h"
+#include "ui/lessons/lesson_editor.h"
 #include "ui/lessons/lesson_page.h"
 #include "ui/lessons/lessons_panel.h"
 #include "ui/map/cluster_map.h"
@@ -62,6 +63,15 @@ namespace {
 constexpr int kMessageMs = 8000;
 constexpr int kTellsMs = 100;
 const QString kHintRead = QStringLiteral("window/hint_read");
+
+/// The timeline's labels would name the fault that an exercise asks for.
+std::shared_ptr<const api::Snapshot> withoutStory(const api::Snapshot& snapshot) {
+  auto copy = std::make_shared<api::Snapshot>(snapshot);
+  copy->time.story = nullptr;
+  copy->time.experience = copy->experience = nullptr;
+  copy->future = nullptr;
+  return copy;
+}
 }  // namespace
 
 MainWindow::MainWindow(api::Host& host, QSettings* settings, QWidget* parent) : QMainWindow(parent), bridge_(host), settings_(settings) {
@@ -247,6 +257,10 @@ void MainWindow::connectPanels() {
     presenter_->dropHint();
     showLastCommand(line, {});
   });
+  connect(&panels_->lessons().player(), &LessonPlayer::answerHiddenChanged, this, [this] {
+    told_.reset();
+    showAll();
+  });
   connect(lessons, &LessonsPanel::left, this, [this] { showLastCommand({}, {}); });
   connect(lessons, &LessonsPanel::aboutToOpen, views_, &Views::keep);
   connect(lessons, &LessonsPanel::broughtBack, views_, &Views::restore);
@@ -361,10 +375,12 @@ void MainWindow::showAll() {
   top_->apply(*s);
   // The forecast would give away the result of a demo, or the answer of a later step.
   time_->track()->setShowsForecast(!demos_->caption() && !panels_->lessons().active());
-  time_->apply(s);
+  const bool hides_answer = panels_->lessons().player().hidesAnswer();
+  time_->apply(hides_answer ? withoutStory(*s) : s);
+  if (hides_answer) showLastCommand({}, {});
   plots_->apply(s);
   panels_->apply(s);
-  captions_->setInLesson(panels_->lessons().active());
+  captions_->setInLesson(panels_->lessons().active(), hides_answer);
   captions_->refresh();
   reruns_->apply(*s, demos_->caption() || panels_->lessons().active());
   work_->apply(*s);
@@ -460,6 +476,7 @@ void MainWindow::showEvent(QShowEvent* event) {
 }
 
 void MainWindow::closeEvent(QCloseEvent* event) {
+  if (!panels_->lessons().editor().mayClose()) return event->ignore();
   bridge_.leaveSandbox();
   if (!settled_ && work_->returnFromLesson([this] { close(); })) return event->ignore();
   if (!settled_ && work_->changed()) {

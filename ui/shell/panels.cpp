@@ -363,7 +363,7 @@ void Panels::closeWhy() { dockOf(*why_)->close(); }
 
 void Panels::closeLessons() {
   lessons_->leave();
-  dockOf(*lessons_)->close();
+  if (!lessons_->active()) dockOf(*lessons_)->close();
 }
 
 void Panels::toggleLessons() {

@@ -372,6 +372,14 @@ class TestExport : public QObject {
     QVERIFY2(shown().now == Time{} && shown().topics[0]->name == "test_repli", "the user's cluster is not touched");
   }
 
+  void aPlayerKeepsAsterisksAndBraces() {
+    open(scenario::Session::article());
+    const std::string lesson = "@lesson\n  en: T\n@step\n  en: Set `a=*`. *It* has 3*2 or 2*3 {\"id\": 1}.\ncluster brokers=3\n";
+    dialog(ExportOptions::Format::html, {.lesson = api::read_lesson("l.hw", lesson).value()})->write(path("a.html"));
+    const QString data = QRegularExpression("id=\"player-film\">([^<]+)").match(QString::fromUtf8(bytesOf("a.html"))).captured(1);
+    QVERIFY(qUncompress(QByteArray(4, '\0') + QByteArray::fromBase64(data.toLatin1())).contains("Set a=*. It has 3*2 or 2*3 {\\\"id\\\": 1}."));
+  }
+
   void thePagesHaveTheColorsOfTheTheme() {
     const QString page = html::page({}, {});
     for (const bool dark : {false, true}) {

@@ -4,6 +4,7 @@
 #include <QTextDocumentFragment>
 
 #include "tests/ui/window_program.h"
+#include "ui/caption/caption_strip.h"
 #include "ui/docks/why_panel.h"
 #include "ui/lessons/goal_list.h"
 #include "ui/models/event_model.h"
@@ -43,6 +44,13 @@ class TestExercises : public LessonWindow {
     }
   }
 
+  void showSolution() {
+    for (const char* button : {"Show hints", "Show a solution"}) {
+      QCOMPARE(page().nextButton()->text(), button);
+      page().nextButton()->click();
+    }
+  }
+
  private slots:
   void init() { openArticle(); }
   void cleanup() { closeAll(); }
@@ -57,7 +65,9 @@ class TestExercises : public LessonWindow {
     row("restart", "in another order",
         "stop broker 2; 2; start broker 2; 10; kill broker 0; 12; start broker 0; 10; stop broker 1; 2; start broker 1; 10",
         "solved");
-    row("restart", "two at once", "stop broker 0; 2; stop broker 1; 4", "Broken No write is rejected");
+    row("restart", "two at once", "stop broker 0; 2; stop broker 1; 4", "Broken No ISR shrinks");
+    row("restart", "two at once with acks=1", "producer set web acks=1; stop broker 0; 2; stop broker 1; 4",
+        "Broken No ISR shrinks");
     row("restart", "a pause is no restart", "pause broker 0; 12; resume broker 0; 8", "To do Every broker has restarted");
     row("settings", "in another order",
         "producer set web acks=all; set topic payments min.insync.replicas=2; reassign payments-0 replicas=2,1,0; reassign "
@@ -67,15 +77,23 @@ class TestExercises : public LessonWindow {
         "To do Writes continue");
     row("settings", "min ISR 1", "producer set web acks=all; 5", "To do Two brokers have");
     row("offline", "all brokers", "start broker 0; 6; start broker 1; 10", "solved");
-    row("offline", "unclean election", "elect unclean orders-0; 10", "Broken No acknowledged record is lost");
+    row("offline", "unclean election", "elect unclean orders-0; 10", "Broken No unclean election");
+    row("offline", "enabling unclean elections first", "set topic orders unclean.leader.election.enable=true; start broker 1; 10",
+        "Broken No unclean election");
+    row("offline", "a new topic", "topic delete orders; 1; topic create orders replication=1; 10",
+        "Broken No acknowledged record is lost");
+    row("slow", "dropping the replica", "reassign orders-0 replicas=0,1; 20", "To do The replication factor");
     row("slow", "waiting", "60", "To do The writes of web");
     row("slow", "stopping the follower", "stop broker 2; 10", "solved");
     row("slow", "acks=1", "producer set web acks=1; 20", "To do Two brokers have");
     row("retire", "stopping first", "stop broker 3; 2; reassign orders-1 replicas=0,1,2; reassign orders-2 replicas=0,1,2; 8",
+        "Broken No ISR shrinks");
+    row("retire", "moving first", "reassign orders-1 replicas=0,1,2; reassign orders-2 replicas=0,1,2; 8; stop broker 3; 5",
         "solved");
-    row("retire", "only stopping", "stop broker 3; 5", "To do Broker 3 has no replicas");
+    row("retire", "only moving", "reassign orders-1 replicas=0,1,2; reassign orders-2 replicas=0,1,2; 8",
+        "To do Broker 3 has no replicas");
     row("retire", "dropping replicas", "reassign orders-1 replicas=0,1; reassign orders-2 replicas=2,0; 3; stop broker 3; 5",
-        "To do The replication factor");
+        "Broken No ISR shrinks");
   }
 
   void aSolutionIsJudged() {
@@ -87,22 +105,31 @@ class TestExercises : public LessonWindow {
     const QString shown = QTextDocumentFragment::fromHtml(goals().conditions()->text()).toPlainText().simplified();
     QVERIFY2(player().solved() == (expected == "solved") && (player().solved() || shown.contains(expected)), qPrintable(shown));
     QCOMPARE(goals().whyButton()->isVisible(), expected.startsWith("Broken"));
-    QCOMPARE(page().nextButton()->text(), player().solved() ? "Finish" : "Show a solution");
+    QCOMPARE(page().nextButton()->text(), player().solved() ? "Finish" : "Show hints");
   }
 
   void theFilesSolutionMeetsItsGoals() {
     for (const char* name : {"restart", "settings", "offline", "slow", "retire"}) {
       begin(name);
       act("2");
-      page().nextButton()->click();
+      showSolution();
       QVERIFY(idle());
       QVERIFY2(until([&] { return player().over() && player().exercise().outcome == Outcome::solved; }), name);
     }
   }
 
+  void theCaptionHidesTheAnswerUntilTheHints() {
+    const auto caption = [this] { return window_->findChild<CaptionStrip*>()->text().headline.value(0); };
+    begin("slow");
+    act("3");
+    QVERIFY2(caption().contains("Exercise") && !caption().contains("roker 2"), qPrintable(caption()));
+    page().nextButton()->click();
+    QVERIFY2(until([&] { return caption().contains("roker 2"); }), qPrintable(caption()));
+  }
+
   void theRightSettingsSurviveEachKill() {
     begin("settings");
-    page().nextButton()->click();
+    showSolution();
     QVERIFY(idle());
     for (const char* broker : {"0", "1", "2"}) {
       for (const std::string& line : {std::string("kill broker ") + broker, std::string("advance 15s")}) run(line);
@@ -114,13 +141,13 @@ class TestExercises : public LessonWindow {
 
   void aFailureOffersItsCauseAndAnotherTry() {
     begin("offline");
-    goals().hintButton()->click();
+    page().nextButton()->click();
     QVERIFY(goals().conditions()->text().contains("Compare the log ends"));
     act("elect unclean orders-0; 10");
     QVERIFY(until([&] { return now()->paused; }));
     const QSignalSpy asked(&goals(), &GoalList::whyRequested);
     goals().whyButton()->click();
-    QCOMPARE(window_->panels().eventModel().log().find(asked.at(0).at(0).value<EventSeq>())->kind, EventKind::records_lost);
+    QCOMPARE(window_->panels().eventModel().log().find(asked.at(0).at(0).value<EventSeq>())->kind, EventKind::leader_unclean);
     QVERIFY(until([&] { return window_->panels().why().isVisible(); }));
     goals().retryButton()->click();
     awaitLearner();

@@ -5,9 +5,12 @@
 #include <QComboBox>
 #include <QGroupBox>
 #include <QLineEdit>
+#include <QMessageBox>
+#include <QSaveFile>
 #include <QStandardPaths>
 
 #include "tests/ui/window_program.h"
+#include "tests/where.h"
 #include "ui/lessons/lesson_editor.h"
 #include "ui/lessons/own_lessons.h"
 
@@ -21,6 +24,7 @@ class TestLessonEditor : public LessonWindow {
   Q_OBJECT
 
   std::unique_ptr<QTemporaryDir> data_;
+  QString path_;
 
   template <class Widget>
   Widget* named(const QString& name) {
@@ -39,9 +43,46 @@ class TestLessonEditor : public LessonWindow {
   bool isReady() {
     return until([&] { return panel().editor().isReady(); });
   }
-  QString saved() {
-    QFile file(panel().editor().path());
+  QString onDisk() {
+    QFile file(path_);
     return file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
+  }
+  QString saved() {
+    click("Save the lesson");
+    return onDisk();
+  }
+
+  /// Runs the action, and clicks that button of its question. Returns the question, which is empty if there was none.
+  static QString answer(const QString& button, const std::function<void()>& action) {
+    QString question;
+    QTimer timer;
+    connect(&timer, &QTimer::timeout, [&] {
+      const auto* box = qobject_cast<QMessageBox*>(QApplication::activeModalWidget());
+      if (box == nullptr) return;
+      question = box->text();
+      for (QAbstractButton* each : box->buttons()) {
+        if (each->text() == button) each->click();
+      }
+    });
+    timer.start(5);
+    action();
+    return question;
+  }
+
+  void editCopy() {
+    path_ = data_->filePath("editor.hw");
+    QVERIFY(QFile::copy(QString::fromStdString(tests::folder() + "/data/lessons/editor.hw"), path_));
+    QString error;
+    window_->panels().showLessons();
+    QVERIFY(panel().openFile(path_, &error) && idle());
+    click("Edit this lesson");
+    QVERIFY(isReady());
+  }
+
+  void editOutside(const QString& before, const QString& after) {
+    const QByteArray bytes = onDisk().replace(before, after).toUtf8();
+    QSaveFile file(path_);
+    QVERIFY(file.open(QIODevice::WriteOnly) && file.write(bytes) == bytes.size() && file.commit());
   }
 
   void makeFailover() {
@@ -50,6 +91,7 @@ class TestLessonEditor : public LessonWindow {
     window_->panels().showLessons();
     click("Make a lesson from this run");
     QVERIFY(isReady());
+    path_ = panel().editor().path();
   }
 
  private slots:
@@ -58,7 +100,10 @@ class TestLessonEditor : public LessonWindow {
     qputenv("XDG_DATA_HOME", QFile::encodeName(data_->path()));
     openArticle();
   }
-  void cleanup() { closeAll(); }
+  void cleanup() {
+    answer("Do not save", [this] { panel().editor().mayClose(); });
+    closeAll();
+  }
 
   void aRunBecomesStepsWithPausesAndCaptions() {
     makeFailover();
@@ -93,7 +138,7 @@ class TestLessonEditor : public LessonWindow {
     named<QComboBox>("View of the step")->setFocus();
     QTest::keyClick(named<QComboBox>("View of the step"), Qt::Key_Down);
     QTest::keyClick(named<QGroupBox>("Ask a question"), Qt::Key_Space);
-    QVERIFY(until([&] { return saved().contains("Predict what happens next."); }));
+    QVERIFY(until([&] { return parts().currentItem()->text().contains("Predict what happens next."); }));
     type("Question", "Who leads next?");
     QVERIFY2(status().contains("The question of step 2") && !saved().contains("@ask"), qPrintable(status()));
     type("Answer 1", "Nobody");
@@ -121,13 +166,73 @@ class TestLessonEditor : public LessonWindow {
     QCOMPARE(panel().list()->item(1)->text(), "Failover <b>");
   }
 
-  void aTextThatIsNoValidLessonKeepsTheSavedFile() {
+  void aLessonFromAnEmptyClusterBeginsWithItsTopic() {
+    window_->bridge().setPaused(true);
+    for (const char* line : {"cluster brokers=3", "advance 20s", "topic create t replication=3", "advance 9s",
+                             "producer start p topic=t rate=5/s", "advance 4s", "stop broker 1", "advance 4s"})
+      run(line);
+    window_->panels().showLessons();
+    click("Make a lesson from this run");
+    QVERIFY(isReady());
+    path_ = panel().editor().path();
+    QVERIFY2(!saved().contains("no topics") && !saved().contains("advance 20s"), qPrintable(saved()));
+  }
+
+  void aStepIsRemovedAndRestored() {
     makeFailover();
     const QString before = saved();
-    named<QPlainTextEdit>("Text of the step or pause")->setPlainText("{lots}");
-    QVERIFY2(status().contains("not a valid placeholder") && !named<QPushButton>("Play the lesson")->isEnabled(),
-             qPrintable(status()));
+    parts().setCurrentItem(parts().findItems("Step 3", Qt::MatchStartsWith).at(0));
+    click("Remove the step");
+    QVERIFY2(!saved().contains("start broker 2"), qPrintable(saved()));
+    click("Undo the last edit");
     QCOMPARE(saved(), before);
+  }
+
+  void anEmptiedAnswerKeepsTheSavedQuestion() {
+    editCopy();
+    const QString before = onDisk();
+    named<QLineEdit>("Answer 2")->selectAll();
+    QTest::keyClick(named<QLineEdit>("Answer 2"), Qt::Key_Delete);
+    QVERIFY2(status().contains("Cannot be saved yet"), qPrintable(status()));
+    QVERIFY(!answer("Cancel", [this] { click("Close the editor"); }).isEmpty() && panel().editor().isOpen());
+    QVERIFY(!answer("Do not save", [this] { click("Close the editor"); }).isEmpty() && !panel().editor().isOpen());
+    QCOMPARE(onDisk(), before);
+  }
+
+  void closingAsksAndSavesOnlyTheEditedLines() {
+    editCopy();
+    QString expected = onDisk();
+    type("Lesson title", "3*2");
+    named<QPlainTextEdit>("Text of the step or pause")->setPlainText(R"({"id": 1})");
+    for (int i = 0; i < 2; ++i) QTest::keyClick(named<QGroupBox>("Ask a question"), Qt::Key_Space);
+    QCOMPARE(onDisk(), expected);
+    QVERIFY(answer("Cancel", [this] { window_->close(); }).contains("Save your changes") && window_->isVisible());
+    answer("Save", [this] { click("Close the editor"); });
+    expected.replace("Give the orders a third copy", "3*2").replace("The topic has two copies, and min ISR is 2.", R"({"id": 1})");
+    QCOMPARE(onDisk(), expected);
+  }
+
+  void aFailedSaveKeepsTheEditorOpen() {
+    editCopy();
+    type("Lesson title", "New");
+    QVERIFY(QFile::remove(path_) && QDir().mkdir(path_));
+    answer("Save", [this] { click("Close the editor"); });
+    QVERIFY2(panel().editor().isOpen() && status().contains("Could not save"), qPrintable(status()));
+  }
+
+  void anOutsideEditIsReloadedOrAskedAbout() {
+    editCopy();
+    editOutside("a third copy", "another copy");
+    QVERIFY(until([&] { return panel().editor().isReady() && named<QLineEdit>("Lesson title")->text().contains("another"); }));
+    type("Lesson title", "Mine");
+    editOutside("@goal no-rejection", "@goal no-rejection\n@goal durable");
+    QVERIFY(until([&] { return status().contains("Another program has changed"); }));
+    QVERIFY(answer("Cancel", [this] { click("Save the lesson"); }).contains("Replace its changes"));
+    QVERIFY(onDisk().contains("@goal durable"));
+    click("Discard my edits and reload");
+    QVERIFY(until([&] { return panel().editor().isReady() && status().startsWith("Saved"); }));
+    type("Lesson title", "Mine");
+    QVERIFY(saved().contains("@goal durable") && saved().contains("en: Mine"));
   }
 
   void aFolderIsACourse() {

@@ -68,6 +68,19 @@ class TestBeside : public QObject, private TimeWindow {
       QVERIFY(!text.contains(QStringLiteral("<image x=\"0\" y=\"0\" width=\"%1\"").arg(canvas->width())));
   }
 
+  void aSideWithoutRoomPaintsWithoutWarnings() {
+    QTest::failOnWarning(QRegularExpression("QPainter"));
+    openTwo();
+    for (const char* view : {"view.plots", "view.records"}) {
+      action(view)->trigger();
+      for (int height = 200; height > 0; height -= 9) {
+        for (ClusterCanvas* side : {&here(), &beside()}) side->setFixedHeight(height);
+        settle();
+        QVERIFY(!window_->grab().isNull());
+      }
+    }
+  }
+
   void whatDiffersIsListedAndAClickSelectsItOnBoth() {
     openTwo();
     QVERIFY2(sides().differenceLabel()->text().contains(QStringLiteral("leader of")), qPrintable(sides().differenceLabel()->text()));

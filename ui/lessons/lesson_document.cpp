@@ -1,0 +1,81 @@
+#include "ui/lessons/lesson_document.h"
+
+#include <QDir>
+#include <QFile>
+#include <algorithm>
+
+#include "ui/language/core_text.h"
+#include "ui/shared/write_output.h"
+
+namespace hw::ui {
+namespace {
+
+bool isComplete(const api::LessonQuestion& question) {
+  return !question.text.of("").empty() && !question.reveal.of("").empty() && question.choices.size() >= 2 &&
+         std::ranges::count(question.choices, true, &api::LessonChoice::right) == 1;
+}
+
+}  // namespace
+
+LessonDocument::LessonDocument(api::LessonDraft draft, QString path, std::string on_disk)
+    : draft_(std::move(draft)), path_(std::move(path)), saved_(std::move(on_disk)) {
+  const auto check = [this] {
+    watch();
+    if (hasChangedOnDisk()) emit changedOnDisk();
+  };
+  connect(&watcher_, &QFileSystemWatcher::fileChanged, this, check);
+  connect(&watcher_, &QFileSystemWatcher::directoryChanged, this, check);
+  watch();
+}
+
+/// Many editors replace a file instead of writing to it. That ends its watch, and shows only in its folder.
+void LessonDocument::watch() {
+  for (const QString& path : {path_, QFileInfo(path_).absolutePath()}) {
+    if (QFileInfo::exists(path) && !(watcher_.files() + watcher_.directories()).contains(path)) watcher_.addPath(path);
+  }
+}
+
+api::LessonDraft& LessonDocument::edit(int row, const QObject* field) {
+  if (field == nullptr || field != last_field_ || undo_.empty() || undo_.back().row != row) undo_.push_back({draft_, row});
+  last_field_ = field;
+  redo_.clear();
+  return draft_;
+}
+
+int LessonDocument::restore(std::vector<Version>& from, std::vector<Version>& to) {
+  const int row = from.back().row;
+  to.push_back({std::exchange(draft_, std::move(from.back().draft)), row});
+  from.pop_back();
+  last_field_ = nullptr;
+  return row;
+}
+
+bool LessonDocument::hasChangedOnDisk() const {
+  QFile file(path_);
+  return file.open(QIODevice::ReadOnly) && file.readAll().toStdString() != saved_;
+}
+
+QString LessonDocument::problem() const {
+  const std::vector<api::LessonStep>& steps = draft_.file().lesson.steps;
+  const auto incomplete =
+      std::ranges::find_if(steps, [](const api::LessonStep& step) { return step.question && !isComplete(*step.question); });
+  if (incomplete != steps.end())
+    return tr("The question of step %1 still needs a text, two answers, a correct one, or an explanation.")
+        .arg(incomplete - steps.begin() + 1);
+  const Result<api::LessonFile> read = api::read_lesson("", draft_.text());
+  // The author does not see the file, so the line number of an error would not help.
+  return read ? QString() : coreSaid(read.error().text).section(QLatin1Char('\n'), 0, 0).section(QLatin1Char(' '), 1);
+}
+
+QString LessonDocument::save() {
+  if (QString why = problem(); !why.isEmpty()) return why;
+  QDir().mkpath(QFileInfo(path_).path());
+  const std::string bytes = draft_.text();
+  if (QString failure = writeOutput(path_, QByteArray::fromStdString(bytes)); !failure.isEmpty()) return failure;
+  saved_ = bytes;
+  last_field_ = nullptr;
+  watch();
+  return {};
+}
+
+}  // namespace hw::ui
