@@ -26,6 +26,7 @@ class Engine : public QIconEngine {
     draw_(*painter, QRectF(rect.x() + (rect.width() - side) / 2.0, rect.y() + (rect.height() - side) / 2.0, side, side), color);
   }
   QPixmap pixmap(const QSize& size, QIcon::Mode mode, QIcon::State state) override {
+    if (size.isEmpty()) return {};
     QPixmap out(size);
     out.fill(Qt::transparent);
     QPainter painter(&out);

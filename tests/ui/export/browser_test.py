@@ -115,6 +115,9 @@ class Browser(unittest.TestCase):
         self.keep_picture("phone.png")
         width = "document.getElementById('player-picture').clientWidth"
         self.assertLessEqual(self.value(width), 360)
+        # The whole picture would be drawn at about a quarter of its size.
+        self.assertGreater(self.value("document.getElementById('player-picture').getScreenCTM().a"), 0.6)
+        self.assertIn("Broker 1", self.text("picture"))
         self.act("#player-picture", "click")
         self.assertGreater(self.value(width), 800)
 

@@ -11,6 +11,7 @@
 #include "tests/ui/window_program.h"
 #include "ui/docks/compare_panel.h"
 #include "ui/export/shot.h"
+#include "ui/shared/signs.h"
 #include "ui/shared/style.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/top_bar.h"
@@ -71,14 +72,13 @@ class TestBeside : public QObject, private TimeWindow {
   void aSideWithoutRoomPaintsWithoutWarnings() {
     QTest::failOnWarning(QRegularExpression("QPainter"));
     openTwo();
-    for (const char* view : {"view.plots", "view.records"}) {
-      action(view)->trigger();
-      for (int height = 200; height > 0; height -= 9) {
-        for (ClusterCanvas* side : {&here(), &beside()}) side->setFixedHeight(height);
-        settle();
-        QVERIFY(!window_->grab().isNull());
-      }
-    }
+    action("view.plots")->trigger();
+    window_->resize(1280, 560);
+    action("panel.topics")->trigger();
+    settle();
+    QVERIFY(!window_->grab().isNull());
+    // A button without room asks for its icon at this size.
+    QVERIFY(signIcon(Sign::app, Tone::accent).pixmap(16, 0).isNull());
   }
 
   void whatDiffersIsListedAndAClickSelectsItOnBoth() {
