@@ -16,6 +16,10 @@ using ByHand = Types<cmd::CreateCluster, cmd::BrokerAction, cmd::ControllerActio
 
 }  // namespace
 
+bool is_last_known(const Snapshot& snapshot) {
+  return snapshot.source && !snapshot.source->trouble.empty() && !has(snapshot, Capability::processes);
+}
+
 bool has(const Snapshot& snapshot, Capability capability) {
   const EngineKind kind = snapshot.source ? snapshot.source->kind : EngineKind::simulation;
   switch (capability) {

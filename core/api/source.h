@@ -70,6 +70,8 @@ enum class Capability : std::uint8_t {
 };
 
 bool has(const Snapshot& snapshot, Capability capability);
+/// An attached cluster does not answer, so the snapshot has its last known state.
+bool is_last_known(const Snapshot& snapshot);
 /// Only whoever started the brokers can do that, or answer it.
 bool is_by_hand(const Command& command);
 /// Whether that cluster can be asked for it from here; `source` null: it is a simulation, which can do all.

@@ -44,7 +44,7 @@ class Narrator {
 
   CaptionText text() const {
     if (snapshot_.brokers.empty()) return {{tr("No brokers are known yet.")}, {}};
-    if (snapshot_.source && !snapshot_.source->trouble.empty() && !api::has(snapshot_, api::Capability::processes))
+    if (api::is_last_known(snapshot_))
       return {.headline = {tr("The cluster is unreachable.")},
               .explanation = {tr("The canvas shows its last known state.")},
               .mood = CaptionText::Mood::alarm};

@@ -54,7 +54,7 @@ void FilmPage::add(const FilmFrame& frame, FilmScene& scene) {
                      {"explanation", frame.explanation},
                      {"rests", frame.rests}};
   if (FilmScene* phone = scene.phoneScene()) {
-    const QRectF card = scene.clientCard();
+    const QRectF card = scene.clientCards();
     const QRectF box = card.isEmpty() ? QRectF(QPointF(), phone->size()) : card.adjusted(-4, -4, 4, 4);
     stored["phone"] = QJsonObject{{"pieces", card.isEmpty() ? piecesOf(*phone) : stored["pieces"].toArray()},
                                   {"box", QJsonArray{box.x(), box.y(), box.width(), box.height()}}};

@@ -44,8 +44,9 @@ void FilmScene::addPhoneScene() {
   phone_->setLayoutWidth(kPhoneSize.width());
 }
 
-QRectF FilmScene::clientCard() const {
-  const QRectF card = map_ || client_id_.isEmpty() ? QRectF() : canvas_.controlRect(client_id_);
+QRectF FilmScene::clientCards() const {
+  QRectF card;
+  for (const QString& id : map_ ? QStringList() : client_ids_) card |= canvas_.controlRect(id);
   const double scale = static_cast<double>(size_.width()) / canvas_.width();
   return {card.topLeft() * scale, card.size() * scale};
 }
@@ -54,13 +55,14 @@ void FilmScene::show(const std::shared_ptr<const api::Snapshot>& snapshot, std::
                      const ShownTargets& targets) {
   if (phone_) phone_->show(snapshot, changes, targets);
   const Selection subject = targets.things.empty() ? Selection{} : targets.things.front();
-  client_id_.clear();
-  for (const api::ProducerView& producer : snapshot->producers)
-    if (subject == Selection::ofProducer(producer.index))
-      client_id_ = QStringLiteral("producer/") + QString::fromStdString(producer.name);
-  for (const api::ConsumerView& consumer : snapshot->consumers)
-    if (subject == Selection::ofConsumer(consumer.index))
-      client_id_ = QStringLiteral("consumer/") + QString::fromStdString(consumer.name);
+  // A step about one client compares it with the others of its kind.
+  const auto name_cards = [this](const char* kind, const auto& clients, bool has_subject) {
+    for (const auto& client : clients)
+      if (has_subject) client_ids_ << QString::fromStdString(kind + client.name);
+  };
+  client_ids_.clear();
+  name_cards("producer/", snapshot->producers, subject.kind == Selection::Kind::producer);
+  name_cards("consumer/", snapshot->consumers, subject.kind == Selection::Kind::consumer);
   is_dense_ = ui::isDense(*snapshot);
   if (std::exchange(shown_at_, snapshot->now) != snapshot->now) ++frames_;
   canvas_.setFilmTime(frames_ * 1000.0 / kFilmFramesPerSecond);

@@ -38,8 +38,9 @@ class FilmScene {
   void addPhoneScene();
   /// It is null without one.
   FilmScene* phoneScene() { return phone_.get(); }
-  /// The card of the client that the step is about, in the coordinates of size(). It is empty for any other subject.
-  QRectF clientCard() const;
+  /// The cards of the producers or consumers if the step is about one, in the coordinates of size(). It is empty for any other
+  /// subject.
+  QRectF clientCards() const;
 
  private:
   void showMap(const std::shared_ptr<const api::Snapshot>& snapshot);
@@ -55,7 +56,7 @@ class FilmScene {
   std::unique_ptr<ClusterMap> map_;
   std::unique_ptr<FilmScene> phone_;
   bool is_phone_ = false;
-  QString client_id_;
+  QStringList client_ids_;
 };
 
 /// Whether a drawing of its replicas is larger than a bitmap of them.

@@ -1,6 +1,7 @@
 #include "ui/shell/views.h"
 
 #include <QApplication>
+#include <QScreen>
 #include <QStackedWidget>
 #include <algorithm>
 #include <utility>
@@ -103,6 +104,23 @@ void Views::apply(const std::shared_ptr<const api::Snapshot>& s) {
   if (!records) before_records_.reset();
   wanted != shown_ ? show(wanted) : applyShown();
   restoreIfShown();
+  fade(api::is_last_known(*s));
+}
+
+/// At full strength, the last known state of an unreachable cluster would look healthy.
+void Views::fade(bool is_faded) {
+  if (!is_faded) return delete std::exchange(veil_, nullptr);
+  if (veil_ == nullptr) {
+    veil_ = new QWidget(&stack_);
+    veil_->setAttribute(Qt::WA_TransparentForMouseEvents);
+    veil_->setAutoFillBackground(true);
+  }
+  QColor wash = Theme::instance().color(Tone::panel);
+  wash.setAlphaF(0.55F);
+  veil_->setPalette(QPalette(wash, wash));
+  veil_->resize(stack_.screen()->size().expandedTo(stack_.size()));
+  veil_->raise();
+  veil_->show();
 }
 
 void Views::keep() {

@@ -55,6 +55,7 @@ class Views : public QObject {
  private:
   void show(View view);
   void applyShown();
+  void fade(bool is_faded);
   void tellDetail();
   void restoreIfShown();
 
@@ -62,6 +63,7 @@ class Views : public QObject {
   ClusterCanvas& canvas_;
   ClusterMap& map_;
   TablesView* tables_;
+  QWidget* veil_ = nullptr;
   Selected& selected_;
   std::shared_ptr<const api::Snapshot> snapshot_;
   View shown_ = View::matrix, before_tables_ = View::matrix;

@@ -285,9 +285,16 @@ class TestAttached : public QObject {
   }
 
   void aClusterThatVanishesStaysInThePictureWithItsAge() {
+    const auto has_leader_color = [this] {
+      const QImage picture = window_->grab(QRect(window_->canvas().mapTo(window_.get(), QPoint()), window_->canvas().size())).toImage();
+      const auto* pixels = reinterpret_cast<const QRgb*>(picture.constBits());
+      return std::count(pixels, pixels + picture.width() * picture.height(), Theme::instance().color(Tone::leader).rgb()) > 0;
+    };
+    QTRY_VERIFY(has_leader_color());
     cluster_.reset();
     QTRY_VERIFY(!now().source->trouble.empty());
     window_->showAll();
+    QVERIFY(!has_leader_color());
     QVERIFY2(window_->source().said().contains(QStringLiteral("Unreachable: ")), qPrintable(window_->source().said()));
     QCOMPARE(narrate(now(), {}).headline.value(0), "The cluster is unreachable.");
     QCOMPARE(now().brokers.size(), std::size_t{3});
