@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "core/api/client_views.h"
 #include "core/api/settings.h"
 #include "core/base/strings.h"
 #include "core/explain/replica_status.h"
@@ -131,7 +132,10 @@ class GoalJudge {
                                    [&](const api::ProducerView& p) { return p.name == condition.name && is_writing(p); });
       case GoalKind::durable:
         return each_partition([](Partition p) { return p.min_isr >= 2; }) &&
-               std::ranges::all_of(producers, [](const api::ProducerView& p) { return !p.running || p.acks == api::Acks::all; });
+               std::ranges::all_of(producers, [](const api::ProducerView& p) {
+                 // Records from before a change to acks=all can still be on the leader alone.
+                 return (!p.running || p.acks == api::Acks::all) && (!p.pending || p.pending->acked_at_risk == 0);
+               });
       case GoalKind::spare_replica:
         return each_partition([this](Partition p) { return running_isr_size(p) > p.min_isr; });
       case GoalKind::replicas:

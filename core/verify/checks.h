@@ -96,8 +96,15 @@ class Places {
   bool contains(TopicPartition tp, Offset offset) const;
   /// "3 records stored twice in orders-0 (offsets 51, 75..76)". `total` replaces count() where only some offsets are known.
   std::string evidence(const World& world, std::string_view what, std::optional<std::int64_t> total = std::nullopt) const;
+  /// For places that hold extra copies. "15 extra copies of 5 records in ..." if some record has more than one.
+  std::string copies_evidence(const World& world, std::optional<std::int64_t> total = std::nullopt) const;
+
+  /// The number of different records that the places are copies of.
+  std::int64_t originals = 0;
 
  private:
+  std::string list(const World& world) const;
+
   std::map<TopicPartition, OffsetRanges> ranges_;
   std::int64_t count_ = 0;
 };

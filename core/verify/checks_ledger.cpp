@@ -67,20 +67,24 @@ Finding lost_finding(const World& world, const Subject& subject, std::int64_t co
 Finding retry_finding(const World& world, const Subject& subject, Check check, std::int64_t count, std::int64_t first_batch) {
   const bool twice = check == Check::duplicated;
   Places places;
+  Places first_copies;
   Subject culprit = subject;
   bool idempotent = true;
   for (const OddRun& run : resent_runs(world, subject, twice ? OddRun::Kind::twice : OddRun::Kind::late, first_batch)) {
     places.add(run.tp, run.first, run.count);
+    for (std::int64_t i = 0; i < run.count; ++i) places.originals += first_copies.contains(run.tp, run.other + i) ? 0 : 1;
+    first_copies.add(run.tp, run.other, run.count);
     const Producer& producer = world.producers[static_cast<std::size_t>(run.producer.v)];
     if (idempotent) culprit = {producer.name};
     idempotent = idempotent && producer.settings->idempotence;
   }
-  const Finding finding{.check = check,
-                        .cause = idempotent ? Cause::application_retries : Cause::retries_without_idempotence,
-                        .count = count,
-                        .evidence = places.evidence(world, twice ? "stored twice" : "stored after later ones", count),
-                        .explanation = idempotent ? "The application sent them again itself, which idempotence does not cover."
-                                                  : "The producer retried without idempotence."};
+  const Finding finding{
+      .check = check,
+      .cause = idempotent ? Cause::application_retries : Cause::retries_without_idempotence,
+      .count = count,
+      .evidence = twice ? places.copies_evidence(world, count) : places.evidence(world, "stored after later ones", count),
+      .explanation = idempotent ? "The application sent them again itself, which idempotence does not cover."
+                                : "The producer retried without idempotence."};
   return producer_finding(world, culprit, finding);
 }
 
@@ -97,6 +101,16 @@ bool Places::contains(TopicPartition tp, Offset offset) const {
 }
 
 std::string Places::evidence(const World& world, std::string_view what, std::optional<std::int64_t> total) const {
+  return fmt::format("{} {}{}", counted(static_cast<std::uint64_t>(total.value_or(count_)), "record"), what, list(world));
+}
+
+std::string Places::copies_evidence(const World& world, std::optional<std::int64_t> total) const {
+  if (originals >= count_) return evidence(world, "stored twice", total);
+  return fmt::format("{} extra copies of {}{}", total.value_or(count_), counted(static_cast<std::uint64_t>(originals), "record"),
+                     list(world));
+}
+
+std::string Places::list(const World& world) const {
   std::vector<std::string> listed;
   for (const auto& [tp, offsets] : ranges_) {
     if (listed.size() == kEvidencePartitionsListed) {
@@ -105,8 +119,7 @@ std::string Places::evidence(const World& world, std::string_view what, std::opt
     }
     listed.push_back(fmt::format("{} ({})", world.meta.name_of(tp), offsets_text(offsets)));
   }
-  return fmt::format("{} {}{}{}", counted(static_cast<std::uint64_t>(total.value_or(count_)), "record"), what,
-                     listed.empty() ? "" : " in ", fmt::join(listed, ", "));
+  return listed.empty() ? "" : fmt::format(" in {}", fmt::join(listed, ", "));
 }
 
 Finding producer_finding(const World& world, const Subject& subject, Finding finding) {

@@ -78,7 +78,7 @@ class OutputCheck {
           "Print `confirmed ID` for each record that the application takes as written.");
     }
     if (extra_.count() > 0)
-      result_.findings.push_back(repeated_output_finding(evidence_, extra_.count(), extra_.evidence(world_, "stored twice")));
+      result_.findings.push_back(repeated_output_finding(evidence_, extra_.count(), extra_.copies_evidence(world_)));
     const auto uncertain = [&](const Producer* producer) {
       return world_.ledger.resends() != nullptr && world_.ledger.resends()->is_uncertain(producer->index);
     };
@@ -159,7 +159,10 @@ class OutputCheck {
       const StoredRecord& record = stored_[i];
       const std::int64_t most = allowed(ids[i]);
       if (most == 0 || retried.contains(record.tp, record.offset)) continue;
-      if (++copies[{per_topic ? record.tp.topic : TopicIndex{}, ids[i]}] > most) extra.add(record.tp, record.offset);
+      const std::int64_t surplus = ++copies[{per_topic ? record.tp.topic : TopicIndex{}, ids[i]}] - most;
+      if (surplus > 0) extra.add(record.tp, record.offset);
+      // With several outputs for an id, only the first further set has different records.
+      if (surplus > 0 && surplus <= most) ++extra.originals;
     }
     return extra;
   }

@@ -1,6 +1,7 @@
 #include "core/verify/plan.h"
 
 #include <fmt/format.h>
+#include <re2/re2.h>
 
 #include <algorithm>
 
@@ -12,6 +13,21 @@
 
 namespace hw::verify {
 namespace {
+
+/// The word can be a shell script. Each quoted part is redacted by itself, so that its quotes and the rest of its line stay.
+std::string redact_script(std::string_view word) {
+  static const RE2 quoted_pair(R"re((?:^|\s)(["'])([\w.-]+=(?:[^"'\\]*))(["'])(?:\s|$))re");
+  re2::StringPiece open;
+  re2::StringPiece pair;
+  re2::StringPiece close;
+  if (!RE2::PartialMatch({word.data(), word.size()}, quoted_pair, &open, &pair, &close) || open != close)
+    return redact_secrets(word);
+  const auto begin = static_cast<std::size_t>(pair.data() - word.data());
+  const std::string before = redact_secrets(word.substr(0, begin));
+  // The quotes are part of an earlier secret.
+  if (!before.ends_with(open[0])) return redact_secrets(word);
+  return before + redact_secrets(word.substr(begin, pair.size())) + close[0] + redact_script(word.substr(begin + pair.size() + 1));
+}
 
 constexpr std::ptrdiff_t kFaultsOfRelease040 = 13;
 constexpr std::size_t kFeedLinesMax = 100'000;
@@ -153,7 +169,7 @@ std::string shell_line_of(const std::vector<std::string>& words) {
     // A word is whole here, so all of it is hidden even if it has blanks.
     const bool is_secret = (is_secret_key(option) && !words[i].starts_with("--")) ||
                            ((option == "-u" || option == "--user") && has_substring(words[i], ":"));
-    line += (i == 0 ? "" : " ") + shell_word(is_secret ? std::string(kHiddenValue) : redact_secrets(words[i]));
+    line += (i == 0 ? "" : " ") + shell_word(is_secret ? std::string(kHiddenValue) : redact_script(words[i]));
   }
   return line;
 }

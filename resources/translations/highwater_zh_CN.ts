@@ -10012,6 +10012,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
 <context>
     <name>hw::ui::LessonDocument</name>
     <message>
+        <source>A line cannot begin with a language code such as “en:”.</source>
+        <translation>一行不能以“en:”之类的语言代码开头。</translation>
+    </message>
+    <message>
         <source>The question of step %1 still needs a text, two answers, a correct one, or an explanation.</source>
         <translation>步骤 %1 的问题还需要题目、两个答案、一个正确答案或解释。</translation>
     </message>
@@ -10081,6 +10085,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>Highwater</source>
         <translation>Highwater</translation>
+    </message>
+    <message>
+        <source>Its version will be kept as %1.</source>
+        <translation>它的版本会保留为 %1。</translation>
     </message>
     <message>
         <source>Later steps depend on its actions, so the selected step now runs them.</source>
@@ -10474,8 +10482,8 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
 <context>
     <name>hw::ui::MainWindow</name>
     <message>
-        <source>%1: start one of its brokers first</source>
-        <translation>%1：请先启动它的其中一个 broker</translation>
+        <source>%1: bring it back online first</source>
+        <translation>%1：请先让它恢复在线</translation>
     </message>
     <message>
         <source>At %1: %2</source>

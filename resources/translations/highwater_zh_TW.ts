@@ -10012,6 +10012,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
 <context>
     <name>hw::ui::LessonDocument</name>
     <message>
+        <source>A line cannot begin with a language code such as “en:”.</source>
+        <translation>一行不能以「en:」之類的語言代碼開頭。</translation>
+    </message>
+    <message>
         <source>The question of step %1 still needs a text, two answers, a correct one, or an explanation.</source>
         <translation>步驟 %1 的問題還需要題目、兩個答案、一個正確答案或解說。</translation>
     </message>
@@ -10081,6 +10085,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>Highwater</source>
         <translation>Highwater</translation>
+    </message>
+    <message>
+        <source>Its version will be kept as %1.</source>
+        <translation>它的版本會保留為 %1。</translation>
     </message>
     <message>
         <source>Later steps depend on its actions, so the selected step now runs them.</source>
@@ -10474,8 +10482,8 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
 <context>
     <name>hw::ui::MainWindow</name>
     <message>
-        <source>%1: start one of its brokers first</source>
-        <translation>%1：請先啟動它的其中一個 broker</translation>
+        <source>%1: bring it back online first</source>
+        <translation>%1：請先讓它恢復上線</translation>
     </message>
     <message>
         <source>At %1: %2</source>

@@ -9,6 +9,7 @@
 #include "core/verify/fixes.h"
 #include "core/verify/output_summary.h"
 #include "core/verify/outputs.h"
+#include "core/verify/plan.h"
 
 namespace hw::verify::verify_test {
 
@@ -97,6 +98,11 @@ TEST(VerifyReports, ReadsPlainLinesAndTheEventsOfTheVerifiableClients) {
   EXPECT_EQ(reports.confirmed, (IdCounts{{"7", 1}, {"9", 1}}));
   EXPECT_EQ(reports.processed, (IdCounts{{"a b", 1}}));
   EXPECT_EQ(reports.processed_offsets.size(), 2U);
+}
+
+TEST(VerifyCommand, AHiddenPasswordLeavesTheQuotesOfItsScript) {
+  EXPECT_EQ(shell_line_of({"sh", "-c", R"(kcat -X "ssl.key.password=two words" -X "acks=1" -t a)"}),
+            R"(sh -c 'kcat -X "ssl.key.password=[hidden]" -X "acks=1" -t a')");
 }
 
 TEST(VerifyFixes, TheTextSaysOnceThatALibraryIsUnknown) {

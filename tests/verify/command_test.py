@@ -52,7 +52,7 @@ class VerifyTest(unittest.TestCase):
 class Command(VerifyTest):
     def test_a_finding_has_its_evidence_fix_session_and_reports(self):
         text = self.verify("--only lost-response,rebalance --expect exactly-once --junit j.xml", f"echo a | {PRODUCE}", status=1)
-        self.assertRegex(text, r"FAIL +lost-response +3 records stored twice in orders-0 \(offsets 1\.\.3\)")
+        self.assertRegex(text, r"FAIL +lost-response +3 extra copies of 1 record in orders-0 \(offsets 1\.\.3\)")
         self.assertIn("The producer retried without idempotence. Set enable.idempotence=true.", text)
         self.assertRegex(text, r"SKIP +rebalance +not exercised: the application uses no consumer group")
         self.assertIn("Print `confirmed ID`", text)
@@ -86,7 +86,7 @@ class Command(VerifyTest):
 
     def test_an_idempotent_command_passes_and_leaves_no_old_session(self):
         self.verify("--only lost-response --junit j.xml", f"echo a | {PRODUCE}", status=0)
-        self.assertIn("stored twice", ET.parse(self.folder / "j.xml").findtext(".//system-out"))
+        self.assertIn("extra copies", ET.parse(self.folder / "j.xml").findtext(".//system-out"))
         self.assertTrue((self.folder / "verify-out/lost-response.hwsession").exists())
         script = f"echo a | {PRODUCE} -X enable.idempotence=true && echo confirmed a"
         runs = self.runs("--only lost-response,leader-killed --expect exactly-once", script, status=0)
@@ -114,6 +114,10 @@ class Command(VerifyTest):
         (self.folder / "lines").write_bytes(b"\xef\xbb\xbffirst order\r\n\r\nsecond order\r\nsecond order\r\nthird")
         baseline = self.runs("--only baseline --expect exactly-once --feed orders=lines", CONSUME, status=0)["baseline"]
         self.assertEqual((baseline["counts"]["fed"], baseline["counts"]["processed"], baseline["findings"]), (4, 4, []))
+
+    def test_several_copies_of_a_record_are_not_called_several_records(self):
+        text = self.verify("--only lost-response", f"seq 5 | {PRODUCE} -X linger.ms=200", status=0)
+        self.assertIn("15 extra copies of 5 records in orders-0", text)
 
     def test_a_fed_line_may_end_in_a_blank(self):
         (self.folder / "lines").write_text("first order \nsecond order\t\n third order\n")

@@ -1,6 +1,7 @@
 #include "ui/export/exporter.h"
 
 #include <QPainter>
+#include <QRegularExpression>
 
 #include "ui/export/film_picture.h"
 #include "ui/export/html.h"
@@ -34,7 +35,10 @@ std::string showRun(HostBridge& bridge, const ExportOptions& options, bool is_fi
 }  // namespace
 
 ExportedFile::ExportedFile(const ExportOptions& options, QString title)
-    : format_(options.format), size_(options.width, options.height), title_(std::move(title)) {
+    : format_(options.format),
+      size_(options.width, options.height),
+      title_(std::move(title)),
+      has_steps_(options.lesson && !options.lesson->lesson.automatic) {
   buffer_.open(QIODevice::WriteOnly);
   if (format_ == ExportFormat::gif) gif_.emplace(buffer_, size_);
 }
@@ -52,10 +56,16 @@ void ExportedFile::add(const FilmFrame& frame, FilmScene& scene) {
   QPainter painter(&image);
   paint(painter);
   painter.end();
-  // Words that were shown while the cluster moved have been read in part.
-  if (const QString words = frame.headline + frame.explanation; std::exchange(words_, words) != words) hundredths_shown_ = 0;
+  // Words that were shown while the cluster moved have been read in part. A number that changes in them is no new text.
+  static const QRegularExpression number(QStringLiteral("[\\d.,]+"));
+  if (const QString words = QString(frame.headline + frame.explanation).remove(number); std::exchange(words_, words) != words) {
+    if (gif_ && hundredths_owed_ > 0) is_whole_ = is_whole_ && gif_->add(last_image_, hundredths_owed_);
+    hundredths_shown_ = 0;
+  }
   const int hundredths = hundredthsOf(frame, frame.question ? 0 : hundredths_shown_);
   hundredths_shown_ += hundredths;
+  hundredths_owed_ = has_steps_ && !frame.rests ? leastHundredthsOf(frame) - hundredths_shown_ : 0;
+  last_image_ = image;
   is_whole_ = is_whole_ && (gif_ ? gif_->add(image, hundredths) : image.save(&buffer_, "PNG"));
 }
 

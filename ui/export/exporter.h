@@ -24,12 +24,16 @@ class ExportedFile {
   ExportOptions::Format format_;
   QSize size_;
   QString title_;
+  bool has_steps_;
   QBuffer buffer_;
   std::optional<GifWriter> gif_;
   FilmPage page_;
   /// The caption of the last frame, and for how long it has been shown.
   QString words_;
   int hundredths_shown_ = 0;
+  /// The last frame stays this much longer if the next one has another caption.
+  int hundredths_owed_ = 0;
+  QImage last_image_;
   bool is_whole_ = true;
 };
 

@@ -9,10 +9,16 @@
 namespace hw::ui {
 namespace {
 
+constexpr int kHundredthsPerLetter = 4;
+
 int captionHeight(QSize picture) { return picture.height() / 6; }
 
 QString explanationOf(const FilmFrame& frame) {
-  if (!frame.question || frame.question->revealed) return frame.explanation;
+  if (!frame.question) return frame.explanation;
+  if (frame.question->revealed)
+    return QStringLiteral("%1) %2\n%3")
+        .arg(QChar(static_cast<char16_t>(u'A' + frame.question->right)), frame.question->choices.value(frame.question->right),
+             frame.explanation);
   QStringList choices;
   for (const QString& choice : frame.question->choices)
     choices << QStringLiteral("%1) %2").arg(QChar(static_cast<char16_t>(u'A' + choices.size()))).arg(choice);
@@ -51,8 +57,11 @@ void paintFilmFrame(QPainter& painter, QSize picture, const FilmFrame& frame, Fi
   scene.paint(painter, QRectF(QPointF(0, band), filmCanvasSize(picture)));
 }
 
+int leastHundredthsOf(const FilmFrame& frame) {
+  return std::min(static_cast<int>(frame.explanation.size()) * kHundredthsPerLetter, 400);
+}
+
 int hundredthsOf(const FilmFrame& frame, int already_shown) {
-  constexpr int kHundredthsPerLetter = 4;
   const auto letters = static_cast<int>(frame.headline.size() + explanationOf(frame).size());
   return frame.rests ? std::clamp(letters * kHundredthsPerLetter - already_shown, 200, 1200) : 100 / kFilmFramesPerSecond;
 }

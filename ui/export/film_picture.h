@@ -11,4 +11,7 @@ void paintFilmFrame(QPainter& painter, QSize picture, const FilmFrame& frame, Fi
 /// How long a GIF shows the frame. A pause is long enough to read its caption.
 int hundredthsOf(const FilmFrame& frame, int already_shown);
 
+/// How long a step's text stays, even if a pause follows at once.
+int leastHundredthsOf(const FilmFrame& frame);
+
 }  // namespace hw::ui

@@ -2,6 +2,7 @@
 
 #include <QDir>
 #include <QFile>
+#include <QRegularExpression>
 #include <algorithm>
 
 #include "ui/language/core_text.h"
@@ -55,6 +56,13 @@ bool LessonDocument::hasChangedOnDisk() const {
   return file.open(QIODevice::ReadOnly) && file.readAll().toStdString() != saved_;
 }
 
+QString LessonDocument::problemOnDisk() const {
+  QFile file(path_);
+  if (!file.open(QIODevice::ReadOnly)) return {};
+  const Result<api::LessonFile> read = api::read_lesson(QFileInfo(path_).fileName().toStdString(), file.readAll().toStdString());
+  return read ? QString() : coreSaid(read.error().text).section(QLatin1Char('\n'), 0, 0);
+}
+
 QString LessonDocument::problem() const {
   const std::vector<api::LessonStep>& steps = draft_.file().lesson.steps;
   const auto incomplete =
@@ -62,6 +70,15 @@ QString LessonDocument::problem() const {
   if (incomplete != steps.end())
     return tr("The question of step %1 still needs a text, two answers, a correct one, or an explanation.")
         .arg(incomplete - steps.begin() + 1);
+  // The file would take such a line for the text of another language.
+  static const QRegularExpression language(QStringLiteral("\\n\\s*(en|zh_TW|zh_CN):(\\s|$)"));
+  const auto has_language = [](const api::LessonText& text) {
+    return std::ranges::any_of(text.in, [](const std::string& words) { return QString::fromStdString(words).contains(language); });
+  };
+  for (const api::LessonStep& step : steps) {
+    if (has_language(step.text) || std::ranges::any_of(step.pauses, has_language, &api::LessonPause::text))
+      return tr("A line cannot begin with a language code such as “en:”.");
+  }
   const Result<api::LessonFile> read = api::read_lesson("", draft_.text());
   // The author does not see the file, so the line number of an error would not help.
   return read ? QString() : coreSaid(read.error().text).section(QLatin1Char('\n'), 0, 0).section(QLatin1Char(' '), 1);
@@ -70,6 +87,9 @@ QString LessonDocument::problem() const {
 QString LessonDocument::save() {
   if (QString why = problem(); !why.isEmpty()) return why;
   QDir().mkpath(QFileInfo(path_).path());
+  if (QFile other(path_); hasChangedOnDisk() && other.open(QIODevice::ReadOnly)) {
+    if (QString failure = writeOutput(backupPath(), other.readAll()); !failure.isEmpty()) return failure;
+  }
   const std::string bytes = draft_.text();
   if (QString failure = writeOutput(path_, QByteArray::fromStdString(bytes)); !failure.isEmpty()) return failure;
   saved_ = bytes;

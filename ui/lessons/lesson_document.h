@@ -35,7 +35,9 @@ class LessonDocument : public QObject {
   bool hasChangedOnDisk() const;
   /// Why the draft is no valid lesson, or an empty string.
   QString problem() const;
-  /// Returns why the file stays as it was, or an empty string.
+  QString problemOnDisk() const;
+  QString backupPath() const { return path_ + QStringLiteral(".bak"); }
+  /// Returns why the file stays as it was, or an empty string. Another program's version is kept at backupPath().
   QString save();
   /// The edits no longer count as unsaved.
   void discard() { saved_ = draft_.text(); }

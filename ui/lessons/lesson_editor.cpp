@@ -51,6 +51,7 @@ LessonEditor::LessonEditor(HostBridge& bridge, LessonPlayer& player, QWidget* pa
   connect(save_, &QPushButton::clicked, this, &LessonEditor::save);
   connect(undo_, &QPushButton::clicked, this, [this] { restore(false); });
   connect(reload_, &QPushButton::clicked, this, [this] {
+    if (!document_->problemOnDisk().isEmpty()) return;
     document_->discard();
     emit reloadRequested();
   });

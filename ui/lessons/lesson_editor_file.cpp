@@ -27,11 +27,13 @@ void LessonEditor::showStatus(const QString& notice) {
   const bool is_modified = document_->isModified();
   const bool has_conflict = document_->hasChangedOnDisk();
   QString text = (is_modified ? tr("Not saved yet: %1") : tr("Saved: %1")).arg(QDir::toNativeSeparators(path_));
-  if (has_conflict) text = tr("Another program has changed %1.").arg(QDir::toNativeSeparators(path_));
+  if (has_conflict)
+    text =
+        tr("Another program has changed %1.").arg(QDir::toNativeSeparators(path_)) + QLatin1Char('\n') + document_->problemOnDisk();
   if (!problem.isEmpty() && !has_conflict) text = tr("Cannot be saved yet: %1").arg(problem);
   setRole(status_, problem.isEmpty() && !has_conflict ? "small" : "error");
-  status_->setText(notice.isEmpty() ? text : notice);
-  reload_->setVisible(has_conflict);
+  status_->setText(notice.isEmpty() ? text.trimmed() : notice);
+  reload_->setVisible(has_conflict && is_modified && document_->problemOnDisk().isEmpty());
   undo_->setEnabled(document_->canUndo());
   save_->setEnabled(problem.isEmpty() && (is_modified || has_conflict));
   for (QPushButton* button : {export_, play_}) button->setEnabled(problem.isEmpty());
@@ -49,6 +51,7 @@ bool LessonEditor::save() {
   if (document_->hasChangedOnDisk()) {
     QMessageBox box(QMessageBox::Warning, tr("Highwater"),
                     tr("Another program has changed this lesson. Replace its changes with yours?"), QMessageBox::NoButton, this);
+    box.setInformativeText(tr("Its version will be kept as %1.").arg(QDir::toNativeSeparators(document_->backupPath())));
     const QPushButton* replace = box.addButton(tr("Replace"), QMessageBox::DestructiveRole);
     box.setDefaultButton(box.addButton(tr("Cancel"), QMessageBox::RejectRole));
     box.exec();

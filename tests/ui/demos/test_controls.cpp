@@ -196,7 +196,7 @@ class TestControls : public QObject, private HandWindow {
     click("topic/test_repli/replication/1", "5s");
     click("broker/1/kill", "12s");
     click("topic/test_repli/replication/2", "1ms");
-    QVERIFY(window_->statusBar()->currentMessage().endsWith("has no leader: start one of its brokers first"));
+    QVERIFY(window_->statusBar()->currentMessage().endsWith("has no leader: bring it back online first"));
   }
 
   void undoRemovesTheActionAndRedoRestoresIt() {

@@ -372,6 +372,14 @@ class TestExport : public QObject {
     QVERIFY2(shown().now == Time{} && shown().topics[0]->name == "test_repli", "the user's cluster is not touched");
   }
 
+  void aStepsTextCanBeReadBeforeItsPause() {
+    open(scenario::Session::article());
+    const std::string lesson = "@lesson\n  en: T\n@step\n  en: " + std::string(150, 'a') + "\ncluster brokers=3\nadvance 1s\n@pause\n  en: P\n";
+    dialog(ExportOptions::Format::gif, {.lesson = api::read_lesson("l.hw", lesson).value()})->write(path("a.gif"));
+    const std::vector<int> delays = readFilm(path("a.gif")).delays;
+    QVERIFY2(std::ranges::count(delays, 300) == 1, qPrintable(QDebug::toString(delays)));
+  }
+
   void aPlayerKeepsAsterisksAndBraces() {
     open(scenario::Session::article());
     const std::string lesson = "@lesson\n  en: T\n@step\n  en: Set `a=*`. *It* has 3*2 or 2*3 {\"id\": 1}.\ncluster brokers=3\n";

@@ -85,6 +85,7 @@ class TestExercises : public LessonWindow {
     row("slow", "dropping the replica", "reassign orders-0 replicas=0,1; 20", "To do The replication factor");
     row("slow", "waiting", "60", "To do The writes of web");
     row("slow", "stopping the follower", "stop broker 2; 10", "solved");
+    row("slow", "acks=1 for a moment", "producer set web acks=1; 3; producer set web acks=all; 20", "To do The writes of web");
     row("slow", "acks=1", "producer set web acks=1; 20", "To do Two brokers have");
     row("retire", "stopping first", "stop broker 3; 2; reassign orders-1 replicas=0,1,2; reassign orders-2 replicas=0,1,2; 8",
         "Broken No ISR shrinks");

@@ -235,6 +235,23 @@ class TestLessonEditor : public LessonWindow {
     QVERIFY(saved().contains("@goal durable") && saved().contains("en: Mine"));
   }
 
+  void aReplacedOutsideEditIsKept() {
+    editCopy();
+    type("Lesson title", "Mine");
+    editOutside("@reveal", "@revael");
+    QVERIFY(until([&] { return status().contains("@revael"); }));
+    answer("Replace", [this] { click("Save the lesson"); });
+    QVERIFY(onDisk().contains("en: Mine"));
+    path_ += ".bak";
+    QVERIFY(onDisk().contains("@revael"));
+  }
+
+  void aLineThatWouldChangeTheLanguageIsRefused() {
+    editCopy();
+    named<QPlainTextEdit>("Text of the step or pause")->setPlainText("One\nzh_TW: two");
+    QVERIFY2(status().contains("language code") && !named<QPushButton>("Save the lesson")->isEnabled(), qPrintable(status()));
+  }
+
   void aFolderIsACourse() {
     QVERIFY(QDir().mkpath(ownLessonsFolder() + "/Day 1"));
     QVERIFY(QFile::copy(write("b.hw", shortLesson()), ownLessonsFolder() + "/Day 1/b.hw"));
