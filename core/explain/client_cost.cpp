@@ -36,6 +36,11 @@ DeliveryTotals delivery_totals_of(const api::Snapshot& snapshot) {
     totals.failed += producer.ledger.failed;
     totals.is_complete = totals.is_complete && producer.duplicates_known;
   }
+  for (const api::GroupView& group : snapshot.groups) {
+    if (!group.processing) continue;
+    totals.processed_twice += group.processing->processed_twice;
+    totals.skipped += group.processing->skipped;
+  }
   return totals;
 }
 

@@ -9,11 +9,13 @@
 
 namespace hw::explain {
 
-/// Sums over the producers of the whole run.
+/// Sums over the producers and groups of the whole run.
 struct DeliveryTotals {
   std::int64_t lost = 0;
   std::int64_t duplicated = 0;
   std::int64_t failed = 0;
+  std::int64_t processed_twice = 0;
+  std::int64_t skipped = 0;
   /// False if a real client's duplicates cannot all be recognized.
   bool is_complete = true;
 };

@@ -58,6 +58,10 @@ bool commits_resume(const api::PartitionView& partition, const std::set<BrokerId
 
 RemainingIsrs remaining_isrs(const Remaining& isrs, const api::Snapshot& snapshot) {
   RemainingIsrs remaining;
+  if (isrs.empty()) return remaining;
+  api::for_each_user_partition(snapshot, [&remaining](const api::TopicView&, const api::PartitionView& partition) {
+    remaining.some_are_under_min_isr = remaining.some_are_under_min_isr || partition.under_min_isr;
+  });
   std::set<std::pair<int, int>> sizes_and_minimums;
   std::size_t enough = 0;
   std::size_t unblocked = 0;

@@ -16,6 +16,7 @@ std::vector<const api::Coming*> next_events(const api::Snapshot& snapshot);
 /// What the next event leaves of the ISRs that it shrinks.
 struct RemainingIsrs {
   int fall_under_min_isr = 0;
+  bool some_are_under_min_isr = false;
   /// Both are set if every one of those ISRs keeps this size, and it is enough for this min ISR.
   std::optional<int> size;
   int min_isr = 0;

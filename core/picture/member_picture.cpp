@@ -61,7 +61,9 @@ std::shared_ptr<const LingeringMemberView> lingering_picture(const World& world,
 }
 
 void show_waits(const World& world, ConsumerView& view) {
-  const std::vector<client_waits::PartitionWait> waits = client_waits::of(world, view.index);
+  std::vector<client_waits::PartitionWait> waits = client_waits::of(world, view.index);
+  // This member only reports that wait for its group, and goes on reading its own partitions.
+  std::erase_if(waits, [](const client_waits::PartitionWait& wait) { return wait.obstacle.reason == StallReason::unowned; });
   if (const auto wait = client_waits::longest(world, view.index, waits)) view.wait = std::make_shared<const ClientWait>(*wait);
   StalledReadsView stalled;
   for (const client_waits::PartitionWait& wait : waits) {

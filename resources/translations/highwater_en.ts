@@ -425,6 +425,13 @@
         </translation>
     </message>
     <message numerus="yes">
+        <source>Then %n more partition(s) will be under min ISR and reject acks=all.</source>
+        <translation>
+            <numerusform>Then %n more partition will be under min ISR and reject acks=all.</numerusform>
+            <numerusform>Then %n more partitions will be under min ISR and reject acks=all.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>Then %n partition(s) will be under min ISR and reject acks=all.</source>
         <translation>
             <numerusform>Then %n partition will be under min ISR and reject acks=all.</numerusform>

@@ -759,6 +759,10 @@
         <translation>%1 則遺失</translation>
     </message>
     <message>
+        <source>%1 processed twice</source>
+        <translation>%1 則重複處理</translation>
+    </message>
+    <message>
         <source>%1 retried</source>
         <translation>%1 則重試</translation>
     </message>
@@ -769,6 +773,10 @@
     <message>
         <source>%1 sent but lost</source>
         <translation>%1 則已送出但遺失</translation>
+    </message>
+    <message>
+        <source>%1 skipped</source>
+        <translation>%1 則被略過</translation>
     </message>
     <message>
         <source>%1 unavailable</source>
@@ -941,6 +949,10 @@
     <message>
         <source>no leader</source>
         <translation>沒有 Leader</translation>
+    </message>
+    <message>
+        <source>no running owner</source>
+        <translation>沒有執行中的擁有者</translation>
     </message>
     <message>
         <source>none duplicated</source>
@@ -1781,6 +1793,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>%1 已斷網。</translation>
     </message>
     <message>
+        <source>%1 began to shut down at %2.</source>
+        <translation>%1 於 %2 開始關機。</translation>
+    </message>
+    <message>
         <source>%1 is cut off.</source>
         <translation>%1 已斷網。</translation>
     </message>
@@ -2091,6 +2107,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>消費者 %1 已停滯，因為%2。</translation>
     </message>
     <message>
+        <source>Consumer %1 killed.</source>
+        <translation>消費者 %1 被強制終止。</translation>
+    </message>
+    <message>
         <source>Consumers see nothing new on the stalled partitions.</source>
         <translation>消費者在停滯的分割區看不到新訊息。</translation>
     </message>
@@ -2105,6 +2125,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message>
         <source>Each commit waits for %1, which the ISR still includes.</source>
         <translation>%1 仍在 ISR 中，每次提交都得等待。</translation>
+    </message>
+    <message>
+        <source>Each leader on %1 is replaced only when its session times out.</source>
+        <translation>%1 上的每個 Leader 要等到各自的工作階段逾時才會被取代。</translation>
     </message>
     <message>
         <source>Every controller still reaches a majority.</source>
@@ -2156,10 +2180,6 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     </message>
     <message>
         <source>No leader is elected until the session of %1 times out.</source>
-        <translation>%1 的工作階段逾時後，才會選出新的 Leader。</translation>
-    </message>
-    <message>
-        <source>No leader is elected until the sessions of %1 time out.</source>
         <translation>%1 的工作階段逾時後，才會選出新的 Leader。</translation>
     </message>
     <message>
@@ -2447,6 +2467,12 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message>
         <source>The unclean election waits for the controller&apos;s check, in %1 s (every %2 s).</source>
         <translation>Unclean 選舉要等控制器檢查，還有 %1 秒（每 %2 秒一次）。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Then %n more partition(s) will be under min ISR and reject acks=all.</source>
+        <translation>
+            <numerusform>之後將再有 %n 個分割區低於最小 ISR 並拒絕 acks=all。</numerusform>
+        </translation>
     </message>
     <message numerus="yes">
         <source>Then %n partition(s) will be under min ISR and reject acks=all.</source>
@@ -5996,12 +6022,12 @@ writes</source>
         <translation>連線中斷</translation>
     </message>
     <message>
-        <source>Lost if another replica is elected</source>
-        <translation>若選出其他副本就會遺失</translation>
-    </message>
-    <message>
         <source>Lost records</source>
         <translation>曾遺失記錄</translation>
+    </message>
+    <message>
+        <source>Lost with its disk, or with a new leader</source>
+        <translation>磁碟損毀或換 Leader 時就會遺失</translation>
     </message>
     <message>
         <source>Message</source>
@@ -6990,10 +7016,6 @@ writes</source>
         <translation>等待 %2 個 broker 已 %1 秒</translation>
     </message>
     <message>
-        <source>Waiting %1 s for a leader</source>
-        <translation>等待 Leader 已 %1 秒</translation>
-    </message>
-    <message>
         <source>Waiting %1 s for broker %2</source>
         <translation>等待 broker %2 已 %1 秒</translation>
     </message>
@@ -7012,6 +7034,10 @@ writes</source>
     <message>
         <source>Waiting %1 s: new leader not reached</source>
         <translation>已等待 %1 秒：尚未連上新的 Leader</translation>
+    </message>
+    <message>
+        <source>Waiting %1 s: no leader</source>
+        <translation>已等待 %1 秒：沒有 Leader</translation>
     </message>
     <message>
         <source>Waiting %1 s: under min ISR</source>

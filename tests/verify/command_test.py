@@ -57,7 +57,7 @@ class Command(VerifyTest):
         self.assertRegex(text, r"SKIP +rebalance +not exercised: the application uses no consumer group")
         self.assertIn("Print `confirmed ID`", text)
         self.assertIn("timeouts were shortened", text)
-        self.assertIn("3 records stored twice", (self.folder / "verify-out/report.html").read_text())
+        self.assertIn("3 extra copies of 1 record", (self.folder / "verify-out/report.html").read_text())
         page = (self.folder / "verify-out/report.html").read_text()
         self.assertIn("Highwater verify: failed</h1>", page)
         self.assertIn('href="lost-response.err"', page)
@@ -67,12 +67,12 @@ class Command(VerifyTest):
         session = self.folder / "verify-out/lost-response.hwsession"
         header = json.loads(session.read_bytes().partition(b"\n")[0])
         self.assertGreater(header["open_at"], 0)
-        self.assertIn("3 records stored twice", header["caption"]["headline"])
+        self.assertIn("3 extra copies of 1 record", header["caption"]["headline"])
         # `link` replays a session, and warns if the result differs.
         link = subprocess.run([PROGRAM, "link", session], capture_output=True, text=True, check=True)
         self.assertEqual(link.stderr, "")
         repeat = shlex.split(text.partition("Repeat: ")[2].partition("\n")[0])
-        self.assertIn("3 records stored twice", self.run_program(*repeat[1:], status=1))
+        self.assertIn("3 extra copies of 1 record", self.run_program(*repeat[1:], status=1))
 
     def test_the_guarantee_decides_what_fails(self):
         twice = self.runs("--only lost-response", f"echo a | {PRODUCE}", status=0)["lost-response"]

@@ -57,6 +57,12 @@ QString pastBrokerPattern(EventReason change) {
 
 QString brokerPattern(const Event& root, bool current, const explain::CausalChain& chain) {
   if (root.kind != EventKind::broker_state) return {};
+  // A broker that cannot reach the controller stops long after the request.
+  const auto stops_at_once = [&root](const Event* event) {
+    return event->reason == EventReason::stopped && event->broker == root.broker && event->time - root.time < secs(1);
+  };
+  if (!current && root.reason == EventReason::shutting_down && std::ranges::none_of(chain.effects, stops_at_once))
+    return CaptionWords::tr("%1 began to shut down at %2.").replace(QLatin1String("%2"), canvas::wholeSeconds(root.time));
   if (!current) return pastBrokerPattern(root.reason).replace(QLatin1String("%2"), canvas::wholeSeconds(root.time));
   const auto latest = std::find_if(chain.effects.rbegin(), chain.effects.rend(), [&root](const Event* event) {
     return event->kind == EventKind::broker_state && event->broker == root.broker;
@@ -100,6 +106,8 @@ QString electionPattern(explain::ElectionRule rule) {
 
 /// An action that has run its course is described by how it ended.
 QString actionSentence(const Event& action, const explain::RecentEvents& recent, const api::Snapshot& snapshot) {
+  if (action.kind == EventKind::client_stopped && action.reason == EventReason::killed && action.client.consumer.v >= 0)
+    return CaptionWords::tr("Consumer %1 killed.").arg(text::qs(action.args.front().english()));
   if (!explain::has_finished_sending(action, snapshot)) return titleSentence(explain::outcome_of(action, recent), snapshot);
   const api::ProducerView* producer = api::producer_in(snapshot, action.client.producer);
   const QString name = text::qs(action.args.front().english());

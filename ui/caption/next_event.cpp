@@ -9,6 +9,9 @@ namespace hw::ui {
 namespace {
 
 QString remainingIsrSentence(const explain::RemainingIsrs& isrs) {
+  if (isrs.fall_under_min_isr > 0 && isrs.some_are_under_min_isr)
+    return CaptionWords::tr("Then %n more partition(s) will be under min ISR and reject acks=all.", nullptr,
+                            isrs.fall_under_min_isr);
   if (isrs.fall_under_min_isr > 0)
     return CaptionWords::tr("Then %n partition(s) will be under min ISR and reject acks=all.", nullptr, isrs.fall_under_min_isr);
   if (!isrs.size) return {};

@@ -54,7 +54,7 @@ QStringList unreachableExplanation(const explain::Situation& now, const api::Sna
   if (now.outage.no_controller) return sentences << noControllerSentence();
   if (silent.empty()) return sentences;
   return sentences << (silent.size() == 1 ? CaptionWords::tr("No leader is elected until the session of %1 times out.")
-                                          : CaptionWords::tr("No leader is elected until the sessions of %1 time out."))
+                                          : CaptionWords::tr("Each leader on %1 is replaced only when its session times out."))
                           .arg(brokersInCaption(silent));
 }
 

@@ -38,8 +38,9 @@ QString CostWords::reason(const api::Obstacle& obstacle) {
     case min_isr:
       return tr("under min ISR");
     case rebalance:
-    case unowned:
       return tr("rebalance");
+    case unowned:
+      return tr("no running owner");
     default:
       return coreSaid(api::obstacle_text(obstacle));
   }
@@ -85,7 +86,10 @@ QString CostWords::totals(const explain::DeliveryTotals& totals) {
   QStringList parts{tr("%1 lost").arg(canvas::countText(totals.lost))};
   if (totals.duplicated > 0 || totals.is_complete) parts << tr("%1 duplicated").arg(canvas::countText(totals.duplicated));
   if (totals.failed > 0) parts << tr("%1 failed").arg(canvas::countText(totals.failed));
-  if (totals.lost + totals.duplicated + totals.failed == 0 && totals.is_complete) return tr("Nothing was lost or duplicated.");
+  if (totals.processed_twice > 0) parts << tr("%1 processed twice").arg(canvas::countText(totals.processed_twice));
+  if (totals.skipped > 0) parts << tr("%1 skipped").arg(canvas::countText(totals.skipped));
+  if (totals.lost + totals.duplicated + totals.failed + totals.processed_twice + totals.skipped == 0 && totals.is_complete)
+    return tr("Nothing was lost or duplicated.");
   return tr("Records so far: %1.").arg(withCommas(parts));
 }
 

@@ -34,6 +34,8 @@ class WaitList {
     gap.end = now_;
     gap.partition = partition;
     if (obstacle.blocks && !gap.obstacle.blocks && now_ - gap.start > api::kUsualWait) gap.first_obstacle = gap.obstacle;
+    // A check can fall into the moment in which __consumer_offsets is created, which does not explain the first join.
+    if (obstacle.reason == StallReason::rebalance && now_ - gap.start <= api::kUsualWait) gap.obstacle = obstacle;
     // The last error of a stall outlasts its obstacle.
     if ((obstacle.blocks && obstacle.reason != StallReason::rejected) || (obstacle.is_known() && !gap.obstacle.blocks))
       gap.obstacle = obstacle;

@@ -177,25 +177,26 @@ class CaptionChecker {
   }
 
   void addCauseRules() {
-    rule("broker action",
-         R"(IDS (killed|paused|resumed|stopped|shutting down|restarted|starting|started|running)(?: \(SIG\w+\))?(?: at ([\d:]+))?)",
-         [this](const Words& w) {
-           const QString& verb = w[1];
-           const bool starts = verb.startsWith("start") || verb == "running";
-           const bool stops = verb == "stopped" || verb == "shutting down" || verb == "restarted";
-           const std::string title = starts ? "broker.starting" : "broker." + verb.toStdString();
-           const std::map<QString, api::BrokerState> states{
-               {"killed", api::BrokerState::killed},     {"paused", api::BrokerState::paused},
-               {"stopped", api::BrokerState::stopped},   {"running", api::BrokerState::running},
-               {"starting", api::BrokerState::starting}, {"shutting down", api::BrokerState::shutting_down}};
-           return std::ranges::all_of(idSetOf(w[0]), [&](BrokerId id) {
-             if (w.value(2).isEmpty() && states.contains(verb) && ui::findBroker(now_, id)->state != states.at(verb)) return false;
-             return isAction(w.value(2), [&](const Event& event) {
-               const bool is_stop = event.title == "broker.shutting_down"_msg || event.title == "broker.stopped"_msg;
-               return event.broker == id && (event.outside || !in_headline_) && (stops ? is_stop : event.title.name() == title);
-             });
-           });
-         });
+    rule(
+        "broker action",
+        R"(IDS (killed|paused|resumed|stopped|shutting down|began to shut down|restarted|starting|started|running)(?: \(SIG\w+\))?(?: at ([\d:]+))?)",
+        [this](const Words& w) {
+          const QString& verb = w[1];
+          const bool starts = verb.startsWith("start") || verb == "running";
+          const bool stops = verb == "stopped" || verb.contains("shut") || verb == "restarted";
+          const std::string title = starts ? "broker.starting" : "broker." + verb.toStdString();
+          const std::map<QString, api::BrokerState> states{
+              {"killed", api::BrokerState::killed},     {"paused", api::BrokerState::paused},
+              {"stopped", api::BrokerState::stopped},   {"running", api::BrokerState::running},
+              {"starting", api::BrokerState::starting}, {"shutting down", api::BrokerState::shutting_down}};
+          return std::ranges::all_of(idSetOf(w[0]), [&](BrokerId id) {
+            if (w.value(2).isEmpty() && states.contains(verb) && ui::findBroker(now_, id)->state != states.at(verb)) return false;
+            return isAction(w.value(2), [&](const Event& event) {
+              const bool is_stop = event.title == "broker.shutting_down"_msg || event.title == "broker.stopped"_msg;
+              return event.broker == id && (event.outside || !in_headline_) && (stops ? is_stop : event.title.name() == title);
+            });
+          });
+        });
     rule("automatic rebalance", "Automatic leader rebalance", [this](const Words&) { return newest(isAutomatic) != nullptr; });
     rule("session", "The sessions? of IDS timed out # s after (?:its|their) last heartbeats?", [this](const Words& w) {
       Ids fenced;
@@ -409,10 +410,12 @@ class CaptionChecker {
     rule("any replica", "Unclean election is enabled, so any replica that returns first is elected", [this](const Words&) {
       return std::ranges::any_of(now_.topics, [](const auto& topic) { return topic->unclean_enabled; });
     });
-    rule("awaited session", "No leader is elected until the sessions? of IDS times? out", [this](const Words& w) {
+    const auto leads_unreachably = [this](const Words& w) {
       return std::ranges::includes(replicasWhere(isUnreachable, [](const api::ReplicaView& replica) { return replica.leader; }),
                                    idSetOf(w[0]));
-    });
+    };
+    rule("awaited session", "No leader is elected until the session of IDS times out", leads_unreachably);
+    rule("awaited sessions", "Each leader on IDS is replaced only when its session times out", leads_unreachably);
     rule("awaited registration", "The old sessions? of IDS must end before (?:it|they) can register again", [this](const Words& w) {
       return std::ranges::all_of(idSetOf(w[0]), [this](const auto id) {
         const auto broker = ui::findBroker(now_, BrokerId{id});

@@ -169,6 +169,30 @@ class TestCaptions : public QObject, private HandWindow {
              qPrintable(run.explanation()));
   }
 
+  void aKilledConsumerDoesNotStallTheOtherMembers() {
+    NarratedRun run({"cluster brokers=3", "topic create orders partitions=2 replication=3",
+                     "producer start p topic=orders rate=20/s key=sequence", "consumer start c1 group=g topic=orders",
+                     "consumer start c2 group=g topic=orders", "advance 14s", "consumer kill c1", "advance 10s"});
+    QVERIFY2(run.headline().startsWith("Consumer c1 killed."), qPrintable(run.headline()));
+    QVERIFY(run.now()->experience->reads.is_stalled() && !run.now()->consumers.at(1).wait);
+    run.run({"topic create other", "advance 45s"});
+    QVERIFY2(run.explanation().contains("no running owner") && run.explanation().contains("processed twice"),
+             qPrintable(run.explanation()));
+  }
+
+  void aSlowShutdownIsDatedByItsBeginning() {
+    NarratedRun run(threePartitions());
+    run.run({"isolate broker 1", "advance 12s", "stop broker 1", "advance 12s", "bring-back", "advance 12s"});
+    QVERIFY2(run.headline().startsWith("Broker 1 began to shut down at"), qPrintable(run.headline()));
+  }
+
+  void aForecastCountsFurtherPartitionsAsMore() {
+    NarratedRun run({"cluster brokers=4", "topic create orders assignment=0:1,2:3 min.insync.replicas=2", "advance 2s",
+                     "stop broker 1", "advance 5s", "kill broker 3", "advance 2s"},
+                    true);
+    QVERIFY2(run.nextLine().contains("Then 1 more partition will be under min ISR"), qPrintable(run.nextLine()));
+  }
+
   void aNewTopicIsNotCreditedWithTheAutomaticRebalance() {
     NarratedRun run(threePartitions());
     run.run({"stop broker 2", "advance 5s", "start broker 2", "advance 5s", "topic create tour partitions=1 replication=3",

@@ -261,6 +261,16 @@ class TestControls : public QObject, private HandWindow {
     QCOMPARE(model.rowCount(), 2);
   }
 
+  void aFirstJoinIsNoCoordinatorOutage() {
+    open();
+    for (const char* line : {"consumer start c2 group=g1 topic=test_repli", "broker add 3", "advance 8s", "balance", "advance 20s"})
+      run(line);
+    press(window_->topBar().startOverButton());
+    run("advance 12s");
+    QVERIFY(shown().consumers.back().records_read > 0);
+    QCOMPARE(shown().experience->reads.stalls.size(), std::size_t{0});
+  }
+
   void startOverKeepsAChangedLayout() {
     open(tests::session({"cluster brokers=4 racks=a,b controllers=3 controller-racks=a,b,c", "delay rack:a<->rack:b 40ms",
                          "topic create t assignment=0:1,2:3"}));

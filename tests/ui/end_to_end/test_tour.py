@@ -121,7 +121,10 @@ def verify_connected_client(desktop, port):
             # Qt does not list a context menu in AT-SPI. These keys choose "Verify against a fault", and then lost-response.
             xdotool("key", "Down", "Right", "Down", "Down", "Down", "Return")
             output = desktop.find("Console output").queryText()
-            wait_for("the result", lambda: re.search(r"WARN +lost-response .* stored twice in orders-0", output.getText(0, -1)))
+            wait_for(
+                "the result",
+                lambda: re.search(r"WARN +lost-response .* (stored twice|extra copies of .*) in orders-0", output.getText(0, -1)),
+            )
         finally:
             producer.kill()
 

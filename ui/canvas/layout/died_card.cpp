@@ -73,7 +73,7 @@ void addRecordLines(std::vector<DiedLine>& lines, const api::IfDiedNow& died, Br
              .arg(countText(died.acked_at_risk)),
          died.acked_only_there == 0});
   } else if (died.acked_at_risk > 0) {
-    lines.push_back({CanvasText::tr("Lost if another replica is elected")});
+    lines.push_back({CanvasText::tr("Lost with its disk, or with a new leader")});
   }
 }
 

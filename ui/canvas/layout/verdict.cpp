@@ -28,7 +28,7 @@ QString awaitedWords(const api::ClientWait& wait, const api::Snapshot& s) {
   const std::int64_t seconds = (s.now - wait.since).ms() / 1000;
   const std::vector<BrokerId>& brokers = wait.brokers;
   switch (wait.obstacle.detail) {
-    case api::StallReason::no_leader: return CanvasText::tr("Waiting %1 s for a leader").arg(seconds);
+    case api::StallReason::no_leader: return CanvasText::tr("Waiting %1 s: no leader").arg(seconds);
     case api::StallReason::min_isr: return CanvasText::tr("Waiting %1 s: under min ISR").arg(seconds);
     case api::StallReason::high_watermark: return CanvasText::tr("Waiting %1 s for the high watermark").arg(seconds);
     case api::StallReason::stale_leader: return CanvasText::tr("Waiting %1 s: new leader not reached").arg(seconds);
