@@ -16,7 +16,6 @@
 #include "core/base/printable.h"
 #include "core/attach/tool.h"
 #include "core/base/checks_throw.h"
-#include "core/engine/exercise_check.h"
 #include "core/importer/tool.h"
 #include "core/lab/check.h"
 #include "core/lab/executor.h"
@@ -29,6 +28,7 @@
 #include "core/scenario/run/session_file.h"
 #include "core/scenario/words/command_text.h"
 #include "core/server/ctl.h"
+#include "core/server/exercise_check.h"
 #include "core/server/play_live.h"
 #include "core/server/serve.h"
 
@@ -244,7 +244,7 @@ int run_play(PlayArguments& arguments) {
   scenario::PlayOptions& options = arguments.options;
   options.verdicts = arguments.junit.wanted();
   options.live = server::live_executor;
-  options.check_exercises = engine::check_exercises;
+  options.check_exercises = server::check_exercises;
   if (!arguments.on.empty()) {
     options.always_live = true;
     options.live = [&] { return std::make_unique<lab::LabExecutor>(arguments.on.substr(kKafka.size()), arguments.both, std::cerr); };

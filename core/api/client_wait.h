@@ -65,6 +65,8 @@ struct ClientWait {
   bool is_stall = false;
   /// The start of the client's stall. It precedes `since` if the stall began on a partition that has recovered.
   Time stalled_since;
+  /// An earlier part of that stall had another obstacle.
+  bool had_other_reason = false;
 };
 
 /// A short clause, such as "the high watermark does not advance: follower 2 is behind".

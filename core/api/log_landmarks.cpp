@@ -98,7 +98,12 @@ std::int64_t first_on_leader_only(const PartitionView& partition, const LogLandm
   std::int64_t shared = std::max(leader.log_start.v, landmarks.start);
   for (const ReplicaView& other : partition.replicas) {
     if (other.leo.v < 0) return -1;
-    if (&other != &leader) shared = std::max(shared, other.divergent_from.v >= 0 ? other.divergent_from.v : other.leo.v);
+    if (&other == &leader) continue;
+    // Without a leader, the longest log can be a divergent one. Two logs that diverge at one offset had the same former leader.
+    std::int64_t common = other.leo.v;
+    for (const Offset fork : {other.divergent_from, leader.divergent_from})
+      if (fork.v >= 0 && other.divergent_from != leader.divergent_from) common = std::min(common, fork.v);
+    shared = std::max(shared, common);
   }
   return shared < leader.leo.v ? shared : -1;
 }

@@ -115,6 +115,7 @@ LossCounts loss_in(const std::vector<const Event*>& losses, const RecentEvents& 
   for (const Event* event : recent.all) {
     if (event->kind != EventKind::records_back || event->partition != id || event->seq < losses.back()->seq) continue;
     counts.lost -= event->count;
+    counts.recovered += event->count;
     counts.unconfirmed.reset();
   }
   // A deposed leader keeps acknowledging after that event, and only the snapshot counts those records.
@@ -247,6 +248,7 @@ LossCounts loss_of(const CausalChain& chain, const RecentEvents& recent, const a
   for (const auto& entry : losses) {
     const LossCounts counts = loss_in(entry.second, recent, snapshot);
     total.lost += counts.lost;
+    total.recovered += counts.recovered;
     const std::int64_t divergent = divergent_records(snapshot, entry.first);
     total.unacknowledged += divergent - counts.lost;
     truncated = truncated || divergent < counts.lost;

@@ -52,7 +52,9 @@ Reassignments reassignments_of(const CausalChain& chain, const RecentEvents& rec
 struct LossCounts {
   /// Records that a producer took as written, and that the leader does not have.
   std::int64_t lost = 0;
-  /// Those of them that were sent with acks=0. It is not known once some of the records have been recovered.
+  /// Records that an election has brought back. They are deducted from `lost`.
+  std::int64_t recovered = 0;
+  /// Those of `lost` that were sent with acks=0. It is not known once some of the records have been recovered.
   std::optional<std::int64_t> unconfirmed;
   /// Further divergent records of the former leader, which it had not acknowledged.
   std::int64_t unacknowledged = 0;

@@ -66,6 +66,7 @@ WhyStep acknowledged(const Loss& loss) {
   const LostRun& run = loss.run;
   TextId text = "why.lost.acknowledged"_msg;
   TextId because = "why.lost.acks_one"_msg;
+  if (loss.isr.size() == 1) because = "why.lost.acks_one_alone"_msg;
   if (run.acks == -1) because = "why.lost.acks_all"_msg;
   if (run.acked_by.v < 0) {
     text = "why.lost.assumed_written"_msg;

@@ -67,8 +67,7 @@ void report_frozen_rows(Layout& layout) {
   });
   if (rows.empty() || !has_other_leader) return;
   const std::string ids = hw::join(std::vector(brokers.begin(), brokers.end()));
-  layout.remarks.push_back(
-      {Remark::Kind::warning, {}, hw::Text::of("import.frozen_isr"_msg, some_of(rows), ids, brokers.size()), rows.front()});
+  layout.remarks.push_back({Remark::Kind::warning, {}, hw::Text::of("import.frozen_isr"_msg, some_of(rows), ids), rows.front()});
 }
 
 void add_partition_evidence(const TopicAccount& topic, const PartitionAccount& row, TopicEvidence& out) {

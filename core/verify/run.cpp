@@ -215,7 +215,9 @@ class Run {
 
   /// Some applications stop their work after a failed write, although their process lives on.
   bool restart_if_stopped() {
-    if (!may_stop_ || !process_.stall || process_.crashed) return false;
+    // One that stops before its first commit looks like a consumer that never commits.
+    const bool has_stopped = process_.stall || (has_feed() && baseline_->traffic.commits > 0 && status_.traffic.commits == 0);
+    if (!may_stop_ || !has_stopped || process_.crashed) return false;
     process_.stall.reset();
     process_.crashed = true;
     outcome_.result.notes.emplace_back("The application stopped its work after the error, and was started again.");

@@ -48,10 +48,10 @@
 <context>
     <name>CostWords</name>
     <message numerus="yes">
-        <source>%n partition(s) stopped for %1</source>
+        <source>%n partition(s) stopped for up to %1</source>
         <translation>
             <numerusform>%n partition stopped for %1</numerusform>
-            <numerusform>%n partitions stopped for %1</numerusform>
+            <numerusform>%n partitions stopped for up to %1</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -83,10 +83,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>Writes to %n partition(s) stopped for %1 (%2).</source>
+        <source>Writes to %n partition(s) stopped for up to %1 (%2).</source>
         <translation>
             <numerusform>Writes to %n partition stopped for %1 (%2).</numerusform>
-            <numerusform>Writes to %n partitions stopped for %1 (%2).</numerusform>
+            <numerusform>Writes to %n partitions stopped for up to %1 (%2).</numerusform>
         </translation>
     </message>
 </context>
@@ -240,6 +240,13 @@
         <translation>
             <numerusform>%n partition under-replicated.</numerusform>
             <numerusform>%n partitions under-replicated.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n record(s) lost, %1 recovered.</source>
+        <translation>
+            <numerusform>%n record lost, %1 recovered.</numerusform>
+            <numerusform>%n records lost, %1 recovered.</numerusform>
         </translation>
     </message>
     <message numerus="yes">

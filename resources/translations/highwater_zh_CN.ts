@@ -795,9 +795,9 @@
         <translation>%1；%2</translation>
     </message>
     <message numerus="yes">
-        <source>%n partition(s) stopped for %1</source>
+        <source>%n partition(s) stopped for up to %1</source>
         <translation>
-            <numerusform>%n 个分区中断 %1</numerusform>
+            <numerusform>%n 个分区停止最长 %1</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -893,6 +893,10 @@
         <translation>部分写入中断了 %1（%2）。</translation>
     </message>
     <message>
+        <source>Stalled for %1. Now: %2</source>
+        <translation>已停滞 %1。目前：%2</translation>
+    </message>
+    <message>
         <source>Stalled for %1: %2</source>
         <translation>已停滞 %1：%2</translation>
     </message>
@@ -929,9 +933,9 @@
         <translation>写入中断了 %1（%2）。</translation>
     </message>
     <message numerus="yes">
-        <source>Writes to %n partition(s) stopped for %1 (%2).</source>
+        <source>Writes to %n partition(s) stopped for up to %1 (%2).</source>
         <translation>
-            <numerusform>%n 个分区的写入中断了 %1（%2）。</numerusform>
+            <numerusform>%n 个分区的写入停止最长 %1（%2）。</numerusform>
         </translation>
     </message>
     <message>
@@ -1994,6 +1998,12 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <source>%n partition(s) under-replicated.</source>
         <translation>
             <numerusform>%n 个分区副本不足。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n record(s) lost, %1 recovered.</source>
+        <translation>
+            <numerusform>丢失 %n 条消息，找回 %1 条。</numerusform>
         </translation>
     </message>
     <message numerus="yes">

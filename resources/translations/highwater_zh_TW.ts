@@ -795,9 +795,9 @@
         <translation>%1；%2</translation>
     </message>
     <message numerus="yes">
-        <source>%n partition(s) stopped for %1</source>
+        <source>%n partition(s) stopped for up to %1</source>
         <translation>
-            <numerusform>%n 個分割區中斷 %1</numerusform>
+            <numerusform>%n 個分割區停止最長 %1</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -893,6 +893,10 @@
         <translation>部分寫入中斷了 %1（%2）。</translation>
     </message>
     <message>
+        <source>Stalled for %1. Now: %2</source>
+        <translation>已停滯 %1。目前：%2</translation>
+    </message>
+    <message>
         <source>Stalled for %1: %2</source>
         <translation>已停滯 %1：%2</translation>
     </message>
@@ -929,9 +933,9 @@
         <translation>寫入中斷了 %1（%2）。</translation>
     </message>
     <message numerus="yes">
-        <source>Writes to %n partition(s) stopped for %1 (%2).</source>
+        <source>Writes to %n partition(s) stopped for up to %1 (%2).</source>
         <translation>
-            <numerusform>%n 個分割區的寫入中斷了 %1（%2）。</numerusform>
+            <numerusform>%n 個分割區的寫入停止最長 %1（%2）。</numerusform>
         </translation>
     </message>
     <message>
@@ -1994,6 +1998,12 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <source>%n partition(s) under-replicated.</source>
         <translation>
             <numerusform>%n 個分割區副本不足。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n record(s) lost, %1 recovered.</source>
+        <translation>
+            <numerusform>遺失 %n 則訊息，找回 %1 則。</numerusform>
         </translation>
     </message>
     <message numerus="yes">

@@ -41,7 +41,7 @@ class SharedInputs(unittest.TestCase):
 
     def test_a_frozen_isr_is_questioned_and_the_unavailable_listing_decides(self):
         alone = json.loads(run_import("02-describe-windows-crlf.txt --json").stdout)
-        self.assertIn("billing-0 are probably frozen: brokers 1,2", str(alone["warnings"]))
+        self.assertIn("billing-0 are probably frozen: every other ISR lacks brokers 1,2", str(alone["warnings"]))
         both = json.loads(run_import("02-describe-windows-crlf.txt 02-unavailable-windows-crlf.txt --json").stdout)
         self.assertIn("1 partition offline: billing-0", str(both["problems"]))
         self.assertEqual([broker["id"] for broker in both["brokers"] if broker["down"]], [1, 2])

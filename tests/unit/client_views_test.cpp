@@ -4,6 +4,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "core/api/log_landmarks.h"
 #include "core/base/partitioner.h"
 #include "core/base/random.h"
 #include "core/history/what_if.h"
@@ -43,6 +44,13 @@ class ClientViews : public testing::Test {
   test::Lab lab_{"cluster ids=0,1,2 seed=1 offsets.topic.num.partitions=3"};
   SnapshotBuilder builder_;
 };
+
+TEST_F(ClientViews, ADivergentLogSharesOnlyItsBeginning) {
+  play({"topic create t assignment=0:1", "produce t-0 count=4 acks=all", "freeze replica t-0 1", "produce t-0 count=9 acks=1",
+        "kill broker 0", "advance 12s", "produce t-0 count=6 acks=1", "kill broker 1", "advance 12s"});
+  const PartitionView partition = *snapshot()->topics.at(0)->partitions.at(0);
+  EXPECT_EQ(first_on_leader_only(partition, landmarks_of(partition)), 4);
+}
 
 TEST_F(ClientViews, WhatIfCountsTheRecordsThatAKillAndARestartThenLose) {
   stopBothFollowers();

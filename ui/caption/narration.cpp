@@ -74,6 +74,9 @@ class Narrator {
 
  private:
   QString lossHeadline() const {
+    // The timeline shows the loss and the recovery apart.
+    if (const explain::LossCounts& loss = now_.loss; loss.lost > 0 && loss.recovered > 0)
+      return tr("%n record(s) lost, %1 recovered.", nullptr, text::plural(loss.lost + loss.recovered)).arg(loss.recovered);
     return now_.loss.lost > 0 ? tr("%n record(s) lost.", nullptr, text::plural(now_.loss.lost)) : QString();
   }
 

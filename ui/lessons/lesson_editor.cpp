@@ -88,7 +88,7 @@ void LessonEditor::build() {
   list_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
   list_->setMinimumHeight(scaled(110));
   add_ = makeButton(form_, [] { return tr("Add a pause"); });
-  remove_ = new QPushButton(form_);
+  remove_ = makeButton(form_, [] { return tr("Remove the step"); });
   text_ = new QPlainTextEdit(form_);
   text_->setTabChangesFocus(true);
   setRole(text_, "code");

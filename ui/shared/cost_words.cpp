@@ -58,7 +58,7 @@ QStringList CostWords::stallLabels(const api::StallPeriod& stall) {
   const QString length = seconds(stall.continues ? secs(span.ms() / 1000) : span);
   QString label = stall.extent == Extent::partial ? tr("Partly stopped for %1") : tr("Stopped for %1");
   if (stall.extent == Extent::partial && stall.partitions > 0)
-    label = tr("%n partition(s) stopped for %1", nullptr, static_cast<int>(stall.partitions));
+    label = tr("%n partition(s) stopped for up to %1", nullptr, static_cast<int>(stall.partitions));
   if (stall.extent == Extent::most) label = tr("Mostly stopped for %1");
   // Reads also stop while there is nothing to read, and that time is no part of a stall.
   if (stall.client.consumer.v >= 0)
@@ -77,7 +77,7 @@ QString CostWords::stalls(const explain::Aftermath& aftermath) {
   const api::StallPeriod& writes = *aftermath.writes;
   QString sentence = writes.extent == Extent::partial ? tr("Some writes stopped for %1 (%2).") : tr("Writes stopped for %1 (%2).");
   if (writes.extent == Extent::partial && writes.partitions > 0)
-    sentence = tr("Writes to %n partition(s) stopped for %1 (%2).", nullptr, static_cast<int>(writes.partitions));
+    sentence = tr("Writes to %n partition(s) stopped for up to %1 (%2).", nullptr, static_cast<int>(writes.partitions));
   if (writes.extent == Extent::most) sentence = tr("Writes mostly stopped for %1 (%2).");
   return sentence.arg(length(writes), reasons(writes));
 }
@@ -139,7 +139,7 @@ QString CostWords::readProgress(const explain::ReadProgress& progress, const api
     case unknown:
       break;
     case stalled:
-      return tr("Stalled for %1: %2")
+      return (consumer.wait->had_other_reason ? tr("Stalled for %1. Now: %2") : tr("Stalled for %1: %2"))
           .arg(seconds(secs((now - consumer.wait->stalled_since).ms() / 1000)), reason(consumer.wait->obstacle));
     case delayed:
       return tr("Delayed: %1").arg(reason(consumer.wait->obstacle));

@@ -280,12 +280,14 @@ std::optional<api::ClientWait> longest(const World& world, ClientIndex client, c
     if (wait.obstacle.detail == first->obstacle.detail) brokers.insert(wait.obstacle.brokers.begin(), wait.obstacle.brokers.end());
   const std::vector<ClientStall>& stalls = client_records::of(world, client).stalls;
   const bool extends_stall = !stalls.empty() && stalls.back().end >= first->gap.start;
+  const auto is_other = [&first](const Obstacle& reason) { return reason.detail != first->obstacle.detail; };
   return api::ClientWait{.partition = first->gap.partition,
                          .since = first->since,
                          .obstacle = first->obstacle,
                          .brokers = {brokers.begin(), brokers.end()},
                          .is_stall = first->gap.is_stall(),
-                         .stalled_since = extends_stall ? std::min(stalls.back().start, first->since) : first->since};
+                         .stalled_since = extends_stall ? std::min(stalls.back().start, first->since) : first->since,
+                         .had_other_reason = extends_stall && std::ranges::any_of(stalls.back().reasons, is_other)};
 }
 
 void check_before(World& world, Time until) {

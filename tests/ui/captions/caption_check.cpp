@@ -236,7 +236,7 @@ class CaptionChecker {
                     return e.kind == EventKind::leader_unclean && e.knows<fact::Election>()->last_known_leader && inChain(e);
                   }) != nullptr;
          });
-    rule("past stall", R"((?:Some writes|Writes|Writes mostly|Writes to \d+ partitions?) stopped for [\d.]+ s \(.*\))",
+    rule("past stall", R"((?:Some writes|Writes|Writes mostly|Writes to \d+ partitions?) stopped for (?:up to )?[\d.]+ s \(.*\))",
          [this](const Words&) {
            return std::ranges::any_of(now_.producers,
                                       [](const auto& each) { return each.longest_ack_wait > secs(1) || each.ledger.failed > 0; });
@@ -302,7 +302,7 @@ class CaptionChecker {
         lost += producer.ledger.acked_then_lost + producer.ledger.unconfirmed_lost;
       return w[0].toInt() == lost;
     });
-    rule("loss", "# records? lost", [this](const Words& w) {
+    rule("loss", R"(# records? lost(?:, \d+ recovered)?)", [this](const Words& w) {
       names_effects_ = tells_loss_ = true;
       std::int64_t lost = 0;
       std::int64_t back = 0;

@@ -180,6 +180,27 @@ class TestCaptions : public QObject, private HandWindow {
              qPrintable(run.explanation()));
   }
 
+  void aFormerCoordinatorsEvictionIsNotForecast() {
+    for (const char* broker : {"0", "1", "2"}) {
+      NarratedRun run({"cluster brokers=3", "topic create t replication=3", "consumer start c group=g topic=t", "advance 8s",
+                       QString("isolate broker ") + broker, "advance 38s"},
+                      true);
+      const bool is_forecast = run.nextLine().contains("removed from group");
+      run.run({"advance 30s"});
+      const auto is_real = [&](const Event& event) {
+        return event.title == "group.member.evicted"_msg && QString::number(event.broker.v) != broker;
+      };
+      QVERIFY2(!is_forecast || std::ranges::any_of(run.events(), is_real), broker);
+    }
+  }
+
+  void aLossBesideARecoveryHasBothCounts() {
+    NarratedRun run({"cluster brokers=2", "topic create t assignment=0:1", "advance 2s", "freeze replica t-0 1",
+                     "produce t count=3 acks=1", "kill broker 0", "advance 12s", "thaw replica t-0 1", "produce t count=5 acks=1",
+                     "kill broker 1", "advance 12s", "start broker 0", "advance 12s", "elect unclean t-0", "advance 1s"});
+    QVERIFY2(run.headline().contains("5 records lost, 3 recovered."), qPrintable(run.headline()));
+  }
+
   void aSlowShutdownIsDatedByItsBeginning() {
     NarratedRun run(threePartitions());
     run.run({"isolate broker 1", "advance 12s", "stop broker 1", "advance 12s", "bring-back", "advance 12s"});

@@ -119,7 +119,14 @@ class TestClientCards : public QObject, private HandWindow {
   void aWaitIsNotBlamedOnABrokerThatFailedDuringIt() {
     const QString run =
         "topic create t assignment=0:1:2;producer start p topic=t rate=10/s;advance 1s;lag broker 1 25s;advance 9s;kill broker 0;";
-    HW_CARD_SAYS(cardsOf(snapshotAfter(run + "advance 3s")).producers.at(0), "now for broker 0");
+    HW_CARD_SAYS(cardsOf(snapshotAfter(run + "advance 6s")).producers.at(0), "now for broker 0");
+  }
+
+  void aStallIsNotBlamedOnItsLatestReason() {
+    const QString run =
+        "topic create t assignment=0:1;producer start p topic=t rate=10/s acks=1;consumer start c group=g topic=t;advance 5s;"
+        "lag broker 1 25s;advance 9s;kill broker 0;advance 6s";
+    HW_CARD_SAYS(cardsOf(snapshotAfter(run)).consumers.at(0), "s. Now: ");
   }
 
   void aConsumersStallStartsWhereTheChartsDoes() {

@@ -6,9 +6,9 @@
 
 #include "core/scenario/run/play.h"
 
-namespace hw::engine {
+namespace hw::server {
 
 /// Returns a `file:line: ...` sentence for each goal that names something unknown or that its solution misses.
 std::vector<std::string> check_exercises(const scenario::Scenario& scenario);
 
-}  // namespace hw::engine
+}  // namespace hw::server

@@ -1,11 +1,11 @@
-#include "core/engine/exercise_check.h"
+#include "core/server/exercise_check.h"
 
 #include <algorithm>
 
 #include "core/explain/goals.h"
 #include "core/picture/snapshot_builder.h"
 
-namespace hw::engine {
+namespace hw::server {
 namespace {
 
 using ExerciseOutcome = explain::ExerciseState::Outcome;
@@ -59,4 +59,4 @@ std::vector<std::string> check_exercises(const scenario::Scenario& scenario) {
   return faults;
 }
 
-}  // namespace hw::engine
+}  // namespace hw::server
