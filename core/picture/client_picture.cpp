@@ -29,7 +29,8 @@ void show_record(const World& world, const Producer& p, ProducerView& v) {
   if (const auto wait = client_waits::present(world, p.index)) v.wait = std::make_shared<const ClientWait>(*wait);
   if (p.real) return;
   const client_waits::Backlog backlog = client_waits::backlog_of(world, p);
-  v.unanswered = backlog.records;
+  // With acks=0, a record in a socket counts as sent although no broker has it.
+  v.unanswered = backlog.records + client_waits::stuck_in_sockets(world, p);
   v.draining = backlog.draining;
   v.waits_since = backlog.since;
   v.longest_ack_wait = backlog.longest_wait;

@@ -52,6 +52,12 @@ TEST_F(ClientViews, ADivergentLogSharesOnlyItsBeginning) {
   EXPECT_EQ(first_on_leader_only(partition, landmarks_of(partition)), 4);
 }
 
+TEST_F(ClientViews, RecordsThatReachedNoBrokerAreWaiting) {
+  play({"topic create t assignment=0:1:2", "producer start p topic=t rate=10/s acks=0", "advance 2s", "isolate broker 0",
+        "advance 8s"});
+  EXPECT_NEAR(static_cast<double>(snapshot()->producers.at(0).unanswered), 80, 6);
+}
+
 TEST_F(ClientViews, WhatIfCountsTheRecordsThatAKillAndARestartThenLose) {
   stopBothFollowers();
   play({"produce t-0 count=16 acks=1"});

@@ -20,7 +20,8 @@ def on_delivery(error, record):
 
 
 orders = service.Orders("router")
-output = service.producer("router", {"enable.idempotence": True})
+# With idempotence, librdkafka can end the process itself after a failed write.
+output = service.producer("router", {})
 for batch in orders.batches(10):
     for record in batch:
         try:
