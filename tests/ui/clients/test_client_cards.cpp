@@ -122,6 +122,17 @@ class TestClientCards : public QObject, private HandWindow {
     HW_CARD_SAYS(cardsOf(snapshotAfter(run + "advance 6s")).producers.at(0), "now for broker 0");
   }
 
+  void anUncleanlyElectedPartitionCountsAsUnderReplicated() {
+    const auto snapshot = snapshotAfter(
+        "topic create t assignment=0:1;advance 1s;stop broker 1;advance 2s;kill broker 0;advance 12s;"
+        "start broker 1;advance 12s;elect unclean t-0;advance 1s");
+    const canvas::Fonts fonts(QGuiApplication::font());
+    const auto scene = canvas::makeScene(snapshot, {.size = QSizeF(1280, 560)}, fonts, {}, {});
+    QStringList words;
+    for (const auto& box : canvas::layoutTopicHeading(*snapshot, scene.layout, 0, fonts).texts) words << box.text;
+    QVERIFY2(words.join(' ').contains("1 under-replicated"), qPrintable(words.join(' ')));
+  }
+
   void aStallIsNotBlamedOnItsLatestReason() {
     const QString run =
         "topic create t assignment=0:1;producer start p topic=t rate=10/s acks=1;consumer start c group=g topic=t;advance 5s;"

@@ -67,7 +67,7 @@ QStringList troubleSummary(const api::TopicView& t, Tone& tone) {
     offline += status == Status::offline;
     no_answer += status == Status::unreachable_leader;
     under_min += status == Status::under_min_isr;
-    under += status == Status::under_replicated;
+    under += status == Status::under_replicated || (status == Status::unclean && p->under_replicated);
     at_min += status == Status::at_min_isr;
     unknown += status == Status::unknown;
   }
