@@ -44,7 +44,7 @@ hw_part(core_wire ${from} UNITS "base|sim|log|protocol/([a-z_]+|generated/(data|
 set(groups "groups/coordinator_(consumer_store|mixed|share|streams)|shares/(dead_letters|state_log)")
 set(admin "controller/controller_configs|settings/(client_settings|config_catalog_|setting_views)|top/(execute|operations|racks)")
 set(server "server/(address|control_port|ctl|desk|exercise_check|listeners|login|metrics|play_live|secure|serve|serving|session_files|tls)")
-set(engine "engine/(ahead|aside|asked|background|beside|branches|cluster_preview|comparing|deaths|exercise|guide|jobs|remedier|rerun|travel)")
+set(engine "engine/(ahead|aside|asked|background|beside|branches|cluster_preview|comparing|deaths|guide|jobs|remedier|rerun|travel)")
 set(explain "explain/(goals|key_moments|lesson_numbers|outlook)")
 set(api "api/(.*_text|answers|can_do|child_process|output|rack_l|saved_run)")
 set(history "history/(digest|find|if_controller_died|record_way|repairs|stuck|user_action|what_if\\.|why)")
