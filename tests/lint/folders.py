@@ -8,6 +8,7 @@ TOP = {"CMakeLists.txt", "CMakePresets.json", "README.md", "CHANGELOG.md", "CONT
 # A licence is the owner's to add.
 TOP_MAY = TOP | {"LICENSE", "LICENSE.md", "LICENSE.txt", "COPYING"}
 
+
 def check(root):
     names = set(lint.files(root))
     for name in sorted(TOP):
@@ -26,6 +27,7 @@ def check(root):
             yield f"{folder}: has no README.md"
         elif len((lint.read(root, readme) or "").split()) < 10:
             yield f"{readme}: says too little"
+
 
 WORDS = "what it is for and what it must not know, in a few lines\n"
 DIAGRAM = '  cluster["Cluster<br>core/log, core/sim"]\n'
