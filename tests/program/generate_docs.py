@@ -132,6 +132,9 @@ def settings_table(title: str, settings: Sequence[Setting]) -> str:
     def with_default(setting: Setting) -> str:
         return name(setting).replace(setting.name, f"{setting.name}={setting.default}") if setting.default else name(setting)
 
+    def as_property(setting: Setting) -> str:
+        return f"{setting.name}={setting.default or ''}" + (f" ({setting.since})" if setting.since else "")
+
     if title not in ("Broker", "Topic", "Group"):
         return table(
             ("Setting", "Default", "Description"), ((name(each), default(each), prose(each.description)) for each in settings)
@@ -140,21 +143,21 @@ def settings_table(title: str, settings: Sequence[Setting]) -> str:
     kinds = (("Static settings", False), ("Dynamic settings", True)) if title == "Broker" else (("Settings", None),)
     for kind, dynamic in kinds:
         chosen = [each for each in settings if dynamic in (None, each.dynamic) and each.name not in ALIASES]
-        parts.append(table((kind, "Default"), ((name(each), default(each)) for each in chosen if each.has_effect)))
+        parts += [f"{kind}:", "\n".join(["```text", *(as_property(each) for each in chosen if each.has_effect), "```"])]
         if inert := [with_default(each) for each in chosen if not each.has_effect]:
             parts.append(f"{kind} without effect: {', '.join(inert)}.")
     return "\n\n".join(parts)
 
 
-def lesson_tables(folder: Path) -> str:
-    chapters: dict[str, list[tuple[str, str, str]]] = {}
+def lesson_lists(folder: Path) -> str:
+    chapters: dict[str, list[str]] = {}
     for file in sorted(folder.glob("*.hw")):
         # An English text continues over the indented lines up to the next language.
-        pattern = r"^@(lesson|chapter|take)\n +en: (.*(?:\n +(?!zh_)\S.*)*)"
+        pattern = r"^@(lesson|chapter)\n +en: (.*(?:\n +(?!zh_)\S.*)*)"
         found = re.findall(pattern, file.read_text(encoding="utf-8"), re.MULTILINE)
         texts = {directive: " ".join(text.split()) for directive, text in found}
-        chapters.setdefault(texts["chapter"], []).append((str(int(file.name[:2])), texts["lesson"], texts["take"]))
-    return "\n\n".join(f"## {name}\n\n{table(('Lesson', 'Title', 'Takeaway'), rows)}" for name, rows in chapters.items())
+        chapters.setdefault(texts["chapter"], []).append(f"{int(file.name[:2])}. {texts['lesson']}")
+    return "\n\n".join("\n".join([f"## {name}\n", *titles]) for name, titles in chapters.items())
 
 
 def generate(program: str, docs: Path) -> dict[Path, str]:
@@ -169,7 +172,7 @@ def generate(program: str, docs: Path) -> dict[Path, str]:
         "cli.md": {"options": cli_reference(output_of(program, "manual", "man"))},
         "apis.md": {"versions": api_table(program, presets)},
         "settings.md": {title.lower(): settings_table(title, settings) for title, settings in catalogs.items()},
-        "lessons.md": {"lessons": lesson_tables(ROOT / "resources/lessons")},
+        "lessons.md": {"lessons": lesson_lists(ROOT / "resources/lessons")},
     }
     pages = {docs / "language.md": with_commands((docs / "language.md").read_text(encoding="utf-8"), helps)}
     for file, contents in parts.items():

@@ -27,7 +27,7 @@ class Pages(unittest.TestCase):
             "apis.md": "| Produce |",
             "cli.md": "`--ready-file VALUE`",
             "language.md": "heal 1->2",
-            "lessons.md": "| 27 |",
+            "lessons.md": "27. Share groups",
             "settings.md": "| `acks` |",
         }
         with tempfile.TemporaryDirectory() as folder:
