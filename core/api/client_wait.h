@@ -67,6 +67,8 @@ struct ClientWait {
   Time stalled_since;
   /// An earlier part of that stall had another obstacle.
   bool had_other_reason = false;
+  /// A consumer has read records during that stall, and nothing blocks some of its partitions.
+  bool is_partial = false;
 };
 
 /// A short clause, such as "the high watermark does not advance: follower 2 is behind".

@@ -85,6 +85,7 @@ struct BrokerView : BrokerFaults {
   Time last_heartbeat;      // as the controller saw it
   Duration session_timeout;
   std::optional<Time> previous_session_ends;  // A starting broker cannot register before then.
+  bool fetches_unregistered = false;          // Meanwhile, it follows its leaders.
   bool unclean_shutdown = false;  // Its next registration reports one. Only a simulation knows it.
   std::int32_t leads = 0, preferred = 0, replicas = 0, out_of_sync = 0;  // of topics that are not internal
   std::int64_t failed_produce = 0;  // writes that its logs did not take, so far

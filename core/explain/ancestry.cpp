@@ -17,12 +17,12 @@ bool is_started_by_timer(const Event& event) {
 Ancestry ancestry_of(std::vector<EventSeq> events, const FindEvent& find, Follow follow) {
   Ancestry out;
   // A cause is older than its effect, so taking the newest first visits each event once.
-  while (!events.empty() && out.events.size() < kAncestryMax) {
+  while (!events.empty()) {
     const EventSeq next = std::ranges::max(events);
     if (next.v <= 0) break;
     const Event* event = find(next);
-    if (event == nullptr) {
-      out.missing = next;
+    if (event == nullptr || out.events.size() == kAncestryMax) {
+      (event == nullptr ? out.missing : out.omitted) = next;
       break;
     }
     out.events.push_back(event);

@@ -22,6 +22,8 @@ struct Ancestry {
   std::vector<const Event*> events;
   /// The cause at which the walk ended because it is no longer kept, or 0.
   EventSeq missing{0};
+  /// The cause at which the walk ended because the chain is too long to read, or 0.
+  EventSeq omitted{0};
 };
 
 Ancestry ancestry_of(std::vector<EventSeq> events, const FindEvent& find, Follow follow = Follow::all_causes);

@@ -64,12 +64,13 @@ std::vector<int> partitions_served_by(const api::Snapshot& snapshot, BrokerId br
   return counts;
 }
 
-bool lacks_leader(const api::Snapshot& snapshot, const api::ProducerView& producer) {
+int unavailable_partitions(const api::Snapshot& snapshot, const api::ProducerView& producer) {
   const auto topic = std::ranges::find(snapshot.topics, producer.topic, &api::TopicView::name);
-  return topic != snapshot.topics.end() && std::ranges::any_of((*topic)->partitions, [&producer](const auto& partition) {
-           return (producer.partition < 0 || producer.partition == partition->id.partition.v) &&
-                  status_of(*partition) >= PartitionStatus::unreachable_leader;
-         });
+  if (topic == snapshot.topics.end()) return 0;
+  return static_cast<int>(std::ranges::count_if((*topic)->partitions, [&producer](const auto& partition) {
+    return (producer.partition < 0 || producer.partition == partition->id.partition.v) &&
+           status_of(*partition) >= PartitionStatus::unreachable_leader;
+  }));
 }
 
 bool targets_are_exact(const api::ProducerView& producer) {

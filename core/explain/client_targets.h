@@ -14,8 +14,8 @@ std::map<BrokerId, std::vector<TopicPartition>> targets_of(const api::Snapshot& 
 /// How many of each client's partitions this broker serves: first the producers, then the consumers, in the order of the snapshot.
 std::vector<int> partitions_served_by(const api::Snapshot& snapshot, BrokerId broker);
 
-/// Whether a partition that the producer writes to has no running leader.
-bool lacks_leader(const api::Snapshot& snapshot, const api::ProducerView& producer);
+/// How many of the partitions that the producer may choose have no running leader. Records without a key avoid offline ones.
+int unavailable_partitions(const api::Snapshot& snapshot, const api::ProducerView& producer);
 
 /// False if keys or a real partitioner decide which of the topic's partitions get records. Its targets are then an upper bound.
 bool targets_are_exact(const api::ProducerView& producer);

@@ -357,6 +357,7 @@ void SnapshotBuilder::refresh_brokers(const World& world) {
     if (const BrokerRegistration* r = world.meta.broker(b.id)) view.last_heartbeat = r->last_contact;
     view.session_timeout = world.config.session_timeout;
     view.previous_session_ends = controller::previous_session_end(world, b);
+    view.fetches_unregistered = view.previous_session_ends && std::ranges::count(b.replicas, Replica::Role::follower, &Replica::role) > 0;
     view.unclean_shutdown = b.had_unclean_shutdown();
     view.metadata_offset = b.applied.v;
     view.metadata_behind = b.working() ? world.meta.offset().v - b.applied.v : 0;

@@ -243,6 +243,13 @@
         </translation>
     </message>
     <message numerus="yes">
+        <source>%n record(s) lost from the log (%1 lost in this run).</source>
+        <translation>
+            <numerusform>%n record lost from the log (%1 lost in this run).</numerusform>
+            <numerusform>%n records lost from the log (%1 lost in this run).</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>%n record(s) lost, %1 recovered.</source>
         <translation>
             <numerusform>%n record lost, %1 recovered.</numerusform>
@@ -764,6 +771,13 @@
         <translation>
             <numerusform>%n partition offline</numerusform>
             <numerusform>%n partitions offline</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n partition(s) unavailable</source>
+        <translation>
+            <numerusform>%n partition unavailable</numerusform>
+            <numerusform>%n partitions unavailable</numerusform>
         </translation>
     </message>
     <message numerus="yes">

@@ -779,12 +779,20 @@
         <translation>%1 条被跳过</translation>
     </message>
     <message>
+        <source>%1 so far</source>
+        <translation>%1（持续中）</translation>
+    </message>
+    <message>
         <source>%1 unavailable</source>
         <translation>%1 不可用</translation>
     </message>
     <message>
         <source>%1, %2</source>
         <translation>%1，%2</translation>
+    </message>
+    <message>
+        <source>%1. Now: %2</source>
+        <translation>%1。目前：%2</translation>
     </message>
     <message>
         <source>%1: %2</source>
@@ -877,6 +885,10 @@
         <translation>还能承受一个 broker 故障。</translation>
     </message>
     <message>
+        <source>Partly stalled for %1</source>
+        <translation>已部分停滞 %1</translation>
+    </message>
+    <message>
         <source>Partly stopped for %1</source>
         <translation>部分中断 %1</translation>
     </message>
@@ -893,12 +905,8 @@
         <translation>部分写入中断了 %1（%2）。</translation>
     </message>
     <message>
-        <source>Stalled for %1. Now: %2</source>
-        <translation>已停滞 %1。目前：%2</translation>
-    </message>
-    <message>
-        <source>Stalled for %1: %2</source>
-        <translation>已停滞 %1：%2</translation>
+        <source>Stalled for %1</source>
+        <translation>已停滞 %1</translation>
     </message>
     <message>
         <source>Stopped for %1</source>
@@ -2001,6 +2009,12 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         </translation>
     </message>
     <message numerus="yes">
+        <source>%n record(s) lost from the log (%1 lost in this run).</source>
+        <translation>
+            <numerusform>日志丢失 %n 条消息（本次运行共丢失 %1 条）。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>%n record(s) lost, %1 recovered.</source>
         <translation>
             <numerusform>丢失 %n 条消息，找回 %1 条。</numerusform>
@@ -2011,6 +2025,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>
             <numerusform>丢失 %n 条消息。</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>A broker can fetch before it registers.</source>
+        <translation>Broker 在注册之前就能拉取。</translation>
     </message>
     <message>
         <source>A clean election waits for %1.</source>
@@ -5220,6 +5238,12 @@ writes</source>
         </translation>
     </message>
     <message numerus="yes">
+        <source>%n partition(s) unavailable</source>
+        <translation>
+            <numerusform>%n 个分区不可用</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>%n partition(s) under min ISR</source>
         <translation>
             <numerusform>%n 个分区低于最小 ISR</numerusform>
@@ -5980,10 +6004,6 @@ writes</source>
         <translation>%1 后当选</translation>
     </message>
     <message>
-        <source>Leader unreachable</source>
-        <translation>Leader 无法连接</translation>
-    </message>
-    <message>
         <source>Leader, unreachable</source>
         <translation>Leader，无法连接</translation>
     </message>
@@ -6130,10 +6150,6 @@ writes</source>
     <message>
         <source>No key</source>
         <translation>没有键</translation>
-    </message>
-    <message>
-        <source>No leader</source>
-        <translation>没有 Leader</translation>
     </message>
     <message>
         <source>No leader elections, ISR changes or session expiry</source>
@@ -8391,6 +8407,10 @@ writes</source>
     <message>
         <source>Writes from %1 to %2. %3.</source>
         <translation>%1 到 %2 的写入：%3。</translation>
+    </message>
+    <message>
+        <source>the present</source>
+        <translation>现在</translation>
     </message>
 </context>
 <context>

@@ -37,8 +37,8 @@ TEST_F(ClientTargets, AStoppedClientUsesNoBroker) {
 
 TEST_F(ClientTargets, OnlyAProducerOfThatPartitionLacksItsKilledLeader) {
   run_.run({"kill broker 1", "advance 1s"});
-  EXPECT_TRUE(lacks_leader(run_.snapshot(), producer(0)));
-  EXPECT_FALSE(lacks_leader(run_.snapshot(), producer(1)));
+  EXPECT_GT(unavailable_partitions(run_.snapshot(), producer(0)), 0);
+  EXPECT_EQ(unavailable_partitions(run_.snapshot(), producer(1)), 0);
 }
 
 TEST_F(ClientTargets, AFixedKeyMakesTheTargetsAnUpperBound) {

@@ -200,13 +200,16 @@ QString sessionSentence(const explain::CausalChain& chain, const api::Snapshot& 
 
 QString registrationSentence(const api::Snapshot& snapshot) {
   std::set<BrokerId> ids;
+  bool fetches = false;
   for (const auto& broker : snapshot.brokers) {
     if (broker->previous_session_ends) ids.insert(broker->id);
+    fetches = fetches || broker->fetches_unregistered;
   }
   if (ids.empty()) return {};
-  return (ids.size() == 1 ? CaptionWords::tr("The old session of %1 must end before it can register again.")
-                          : CaptionWords::tr("The old sessions of %1 must end before they can register again."))
-      .arg(brokersInCaption(ids));
+  const QString wait = (ids.size() == 1 ? CaptionWords::tr("The old session of %1 must end before it can register again.")
+                                        : CaptionWords::tr("The old sessions of %1 must end before they can register again."))
+                           .arg(brokersInCaption(ids));
+  return fetches ? wait + QLatin1Char(' ') + CaptionWords::tr("A broker can fetch before it registers.") : wait;
 }
 
 QString electionSentence(const Event& event, const api::Snapshot& snapshot) {

@@ -74,10 +74,15 @@ class Narrator {
 
  private:
   QString lossHeadline() const {
+    const explain::LossCounts& loss = now_.loss;
+    if (loss.lost <= 0) return {};
+    // The cards also count earlier losses, and acks=0 records that reached no log.
+    if (const std::int64_t total = explain::records_lost_in_run(snapshot_); total > loss.lost)
+      return tr("%n record(s) lost from the log (%1 lost in this run).", nullptr, text::plural(loss.lost)).arg(total);
     // The timeline shows the loss and the recovery apart.
-    if (const explain::LossCounts& loss = now_.loss; loss.lost > 0 && loss.recovered > 0)
+    if (loss.recovered > 0)
       return tr("%n record(s) lost, %1 recovered.", nullptr, text::plural(loss.lost + loss.recovered)).arg(loss.recovered);
-    return now_.loss.lost > 0 ? tr("%n record(s) lost.", nullptr, text::plural(now_.loss.lost)) : QString();
+    return tr("%n record(s) lost.", nullptr, text::plural(loss.lost));
   }
 
   CaptionText splitCaption() const {
@@ -199,7 +204,10 @@ class Narrator {
     if (event == nullptr) return {};
     QStringList sentences;
     if (now_.incident.rebalance_storm > 0) sentences << titleSentence(*event, snapshot_);
-    if (const QString because = text::because(*event); !because.isEmpty()) sentences << tr("Cause: %1.").arg(because);
+    // After an outage with another cause, a bare "Cause" would read as that of the outage.
+    const bool follows_other_outage = now_.outage.partitions > now_.outage.from_chain && sentences.isEmpty();
+    if (const QString because = text::because(*event); !because.isEmpty() && !follows_other_outage)
+      sentences << tr("Cause: %1.").arg(because);
     if (event->reason == EventReason::halted) sentences << tr("Start it with an empty disk, or bring all back.");
     return sentences.join(QLatin1Char(' '));
   }
@@ -219,10 +227,10 @@ class Narrator {
         .arg(parts.join(tr("%1, %2").arg(QString(), QString())));
   }
 
-  /// Keeps a loss in sight when the headline has moved on, or counts only a part of it.
+  /// Keeps a loss in sight when the headline has moved on.
   QString earlierLoss() const {
     const std::int64_t records = explain::records_lost_in_run(snapshot_);
-    return records > now_.loss.lost && records > 0 ? tr("In total, %n record(s) lost.", nullptr, text::plural(records)) : QString();
+    return now_.loss.lost <= 0 && records > 0 ? tr("In total, %n record(s) lost.", nullptr, text::plural(records)) : QString();
   }
 
   QString newController() const {

@@ -11,6 +11,13 @@ using Extent = api::StallPeriod::Extent;
 
 QString withCommas(const QStringList& parts) { return parts.join(CostWords::tr("%1, %2").arg(QString(), QString())); }
 
+QString stallOfConsumer(const api::ClientWait& wait, Time now) {
+  const QString stall = (wait.is_partial ? CostWords::tr("Partly stalled for %1") : CostWords::tr("Stalled for %1"))
+                            .arg(CostWords::seconds(secs((now - wait.stalled_since).ms() / 1000)));
+  return (wait.had_other_reason ? CostWords::tr("%1. Now: %2") : CostWords::tr("%1: %2"))
+      .arg(stall, CostWords::reason(wait.obstacle));
+}
+
 }  // namespace
 
 QString CostWords::seconds(Duration span) {
@@ -65,7 +72,7 @@ QStringList CostWords::stallLabels(const api::StallPeriod& stall) {
     label = stall.extent == Extent::partial ? tr("Consumers partly stalled for %1")
             : stall.extent == Extent::most  ? tr("Consumers mostly stalled for %1")
                                             : tr("Consumers stalled for %1");
-  label = label.arg(length);
+  label = label.arg(stall.continues ? tr("%1 so far").arg(length) : length);
   return {tr("%1: %2").arg(label, reasons(stall)), label, length};
 }
 
@@ -139,8 +146,7 @@ QString CostWords::readProgress(const explain::ReadProgress& progress, const api
     case unknown:
       break;
     case stalled:
-      return (consumer.wait->had_other_reason ? tr("Stalled for %1. Now: %2") : tr("Stalled for %1: %2"))
-          .arg(seconds(secs((now - consumer.wait->stalled_since).ms() / 1000)), reason(consumer.wait->obstacle));
+      return stallOfConsumer(*consumer.wait, now);
     case delayed:
       return tr("Delayed: %1").arg(reason(consumer.wait->obstacle));
     case behind:

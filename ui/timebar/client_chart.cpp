@@ -98,8 +98,9 @@ void ClientChart::addStalls(int row, std::vector<Mark>& marks) const {
     const double left = track_.xOf(stall.start);
     Mark mark{area & QRectF(left, area.top(), std::max(2.0, track_.xOf(stall.end) - left), area.height()), false,
               CostWords::stallLabels(stall)};
-    mark.tip = (row == 0 ? tr("Writes from %1 to %2. %3.") : tr("Reads from %1 to %2. %3."))
-                   .arg(text::clock(stall.start), text::clock(stall.end), mark.labels.front());
+    mark.tip =
+        (row == 0 ? tr("Writes from %1 to %2. %3.") : tr("Reads from %1 to %2. %3."))
+            .arg(text::clock(stall.start), stall.continues ? tr("the present") : text::clock(stall.end), mark.labels.front());
     const QString start = canvas::wholeSeconds(stall.start) + QStringLiteral(" \u00b7 ");
     mark.distant_label = QStringLiteral("\u2190 ") + (stall.continues ? QString() : start) + mark.labels.front();
     if (!stall.continues || !snapshot_->time.live) mark.moment = stall.start + std::max(secs(1), (stall.end - stall.start) / 2);

@@ -2,6 +2,7 @@
 #include "core/base/overloaded.h"
 #include "core/cluster/broker/broker.h"
 #include "core/cluster/broker/broker_parts.h"
+#include "core/cluster/controller/controller.h"
 #include "core/cluster/groups/coordinator.h"
 #include "core/cluster/replica/cleaner.h"
 #include "core/cluster/replica/delete_records.h"
@@ -36,7 +37,8 @@ void on_task(World& world, Broker& b, const timer::OfProcess& t) {
       if (b.state == ProcessState::shutting_down) {
         CauseScope scope(world, b.state_event);
         finish_stop(world, b, ProcessState::stopped, true, EventReason::stopped,
-                    "broker.stopped.controlled_shutdown_timed_out"_msg);
+                    controller::leads_something(world, b.id) ? "broker.stopped.controlled_shutdown_timed_out"_msg
+                                                             : "broker.stopped.controlled_shutdown_unconfirmed"_msg);
       }
       return;
     case Task::retention:

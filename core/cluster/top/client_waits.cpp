@@ -25,6 +25,14 @@ class WaitList {
 
   const ClientRecord& record() const { return record_; }
   bool is_overdue(Time since) const { return since <= now_ - kHealthyWait; }
+  /// When a consumer's wait began. One that follows a stall at once, with no read in between, continues that stall.
+  Time start_of_read_wait(TopicPartition key) const {
+    if (record_.stalls.empty() || record_.gaps.contains(key)) return now_;
+    const ClientStall& stall = record_.stalls.back();
+    const Time last_read = record_.progress_of({});
+    const bool continues = now_ - stall.end <= kBlockedLimit && last_read <= stall.end && record_.progress_of(key) < stall.end;
+    return continues ? std::max(stall.start, last_read) : now_;
+  }
   std::vector<PartitionWait> take() { return std::move(waits_); }
 
   PartitionWait& add(TopicPartition key, TopicPartition partition, Time since, Obstacle obstacle) {
@@ -201,7 +209,7 @@ void add_consumer(const World& world, const Consumer& consumer, WaitList& waits)
     // A new member expects to wait for its first assignment.
     if (joins && !obstacle.is_known())
       obstacle = {.reason = StallReason::rebalance, .detail = StallReason::rebalance, .blocks = consumer.records_read > 0};
-    if (obstacle.is_known()) waits.add({}, {}, world.now(), std::move(obstacle));
+    if (obstacle.is_known()) waits.add({}, {}, waits.start_of_read_wait({}), std::move(obstacle));
     return;
   }
   add_unowned(world, consumer, waits);
@@ -209,8 +217,17 @@ void add_consumer(const World& world, const Consumer& consumer, WaitList& waits)
     if (!partition.fetched.empty()) continue;
     Obstacle obstacle = obstacles::to_reads(world, consumer, partition);
     if (is_busy ? obstacle.blocks : obstacle.is_known() || has_overdue_record(world, consumer, partition))
-      waits.add(partition.tp, partition.tp, world.now(), std::move(obstacle));
+      waits.add(partition.tp, partition.tp, waits.start_of_read_wait(partition.tp), std::move(obstacle));
   }
+}
+
+bool reads_other_partitions(const World& world, ClientIndex client, const std::vector<PartitionWait>& waits, Time stalled_since) {
+  if (client.consumer.v < 0 || waits.front().key == TopicPartition{}) return false;
+  const auto blocks = [](const PartitionWait& wait) {
+    return wait.obstacle.blocks && wait.obstacle.reason != StallReason::unowned;
+  };
+  return client_records::of(world, client).progress_of({}) > stalled_since + kBlockedLimit &&
+         std::ranges::count_if(waits, blocks) < std::ssize(world.consumers[static_cast<std::size_t>(client.consumer.v)].assigned);
 }
 
 bool is_at_work(const World& world, ClientIndex client) {
@@ -281,13 +298,15 @@ std::optional<api::ClientWait> longest(const World& world, ClientIndex client, c
   const std::vector<ClientStall>& stalls = client_records::of(world, client).stalls;
   const bool extends_stall = !stalls.empty() && stalls.back().end >= first->gap.start;
   const auto is_other = [&first](const Obstacle& reason) { return reason.detail != first->obstacle.detail; };
+  const Time stalled_since = extends_stall ? std::min(stalls.back().start, first->since) : first->since;
   return api::ClientWait{.partition = first->gap.partition,
                          .since = first->since,
                          .obstacle = first->obstacle,
                          .brokers = {brokers.begin(), brokers.end()},
                          .is_stall = first->gap.is_stall(),
-                         .stalled_since = extends_stall ? std::min(stalls.back().start, first->since) : first->since,
-                         .had_other_reason = extends_stall && std::ranges::any_of(stalls.back().reasons, is_other)};
+                         .stalled_since = stalled_since,
+                         .had_other_reason = extends_stall && std::ranges::any_of(stalls.back().reasons, is_other),
+                         .is_partial = reads_other_partitions(world, client, waits, stalled_since)};
 }
 
 void check_before(World& world, Time until) {

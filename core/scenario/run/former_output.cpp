@@ -13,12 +13,14 @@
 namespace hw::scenario {
 namespace {
 
-/// Releases 0.2.0 and 0.3.0 explained some events inaccurately. A file that recorded this still tests the events themselves.
+/// Releases 0.2.0 to 0.4.0 explained some events inaccurately. A file that recorded this still tests the events themselves.
 std::string with_former_explanations(std::string out) {
   constexpr auto kCorrected = std::to_array<std::pair<std::string_view, std::string_view>>({
       {"did not have the records when they were lost", "had not replicated the records"},
       {"a requested unclean election allows", "unclean.leader.election.enable allows"},
       {"a partition that it led is offline", "leadership moved to other brokers"},
+      {"the controller had already fenced it", "leadership moved to other brokers"},
+      {"timed out before the controller allowed it", "timed out before leadership moved"},
   });
   for (const auto& [today, former] : kCorrected) {
     for (std::size_t at = out.find(today); at != std::string::npos; at = out.find(today, at)) out.replace(at, today.size(), former);
@@ -45,8 +47,8 @@ std::string without_further_lines(std::string output, const std::string& expecte
   erase_lines_with(wording_of("why.wait.outlook.ends"_msg), output);
   erase_lines_with(wording_of("why.wait.outlook.slow"_msg), output);
   erase_lines_with(english("console.whatif.operation_cancelled"_msg).substr(1), output);
-  for (const TextId added :
-       {"why.wait.backlog"_msg, "why.consumer.fix.lower_offsets_replication"_msg, "why.leader.replica_order"_msg}) {
+  for (const TextId added : {"why.wait.backlog"_msg, "why.consumer.fix.lower_offsets_replication"_msg,
+                             "why.leader.replica_order"_msg, "why.causes_omitted"_msg}) {
     const std::string words = wording_of(added);
     erase_lines_with(words.substr(0, words.find('{')), output);
   }

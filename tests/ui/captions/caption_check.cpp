@@ -296,14 +296,16 @@ class CaptionChecker {
   }
 
   void addLossRules() {
-    rule("earlier loss", "In total, # records? lost", [this](const Words& w) {
+    const auto total = [this] {
       std::int64_t lost = 0;
       for (const api::ProducerView& producer : now_.producers)
         lost += producer.ledger.acked_then_lost + producer.ledger.unconfirmed_lost;
-      return w[0].toInt() == lost;
-    });
-    rule("loss", R"(# records? lost(?:, \d+ recovered)?)", [this](const Words& w) {
+      return lost;
+    };
+    rule("earlier loss", "In total, # records? lost", [total](const Words& w) { return w[0].toInt() == total(); });
+    rule("loss", R"(# records? lost(?:, \d+ recovered| from the log \(# lost in this run\))?)", [this, total](const Words& w) {
       names_effects_ = tells_loss_ = true;
+      if (w.size() > 1 ? w[1].toInt() != total() : w[0].toInt() < total()) return false;
       std::int64_t lost = 0;
       std::int64_t back = 0;
       for (const Event& event : evidence_.events) {
@@ -537,7 +539,7 @@ class CaptionChecker {
     rule("reassurance", "All replicas are in sync", [this](const Words&) { return !somethingIsStuck(); });
     rule("general fact",
          "(?:The high watermark waits for every ISR member|acks=all (?:is blocked(?: on the stalled partitions)?|is delayed|gets "
-         "REQUEST_TIMED_OUT)|acks=1 continues|"
+         "REQUEST_TIMED_OUT)|acks=1 continues|A broker can fetch before it registers|"
          "Consumers see (?:nothing new(?: on the stalled partitions)?|those records late)|A follower joins the ISR when it has "
          "caught up with the leader)",
          [](const Words&) { return true; });

@@ -285,6 +285,7 @@ class TestApplicationView : public QObject, private HandWindow {
   void aRestartedFollowerIsNotOffline() {
     play("kill broker 1;advance 2s;start broker 1;advance 4s");
     QCOMPARE(painted().count("Starting, still in the ISR"), 4);
+    HW_SHOWS("A broker can fetch before it registers");
   }
 
   void undoKeepsTheBranchesMadeSinceStartOver() {
@@ -298,6 +299,50 @@ class TestApplicationView : public QObject, private HandWindow {
     core_->undo();
     pass(100);
     QCOMPARE(shown().time.branches.size(), 2U);
+  }
+
+  void aProducerThatAvoidsOfflinePartitionsCountsThem() {
+    play(
+        "topic alter test_repli replication=1;advance 5s;producer stop orders;kill broker 1;advance 12s;"
+        "producer start late topic=test_repli rate=10/s;advance 5s");
+    QVERIFY(shown().producers.back().ledger.acked > 40);
+    HW_SHOWS("2 partitions unavailable");
+  }
+
+  void theHeadlineCountsAcksZeroRecordsThatReachedNoLog() {
+    play(
+        "producer set orders acks=0 rate=1000/s key=sequence;lag broker 0 5s;lag broker 2 5s;advance 2s;kill broker 1;advance 11s");
+    HW_SHOWS(QStringLiteral(R"(records lost from the log \(%1 lost in this run\))")
+                 .arg(shown().producers.front().ledger.unconfirmed_lost));
+  }
+
+  void aStallThatUndoReturnsToContinues() {
+    play("kill broker 1;advance 4s;start broker 1;advance 20s");
+    QVERIFY(!painted().contains("so far"));
+    core_->undo();
+    pass(100);
+    settle();
+    HW_SHOWS(R"(Waiting \d s for broker 1.*topped for \d s so far)");
+    QVERIFY2(chart().accessibleDescription().contains("to the present"), qPrintable(chart().accessibleDescription()));
+  }
+
+  void aRebalanceDoesNotRestartAConsumersStall() {
+    play("producer set orders acks=1;set topic test_repli min.insync.replicas=3;stop broker 1;advance 10s");
+    const Time start = shown().consumers.front().wait->stalled_since;
+    run("consumer start c2 topic=test_repli group=" + shown().consumers.front().group);
+    run("advance 10s");
+    run("consumer kill c2");
+    run("consumer start c3 topic=test_repli group=" + shown().consumers.front().group);
+    run("advance 60s");
+    QCOMPARE(shown().consumers.front().wait->stalled_since, start);
+  }
+
+  void aRebalanceIsNotTheCauseOfAnOutage() {
+    play("set topic test_repli min.insync.replicas=3;stop broker 1;advance 10s");
+    run("consumer start c2 topic=test_repli group=" + shown().consumers.front().group);
+    run("advance 1s");
+    HW_SHOWS("Still under min ISR");
+    QVERIFY2(!painted().contains("Cause: "), qPrintable(painted()));
   }
 
   void anEvictionNamesItsCoordinator() {

@@ -266,7 +266,7 @@ class TestFirstScreen : public QObject, private HandWindow {
     run("advance 1s");
     run("kill broker 2");
     run("advance 100ms");
-    expectText("producer/orders", "Leader unreachable");
+    expectText("producer/orders", "2 partitions unavailable");
     run("advance 8s");
     expectText("producer/orders", "Waiting 8 s for broker 2");
   }

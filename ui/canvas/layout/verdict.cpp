@@ -67,7 +67,8 @@ Verdict verdictOf(const api::Snapshot& s, const api::ProducerView& p) {
     if (p.unanswered == 0) return {{CanvasText::tr("No ack for %1 s").arg(seconds), CanvasText::tr("No ack yet")}, Icon::hourglass, Tone::notice};
     return {{CanvasText::tr("%1 waiting for %2 s").arg(count, seconds), CanvasText::tr("%1 waiting").arg(count), CanvasText::tr("No ack yet")}, Icon::hourglass, Tone::notice};
   }
-  if (explain::lacks_leader(s, p)) return {{CanvasText::tr("Leader unreachable"), CanvasText::tr("No leader")}, Icon::warning, Tone::trouble};
+  if (const int unavailable = explain::unavailable_partitions(s, p); unavailable > 0)
+    return {{CanvasText::tr("%n partition(s) unavailable", nullptr, unavailable)}, Icon::warning, Tone::trouble, true};
   if (p.ledger.acked == 0) return {{CanvasText::tr("No ack yet")}, Icon::ring, Tone::text_dim};
   if (const std::int64_t at_risk = p.pending ? p.pending->acked_at_risk : 0; at_risk > 0)
     return {{CanvasText::tr("%1 acked record(s) at risk", nullptr, pluralOf(at_risk)).arg(countText(at_risk))}, Icon::warning, Tone::notice, true};
