@@ -40,6 +40,9 @@ def read_compilations(build: Path) -> list[Compilation]:
             elif word.startswith(("-I", "-D", "-std=", "-fPI")):
                 flags.append(word)
         target = words[words.index("-o") + 1].split("CMakeFiles/")[1].split(".dir/")[0]
+        # The components of the core read the same headers, so they share two runs.
+        if words[words.index("-o") + 1].startswith("core/"):
+            target = "core_" + target.rpartition("_")[2]
         compilations.append(Compilation(Path(entry["file"]), target, tuple(flags)))
     return compilations
 

@@ -1,9 +1,8 @@
 # The programs: options and wiring. The rules live in core/, the window in ui/.
-find_package(CLI11 REQUIRED)
 add_compile_options(${HW_COLD_OPTIONS})
 
 add_library(highwater_program STATIC program.cpp manual.cpp replay_command.cpp standard_output.cpp verify_command.cpp)
-target_link_libraries(highwater_program PUBLIC highwater_core CLI11::CLI11)
+target_link_libraries(highwater_program PUBLIC highwater_real highwater_verify CLI11::CLI11)
 
 add_executable(highwater-cli main_cli.cpp)
 target_link_libraries(highwater-cli PRIVATE highwater_program)
@@ -17,4 +16,4 @@ else()
   target_link_libraries(highwater PRIVATE highwater_program)
 endif()
 
-hw_borrow_precompiled(highwater_core_pch highwater_program highwater highwater-cli)
+hw_borrow_precompiled(core_pch highwater_program highwater highwater-cli)

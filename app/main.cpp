@@ -11,7 +11,7 @@
 #include "app/program.h"
 #include "app/replay_command.h"
 #include "core/api/imported.h"
-#include "core/api/link.h"
+#include "core/scenario/run/link.h"
 #include "core/base/printable.h"
 #include "core/base/strings.h"
 #include "core/scenario/run/older_rules.h"
@@ -22,6 +22,7 @@
 #include "core/scenario/words/command_text.h"
 #include "core/server/core_thread.h"
 #include "core/server/serve.h"
+#include "core/verify/client_fault.h"
 #include "ui/export/compare_page.h"
 #include "ui/export/run_export.h"
 #include "ui/export/run_report.h"
@@ -99,6 +100,8 @@ int run_window(hw::app::Window& window, const WindowArguments& arguments, bool t
   Session session = Session::article();
   session.show_topic_ids(true);
   hw::server::CoreThread host(std::move(session), {arguments.paused, arguments.speed});
+  hw::verify::ClientFaults client_faults(host);
+  host.offer(client_faults);
   // Without ports the window is still all it was; why there are none is told on the terminal.
   if (!arguments.no_ports) {
     hw::server::ListenOptions listen;

@@ -12,7 +12,7 @@
 #include "app/replay_command.h"
 #include "app/standard_output.h"
 #include "app/verify_command.h"
-#include "core/api/link.h"
+#include "core/scenario/run/link.h"
 #include "core/base/printable.h"
 #include "core/attach/tool.h"
 #include "core/base/checks_throw.h"

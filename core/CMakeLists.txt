@@ -1,5 +1,15 @@
-# One library. Each folder includes only those of a lower level (tests/lint/include_levels.py has the levels, and checks them).
-file(GLOB_RECURSE HW_CORE_SOURCES CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.cpp)
+# The components of the core, lowest first. A new file in a listed folder needs no change here.
+# resources/cmake/components.cmake defines hw_component and hw_unit.
+
+# A change to one of these headers recompiles the whole core. Each seldom changes, or most units include it anyway.
+set(HW_PRECOMPILED core_pch)
+hw_precompile(core_pch LIBRARIES highwater_common HEADERS
+  <algorithm> <charconv> <deque> <filesystem> <fstream> <functional> <thread> <boost/asio.hpp> <fmt/format.h> <nlohmann/json.hpp>
+  api/snapshot.h base/catalog.h base/strings.h cluster/top/cluster.h protocol/batch.h protocol/generated/dispatch.h
+  ${HW_COMMON_TEMPLATES})
+
+hw_component(base LIBRARIES highwater_common lib::fast_float lib::re2 OpenSSL::SSL)
+hw_unit(base HOT base system)
 # The catalogs are a unit of their own, so that rewording a message compiles nothing else.
 set(HW_MESSAGES ${CMAKE_SOURCE_DIR}/resources/messages)
 file(GLOB HW_FAULTS CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/faults/*.hw)
@@ -7,63 +17,71 @@ add_custom_command(OUTPUT embedded_messages.cpp
   COMMAND ${CMAKE_COMMAND} -DOUTPUT=${CMAKE_CURRENT_BINARY_DIR}/embedded_messages.cpp -P ${HW_MESSAGES}/embed.cmake
   DEPENDS ${HW_MESSAGES}/embed.cmake ${HW_MESSAGES}/en.txt ${HW_MESSAGES}/en-0.1.0.txt
           ${CMAKE_SOURCE_DIR}/resources/incidents/example.hwreplay ${HW_FAULTS} VERBATIM)
-add_library(highwater_core STATIC ${CMAKE_CURRENT_BINARY_DIR}/embedded_messages.cpp)
-set_target_properties(highwater_core PROPERTIES UNITY_BUILD OFF)
-# What core/protocol needs: CRC32C, and Kafka's codecs; core/base/pattern: RE2; core/importer: yaml-cpp; core/replay: libarchive; core/remote and core/server: OpenSSL.
-find_package(ZLIB REQUIRED)
-find_package(OpenSSL 3 REQUIRED)
-foreach(library isal lz4 zstd snappy re2 yaml-cpp archive)
-  find_library(HW_LIB_${library} ${library} REQUIRED)
-endforeach()
-# Where they are not the system's own: Homebrew, vcpkg.
-foreach(header isa-l/crc.h lz4frame.h zstd.h snappy.h re2/re2.h yaml-cpp/yaml.h archive.h fast_float/fast_float.h)
-  string(MAKE_C_IDENTIFIER HW_INCLUDE_${header} where)
-  find_path(${where} ${header} REQUIRED)
-  include_directories(SYSTEM ${${where}})
-endforeach()
-add_library(highwater_core_settings INTERFACE)
-target_include_directories(highwater_core_settings INTERFACE ${CMAKE_SOURCE_DIR})
-# Asio's own functions are compiled once, in server/asio_library.cpp.
-target_compile_definitions(highwater_core_settings INTERFACE BOOST_ASIO_SEPARATE_COMPILATION HIGHWATER_VERSION="${PROJECT_VERSION}")
-target_link_libraries(highwater_core_settings INTERFACE fmt::fmt Threads::Threads nlohmann_json::nlohmann_json Boost::headers OpenSSL::SSL ZLIB::ZLIB)
-target_link_libraries(highwater_core PUBLIC highwater_core_settings
-                      PRIVATE ${HW_LIB_isal} ${HW_LIB_lz4} ${HW_LIB_zstd} ${HW_LIB_snappy} ${HW_LIB_re2} ${HW_LIB_yaml-cpp} ${HW_LIB_archive})
+target_sources(highwater_base PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/embedded_messages.cpp)
 
-# A source belongs to the first unit that matches its path, so a new file needs no change here. docs/building.md has the rules.
-set(from OF highwater_core FROM HW_CORE_SOURCES)
-set(headers api/answers.h api/host.h api/imported.h api/lesson.h api/snapshot.h api/snapshot_lookup.h base/catalog.h base/strings.h
-            cluster/model/group_record.h cluster/model/streams_state.h cluster/top/cluster.h history/story_writer.h history/timeline.h
-            protocol/batch.h protocol/generated/dispatch.h remote/address.h scenario/run/session.h)
-list(TRANSFORM headers PREPEND ${CMAKE_CURRENT_SOURCE_DIR}/)
-hw_precompile(highwater_core <algorithm> <charconv> <deque> <filesystem> <fstream> <functional> <thread> <boost/asio.hpp> <fmt/format.h>
-              <nlohmann/json.hpp> ${headers} ${HW_COMMON_TEMPLATES})
+hw_component(protocol DEPENDS base LIBRARIES lib::isal lib::lz4 lib::snappy lib::zstd ZLIB::ZLIB)
+hw_unit(protocol HOT
+  protocol
+  protocol/generated/data.cpp protocol/generated/headers.cpp protocol/generated/metadata_log.cpp)
+hw_unit(protocol COLD protocol/generated remote)
 
-# Of the messages, Produce, Fetch and the metadata log are hot.
-hw_part(core_wire ${from} UNITS "base|sim|log|protocol/([a-z_]+|generated/(data|headers|metadata_log))\\.cpp")
-# These folders have hot files too. The lists name the files that do not run for every event, request or log line.
-set(groups "groups/coordinator_(consumer_store|mixed|share|streams)|shares/(dead_letters|state_log)")
-set(admin "controller/controller_configs|settings/(client_settings|config_catalog_|setting_views)|top/(execute|operations|racks)")
-set(server "server/(address|control_port|ctl|desk|exercise_check|listeners|login|metrics|play_live|secure|serve|serving|session_files|tls)")
-set(engine "engine/(ahead|aside|asked|background|beside|branches|cluster_preview|comparing|deaths|guide|jobs|remedier|rerun|travel)")
-set(explain "explain/(goals|key_moments|lesson_numbers|outlook)")
-set(api "api/(.*_text|answers|can_do|child_process|output|rack_l|saved_run)")
-set(history "history/(digest|find|if_controller_died|record_way|repairs|stuck|user_action|what_if\\.|why)")
-set(importer "importer/(advice|com[mp]|join|layout|lose|plan|problems|read_[^d]|reassign|rows|same_form|session|strategy|told|tool|unread|worst|yaml)")
-set(run "scenario/run/([^sw]|scenario_file|session_(export|file|link|outcome|writer))")
-string(JOIN | replay bundle clock_steps controller_gaps events failed_starts host impact input_limits moments narrative other_clusters outputs player
-       questions read_describe replay_file report_page setting_history simulation statements successive_clusters summary tool)
-hw_part(core_cold ${from} COLD UNITS
-  "protocol/generated|cluster/(apis/(admin|groups|txn)|${groups}|${admin})"
-  "lab|remote|${server}"
-  "attach|${engine}|${explain}"
-  "system|verify|scenario/(describe|words)|${api}|${history}"
-  "${importer}|${run}|replay/(${replay})")
-hw_part(core_hot ${from} UNITS
-  "cluster/(model|settings|world)"
-  "cluster/(apis|clients)"
-  "cluster/(replica|broker|controller|quorum|zookeeper)"
-  "cluster/(groups|shares|txn|top)"
-  "history|scenario"
-  "engine|explain|picture"
-  "api|server"
-  ".")
+hw_component(api DEPENDS base)
+hw_unit(api HOT api)
+
+hw_component(explain DEPENDS api)
+hw_unit(explain HOT explain)
+
+hw_component(cluster DEPENDS explain protocol)
+hw_unit(cluster COLD
+  cluster/apis/admin cluster/apis/groups cluster/apis/txn tool_text
+  cluster/controller/controller_configs.cpp
+  cluster/groups/coordinator_consumer_store.cpp cluster/groups/coordinator_mixed.cpp cluster/groups/coordinator_share.cpp
+  cluster/groups/coordinator_streams.cpp cluster/groups/coordinator_streams_store.cpp
+  cluster/groups/coordinator_streams_target.cpp cluster/groups/coordinator_streams_topics.cpp
+  cluster/settings/client_settings.cpp cluster/settings/config_catalog_broker.cpp cluster/settings/config_catalog_clients.cpp
+  cluster/settings/config_catalog_descriptions.cpp cluster/settings/config_catalog_effects.cpp cluster/settings/setting_views.cpp
+  cluster/shares/dead_letters.cpp cluster/shares/state_log.cpp
+  cluster/top/execute.cpp cluster/top/operations.cpp cluster/top/racks.cpp)
+hw_unit(cluster HOT cluster/world cluster/model cluster/settings log planner sim)
+hw_unit(cluster HOT cluster/clients cluster/apis/gate cluster/apis/records cluster/apis/shared cluster/top)
+hw_unit(cluster HOT
+  cluster/broker cluster/controller cluster/groups cluster/quorum cluster/replica cluster/shares cluster/txn cluster/zookeeper)
+
+hw_component(history DEPENDS cluster)
+hw_unit(history HOT history)
+
+hw_component(analysis DEPENDS history)
+hw_unit(analysis HOT
+  analysis/failure_run.cpp analysis/foresight.cpp analysis/stalled_producers.cpp analysis/what_if_copy.cpp)
+hw_unit(analysis COLD analysis)
+
+hw_component(scenario DEPENDS analysis LIBRARIES lib::yaml-cpp)
+hw_unit(scenario HOT
+  scenario/run/session.cpp scenario/run/session_stream.cpp scenario/run/wait.cpp scenario/run/wait_for.cpp
+  importer/describe_fields.cpp importer/large_input.cpp importer/pieces.cpp importer/read.cpp importer/read_describe.cpp
+  importer/wrapped.cpp)
+hw_unit(scenario COLD scenario/run scenario/describe scenario/words importer)
+
+hw_component(engine DEPENDS scenario)
+hw_unit(engine HOT
+  picture
+  engine/chronicle.cpp engine/engine.cpp engine/gauges.cpp engine/mailbox.cpp engine/pace.cpp engine/publisher.cpp
+  engine/request_hold.cpp engine/undo.cpp)
+hw_unit(engine COLD engine)
+
+hw_component(server DEPENDS engine)
+hw_unit(server HOT server/connection.cpp server/core_thread.cpp)
+hw_unit(server COLD server)
+
+hw_component(verify DEPENDS server)
+hw_unit(verify COLD verify)
+
+hw_component(real DEPENDS server LIBRARIES LibArchive::LibArchive)
+hw_unit(real COLD
+  attach lab
+  replay/bundle.cpp replay/clock_steps.cpp replay/controller_gaps.cpp replay/events.cpp replay/failed_starts.cpp replay/host.cpp
+  replay/impact.cpp replay/input_limits.cpp replay/moments.cpp replay/narrative.cpp replay/other_clusters.cpp replay/outputs.cpp
+  replay/player.cpp replay/questions.cpp replay/read_describe.cpp replay/replay_file.cpp replay/report_page.cpp
+  replay/setting_history.cpp replay/simulation.cpp replay/statements.cpp replay/successive_clusters.cpp replay/summary.cpp
+  replay/tool.cpp)
+hw_unit(real HOT replay)

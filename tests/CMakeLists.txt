@@ -14,6 +14,7 @@
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
 find_package(GTest REQUIRED)
 include(GoogleTest)
+set_directory_properties(PROPERTIES COMPILE_OPTIONS "${HW_TEST_OPTIONS}")
 
 # hw_timeout(SECONDS TEST...): limits long tests. A test's own limit overrides ctest's --timeout, with which the nightly run allows for
 # the sanitizers, so their builds with the window set none.
@@ -35,8 +36,8 @@ endif()
 set_source_files_properties(where.cpp PROPERTIES COMPILE_DEFINITIONS HW_TESTS_DIR="${CMAKE_CURRENT_SOURCE_DIR}")
 add_library(tests_common STATIC core_by_hand.cpp core_by_hand.h lines.cpp lines.h where.cpp where.h)
 target_include_directories(tests_common PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
-target_link_libraries(tests_common PUBLIC highwater_core)
-hw_borrow_precompiled(highwater_core_pch tests_common)
+target_link_libraries(tests_common PUBLIC highwater_real highwater_verify)
+hw_borrow_precompiled(core_pch tests_common)
 
 # hw_test_units(TARGET FILES_PER_UNIT SOURCE...): each file has a namespace of its own, named as it is, so that any files can share a unit.
 # The hash of its name chooses the unit, so that a new file recompiles only one.
@@ -56,7 +57,7 @@ endfunction()
 # The GoogleTest programs and the fuzz targets share one precompiled header.
 add_library(core_tests_settings INTERFACE)
 target_link_libraries(core_tests_settings INTERFACE tests_common GTest::gmock nlohmann_json::nlohmann_json)
-hw_precompile(core_tests ${CMAKE_CURRENT_SOURCE_DIR}/precompiled.h ${HW_COMMON_TEMPLATES})
+hw_precompile(core_tests_pch LIBRARIES core_tests_settings HEADERS ${CMAKE_CURRENT_SOURCE_DIR}/precompiled.h ${HW_COMMON_TEMPLATES})
 
 foreach(folder unit sim protocol)
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/*.cpp)
@@ -108,7 +109,7 @@ if(HIGHWATER_BENCH)
         endif()
         set(library highwater_ui)
       else()
-        set(library highwater_core)
+        set(library)
       endif()
       add_executable(${name} ${source})
       target_link_libraries(${name} PRIVATE ${library} tests_common benchmark::benchmark)

@@ -10,7 +10,6 @@
 #include <fstream>
 #include <thread>
 
-#include "core/api/transactions_text.h"
 #include "core/attach/host.h"
 #include "core/cluster/model/group_record.h"
 #include "core/cluster/top/cluster.h"
@@ -18,6 +17,7 @@
 #include "core/protocol/generated/dispatch.h"
 #include "core/scenario/run/play.h"
 #include "core/scenario/run/session.h"
+#include "core/tool_text/transactions_text.h"
 #include "tests/core_by_hand.h"
 #include "tests/unit/clients_run.h"
 #include "tests/unit/remote_fixtures.h"

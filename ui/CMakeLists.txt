@@ -1,5 +1,4 @@
 # The window, as the library highwater_ui.
-file(GLOB_RECURSE HW_UI_SOURCES CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.cpp)
 file(GLOB_RECURSE HW_UI_HEADERS CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.h)
 
 # hw_moc(TARGET FILE...): runs moc.cmake on the files before the target is compiled. The target `mocs` runs only moc, for the linters.
@@ -23,25 +22,28 @@ function(hw_moc target)
   add_dependencies(mocs ${target}_mocs)
 endfunction()
 
-add_library(highwater_ui STATIC)
-set_target_properties(highwater_ui PROPERTIES LINKER_LANGUAGE CXX)
-target_link_libraries(highwater_ui PUBLIC highwater_core Qt6::Widgets Qt6::Svg PRIVATE GIF::GIF)
-add_library(highwater_ui_settings INTERFACE)
-target_include_directories(highwater_ui_settings INTERFACE ${CMAKE_SOURCE_DIR})
-target_link_libraries(highwater_ui_settings INTERFACE fmt::fmt Qt6::Widgets Qt6::Svg GIF::GIF)
+set(HW_PRECOMPILED ui_pch)
+hw_precompile(ui_pch LIBRARIES highwater_common Qt6::Widgets Qt6::Svg HEADERS
+  <algorithm> <cstdint> <functional> <memory> <optional> <string> <vector>
+  ${CMAKE_SOURCE_DIR}/core/api/host.h ${CMAKE_SOURCE_DIR}/core/api/snapshot_lookup.h
+  <QApplication> <QBoxLayout> <QComboBox> <QDateTime> <QDialog> <QDir> <QElapsedTimer> <QKeyEvent> <QLabel> <QLineEdit> <QMainWindow>
+  <QMenu> <QPainter> <QPainterPath> <QPlainTextEdit> <QPushButton> <QSettings> <QTableView> <QTimer> <QToolButton>)
 
-set(from OF highwater_ui FROM HW_UI_SOURCES)
-hw_precompile(highwater_ui <algorithm> <cstdint> <functional> <memory> <optional> <string> <vector>
-              ${CMAKE_SOURCE_DIR}/core/api/host.h ${CMAKE_SOURCE_DIR}/core/api/snapshot.h ${CMAKE_SOURCE_DIR}/core/api/snapshot_lookup.h
-              <QApplication> <QBoxLayout> <QComboBox> <QDateTime> <QDialog> <QDir> <QElapsedTimer> <QKeyEvent> <QLabel> <QLineEdit> <QMainWindow>
-              <QMenu> <QPainter> <QPainterPath> <QPlainTextEdit> <QPushButton> <QSettings> <QTableView> <QTimer> <QToolButton>)
-hw_part(ui_panels ${from} COLD UNITS "docks|models|shell|dialogs|canvas/layout/(.*menu|incident_tips|died_card)")
-# What runs for every frame. The canvas has a unit of its own: it uses its namespace openly, which makes names of the other folders ambiguous.
-hw_part(ui_hot ${from} UNITS
-  "canvas"
-  "map/(census|cluster_map\\.|link_overlay|map_|rack_title)|theme|export/gif_writer|shared/(cost_words|signs|text)|timebar/(client_chart|curves|plots|track)")
-list(APPEND HW_UI_SOURCES ${CMAKE_CURRENT_BINARY_DIR}/mocs.cpp)
-hw_part(ui_cold ${from} COLD UNITS ".")
+hw_component(ui DEPENDS engine LIBRARIES Qt6::Widgets Qt6::Svg GIF::GIF)
+hw_unit(ui COLD
+  shell dialogs docks docks/inspector models
+  canvas/layout/broker_menu.cpp canvas/layout/client_menu.cpp canvas/layout/died_card.cpp canvas/layout/incident_tips.cpp
+  canvas/layout/menu.cpp canvas/layout/rack_menu.cpp)
+# The canvas has a unit of its own: it uses its namespace openly, which makes names of the other folders ambiguous.
+hw_unit(ui HOT canvas/layout canvas/paint canvas/widget)
+hw_unit(ui HOT
+  theme export/gif_writer.cpp
+  map/census.cpp map/cluster_map.cpp map/link_overlay.cpp map/map_layout.cpp map/map_legend.cpp map/map_paint.cpp
+  map/map_picture.cpp map/rack_title.cpp
+  shared/cost_words.cpp shared/signs.cpp shared/text.cpp
+  timebar/client_chart.cpp timebar/curves.cpp timebar/plots.cpp timebar/track.cpp timebar/track_paint.cpp timebar/track_story.cpp)
+hw_unit(ui COLD
+  bridge caption demos export language lessons map shared timebar widgets ${CMAKE_CURRENT_BINARY_DIR}/mocs.cpp)
 hw_moc(ui_cold ${HW_UI_HEADERS})
 
 # Lessons and accidents, inside the program.

@@ -1,10 +1,13 @@
 #include "core/api/broker_faults.h"
+#include "core/base/duration_text.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
 namespace hw {
+
+std::string shown(Duration span) { return duration_text(span, Precision::exact); }
 
 std::string shown(ByteCount bytes) {
   constexpr std::array<std::string_view, 6> kUnits = {"B", "KB", "MB", "GB", "TB", "PB"};
@@ -29,6 +32,16 @@ std::array<FaultState, kBrokerFaultCount> states_of(const BrokerFaults& faults) 
 bool is_slowed(const BrokerFaults& faults, Slows roles) {
   return faults.any() &&
          std::ranges::any_of(states_of(faults), [roles](const FaultState& fault) { return fault.holds && fault.slows >= roles; });
+}
+
+Text slowdown_text(BrokerId broker, const BrokerFaults& faults) {
+  Text text;
+  cmd::for_each_broker_fault([&]<class C>(const C&) {
+    const auto value = faults.*C::fault.field;
+    if (text.empty() && C::fault.slows == Slows::leader_and_follower && value != BrokerFaults{}.*C::fault.field)
+      text = Text::of(C::fault.set, broker.v, shown(value));
+  });
+  return text;
 }
 
 }  // namespace hw

@@ -8,6 +8,7 @@
 #include <string_view>
 
 #include "core/api/command_parts.h"
+#include "core/base/text.h"
 #include "core/base/types.h"
 
 namespace hw {
@@ -16,6 +17,8 @@ using ByteCount = Strong<struct ByteCountTag, std::int64_t>;
 
 /// "512 B", "1.5 MB". A kilobyte is 1,024 bytes, as in commands.
 std::string shown(ByteCount bytes);
+/// The exact duration, as events name it.
+std::string shown(Duration span);
 
 /// A healthy broker has zero in every field. The cluster's state and the snapshot both hold this.
 struct BrokerFaults {
@@ -160,5 +163,7 @@ struct FaultState {
 std::array<FaultState, kBrokerFaultCount> states_of(const BrokerFaults& faults);
 /// Whether a fault slows the broker in at least those roles.
 bool is_slowed(const BrokerFaults& faults, Slows roles);
+/// The `set` message of the first fault that slows the broker in both roles. It is empty if there is none.
+Text slowdown_text(BrokerId broker, const BrokerFaults& faults);
 
 }  // namespace hw

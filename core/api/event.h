@@ -63,7 +63,7 @@ struct EventKindRow {
   TextId label;         // for people: the kind as a heading
   bool election = false;   // drawn as a crown
   bool worst = false;      // what a person asks "why" about first
-  bool foretold = false;   // told before it comes (core/history/digest.h)
+  bool foretold = false;   // told before it comes (core/analysis/digest.h)
   bool decisive = false;   // what nobody should miss: time may stand still just before it (core/engine/guide.h)
 };
 /// One row a kind, in the order of EventKind.

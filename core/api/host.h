@@ -60,7 +60,8 @@ class Host {
   Part* part() {
     const HostParts all = parts();
     return std::get<Part*>(
-        std::tuple(all.playback, all.forecasts, all.branches, all.sessions, all.scenarios, all.records, all.searches, all.incident_files));
+        std::tuple(all.playback, all.forecasts, all.branches, all.sessions, all.scenarios, all.records, all.searches, all.incident_files,
+                   all.client_faults));
   }
   /// Calls a function of a part, and does nothing if the source lacks that part.
   template <class Part, class... Parameters, class... Arguments>
@@ -108,16 +109,6 @@ class Host {
   /// The newest state of the branch that goes on; it goes on as it did.
   virtual void go_live() = 0;
 
-  // These three are defined in core/scenario/run/host_words.cpp.
-  /// The text form of a command, as the console and scenario files have it.
-  std::string text_of(const Command& command) const;
-  /// The command lines of Kafka's tools that do the same as one console line on a real cluster; empty where there is none.
-  /// `bootstrap`: the address it is to name, as of Snapshot::listeners; empty: Kafka's own default.
-  std::string tool_lines(const std::vector<Command>& line, const std::string& bootstrap) const;
-  /// Completion: what may take the place of the last word of a console line, but for the names of the cluster's own things.
-  static std::vector<std::string> next_words(const std::string& line);
-
- protected:
   /// The command without the secrets that a real cluster may be given.
   virtual Command redacted(const Command& command) const { return command; }
 };
@@ -125,7 +116,12 @@ class Host {
 /// A simulation has every part but those of real clusters.
 class SimulationHost : public Host, public Playback, public Forecasts, public Branches, public Sessions, public Scenarios, public Records {
  public:
-  HostParts parts() final { return {this, this, this, this, this, this}; }
+  HostParts parts() final { return {this, this, this, this, this, this, nullptr, nullptr, client_faults_}; }
+  /// core/verify is above every host, so the program adds this part before it opens the window.
+  void offer(ClientFaults& faults) { client_faults_ = &faults; }
+
+ private:
+  ClientFaults* client_faults_ = nullptr;
 };
 
 }  // namespace hw::api

@@ -1,6 +1,7 @@
 // The parts of a Host that a source may lack. Every function may be called from any thread and returns at once.
 #pragma once
 
+#include <functional>
 #include <optional>
 #include <string>
 #include <utility>
@@ -145,6 +146,19 @@ class IncidentFiles {
   virtual void cancel_reading() = 0;
 };
 
+/// The faults of `highwater verify`, on a real client that is already connected.
+class ClientFaults {
+ public:
+  /// Each call lets the fault continue and returns at once. At the end, it returns the result as console text.
+  using Poll = std::function<std::optional<std::string>()>;
+
+  virtual ~ClientFaults() = default;
+  /// The faults for a producer or for a consumer. Those that kill the application are left out.
+  virtual std::vector<std::string> names(bool for_producer) const = 0;
+  /// The result is empty for an unknown fault. The host must outlive it.
+  virtual Poll start(const std::string& fault, const std::string& client) = 0;
+};
+
 /// A part that the source lacks is null.
 struct HostParts {
   Playback* playback = nullptr;
@@ -155,6 +169,7 @@ struct HostParts {
   Records* records = nullptr;
   Searches* searches = nullptr;
   IncidentFiles* incident_files = nullptr;
+  ClientFaults* client_faults = nullptr;
 };
 
 }  // namespace hw::api

@@ -1,4 +1,4 @@
-// The status of a replica and its reason. core/explain/replica_status.h decides both.
+// The status of a replica and its reason. ReplicaView::status() and core/explain/replica_status.h decide them.
 #pragma once
 
 #include <cstdint>

@@ -64,12 +64,12 @@ enum class WhyNot : std::uint8_t {
   rack_down              // stop rack, kill rack: none of its nodes runs
 };
 
-/// What the death of a broker or rack would come to, found by letting it die in a copy of the cluster (core/history/what_if.h).
+/// What the death of a broker or rack would come to, found by letting it die in a copy of the cluster (core/analysis/what_if.h).
 using history::IfDiedPartition;
 using history::IfDiedRow;
 using history::WhatIfTable;
 using IfDiedNow = history::IfDied;
-/// What comes if nobody acts, found by letting a copy run ahead (core/history/foresight.h).
+/// What comes if nobody acts, found by letting a copy run ahead (core/analysis/foresight.h).
 using history::Coming;
 using history::Caption;
 using history::Future;
@@ -179,7 +179,7 @@ struct ReplicaView {
   bool stale_leader = false;         // Its fenced broker has not learned that it lost the leadership.
   bool stale_commits = false;        // That leader still reaches all of the ISR that it knows, so it commits writes.
 
-  /// Every view shows this status. It is defined in core/explain/replica_status.cpp.
+  /// Every view shows this status.
   ReplicaStatus status() const;
   bool operator==(const ReplicaView&) const = default;
 };

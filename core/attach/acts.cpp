@@ -4,7 +4,7 @@
 
 #include <fmt/format.h>
 
-#include "core/api/answers.h"
+#include "core/tool_text/answers.h"
 #include "core/attach/offset_reset.h"
 #include "core/base/words.h"
 #include "core/protocol/generated/configs.h"

@@ -7,7 +7,7 @@
 
 #include <boost/asio/awaitable.hpp>
 
-#include "core/api/transactions_text.h"
+#include "core/tool_text/transactions_text.h"
 #include "core/attach/omissions.h"
 #include "core/attach/pictures.h"
 #include "core/remote/reading.h"

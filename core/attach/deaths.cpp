@@ -7,7 +7,7 @@
 #include "core/attach/questions.h"
 #include "core/base/checks_throw.h"
 #include "core/base/sort.h"
-#include "core/history/what_if.h"
+#include "core/analysis/what_if.h"
 
 namespace hw::attach {
 namespace {

@@ -4,8 +4,8 @@
 #include <optional>
 #include <vector>
 
+#include "core/analysis/find.h"
 #include "core/cluster/world/batch_bytes.h"
-#include "core/history/find.h"
 
 namespace hw::attach {
 namespace {

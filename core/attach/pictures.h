@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "core/api/group_text.h"
+#include "core/tool_text/group_text.h"
 #include "core/api/snapshot.h"
 #include "core/api/source.h"
 #include "core/attach/course.h"

@@ -4,7 +4,7 @@
 
 #include <fmt/format.h>
 
-#include "core/api/answers.h"
+#include "core/tool_text/answers.h"
 #include "core/attach/asked.h"
 #include "core/base/printable.h"
 #include "core/base/words.h"

@@ -9,11 +9,11 @@
 
 #include <fmt/format.h>
 
+#include "core/analysis/find.h"
 #include "core/attach/list_offsets.h"
 #include "core/attach/log_scan.h"
 #include "core/attach/records.h"
 #include "core/cluster/world/batch_bytes.h"
-#include "core/history/find.h"
 #include "core/remote/coroutines.h"
 #include "core/remote/survey.h"
 #include "core/scenario/describe/describe.h"

@@ -1,4 +1,5 @@
 #include "core/base/catalog.h"
+#include "core/base/embedded.h"
 
 #include <algorithm>
 

@@ -48,7 +48,4 @@ const char* former_wording_of(TextId id);
 std::string fill_placeholders(std::string_view wording, const std::vector<std::string>& args);
 
 // The build generates these from resources/messages.
-std::string_view embedded_english_messages();
-std::string_view embedded_former_messages();
-
 }  // namespace hw

@@ -4,7 +4,7 @@
 #include <optional>
 
 #include "core/engine/desk.h"
-#include "core/history/foresight.h"
+#include "core/analysis/foresight.h"
 
 namespace hw::engine {
 

@@ -1,10 +1,10 @@
 // api::preview_of(): the picture of a cluster that does not exist yet, and the failure of each of its racks.
-#include "core/api/rack_layout.h"
-#include "core/api/replica_planner.h"
+#include "core/analysis/failure_run.h"
 #include "core/api/snapshot_lookup.h"
+#include "core/engine/rack_layout.h"
 #include "core/explain/racks.h"
-#include "core/history/failure_run.h"
 #include "core/picture/snapshot_builder.h"
+#include "core/planner/replica_planner.h"
 #include "core/scenario/run/session.h"
 
 namespace hw::api {

@@ -9,7 +9,7 @@
 #include <utility>
 
 #include "core/engine/desk.h"
-#include "core/history/what_if.h"
+#include "core/analysis/what_if.h"
 
 namespace hw::engine {
 

@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "core/base/words.h"
-#include "core/history/record_way.h"
+#include "core/analysis/record_way.h"
 #include "core/scenario/run/terminal.h"
 #include "core/scenario/words/command_text.h"
 

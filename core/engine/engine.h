@@ -15,7 +15,7 @@
 #include "core/engine/publisher.h"
 #include "core/engine/request_hold.h"
 #include "core/engine/travel.h"
-#include "core/history/digest.h"
+#include "core/analysis/digest.h"
 #include "core/importer/session.h"
 #include "core/scenario/run/session_file.h"
 

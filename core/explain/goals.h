@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "core/api/lesson_goal.h"
+#include "core/explain/lesson_goal.h"
 #include "core/explain/recent_events.h"
 
 namespace hw::explain {

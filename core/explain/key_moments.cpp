@@ -11,8 +11,8 @@ constexpr std::size_t kKeyMomentsListed = 30;
 
 }  // namespace
 
-std::vector<api::KeyMoment> key_moments_of(const EventLog& log, const api::Snapshot& snapshot) {
-  std::vector<api::KeyMoment> moments;
+std::vector<KeyMoment> key_moments_of(const EventLog& log, const api::Snapshot& snapshot) {
+  std::vector<KeyMoment> moments;
   Time began;
   for (std::size_t i = 0; i < log.size; ++i) {
     const Event& event = log.at(i);

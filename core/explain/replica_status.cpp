@@ -1,25 +1,8 @@
 #include "core/explain/replica_status.h"
-#include "core/api/log_landmarks.h"
+#include "core/explain/log_landmarks.h"
 
 #include <algorithm>
 #include <array>
-
-namespace hw::api {
-
-ReplicaStatus ReplicaView::status() const {
-  if (!online || dir_offline) {
-    if (leader) return ReplicaStatus::unreachable_leader;
-    if (stale_leader) return ReplicaStatus::stale_leader;
-    if (fenced && !in_isr) return ReplicaStatus::fenced;
-    return in_isr ? ReplicaStatus::offline_in_isr : ReplicaStatus::offline;
-  }
-  if (leader) return ReplicaStatus::leader;
-  if (!role_known) return ReplicaStatus::unknown;
-  if (!in_isr) return ReplicaStatus::out_of_sync;
-  return replication.lagging ? ReplicaStatus::lagging : ReplicaStatus::in_sync;
-}
-
-}  // namespace hw::api
 
 namespace hw::explain {
 

@@ -51,11 +51,12 @@ Fault link_fault(NodeId a, NodeId b, BrokerId broker, const api::Snapshot& snaps
   return fault;
 }
 
-/// The broker's slow disk or its bandwidth limit.
+/// The fault that slows the broker as a whole, such as a slow disk.
 Fault broker_fault(BrokerId id, const api::Snapshot& snapshot) {
   const api::BrokerView* broker = api::broker_in(snapshot, id);
-  if (broker == nullptr || (broker->disk_delay.us == 0 && broker->bandwidth.v == 0)) return {};
+  if (broker == nullptr || !is_slowed(*broker, Slows::leader_and_follower)) return {};
   Fault fault{ReplicaFault::slow_broker, id, broker->disk_delay};
+  if (broker->bandwidth.v == 0 || fault.delay.us > 0) return fault;
   const auto copies = [](const api::ReplicaView& replica) {
     return replica.adding && replica.online && !replica.throttled && replica.behind > 0;
   };

@@ -9,7 +9,7 @@
 
 #include "core/cluster/quorum/quorum.h"
 #include "core/cluster/world/controllers.h"
-#include "core/history/failure_run.h"
+#include "core/analysis/failure_run.h"
 #include "core/scenario/words/reader.h"
 
 namespace hw::importer {

@@ -5,7 +5,7 @@
 
 #include <fmt/format.h>
 
-#include "core/api/replica_planner.h"
+#include "core/planner/replica_planner.h"
 #include "core/base/json.h"
 #include "core/cluster/world/world.h"
 #include "core/importer/pieces.h"

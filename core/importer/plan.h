@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "core/api/replica_planner.h"
+#include "core/planner/replica_planner.h"
 #include "core/base/result.h"
 #include "core/api/imported.h"
 #include "core/importer/layout.h"

@@ -7,7 +7,7 @@
 #include <boost/asio.hpp>
 #include <fmt/format.h>
 
-#include "core/api/below_min_isr.h"
+#include "core/explain/below_min_isr.h"
 #include "core/api/event.h"
 #include "core/base/words.h"
 #include "core/cluster/model/metadata.h"

@@ -6,8 +6,8 @@
 
 #include <fmt/format.h>
 
-#include "core/api/answers.h"
-#include "core/api/produce_output.h"
+#include "core/tool_text/answers.h"
+#include "core/tool_text/produce_output.h"
 #include "core/base/words.h"
 #include "core/cluster/settings/rules.h"
 #include "core/lab/auto_create.h"

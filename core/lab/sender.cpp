@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/api/answers.h"
+#include "core/tool_text/answers.h"
 #include "core/lab/shared.h"
 #include "core/protocol/batch_build.h"
 #include "core/protocol/generated/data.h"

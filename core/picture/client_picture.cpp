@@ -12,7 +12,7 @@
 #include "core/cluster/model/share_partition.h"
 #include "core/cluster/model/streams_state.h"
 #include "core/cluster/top/client_waits.h"
-#include "core/history/stuck.h"
+#include "core/analysis/stuck.h"
 #include "core/picture/lag_picture.h"
 #include "core/picture/member_picture.h"
 

@@ -16,6 +16,7 @@
 #include "core/replay/read_incident.h"
 #include "core/replay/replay_file.h"
 #include "core/replay/simulation.h"
+#include "core/scenario/run/host_words.h"
 #include "core/scenario/run/output_paths.h"
 #include "core/system/output_file.h"
 
@@ -55,7 +56,8 @@ class ReplayHost final : public api::Host, public api::Playback, public api::Inc
   void set_wakeup(std::function<void()> wakeup) override { mailbox_.set_wakeup(std::move(wakeup)); }
 
   api::CommandId submit(Command command) override {
-    return ask(text_of(command), [command](Player& player) { return answer_at(player.replay().timeline, player.now(), command); });
+    return ask(scenario::command_text(*this, command),
+               [command](Player& player) { return answer_at(player.replay().timeline, player.now(), command); });
   }
   api::CommandId submit_line(std::string line) override {
     const Result<attach::ConsoleLine> read = attach::read_console_line(line);

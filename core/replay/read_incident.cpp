@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "core/base/embedded.h"
 #include "core/base/printable.h"
 #include "core/base/strings.h"
 #include "core/cluster/settings/rules.h"
@@ -12,11 +13,6 @@
 #include "core/replay/readers.h"
 #include "core/replay/replay_file.h"
 #include "core/replay/text_scan.h"
-
-namespace hw {
-/// resources/messages/embed.cmake defines it.
-std::string_view embedded_example_incident();
-}  // namespace hw
 
 namespace hw::replay {
 namespace {

@@ -2,7 +2,7 @@
 
 #include <boost/asio/post.hpp>
 
-#include "core/api/found_text.h"
+#include "core/tool_text/found_text.h"
 #include "core/base/command_input.h"
 #include "core/base/json.h"
 #include "core/base/printable.h"

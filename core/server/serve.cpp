@@ -4,11 +4,11 @@
 
 #include <fmt/format.h>
 
-#include "core/api/settings.h"
 #include "core/base/command_input.h"
 #include "core/base/secrets.h"
 #include "core/base/strings.h"
 #include "core/cluster/settings/rules.h"
+#include "core/cluster/settings/setting_views.h"
 #include "core/scenario/words/command_text.h"
 #include "core/scenario/words/lexer.h"
 #include "core/scenario/words/spelling.h"

@@ -246,6 +246,11 @@ Status replace_file(const std::string& path, std::string_view bytes, FileAccess 
   return file.value().commit();
 }
 
+Status check_writable(const std::string& path) {
+  const Result<OutputFile> file = OutputFile::create(path);
+  return file ? Status(Done{}) : file.error();
+}
+
 Status replace_files(const std::vector<FileContent>& contents) {
   std::vector<OutputFile> files;
   for (const FileContent& content : contents) {

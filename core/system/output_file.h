@@ -53,6 +53,9 @@ class OutputFile {
 /// Writes a whole file through OutputFile.
 Status replace_file(const std::string& path, std::string_view bytes, FileAccess access = FileAccess::usual);
 
+/// Finds a path that cannot be written before long work begins. It changes no file.
+Status check_writable(const std::string& path);
+
 /// For files that belong together. All are on the disk before the first is renamed, so a full disk replaces none of them.
 Status replace_files(const std::vector<FileContent>& contents);
 

@@ -1,5 +1,4 @@
-// Runs a fault of `verify` on a client that is connected to the window's cluster.
-#include "core/api/client_fault.h"
+#include "core/verify/client_fault.h"
 
 #include <algorithm>
 #include <mutex>
@@ -100,29 +99,25 @@ class ClientFaultState {
 };
 
 }  // namespace
-}  // namespace hw::verify
 
-namespace hw::api {
-
-std::vector<std::string> client_fault_names(bool for_producer) {
+std::vector<std::string> ClientFaults::names(bool for_producer) const {
   std::vector<std::string> names;
-  for (const verify::FaultScript& fault : verify::built_in_faults()) {
-    const bool needs_group = fault.needs.contains(verify::Need::group);
-    const bool needs_producer = fault.needs.contains(verify::Need::produce) || fault.needs.contains(verify::Need::transactions);
+  for (const FaultScript& fault : built_in_faults()) {
+    const bool needs_group = fault.needs.contains(Need::group);
+    const bool needs_producer = fault.needs.contains(Need::produce) || fault.needs.contains(Need::transactions);
     const bool applies = for_producer ? !needs_group : !needs_producer;
     if (applies && !fault.steps.empty() && !fault.restarts_application() && !fault.may_stop) names.push_back(fault.name);
   }
   return names;
 }
 
-ClientFaultPoll start_client_fault(Host& host, const std::string& fault, const std::string& client) {
-  auto* core = dynamic_cast<server::CoreThread*>(&host);
-  const auto script = std::ranges::find(verify::built_in_faults(), fault, &verify::FaultScript::name);
-  if (core == nullptr || script == verify::built_in_faults().end() || script->restarts_application()) return {};
-  return [core, state = std::make_shared<verify::ClientFaultState>(*script, client)] {
+ClientFaults::Poll ClientFaults::start(const std::string& fault, const std::string& client) {
+  const auto script = std::ranges::find(built_in_faults(), fault, &FaultScript::name);
+  if (script == built_in_faults().end() || script->restarts_application()) return {};
+  return [core = &core_, state = std::make_shared<ClientFaultState>(*script, client)] {
     core->post([state](engine::Engine& engine) { state->step(engine); });
     return state->report();
   };
 }
 
-}  // namespace hw::api
+}  // namespace hw::verify

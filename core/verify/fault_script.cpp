@@ -10,17 +10,13 @@
 #include <utility>
 
 #include "core/base/command_input.h"
+#include "core/base/embedded.h"
 #include "core/base/printable.h"
 #include "core/base/strings.h"
 #include "core/base/text_lines.h"
 #include "core/scenario/run/play.h"
 #include "core/scenario/words/command_text.h"
 #include "core/verify/traffic.h"
-
-namespace hw {
-/// The names and texts of the files in resources/faults. resources/messages/embed.cmake generates it.
-std::vector<std::pair<std::string_view, std::string_view>> embedded_faults();
-}  // namespace hw
 
 namespace hw::verify {
 namespace {

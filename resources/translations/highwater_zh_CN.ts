@@ -2089,10 +2089,6 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>Broker %1 的带宽限制为每秒 %2，而 %3 的副本重分配占用了这些带宽。</translation>
     </message>
     <message>
-        <source>Broker %1 is limited to %2 per second.</source>
-        <translation>Broker %1 的带宽限制为每秒 %2。</translation>
-    </message>
-    <message>
         <source>Broker %1 is the preferred leader of %3, because it is first in the list %2.</source>
         <translation>Broker %1 排在副本列表 %2 的第一位，所以是 %3 的首选 Leader。</translation>
     </message>
@@ -2111,10 +2107,6 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message>
         <source>Broker %1 was the first remaining in-sync replica in the list %2 of %3.</source>
         <translation>在 %3 的副本列表 %2 中，broker %1 是当时剩下的第一个同步副本。</translation>
-    </message>
-    <message>
-        <source>Broker %1&apos;s disk is delayed by %2.</source>
-        <translation>Broker %1 的磁盘延迟 %2。</translation>
     </message>
     <message>
         <source>Broker %1&apos;s fetches are delayed by %2.</source>

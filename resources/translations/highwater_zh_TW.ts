@@ -2089,10 +2089,6 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>Broker %1 的頻寬限制為每秒 %2，而 %3 的副本重新指派佔用了這些頻寬。</translation>
     </message>
     <message>
-        <source>Broker %1 is limited to %2 per second.</source>
-        <translation>Broker %1 的頻寬限制為每秒 %2。</translation>
-    </message>
-    <message>
         <source>Broker %1 is the preferred leader of %3, because it is first in the list %2.</source>
         <translation>Broker %1 排在副本清單 %2 的第一位，所以是 %3 的偏好 Leader。</translation>
     </message>
@@ -2111,10 +2107,6 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message>
         <source>Broker %1 was the first remaining in-sync replica in the list %2 of %3.</source>
         <translation>在 %3 的副本清單 %2 中，broker %1 是當時剩下的第一個同步副本。</translation>
-    </message>
-    <message>
-        <source>Broker %1&apos;s disk is delayed by %2.</source>
-        <translation>Broker %1 的磁碟延遲 %2。</translation>
     </message>
     <message>
         <source>Broker %1&apos;s fetches are delayed by %2.</source>

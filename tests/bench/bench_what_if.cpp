@@ -9,7 +9,7 @@
 #include "core/cluster/top/cluster.h"
 #include "core/engine/aside.h"
 #include "core/history/timeline.h"
-#include "core/history/what_if.h"
+#include "core/analysis/what_if.h"
 
 namespace hw {
 namespace {

@@ -9,7 +9,7 @@
 #include <variant>
 #include <vector>
 
-#include "core/api/lesson.h"
+#include "core/scenario/run/lesson_file.h"
 #include "core/base/command_input.h"
 #include "core/base/decode.h"
 #include "core/base/printable.h"

@@ -1,5 +1,6 @@
 """The diagram in docs/architecture.md matches the includes. Its boxes are written by hand, and each names its folders. Every source folder
-must be in one box, and the arrows must be the includes between the boxes. `architecture.py ROOT --write` rewrites the arrows."""
+must be in one box, and the arrows must be the includes between the boxes and the dependencies of their CMake targets.
+`architecture.py ROOT --write` rewrites the arrows."""
 
 import pathlib
 import re
@@ -8,6 +9,7 @@ import sys
 import lint
 
 PAGE = "docs/architecture.md"
+BUILD_FILES = ("core/CMakeLists.txt", "ui/CMakeLists.txt")
 BEGIN, END = "```mermaid\n", "```\n"
 BOX = re.compile(r'^  (\w+)\["[^"]*<br>([^"]+)"\]$', re.MULTILINE)
 
@@ -63,6 +65,16 @@ def parts(text):
     return None if begin < 0 or end < 0 else (text[:begin + len(BEGIN)], text[begin + len(BEGIN):end], text[end:])
 
 
+def check_targets(root, diagram):
+    """Each box but the programs is a library that depends on exactly the boxes that it points to."""
+    text = "".join(lint.read(root, name) for name in lint.files(root) if name in BUILD_FILES)
+    declared = {box: set(depends.split()) for box, depends in re.findall(r"^hw_component\((\w+)(?: DEPENDS ([a-z ]+))?", text, re.MULTILINE)}
+    drawn = {box: set(re.findall(rf"^  {box} --> (\w+)", diagram, re.MULTILINE)) for _, box in boxes_of(diagram) if box != "app"}
+    for box in sorted(drawn.keys() | declared.keys()):
+        if drawn.get(box) != declared.get(box):
+            yield f"{PAGE}:1: hw_component({box}) must depend on exactly the boxes that {box} points to"
+
+
 def check(root):
     path = pathlib.Path(root) / PAGE
     found = parts(path.read_text(encoding="utf-8")) if path.is_file() else None
@@ -80,11 +92,15 @@ def check(root):
         yield f"{PAGE}:1: the includes form a cycle through the boxes {', '.join(cyclic)}"
     elif found[1] != picture(root, found[1]):
         yield f"{PAGE}:1: the arrows differ from the includes; run `python3 tests/lint/architecture.py . --write`"
+    else:
+        yield from check_targets(root, found[1])
 
 
 SOURCE = '#include "core/base/types.h"\n#include "core/sim/links.h"\n'
 BOXES = 'graph TD\n  ui["Window<br>ui"]\n  cluster["Cluster<br>core/cluster, core/sim"]\n  base["Base<br>core/base"]\n'
 CLEAN = {
+    "core/CMakeLists.txt": "hw_component(base LIBRARIES fmt)\nhw_component(cluster DEPENDS base LIBRARIES zlib)\n",
+    "ui/CMakeLists.txt": "hw_component(ui DEPENDS base)\n",
     "core/sim/links.h": '#include "core/base/types.h"\n',
     "core/base/types.h": "\n",
     "core/cluster/world/world.h": SOURCE,
@@ -92,6 +108,8 @@ CLEAN = {
     PAGE: BEGIN + BOXES + "  cluster --> base\n  ui --> base\n" + END,
 }
 PLANTED = {
+    "core/CMakeLists.txt": ("hw_component(base)\nhw_component(extra)\n", 2),
+    "ui/CMakeLists.txt": ("hw_component(ui DEPENDS base cluster)\n", 1),
     "core/cluster/top/cluster.h": (SOURCE, 0),
     "core/extra/in_no_box.h": ("\n", 1),
     "ui/shell/new_arrow.h": (SOURCE, 1),

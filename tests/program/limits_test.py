@@ -147,10 +147,10 @@ class Files(InAFolder):
 
     def test_link(self):
         text = "cluster brokers=3\n" + "".join(f"# {os.urandom(30).hex()}\n" for _ in range(400))
-        self.refuses(constant("core/api/link.h", "kLinkLengthMax"), "link", self.write(text))
+        self.refuses(constant("core/scenario/run/link.h", "kLinkLengthMax"), "link", self.write(text))
 
     def test_a_link_that_decompresses_to_too_much_is_not_called_damaged(self):
-        size = constant("core/api/link.h", "kLinkedBytesMax")
+        size = constant("core/scenario/run/link.h", "kLinkedBytesMax")
         packed = gzip.compress(b"cluster brokers=3\n".ljust(size + 1, b"\n"))
         self.refuses(f"limit of {size // MIB} MiB", "play", "highwater:1/" + base64.urlsafe_b64encode(packed).decode().rstrip("="))
 

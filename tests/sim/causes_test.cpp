@@ -5,7 +5,7 @@
 #include <fmt/format.h>
 #include <gtest/gtest.h>
 
-#include "core/history/why.h"
+#include "core/analysis/why.h"
 #include "tests/sim/table_actions.h"
 
 namespace hw::tests::experiment::causes_test {

@@ -6,8 +6,8 @@
 #include <fmt/format.h>
 #include <gtest/gtest.h>
 
+#include "core/analysis/why.h"
 #include "core/api/snapshot_lookup.h"
-#include "core/history/why.h"
 #include "tests/sim/random_actions.h"
 
 namespace hw::tests::experiment::fixes_test {

@@ -7,7 +7,7 @@
 #include <fmt/format.h>
 #include <gtest/gtest.h>
 
-#include "core/history/foresight.h"
+#include "core/analysis/foresight.h"
 #include "core/scenario/run/check.h"
 #include "tests/seeds.h"
 

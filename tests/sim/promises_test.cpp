@@ -7,13 +7,13 @@
 #include <fmt/format.h>
 #include <gtest/gtest.h>
 
+#include "core/analysis/foresight.h"
+#include "core/analysis/what_if.h"
 #include "core/api/snapshot_lookup.h"
 #include "core/cluster/world/topic_rules.h"
 #include "core/explain/elections.h"
 #include "core/explain/outlook.h"
 #include "core/explain/situation.h"
-#include "core/history/foresight.h"
-#include "core/history/what_if.h"
 #include "tests/sim/random_actions.h"
 #include "tests/sim/table_actions.h"
 

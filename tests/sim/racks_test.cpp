@@ -4,8 +4,8 @@
 #include <fmt/format.h>
 #include <gtest/gtest.h>
 
-#include "core/api/rack_layout.h"
 #include "core/api/snapshot_lookup.h"
+#include "core/engine/rack_layout.h"
 #include "core/explain/stall.h"
 #include "core/history/story_writer.h"
 #include "tests/sim/random_actions.h"

@@ -6,9 +6,9 @@
 #include <gtest/gtest.h>
 
 #include "core/api/snapshot_lookup.h"
-#include "core/api/story_lanes.h"
 #include "core/attach/course.h"
 #include "core/explain/situation.h"
+#include "core/explain/story_lanes.h"
 #include "core/history/story_recorder.h"
 #include "core/picture/snapshot_builder.h"
 #include "core/scenario/words/command_text.h"

@@ -39,6 +39,6 @@ set_tests_properties(ui.end_to_end ui.demos ui.lesson_routes ui.texts PROPERTIES
 add_executable(soak_window soak/soak_window.cpp)
 add_executable(print_settings ../released/print_settings.cpp)
 foreach(program soak_window print_settings)
-  target_link_libraries(${program} PRIVATE highwater_ui Qt6::Test)
+  target_link_libraries(${program} PRIVATE highwater_ui tests_common Qt6::Test)
   target_precompile_headers(${program} REUSE_FROM test_window)
 endforeach()

@@ -4,7 +4,7 @@
 // clang-format off
 #include "core/attach/host.h"
 #include "core/attach/tool.h"
-#include "core/history/why.h"
+#include "core/analysis/why.h"
 #include "core/lab/tool.h"
 #include "core/scenario/run/play.h"
 #include "core/scenario/run/session.h"

@@ -8,6 +8,7 @@
 #include "core/attach/host.h"
 #include "core/attach/tool.h"
 #include "core/lab/host.h"
+#include "core/scenario/run/host_words.h"
 #include "unit/attached_console.h"
 
 namespace hw::attach {
@@ -76,7 +77,9 @@ class AttachKafka : public testing::Test {
     return file_text(folder_ + "/line.txt");
   }
   /// The line that the window offers to copy for `typed`.
-  static std::string copyable(const std::string& typed) { return host_->tool_lines(host_->read_line(typed).value(), bootstrap_); }
+  static std::string copyable(const std::string& typed) {
+    return scenario::tool_lines(*host_, host_->read_line(typed).value(), bootstrap_);
+  }
   static void create(const std::string& topic, const std::string& assignment) {
     output_of(*host_, fmt::format("topic create {} assignment={}", topic, assignment));
     ASSERT_TRUE(prints_eventually(*lab_, "offsets " + topic, topic + ":0:0"));

@@ -14,6 +14,7 @@
 
 #include "core/attach/host.h"
 #include "core/attach/tool.h"
+#include "core/scenario/run/host_words.h"
 #include "core/server/core_thread.h"
 #include "lines.h"
 #include "unit/attached_console.h"
@@ -362,7 +363,8 @@ TEST_F(AttachChanges, NoOutputHoldsASecret) {
       EXPECT_THAT(result.command, HasSubstr("[hidden]"));
       all += result.command + result.output + result.error.english() + '\n';
       const Result<std::vector<Command>> read = host_->read_line(line);
-      all += read.ok() ? host_->tool_lines(read.value(), "") + host_->text_of(read.value().back()) : read.error().text.english();
+      all += read.ok() ? scenario::tool_lines(*host_, read.value(), "") + scenario::command_text(*host_, read.value().back())
+                       : read.error().text.english();
     }
   }
   for (const char* recalled :

@@ -3,7 +3,7 @@
 
 #include "clients_run.h"
 #include "core/cluster/world/batch_bytes.h"
-#include "core/history/find.h"
+#include "core/analysis/find.h"
 #include "core/protocol/batch.h"
 
 namespace hw {

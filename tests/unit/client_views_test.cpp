@@ -4,10 +4,10 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "core/api/log_landmarks.h"
+#include "core/analysis/what_if.h"
 #include "core/base/partitioner.h"
 #include "core/base/random.h"
-#include "core/history/what_if.h"
+#include "core/explain/log_landmarks.h"
 #include "core/picture/snapshot_builder.h"
 #include "core/scenario/run/former_output.h"
 #include "core/scenario/words/command_text.h"

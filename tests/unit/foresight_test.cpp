@@ -1,7 +1,7 @@
 // What comes if nobody acts, in sentences.
 #include <gmock/gmock.h>
 
-#include "core/history/foresight.h"
+#include "core/analysis/foresight.h"
 #include "core/history/state_hash.h"
 #include "lines.h"
 

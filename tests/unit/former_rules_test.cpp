@@ -7,8 +7,8 @@
 #include <filesystem>
 #include <regex>
 
-#include "core/api/link.h"
 #include "core/base/catalog.h"
+#include "core/scenario/run/link.h"
 #include "core/scenario/run/play.h"
 #include "core/scenario/run/session_file.h"
 #include "core/scenario/run/session_outcome.h"

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "core/history/record_way.h"
+#include "core/analysis/record_way.h"
 #include "core/scenario/run/remedies.h"
 #include "core_by_hand.h"
 #include "lines.h"

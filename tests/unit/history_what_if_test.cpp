@@ -3,7 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "core/cluster/controller/controller.h"
-#include "core/history/what_if.h"
+#include "core/analysis/what_if.h"
 #include "unit/clients_run.h"
 
 namespace hw::history {

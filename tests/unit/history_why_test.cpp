@@ -2,7 +2,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "core/history/why.h"
+#include "core/analysis/why.h"
 #include "core/scenario/words/command_text.h"
 #include "unit/clients_run.h"
 

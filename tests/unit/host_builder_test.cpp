@@ -5,7 +5,7 @@
 #include <fmt/format.h>
 
 #include "core/cluster/top/cluster.h"
-#include "core/history/what_if.h"
+#include "core/analysis/what_if.h"
 #include "core/picture/snapshot_builder.h"
 
 namespace hw::api {

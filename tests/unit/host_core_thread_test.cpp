@@ -11,6 +11,7 @@
 #include <thread>
 
 #include "core/engine/mailbox.h"
+#include "core/scenario/run/host_words.h"
 #include "core/server/core_thread.h"
 #include "lines.h"
 
@@ -398,9 +399,9 @@ TEST(HostCoreThread, EndsWhileItIsBusy) {
 
 TEST(HostCoreThread, TextOfCommands) {
   CoreThread core(small(), {.paused = true});
-  EXPECT_EQ(core.text_of(cmd::BrokerAction{cmd::BrokerVerb::stop, BrokerId{2}, 0}), "stop broker 2");
-  EXPECT_THAT(core.tool_lines({cmd::Describe{"t"}}, ""), HasSubstr("localhost:9092 --describe"));
-  EXPECT_THAT(core.tool_lines({cmd::Describe{"t"}}, "127.0.0.1:7000"), HasSubstr("127.0.0.1:7000 --describe"));
+  EXPECT_EQ(scenario::command_text(core, cmd::BrokerAction{cmd::BrokerVerb::stop, BrokerId{2}, 0}), "stop broker 2");
+  EXPECT_THAT(scenario::tool_lines(core, {cmd::Describe{"t"}}, ""), HasSubstr("localhost:9092 --describe"));
+  EXPECT_THAT(scenario::tool_lines(core, {cmd::Describe{"t"}}, "127.0.0.1:7000"), HasSubstr("127.0.0.1:7000 --describe"));
 }
 
 // --- the mailbox alone --------------------------------------------------------------------------------------------------

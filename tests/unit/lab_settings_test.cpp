@@ -9,12 +9,12 @@
 #include <sstream>
 #include <thread>
 
-#include "core/api/link.h"
 #include "core/base/strings.h"
 #include "core/cluster/settings/config_catalog.h"
 #include "core/lab/allowed_settings.h"
 #include "core/lab/executor.h"
 #include "core/lab/tool.h"
+#include "core/scenario/run/link.h"
 #include "core/system/system.h"
 #include "lines.h"
 

@@ -6,8 +6,8 @@
 
 #include <gmock/gmock.h>
 
-#include "core/api/lesson.h"
-#include "core/api/lesson_draft.h"
+#include "core/scenario/run/lesson_file.h"
+#include "core/scenario/run/lesson_draft.h"
 #include "core/explain/lesson_numbers.h"
 #include "core/scenario/run/play.h"
 #include "where.h"

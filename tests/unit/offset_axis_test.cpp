@@ -1,12 +1,12 @@
 // The folded offset axis: it contains every landmark, for logs of any length, and changes in small steps.
-#include "core/api/offset_axis.h"
+#include "core/explain/offset_axis.h"
 
 #include <gtest/gtest.h>
 
 #include <algorithm>
 #include <random>
 
-#include "core/api/log_landmarks.h"
+#include "core/explain/log_landmarks.h"
 #include "seeds.h"
 
 namespace hw::api {

@@ -9,7 +9,6 @@
 #include <iterator>
 #include <string>
 
-#include "core/api/output.h"
 #include "core/system/system.h"
 
 namespace hw {
@@ -44,8 +43,8 @@ TEST_F(OutputFiles, TheContentChangesOnlyAtTheCommit) {
 
 TEST_F(OutputFiles, AnAbandonedWriteLeavesNothing) {
   ASSERT_TRUE(os::OutputFile::create(path_).value().write("new").ok());
-  EXPECT_TRUE(api::check_writable(path_).ok());
-  EXPECT_TRUE(api::check_writable(folder_ + "/new").ok());
+  EXPECT_TRUE(os::check_writable(path_).ok());
+  EXPECT_TRUE(os::check_writable(folder_ + "/new").ok());
   EXPECT_EQ(content(), "old");
   EXPECT_EQ(file_count(), 1);
 }
@@ -59,7 +58,7 @@ TEST_F(OutputFiles, AFailedWriteAlsoFailsTheCommit) {
 TEST_F(OutputFiles, TheContentCanBeEmptyButNotThePath) {
   ASSERT_TRUE(os::replace_file(path_, "").ok());
   EXPECT_EQ(content(), "");
-  EXPECT_THAT(api::check_writable("").error().text.english(), testing::HasSubstr("No such file"));
+  EXPECT_THAT(os::check_writable("").error().text.english(), testing::HasSubstr("No such file"));
 }
 
 }  // namespace output_file_test

@@ -5,7 +5,7 @@
 
 #include <gtest/gtest.h>
 
-#include "core/api/replica_planner.h"
+#include "core/planner/replica_planner.h"
 
 namespace hw::replica_balance_test {
 namespace {

@@ -6,10 +6,10 @@
 
 #include <set>
 
+#include "core/analysis/foresight.h"
 #include "core/explain/heartbeats.h"
 #include "core/explain/outlook.h"
 #include "core/explain/recovery.h"
-#include "core/history/foresight.h"
 #include "core/picture/snapshot_builder.h"
 #include "lines.h"
 

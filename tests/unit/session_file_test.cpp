@@ -8,9 +8,9 @@
 #include <filesystem>
 #include <fstream>
 
-#include "core/api/link.h"
 #include "core/base/random.h"
 #include "core/history/state_hash.h"
+#include "core/scenario/run/link.h"
 #include "core/scenario/run/play.h"
 #include "core/scenario/words/command_text.h"
 #include "recorded_run.h"

@@ -1,11 +1,11 @@
 // The lanes of the timeline say what the snapshots said, in a simulation, a replay and an attached cluster.
 #include <gmock/gmock.h>
 
-#include "core/api/story_lanes.h"
 #include "core/attach/course.h"
 #include "core/base/random.h"
 #include "core/engine/aside.h"
 #include "core/engine/travel.h"
+#include "core/explain/story_lanes.h"
 #include "core/picture/snapshot_builder.h"
 #include "core/replay/moments.h"
 #include "core/replay/read_incident.h"

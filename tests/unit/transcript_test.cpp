@@ -2,8 +2,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "core/api/below_min_isr.h"
-#include "core/history/find.h"
+#include "core/explain/below_min_isr.h"
+#include "core/analysis/find.h"
 #include "core/protocol/generated/cluster.h"
 #include "core/protocol/generated/data.h"
 #include "core/scenario/describe/describe.h"

@@ -2,8 +2,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "core/api/client_fault.h"
 #include "core/verify/application_reports.h"
+#include "core/verify/client_fault.h"
 #include "core/verify/fault_script.h"
 #include "core/verify/feed_pace.h"
 #include "core/verify/fixes.h"
@@ -55,9 +55,11 @@ TEST(VerifyFaults, HaveContinuedLinesAndComments) {
 }
 
 TEST(VerifyFaults, TheWindowIsOfferedOnlyFaultsThatFitTheClient) {
-  EXPECT_THAT(api::client_fault_names(false), ElementsAre("controlled-shutdown", "leader-killed", "under-min-isr",
-                                                          "group-coordinator-killed", "rolling-restart", "rebalance"));
-  EXPECT_THAT(api::client_fault_names(true), testing::Contains("lost-response"));
+  server::CoreThread core{scenario::Session()};
+  const ClientFaults faults(core);
+  EXPECT_THAT(faults.names(false), ElementsAre("controlled-shutdown", "leader-killed", "under-min-isr", "group-coordinator-killed",
+                                               "rolling-restart", "rebalance"));
+  EXPECT_THAT(faults.names(true), testing::Contains("lost-response"));
 }
 
 TEST(VerifyIds, AreTakenFromThePlaceThatHasMostOfThem) {

@@ -6,6 +6,7 @@
 #include "core/base/secret_lines.h"
 #include "core/base/words.h"
 #include "core/explain/outlook.h"
+#include "core/scenario/run/host_words.h"
 
 namespace hw::ui {
 
@@ -96,7 +97,7 @@ std::string HostBridge::bootstrap() const {
   return current_->source ? current_->source->bootstrap : std::string();
 }
 
-QString HostBridge::toolLines(const std::vector<Command>& line) const { return QString::fromStdString(host().tool_lines(line, bootstrap())); }
+QString HostBridge::toolLines(const std::vector<Command>& line) const { return QString::fromStdString(scenario::tool_lines(host(), line, bootstrap())); }
 
 void HostBridge::hideFuture(bool hidden) {
   if (std::exchange(future_hidden_, hidden) == hidden) return;
@@ -169,7 +170,7 @@ api::CommandId HostBridge::refuse(std::string command, Text error, QObject* cont
 }
 
 api::CommandId HostBridge::submit(const Command& command, QObject* context, Answer answer) {
-  if (const Status passed = passGate({command}); !passed.ok()) return refuse(host().text_of(command), passed.error().text, context, std::move(answer));
+  if (const Status passed = passGate({command}); !passed.ok()) return refuse(scenario::command_text(host(), command), passed.error().text, context, std::move(answer));
   const auto id = await(host().submit(command), context, std::move(answer));
   emit submitted(command, id);
   return id;
@@ -194,12 +195,12 @@ api::CommandId HostBridge::submitLine(const QString& line, QObject* context, Ans
 }
 
 api::CommandId HostBridge::run(std::vector<Command> line, bool watched, QObject* context, Answer answer) {
-  if (const Status passed = passGate(line); !passed.ok()) return refuse(host().text_of(line.front()), passed.error().text, context, std::move(answer));
+  if (const Status passed = passGate(line); !passed.ok()) return refuse(scenario::command_text(host(), line.front()), passed.error().text, context, std::move(answer));
   return await(request(&api::Scenarios::run, std::move(line), watched), context, std::move(answer));
 }
 
 api::CommandId HostBridge::ask(const Command& command, QObject* context, Answer answer) {
-  if (const Status passed = passGate({command}); !passed.ok()) return refuse(host().text_of(command), passed.error().text, context, std::move(answer));
+  if (const Status passed = passGate({command}); !passed.ok()) return refuse(scenario::command_text(host(), command), passed.error().text, context, std::move(answer));
   return await(host().submit(command), context, std::move(answer));
 }
 

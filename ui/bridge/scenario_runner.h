@@ -4,7 +4,7 @@
 #include <QObject>
 #include <vector>
 
-#include "core/api/lesson.h"
+#include "core/scenario/run/lesson_file.h"
 #include "ui/bridge/host_bridge.h"
 
 namespace hw::ui {

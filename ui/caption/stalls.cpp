@@ -2,6 +2,7 @@
 
 #include "core/api/source.h"
 #include "ui/caption/cause_words.h"
+#include "ui/language/core_text.h"
 #include "ui/shared/coming.h"
 #include "ui/shared/text.h"
 #include "ui/shared/words.h"
@@ -12,12 +13,10 @@ namespace {
 using canvas::durationText;
 
 QString slowBrokerSentence(const explain::Fault& fault, const api::Snapshot& snapshot) {
-  const QString broker = QString::number(fault.broker.v);
-  if (fault.delay.us > 0) return CaptionWords::tr("Broker %1's disk is delayed by %2.").arg(broker, durationText(fault.delay));
-  const QString limit = text::qs(shown(findBroker(snapshot, fault.broker)->bandwidth));
-  if (fault.reassignment == nullptr) return CaptionWords::tr("Broker %1 is limited to %2 per second.").arg(broker, limit);
+  const BrokerFaults& faults = *findBroker(snapshot, fault.broker);
+  if (fault.reassignment == nullptr) return CaptionWords::tr("%1.").arg(coreSaid(slowdown_text(fault.broker, faults)));
   return CaptionWords::tr("Broker %1 is limited to %2 per second, and the reassignment of %3 uses that bandwidth.")
-      .arg(broker, limit, text::qs(fault.reassignment->name));
+      .arg(QString::number(fault.broker.v), text::qs(shown(faults.bandwidth)), text::qs(fault.reassignment->name));
 }
 
 QString errorSentence(const api::ProducerView& producer) {

@@ -7,6 +7,7 @@
 #include <QSpinBox>
 
 #include "core/api/settings.h"
+#include "core/cluster/settings/setting_views.h"
 #include "core/explain/replication_factor.h"
 #include "ui/canvas/layout/menu.h"
 #include "ui/dialogs/dialogs.h"

@@ -4,6 +4,7 @@
 #include <QPushButton>
 #include <QVBoxLayout>
 
+#include "core/scenario/run/host_words.h"
 #include "ui/dialogs/dialogs.h"
 #include "ui/language/core_text.h"
 #include "ui/language/language.h"
@@ -74,7 +75,7 @@ void CommandDialog::preview() {
   showError({});
   QStringList lines;
   if (problem().isEmpty())
-    for (const auto& c : commands()) lines << text::qs(bridge_.host().text_of(c));
+    for (const auto& c : commands()) lines << text::qs(scenario::command_text(bridge_.host(), c));
   line_->setText(lines.join(QLatin1Char('\n')));
   line_->setVisible(!lines.isEmpty());
 }

@@ -4,7 +4,7 @@
 #include <QWidget>
 #include <vector>
 
-#include "core/api/rack_layout.h"
+#include "core/engine/rack_layout.h"
 
 class QGridLayout;
 class QPushButton;

@@ -5,7 +5,7 @@
 #include <QPainter>
 #include <QResizeEvent>
 
-#include "core/api/rack_layout.h"
+#include "core/engine/rack_layout.h"
 #include "ui/canvas/widget/cluster_canvas.h"
 #include "ui/language/core_text.h"
 #include "ui/shared/html.h"

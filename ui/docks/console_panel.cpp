@@ -11,6 +11,7 @@
 #include "core/base/command_input.h"
 #include "core/base/printable.h"
 #include "core/base/secret_lines.h"
+#include "core/scenario/run/next_words.h"
 #include "ui/language/language.h"
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"
@@ -166,7 +167,7 @@ ConsolePanel::ConsolePanel(HostBridge& bridge, QWidget* parent) : LivePanel(1000
   connect(bar, &QScrollBar::actionTriggered, this, [this, bar] { follows_end_ = bar->sliderPosition() >= bar->maximum(); });
   view_->setTabStopDistance(QFontMetricsF(view_->font()).horizontalAdvance(QLatin1Char(' ')) * 4);
   edit_ = new ConsoleEdit(this);
-  edit_->setLanguage([](const QString& line) { return text::qsList(api::Host::next_words(line.toStdString())); });
+  edit_->setLanguage([](const QString& line) { return text::qsList(scenario::next_words(line.toStdString())); });
   auto* line = new QHBoxLayout;
   prompt_ = new QLabel(QStringLiteral("›"), this);
   prompt_->setFont(Theme::instance().mono());

@@ -118,7 +118,7 @@ QString FilmRecorder::recordRun(Time from, std::size_t most_frames) {
     const Event& event = log.at(i);
     if (event.outside && event.kind != EventKind::connection && event.time > from) stops.emplace(event.time, false);
   }
-  for (const api::KeyMoment& moment : explain::key_moments_of(log, *last)) stops[moment.at] = true;
+  for (const explain::KeyMoment& moment : explain::key_moments_of(log, *last)) stops[moment.at] = true;
   stops[last->now] = true;
   const auto frames_per_stop = static_cast<std::int64_t>(std::max<std::size_t>(1, most_frames / stops.size()));
   if (from < last->now && !(seekAndWait(bridge_, from) && takeNarrated(false))) return failure_;

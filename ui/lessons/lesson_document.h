@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "core/api/lesson_draft.h"
+#include "core/scenario/run/lesson_draft.h"
 
 namespace hw::ui {
 

@@ -4,7 +4,7 @@
 #include <QString>
 #include <vector>
 
-#include "core/api/lesson.h"
+#include "core/scenario/run/lesson_file.h"
 
 namespace hw::ui {
 

@@ -6,6 +6,7 @@
 #include <utility>
 #include <variant>
 
+#include "core/scenario/run/host_words.h"
 #include "ui/bridge/key_moments.h"
 
 namespace hw::ui {
@@ -174,7 +175,7 @@ QString LessonPlayer::turnLine() const {
 void LessonPlayer::followTurn(const api::Snapshot& s) {
   if (exploring_ || acted_.empty()) return;
   std::string wanted;
-  for (const Command& command : lesson_->commands[current().reveal].commands) wanted += (wanted.empty() ? "" : ", ") + bridge_.host().text_of(command);
+  for (const Command& command : lesson_->commands[current().reveal].commands) wanted += (wanted.empty() ? "" : ", ") + scenario::command_text(bridge_.host(), command);
   if (turn_.done(s, acted_, wanted)) {
     // A snapshot can arrive before the result of the action that it shows. acted_ then still names an earlier, wrong action.
     const bool stale = acted_ != wanted && (s.time.moment.branch != acted_at_.branch || s.time.moment.inputs > acted_at_.inputs);

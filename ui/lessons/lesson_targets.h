@@ -1,8 +1,8 @@
 // Finds what a step's `@show` names in a snapshot.
 #pragma once
 
-#include "core/api/lesson.h"
 #include "core/api/snapshot.h"
+#include "core/scenario/run/lesson_file.h"
 #include "ui/shared/selection.h"
 
 namespace hw::ui {

@@ -5,7 +5,7 @@
 #include <optional>
 #include <vector>
 
-#include "core/api/lesson.h"
+#include "core/scenario/run/lesson_file.h"
 
 class QLineEdit;
 class QCheckBox;

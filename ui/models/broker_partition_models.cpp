@@ -1,4 +1,4 @@
-#include "core/api/log_landmarks.h"
+#include "core/explain/log_landmarks.h"
 #include "ui/models/cluster_models.h"
 #include "ui/shared/other_failures.h"
 #include "ui/shared/text.h"

@@ -2,19 +2,19 @@
 
 #include <QFile>
 
-#include "core/api/output.h"
+#include "core/system/output_file.h"
 #include "ui/language/core_text.h"
 
 namespace hw::ui {
 
 QString writeOutput(const QString& path, const QByteArray& bytes) {
   const Status written =
-      api::write_output(QFile::encodeName(path).toStdString(), {bytes.constData(), static_cast<std::size_t>(bytes.size())});
+      os::replace_file(QFile::encodeName(path).toStdString(), {bytes.constData(), static_cast<std::size_t>(bytes.size())});
   return written ? QString() : coreSaid(written.error().text);
 }
 
 QString checkWritable(const QString& path) {
-  const Status writable = api::check_writable(QFile::encodeName(path).toStdString());
+  const Status writable = os::check_writable(QFile::encodeName(path).toStdString());
   return writable ? QString() : coreSaid(writable.error().text);
 }
 

@@ -12,7 +12,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/api/below_min_isr.h"
+#include "core/explain/below_min_isr.h"
 #include "ui/bridge/host_bridge.h"
 #include "ui/canvas/layout/legend.h"
 #include "ui/canvas/paint/paint.h"

@@ -17,7 +17,7 @@ ClientFaults::ClientFaults(HostBridge& bridge, Panels& panels, QObject* parent)
 void ClientFaults::start(const QString& fault, const std::string& client) {
   panels_.raise(panels_.console());
   if (running_) return panels_.console().note(tr("Another fault is still running. Wait for its result."), Tone::notice);
-  running_ = api::start_client_fault(bridge_.ownHost(), fault.toStdString(), client);
+  if (auto* faults = bridge_.ownHost().part<api::ClientFaults>()) running_ = faults->start(fault.toStdString(), client);
   if (!running_) return;
   panels_.console().note(tr("Running %1 on %2. The fault starts with the client's next request.").arg(fault, text::qs(client)));
   timer_.start();

@@ -5,7 +5,7 @@
 #include <QObject>
 #include <QTimer>
 
-#include "core/api/client_fault.h"
+#include "core/api/host_parts.h"
 
 namespace hw::ui {
 
@@ -24,7 +24,7 @@ class ClientFaults : public QObject {
   HostBridge& bridge_;
   Panels& panels_;
   QTimer timer_;
-  api::ClientFaultPoll running_;
+  api::ClientFaults::Poll running_;
 };
 
 }  // namespace hw::ui

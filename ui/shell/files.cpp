@@ -11,8 +11,8 @@
 #include <QUrl>
 #include <algorithm>
 
-#include "core/api/child_process.h"
-#include "core/api/link.h"
+#include "core/scenario/run/link.h"
+#include "core/system/system.h"
 #include "ui/bridge/host_bridge.h"
 #include "ui/bridge/scenario_runner.h"
 #include "ui/dialogs/attach_dialog.h"
@@ -40,7 +40,7 @@ Files::Files(QMainWindow& window, HostBridge& bridge, Panels& panels, Work& work
     : QObject(&window), bridge_(bridge), panels_(panels), window_(window), work_(work), runner_(new ScenarioRunner(bridge, this)), sharing_(new Sharing(*this, bridge)),
       incidents_(new IncidentFiles(*this, window, bridge)),
       starter_([](const QStringList& arguments) {
-        api::keep_sockets_from_children();
+        os::keep_descriptors_from_children();
         // In the folder that brings its own libraries, the program that runs is their loader.
         return QProcess::startDetached(qEnvironmentVariable("HIGHWATER_LAUNCHER", QCoreApplication::applicationFilePath()), arguments);
       }) {

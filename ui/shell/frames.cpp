@@ -8,7 +8,7 @@
 #include <QWidget>
 #include <algorithm>
 
-#include "core/api/child_process.h"
+#include "core/system/system.h"
 #include "ui/bridge/host_bridge.h"
 #include "ui/canvas/widget/cluster_canvas.h"
 
@@ -36,7 +36,7 @@ bool desktopReducesMotion() {
   if (desktop.contains(QLatin1String("KDE"))) return setting("kdeglobals", "KDE/AnimationDurationFactor").toDouble() == 0;
   if (!setting("gtk-3.0/settings.ini", "Settings/gtk-enable-animations").toBool()) return true;
   if (desktop.isEmpty()) return false;
-  api::keep_sockets_from_children();
+  os::keep_descriptors_from_children();
   QProcess gsettings;
   gsettings.start(QStringLiteral("gsettings"), {QStringLiteral("get"), QStringLiteral("org.gnome.desktop.interface"), QStringLiteral("enable-animations")});
   return gsettings.waitForFinished(500) && gsettings.readAllStandardOutput().trimmed() == "false";

@@ -20,6 +20,7 @@
 
 #include "core/api/source.h"
 #include "core/explain/client_cost.h"
+#include "core/scenario/run/host_words.h"
 #include "ui/demos/demos.h"
 #include "ui/dialogs/dialogs.h"
 #include "ui/docks/compare_panel.h"
@@ -199,6 +200,7 @@ void MainWindow::connectAll() {
   });
   connect(map_, &ClusterMap::menuWanted, canvas_, &ClusterCanvas::openMenu);
   connect(views_, &Views::messageRequested, this, &MainWindow::showMessage);
+  canvas_->setClientFaults(bridge_.ownHost().part<api::ClientFaults>());
   canvas_->setToolLine([this](const Command& command) { return bridge_.toolLine(command); });
   TimeTrack* track = time_->track();
   track->setSettings(settings_);
@@ -323,7 +325,7 @@ bool MainWindow::mayChange(const std::vector<Command>& line) {
   QMessageBox box(QMessageBox::Warning, tr("Highwater"), tr("Change the real cluster %1?").arg(text::qs(source->name)), QMessageBox::NoButton, this);
   box.setTextFormat(Qt::PlainText);
   const QString tool = bridge_.toolLines(line);
-  box.setInformativeText(tool.isEmpty() ? text::qs(bridge_.host().text_of(command)) : tool);
+  box.setInformativeText(tool.isEmpty() ? text::qs(scenario::command_text(bridge_.host(), command)) : tool);
   auto* yes = box.addButton(tr("Change"), QMessageBox::AcceptRole);
   auto* no = box.addButton(tr("Cancel"), QMessageBox::RejectRole);
   box.setDefaultButton(no);
@@ -406,7 +408,7 @@ void MainWindow::onAnswer(const api::CommandResult& result) {
 
 void MainWindow::onSubmitted(const Command& command, quint64 id) {
   presenter_->dropHint();
-  const QString line = text::qs(bridge_.host().text_of(command));
+  const QString line = text::qs(scenario::command_text(bridge_.host(), command));
   const QString tool = bridge_.toolLine(command);
   panels_->console().echo(line, id);
   panels_->describe().setLastCommand(line, tool);

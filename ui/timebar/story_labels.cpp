@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <cmath>
 
-#include "core/api/story_notes.h"
 #include "core/base/sort.h"
+#include "core/explain/story_notes.h"
 #include "ui/shared/style.h"
 #include "ui/shared/words.h"
 #include "ui/timebar/story_text.h"

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "core/api/story_lanes.h"
+#include "core/explain/story_lanes.h"
 
 namespace hw::ui {
 

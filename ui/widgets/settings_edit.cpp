@@ -9,6 +9,7 @@
 #include <algorithm>
 
 #include "core/api/command.h"
+#include "core/cluster/settings/setting_views.h"
 #include "ui/language/language.h"
 #include "ui/shared/style.h"
 #include "ui/theme/theme.h"

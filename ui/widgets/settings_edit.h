@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "core/api/settings.h"
+#include "core/cluster/settings/setting_views.h"
 
 class QLabel;
 class QLineEdit;

@@ -1,12 +1,12 @@
 // Commands to producers, and the loop that does what is due (KafkaProducer, Sender.runOnce).
-#include "core/api/produce_output.h"
+#include "core/tool_text/produce_output.h"
 #include "core/cluster/clients/producer.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
 
-#include "core/api/answers.h"
+#include "core/tool_text/answers.h"
 #include "core/base/words.h"
 #include "core/cluster/clients/client_network.h"
 #include "core/cluster/clients/producer_parts.h"

@@ -2,7 +2,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/api/answers.h"
+#include "core/tool_text/answers.h"
 #include "core/base/sort.h"
 #include "core/cluster/clients/client_network.h"
 #include "core/cluster/clients/producer_parts.h"

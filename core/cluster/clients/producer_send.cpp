@@ -4,7 +4,7 @@
 
 #include <fmt/format.h>
 
-#include "core/api/answers.h"
+#include "core/tool_text/answers.h"
 #include "core/cluster/clients/producer_parts.h"
 #include "core/cluster/settings/former_rules.h"
 

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "core/api/answers.h"
+#include "core/tool_text/answers.h"
 #include "core/base/result.h"
 #include "core/cluster/model/partition_change.h"
 #include "core/cluster/world/causes.h"

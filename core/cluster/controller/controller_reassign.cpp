@@ -3,7 +3,7 @@
 
 #include <fmt/format.h>
 
-#include "core/api/replica_planner.h"
+#include "core/planner/replica_planner.h"
 #include "core/base/check.h"
 #include "core/base/words.h"
 #include "core/cluster/controller/controller.h"

@@ -1,7 +1,8 @@
-#include "core/api/settings.h"
+#include "core/cluster/settings/setting_views.h"
 
 #include <algorithm>
 
+#include "core/api/settings.h"
 #include "core/cluster/settings/config_catalog.h"
 
 namespace hw::api {

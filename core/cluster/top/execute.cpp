@@ -4,7 +4,7 @@
 
 #include <fmt/format.h>
 
-#include "core/api/below_min_isr.h"
+#include "core/explain/below_min_isr.h"
 #include "core/api/event.h"
 #include "core/base/printable.h"
 #include "core/base/words.h"

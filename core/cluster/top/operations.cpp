@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <span>
 
-#include "core/api/replica_planner.h"
 #include "core/cluster/broker/broker.h"
 #include "core/cluster/controller/controller.h"
 #include "core/cluster/controller/controller_parts.h"
@@ -11,6 +10,7 @@
 #include "core/cluster/world/members.h"
 #include "core/cluster/world/views.h"
 #include "core/cluster/zookeeper/zookeeper.h"
+#include "core/planner/replica_planner.h"
 
 namespace hw::operations {
 namespace {

@@ -248,8 +248,6 @@ std::string join(const std::vector<BrokerId>& ids) {
   return out;
 }
 
-std::string shown(Duration span) { return duration_text(span, Precision::exact); }
-
 std::string shown(ErrorCode error) { return error == ErrorCode::NONE ? std::string() : std::string(error_name(error)); }
 
 }  // namespace hw

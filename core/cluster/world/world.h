@@ -190,8 +190,6 @@ inline void touch(World& world, TopicPartition tp) { world.touched.insert(tp); }
 
 /// "1,2,3"
 std::string join(const std::vector<BrokerId>& ids);
-/// "9 s", "800 ms", "2.5 s": for sentences.
-std::string shown(Duration span);
 /// Kafka's name; empty for NONE.
 std::string shown(ErrorCode error);
 

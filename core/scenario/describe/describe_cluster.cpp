@@ -4,8 +4,8 @@
 
 #include <fmt/format.h>
 
-#include "core/api/answers.h"
-#include "core/api/found_text.h"
+#include "core/tool_text/answers.h"
+#include "core/tool_text/found_text.h"
 #include "core/base/printable.h"
 #include "core/base/words.h"
 #include "core/cluster/model/resends.h"

@@ -1,4 +1,4 @@
-// What a simulation's groups are, for kafka-consumer-groups and kafka-share-groups (core/api/group_text.h, share_group_text.h).
+// What a simulation's groups are, for kafka-consumer-groups and kafka-share-groups (core/tool_text/group_text.h, share_group_text.h).
 #include <algorithm>
 #include <map>
 #include <set>
@@ -6,15 +6,15 @@
 
 #include <fmt/format.h>
 
-#include "core/api/group_text.h"
-#include "core/api/share_group_text.h"
-#include "core/api/streams_text.h"
+#include "core/tool_text/group_text.h"
+#include "core/tool_text/share_group_text.h"
+#include "core/tool_text/streams_text.h"
 #include "core/base/printable.h"
 #include "core/base/sort.h"
 #include "core/base/text.h"
 #include "core/cluster/groups/coordinator.h"
 #include "core/cluster/model/streams_state.h"
-#include "core/history/stuck.h"
+#include "core/analysis/stuck.h"
 #include "core/scenario/describe/describe.h"
 
 namespace hw::scenario {

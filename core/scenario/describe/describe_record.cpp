@@ -3,13 +3,13 @@
 
 #include <fmt/format.h>
 
-#include "core/api/transactions_text.h"
+#include "core/tool_text/transactions_text.h"
 #include "core/base/json.h"
 #include "core/base/printable.h"
 #include "core/base/words.h"
 #include "core/cluster/txn/transactions.h"
 #include "core/cluster/world/batch_bytes.h"
-#include "core/history/why.h"
+#include "core/analysis/why.h"
 #include "core/scenario/describe/describe.h"
 
 namespace hw::scenario {

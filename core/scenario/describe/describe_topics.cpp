@@ -3,8 +3,8 @@
 
 #include <fmt/format.h>
 
-#include "core/api/answers.h"
-#include "core/api/replica_planner.h"
+#include "core/tool_text/answers.h"
+#include "core/planner/replica_planner.h"
 #include "core/base/printable.h"
 #include "core/base/secrets.h"
 #include "core/base/sort.h"

@@ -5,9 +5,9 @@
 #include <fmt/format.h>
 
 #include "core/base/printable.h"
-#include "core/history/if_controller_died.h"
-#include "core/history/what_if.h"
-#include "core/history/why.h"
+#include "core/analysis/if_controller_died.h"
+#include "core/analysis/what_if.h"
+#include "core/analysis/why.h"
 #include "core/scenario/describe/describe.h"
 #include "core/scenario/words/reader.h"
 

@@ -8,12 +8,12 @@
 
 #include <fmt/format.h>
 
-#include "core/api/settings.h"
 #include "core/base/command_input.h"
 #include "core/base/json.h"
 #include "core/base/secret_lines.h"
 #include "core/cluster/settings/config_catalog.h"
 #include "core/cluster/settings/ignored_settings.h"
+#include "core/cluster/settings/setting_views.h"
 #include "core/cluster/top/client_experience.h"
 #include "core/cluster/top/client_waits.h"
 #include "core/scenario/describe/describe.h"

@@ -5,10 +5,10 @@
 #include <string_view>
 #include <utility>
 
-#include "core/api/produce_output.h"
 #include "core/base/catalog.h"
 #include "core/base/text.h"
 #include "core/scenario/run/expected_output.h"
+#include "core/tool_text/produce_output.h"
 
 namespace hw::scenario {
 namespace {

@@ -1,4 +1,4 @@
-// Reads the directives of a lesson (core/api/lesson.h) while a scenario file is read. Any one thread.
+// Reads the directives of a lesson (core/scenario/run/lesson_file.h) while a scenario file is read. Any one thread.
 #pragma once
 
 #include <cstddef>
@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-#include "core/api/lesson.h"
+#include "core/scenario/run/lesson_file.h"
 
 namespace hw::scenario {
 

@@ -1,4 +1,4 @@
-#include "core/api/lesson_draft.h"
+#include "core/scenario/run/lesson_draft.h"
 
 #include <algorithm>
 
@@ -61,14 +61,14 @@ void LessonDraft::shift_places(std::size_t first, std::ptrdiff_t by) {
   }
 }
 
-void LessonDraft::make_steps(const std::vector<KeyMoment>& moments) {
+void LessonDraft::make_steps(const std::vector<explain::KeyMoment>& moments) {
   std::vector<LessonCommand>& commands = file_.commands;
   std::vector<LessonStep>& steps = file_.lesson.steps;
   for (std::size_t i = 0; i < commands.size(); ++i) {
     if (i == 0 || (wait_of(commands[i]) == nullptr && wait_of(commands[i - 1]) != nullptr)) steps.push_back({.begin = i});
     steps.back().reveal = steps.back().end = i + 1;
   }
-  for (const KeyMoment& moment : moments) {
+  for (const explain::KeyMoment& moment : moments) {
     if (const std::optional<PausePlace> place = add_pause(moment.at)) steps[place->step].pauses[place->pause].event = moment.kind;
   }
   const cmd::Advance* last = commands.empty() ? nullptr : wait_of(commands.back());

@@ -1,4 +1,4 @@
-#include "core/api/lesson.h"
+#include "core/scenario/run/lesson_file.h"
 
 #include <algorithm>
 

@@ -4,10 +4,10 @@
 #include <algorithm>
 #include <map>
 
-#include "core/api/lesson_draft.h"
 #include "core/base/command_input.h"
 #include "core/base/strings.h"
 #include "core/base/text_lines.h"
+#include "core/scenario/run/lesson_draft.h"
 #include "core/scenario/run/play.h"
 #include "core/scenario/words/reader.h"
 

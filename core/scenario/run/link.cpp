@@ -1,4 +1,4 @@
-#include "core/api/link.h"
+#include "core/scenario/run/link.h"
 
 #include <algorithm>
 

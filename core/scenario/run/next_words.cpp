@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "core/api/settings.h"
+#include "core/cluster/settings/setting_views.h"
 #include "core/scenario/words/command_text.h"
 #include "core/scenario/words/reader.h"
 

@@ -8,8 +8,8 @@
 #include <sstream>
 #include <system_error>
 
-#include "core/api/lesson.h"
 #include "core/base/decode.h"
+#include "core/scenario/run/lesson_file.h"
 #include "core/scenario/run/play.h"
 #include "core/system/paths.h"
 

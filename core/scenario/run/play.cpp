@@ -9,8 +9,8 @@
 
 #include <fmt/format.h>
 
-#include "core/api/found_text.h"
-#include "core/api/link.h"
+#include "core/tool_text/found_text.h"
+#include "core/scenario/run/link.h"
 #include "core/base/check.h"
 #include "core/base/json.h"
 #include "core/base/printable.h"

@@ -64,7 +64,7 @@ std::string first_bytes_of(const std::string& path, std::size_t most);
 Status write_text_file(const std::string& path, const std::string& text);
 /// Reads all commands of a text. Errors: one sentence `name:line: ...` for each fault, under each other.
 Result<Scenario> parse_scenario(std::string name, std::string_view text, bool continues_a_cluster = false);
-/// The text of a file, or of a link (core/api/link.h).
+/// The text of a file, or of a link (core/scenario/run/link.h).
 Result<std::string> read_file_or_link(const std::string& path);
 /// Reads a file or a link, and all its commands.
 Result<Scenario> load_scenario(const std::string& path);

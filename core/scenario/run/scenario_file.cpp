@@ -8,7 +8,7 @@
 #include <fmt/format.h>
 
 #include "core/api/imported.h"
-#include "core/api/link.h"
+#include "core/scenario/run/link.h"
 #include "core/base/command_input.h"
 #include "core/base/secret_lines.h"
 #include "core/base/text_lines.h"

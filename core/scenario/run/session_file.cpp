@@ -7,7 +7,7 @@
 
 #include <fmt/format.h>
 
-#include "core/api/link.h"
+#include "core/scenario/run/link.h"
 #include "core/base/decode.h"
 #include "core/base/json.h"
 #include "core/base/printable.h"

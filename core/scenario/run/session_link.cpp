@@ -1,8 +1,8 @@
 // Turns a session file into a link. A link holds the session as plain text, because the link compresses it again.
 #include <fmt/format.h>
 
-#include "core/api/link.h"
 #include "core/base/json.h"
+#include "core/scenario/run/link.h"
 #include "core/scenario/run/session_file.h"
 #include "core/scenario/run/session_outcome.h"
 #include "core/scenario/run/session_stream.h"

@@ -2,10 +2,10 @@
 
 #include <algorithm>
 
+#include "core/analysis/repairs.h"
 #include "core/cluster/top/client_waits.h"
 #include "core/cluster/top/obstacles.h"
 #include "core/history/course.h"
-#include "core/history/repairs.h"
 #include "core/scenario/words/command_text.h"
 
 namespace hw::scenario {

@@ -1,8 +1,8 @@
 // Tries an answer of `why error` on copies of the cluster.
 #pragma once
 
+#include "core/analysis/why.h"
 #include "core/cluster/top/cluster.h"
-#include "core/history/why.h"
 
 namespace hw::scenario {
 

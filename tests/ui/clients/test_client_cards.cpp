@@ -1,5 +1,5 @@
 // The cards beside the brokers, laid out for simulated clusters, and the dialog that sends a typed record.
-#include "core/history/what_if.h"
+#include "core/analysis/what_if.h"
 #include "core/picture/snapshot_builder.h"
 #include "tests/ui/hand_window.h"
 

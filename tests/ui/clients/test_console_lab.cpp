@@ -1,4 +1,5 @@
 // A tutorial's lines in the window's console.
+#include "core/scenario/run/host_words.h"
 #include "tests/ui/hand_window.h"
 
 #include <QCheckBox>
@@ -179,10 +180,10 @@ class TestConsoleLab : public QObject, private HandWindow {
       if (box->text().startsWith("Combined")) box->click();
     for (QSpinBox* box : dialog.findChildren<QSpinBox*>())
       if (box->accessibleName() == "First broker id") box->setValue(1);
-    QCOMPARE(core_->text_of(dialog.commands().front()), "cluster ids=1,2,3 voters=1,2,3");
+    QCOMPARE(scenario::command_text(*core_, dialog.commands().front()), "cluster ids=1,2,3 voters=1,2,3");
     for (QCheckBox* box : dialog.findChildren<QCheckBox*>())
       if (box->text().startsWith("Include")) box->click();
-    QVERIFY(core_->text_of(dialog.commands().front()).ends_with(" default.replication.factor=3"));
+    QVERIFY(scenario::command_text(*core_, dialog.commands().front()).ends_with(" default.replication.factor=3"));
   }
 };
 

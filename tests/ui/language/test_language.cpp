@@ -2,7 +2,7 @@
 #include "tests/ui/hand_window.h"
 
 #include "core/base/catalog.h"
-#include "core/history/why.h"
+#include "core/analysis/why.h"
 #include "core/scenario/run/play.h"
 
 #include <QAbstractButton>

@@ -1,4 +1,5 @@
 // The docks: console, describe, events, why, ledger, inspector.
+#include "core/scenario/run/next_words.h"
 #include "tests/ui/hand_window.h"
 
 #include <QClipboard>
@@ -97,9 +98,9 @@ class TestDocks : public QObject {
   void consoleCompletion() {
     const tests::CoreByHand core(test::calm());
     ConsoleEdit edit;
-    edit.setLanguage([&core](const QString& line) {
+    edit.setLanguage([](const QString& line) {
       QStringList words;
-      for (const std::string& word : core.next_words(line.toStdString())) words << QString::fromStdString(word);
+      for (const std::string& word : scenario::next_words(line.toStdString())) words << QString::fromStdString(word);
       return words;
     });
     edit.setWords({"test_repli", "test_repli-0", "orders"});

@@ -1,7 +1,7 @@
 #include "ui/canvas/layout/incident_tips.h"
 
 #include "core/api/client_views.h"
-#include "core/api/log_landmarks.h"
+#include "core/explain/log_landmarks.h"
 #include "ui/canvas/layout/layout.h"
 #include "ui/shared/client_words.h"
 #include "ui/shared/incident_words.h"

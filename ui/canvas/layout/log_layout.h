@@ -7,7 +7,7 @@
 #include <optional>
 #include <vector>
 
-#include "core/api/log_landmarks.h"
+#include "core/explain/log_landmarks.h"
 #include "ui/canvas/layout/fonts.h"
 
 namespace hw::ui::canvas {

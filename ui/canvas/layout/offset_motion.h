@@ -3,8 +3,8 @@
 
 #include <map>
 
-#include "core/api/offset_axis.h"
 #include "core/base/types.h"
+#include "core/explain/offset_axis.h"
 
 namespace hw::ui::canvas {
 

@@ -3,7 +3,7 @@
 
 #include <QString>
 
-#include "core/api/log_landmarks.h"
+#include "core/explain/log_landmarks.h"
 #include "core/api/records.h"
 #include "ui/canvas/layout/cell_note.h"
 #include "ui/canvas/layout/control.h"

@@ -38,6 +38,7 @@ struct CanvasImpl {
   std::shared_ptr<const api::Snapshot> newest;
   std::vector<canvas::LogHold> holds;
   std::function<QString(const Command&)> tool_line;
+  const api::ClientFaults* client_faults = nullptr;
   canvas::ViewState view;
   canvas::Fonts fonts;
   canvas::Scene scene;

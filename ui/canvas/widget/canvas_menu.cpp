@@ -6,7 +6,7 @@
 #include <QMenu>
 #include <functional>
 
-#include "core/api/client_fault.h"
+#include "core/api/host_parts.h"
 #include "core/api/source.h"
 #include "ui/canvas/layout/client_menu.h"
 #include "ui/canvas/layout/menu.h"
@@ -95,14 +95,14 @@ void fillCopies(QMenu* menu, const std::vector<MenuEntry>& entries, const QStrin
 }
 
 /// Offers the faults of `verify` if the selection is a real client of a simulated cluster.
-void addVerifyMenu(QMenu* menu, const api::Snapshot& snapshot, const Selection& of, ClusterCanvas* canvas) {
+void addVerifyMenu(QMenu* menu, const api::Snapshot& snapshot, const Selection& of, const api::ClientFaults* offered, ClusterCanvas* canvas) {
   const api::ProducerView* producer = findProducer(snapshot, of.client.producer);
   const api::ConsumerView* consumer = findConsumer(snapshot, of.client.consumer);
   const bool is_connected = producer ? producer->real && producer->running : consumer && consumer->real && consumer->running;
-  if (!api::has(snapshot, api::Capability::simulation_commands) || !is_connected) return;
+  if (!api::has(snapshot, api::Capability::simulation_commands) || !is_connected || offered == nullptr) return;
   const std::string client = producer ? producer->name : consumer->name;
   QMenu* faults = menu->addMenu(CanvasText::tr("Verify against a fault"));
-  for (const std::string& name : api::client_fault_names(producer != nullptr)) {
+  for (const std::string& name : offered->names(producer != nullptr)) {
     const QString fault = QString::fromStdString(name);
     QObject::connect(faults->addAction(fault), &QAction::triggered, canvas, [canvas, fault, client] { emit canvas->faultRequested(fault, client); });
   }
@@ -111,6 +111,8 @@ void addVerifyMenu(QMenu* menu, const api::Snapshot& snapshot, const Selection& 
 }  // namespace
 
 void ClusterCanvas::setToolLine(std::function<QString(const Command&)> line) { d_->tool_line = std::move(line); }
+
+void ClusterCanvas::setClientFaults(const api::ClientFaults* faults) { d_->client_faults = faults; }
 
 QMenu* ClusterCanvas::makeMenu(const Selection& of) {
   auto* menu = new QMenu(this);
@@ -126,7 +128,7 @@ QMenu* ClusterCanvas::makeMenu(const Selection& of) {
       emit sendRecordRequested();
     });
   }
-  addVerifyMenu(menu, *d_->snapshot, of, this);
+  addVerifyMenu(menu, *d_->snapshot, of, d_->client_faults, this);
   const std::vector<MenuEntry> entries = menuFor(*d_->snapshot, of);
   fillMenu(menu, entries, [this](const std::vector<Command>& commands) {
     if (commands.size() == 1) return d_->send(commands.front());

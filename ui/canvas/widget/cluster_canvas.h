@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "core/api/command.h"
+#include "core/api/host_parts.h"
 #include "core/api/records.h"
 #include "core/api/snapshot.h"
 #include "core/explain/recent_events.h"
@@ -113,6 +114,8 @@ class ClusterCanvas : public QWidget {
   void focusControl(const QString& id);
   /// Tells what does the same on a real cluster; menus then offer it to be copied.
   void setToolLine(std::function<QString(const Command&)> line);
+  /// The menu of a real client offers these faults. It may be null.
+  void setClientFaults(const api::ClientFaults* faults);
   /// The context menu of a thing; the caller owns it.
   QMenu* makeMenu(const Selection& of);
   /// Shows it there, in coordinates of the screen.

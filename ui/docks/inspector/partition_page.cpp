@@ -7,7 +7,7 @@
 #include <map>
 #include <utility>
 
-#include "core/api/log_landmarks.h"
+#include "core/explain/log_landmarks.h"
 #include "core/api/settings.h"
 #include "ui/docks/inspector/page.h"
 #include "ui/models/event_model.h"

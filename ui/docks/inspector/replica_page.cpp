@@ -1,4 +1,5 @@
 #include "core/api/source.h"
+#include "core/scenario/run/host_words.h"
 #include "ui/docks/inspector/page.h"
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"
@@ -86,7 +87,7 @@ class RecordPage : public InspectorPage {
     where_ = form();
     why_ = why(tr("&Why was it lost?"),
                [this] { return cmd::Why{.about = cmd::Why::About::lost, .partition = {topic_, partition_.partition.v}, .offset = offset_}; });
-    button(tr("As text, JSON and &bytes"), [this] { emit consoleRequested(text::qs(bridge().host().text_of(cmd::Record{{topic_, partition_.partition.v}, offset_.v}))); });
+    button(tr("As text, JSON and &bytes"), [this] { emit consoleRequested(text::qs(scenario::command_text(bridge().host(), cmd::Record{{topic_, partition_.partition.v}, offset_.v}))); });
     button(tr("Go to the &replica"), [this] { emit selectRequested(Selection::ofReplica(partition_, broker_)); });
   }
 

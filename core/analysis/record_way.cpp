@@ -1,0 +1,155 @@
+#include "core/analysis/record_way.h"
+
+#include <algorithm>
+#include <optional>
+#include <string>
+#include <utility>
+
+#include "core/base/words.h"
+#include "core/cluster/world/topic_rules.h"
+#include "core/history/course.h"
+
+namespace hw::history {
+namespace {
+
+// Nobody looks on for longer. A producer may try for two minutes.
+constexpr Duration kLongest = secs(40);
+// After its producer was told: followers may still be on their way to it.
+constexpr Duration kAfterAnswer = secs(2);
+constexpr std::size_t kMostSteps = 10;
+
+class Steps {
+ public:
+  Steps(const World& start, ProducerIndex producer)
+      : producer_(producer), next_batch_(start.next_batch), next_event_(start.first_event + static_cast<std::int64_t>(start.events.size())) {}
+
+  /// True: there is no more to tell.
+  bool look(const World& world) {
+    if (batch_ < 0) find_batch(world);
+    const BatchFate* fate = batch_ < 0 ? nullptr : world.ledger.find(batch_);
+    if (fate == nullptr || fate->told != BatchFate::Told::failed) refusals(world);
+    if (fate != nullptr) {
+      if (sent_ != fate->tp) leave(world, *fate);
+      if (fate->copies > 0) in_logs(world, *fate);
+      if (!told_ && fate->told != BatchFate::Told::in_flight) answer(world, *fate);
+    }
+    const bool late = told_ && (readable_ || world.now() - *told_ >= kAfterAnswer);
+    return late || steps_.size() >= kMostSteps;
+  }
+
+  std::vector<Caption> take() {
+    for (std::size_t i = 0; i < steps_.size(); ++i) {
+      steps_[i].step = static_cast<std::int32_t>(i) + 1;
+      steps_[i].steps = static_cast<std::int32_t>(steps_.size());
+    }
+    return std::move(steps_);
+  }
+
+ private:
+  void find_batch(const World& world) {
+    for (; next_batch_ < world.next_batch && batch_ < 0; ++next_batch_) {
+      const BatchFate* fate = world.ledger.find(next_batch_);
+      if (fate != nullptr && fate->producer == producer_) batch_ = next_batch_;
+    }
+  }
+
+  void add(const World& world, TextId text, Texts args, BrokerId broker, EventTone tone = EventTone::quiet) {
+    Caption c;
+    c.what.at = world.now();
+    c.what.tone = tone;
+    c.what.broker = broker;
+    c.what.client = ClientIndex(producer_);
+    c.what.partition = sent_;
+    c.what.phrases.push_back({text, std::move(args)});
+    steps_.push_back(std::move(c));
+  }
+
+  void leave(const World& world, const BatchFate& fate) {
+    sent_ = fate.tp;
+    const Slot slot = world.meta.slot_of(sent_);
+    if (slot.v < 0) return;
+    const BrokerId leader = world.meta.partition(slot).now().leader;
+    add(world, "trace.record_in_flight"_msg, {std::to_string(leader.v), world.meta.name_of(sent_)}, BrokerId{-1});
+  }
+
+  void in_logs(const World& world, const BatchFate& fate) {
+    const Slot slot = world.meta.slot_of(fate.tp);
+    if (slot.v < 0) return;
+    const PartitionState& state = world.meta.partition(slot).now();
+    for (const BrokerId id : state.replicas) {
+      const Broker* b = world.broker(id);
+      const Replica* r = b == nullptr ? nullptr : b->replica(slot);
+      if (r == nullptr) continue;
+      if (r->log.end() > fate.base && std::find(have_.begin(), have_.end(), id) == have_.end()) {
+        have_.push_back(id);
+        if (id == state.leader)
+          add(world, "trace.leader_appended"_msg, {std::to_string(id.v), std::to_string(fate.base.v)}, id);
+        else
+          add(world, "trace.follower_fetched"_msg, {std::to_string(id.v)}, id);
+      }
+      if (id == state.leader && !readable_ && r->log.high_watermark() > fate.base) {
+        readable_ = true;
+        add(world, "trace.record_committed"_msg, {}, id);
+      }
+    }
+  }
+
+  void answer(const World& world, const BatchFate& fate) {
+    told_ = world.now();
+    TextId text;
+    EventTone tone = EventTone::good;
+    if (fate.told == BatchFate::Told::unconfirmed) {
+      text = "trace.acks_0"_msg;
+      tone = EventTone::notice;
+    } else if (fate.told == BatchFate::Told::failed) {
+      text = "trace.send_failed"_msg;
+      tone = EventTone::trouble;
+    } else if (fate.acks == 1) {
+      text = "trace.acks_1"_msg;
+    } else {
+      text = "trace.acks_all"_msg;
+    }
+    add(world, text, {}, BrokerId{-1}, tone);
+  }
+
+  /// The first answer of each kind; a producer tries again and again.
+  void refusals(const World& world) {
+    const std::int64_t end = world.first_event + static_cast<std::int64_t>(world.events.size());
+    for (next_event_ = std::max(next_event_, world.first_event); next_event_ < end; ++next_event_) {
+      const Event& e = *world.events[static_cast<std::size_t>(next_event_ - world.first_event)];
+      const auto* refusal = e.kind == EventKind::produce_error && e.client == ClientIndex(producer_) ? e.knows<fact::Refusal>() : nullptr;
+      if (refusal == nullptr || refusal->error == refused_) continue;
+      refused_ = refusal->error;
+      sent_ = e.partition;
+      add(world, "trace.record_rejected"_msg, {std::string(error_name(refusal->error))}, e.broker, EventTone::trouble);
+      const Slot slot = world.meta.slot_of(e.partition);
+      if (refusal->error != ErrorCode::NOT_ENOUGH_REPLICAS || slot.v < 0) continue;
+      const PartitionState& state = world.meta.partition(slot).now();
+      const std::int32_t required = effective_min_isr(world, world.meta.topic(e.partition.topic), state.replicas.size());
+      steps_.back().what.phrases.push_back(
+          {"trace.in_sync_and_required"_msg, {std::to_string(state.isr.size()), std::to_string(required)}});
+    }
+  }
+
+  ProducerIndex producer_;
+  std::int64_t next_batch_, next_event_;
+  std::int64_t batch_ = -1;
+  TopicPartition sent_;                 // where to
+  std::vector<BrokerId> have_;
+  bool readable_ = false;
+  std::optional<Time> told_;
+  ErrorCode refused_ = ErrorCode::NONE;
+  std::vector<Caption> steps_;
+};
+
+}  // namespace
+
+std::vector<Caption> record_way(const Cluster& start, ProducerIndex producer) {
+  Steps way(start.world(), producer);
+  Course course(unwatched(start), {}, start.now() + kLongest);
+  std::int64_t events = 2000000;
+  course.work(events, [&](Cluster& copy) { return way.look(copy.world()); });
+  return way.take();
+}
+
+}  // namespace hw::history

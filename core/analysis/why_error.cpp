@@ -1,0 +1,499 @@
+// Why a client is told an error: Kafka's rule for each code, the values it was decided from, and what would change them. Rules:
+// Partition.appendRecordsToLeader, ReplicaManager, Sender, GroupMetadataManager, TransactionCoordinator of Kafka 4.1.
+#include <algorithm>
+#include <array>
+
+#include <fmt/format.h>
+
+#include "core/base/printable.h"
+#include "core/base/words.h"
+#include "core/cluster/clients/consumer.h"
+#include "core/cluster/clients/producer.h"
+#include "core/cluster/controller/controller.h"
+#include "core/cluster/groups/coordinator_parts.h"
+#include "core/cluster/quorum/quorum.h"
+#include "core/cluster/top/obstacles.h"
+#include "core/cluster/world/causes.h"
+#include "core/analysis/repairs.h"
+#include "core/analysis/stuck.h"
+#include "core/analysis/why.h"
+
+namespace hw::history {
+namespace {
+
+/// `rule` and `remedies` count the same arguments.
+/// Of a producer: {0} the broker that said it, {1} the partition, {2} its ISR then, {3} min.insync.replicas, {4} the producer,
+/// {5} the leader now, {6} delivery.timeout.ms, {7} request.timeout.ms, {8} missing replicas whose brokers are down, {9} see values_of.
+/// `possible`: whether it could be done, and would change something; null: always. What cannot be done is no advice.
+/// `cost`: what the advice gives up. Advice that weakens a delivery guarantee has one, unless its own text says so.
+struct Advice {
+  TextId text;
+  bool (*possible)(const World&, const ToldError&) = nullptr;
+  TextId cost;
+  FixScope scope = FixScope::none;
+  constexpr Advice() = default;
+  constexpr Advice(TextId what, bool (*when)(const World&, const ToldError&) = nullptr, TextId price = {}, FixScope does = FixScope::none)
+      : text(what), possible(when), cost(price), scope(does) {}
+};
+struct Explanation {
+  ErrorCode error;
+  TextId rule;
+  std::array<Advice, 6> remedies;
+  bool (*applies)(const World&, const ToldError&) = nullptr;  // Null: always. The first row of an error that applies is used.
+};
+
+const PartitionState* state_of(const World& world, const ToldError& told) {
+  const Slot slot = told.partition.topic.v < 0 ? Slot{-1} : world.meta.slot_of(told.partition);
+  return slot.v < 0 ? nullptr : &world.meta.partition(slot).now();
+}
+bool has_too_few_replicas(const World& world, const ToldError& told) {
+  const PartitionState* state = state_of(world, told);
+  return state == nullptr || std::ssize(state->replicas) < min_isr_of(world, world.meta.topic(told.partition.topic));
+}
+enum class Absence : std::uint8_t { down, being_added, behind };
+/// The replicas that were not in the ISR when the client was told, for this reason. Only a broker that is down can be restored.
+std::vector<BrokerId> missing_because(const World& world, const ToldError& told, Absence reason) {
+  if (state_of(world, told) == nullptr) return {};
+  const PartitionState& now = *state_of(world, told);
+  const std::vector<BrokerId> isr_then = isr_at(world, told.partition, told.at);
+  std::vector<BrokerId> out = now.replicas;
+  std::erase_if(out, [&](BrokerId id) {
+    if (contains(isr_then, id)) return true;
+    if (!world.broker(id)->working()) return reason != Absence::down;
+    return contains(now.isr, id) || reason != (contains(now.adding, id) ? Absence::being_added : Absence::behind);
+  });
+  return out;
+}
+template <Absence kReason>
+bool some_are(const World& world, const ToldError& told) { return !missing_because(world, told, kReason).empty(); }
+/// A change of min.insync.replicas clears the ELR, which an offline partition needs for its next election.
+bool can_lower_min_isr(const World& world, const ToldError& told) {
+  const PartitionState* state = state_of(world, told);
+  return state != nullptr && state->leader.v >= 0 && min_isr_of(world, world.meta.topic(told.partition.topic)) > 1;
+}
+bool has_others(const World& world, const ToldError& told) {
+  const PartitionState* state = state_of(world, told);
+  return state != nullptr && state->replicas.size() > 1;
+}
+bool may_not_lead_uncleanly(const World& world, const ToldError& told) {
+  return has_others(world, told) && !unclean_enabled(world, world.meta.topic(told.partition.topic));
+}
+const ProducerSettings* settings_of(const ToldError& told) {
+  return told.producer == nullptr || told.producer->real ? nullptr : told.producer->settings.get();
+}
+bool can_use_acks_1(const World&, const ToldError& told) {
+  const ProducerSettings* settings = settings_of(told);
+  return settings == nullptr || (settings->acks == -1 && settings->transactional_id.empty());
+}
+bool is_not_idempotent(const World&, const ToldError& told) {
+  const ProducerSettings* settings = settings_of(told);
+  return settings == nullptr || !settings->idempotence;
+}
+bool does_not_try_again(const World&, const ToldError& told) {
+  const ProducerSettings* settings = settings_of(told);
+  return settings == nullptr || settings->retries == 0;
+}
+/// Whether the records expired only because delivery.timeout.ms is shorter than the failover of one broker.
+bool fails_during_failover(const World& world, const ToldError& told) {
+  const ProducerSettings* settings = settings_of(told);
+  const PartitionState* state = state_of(world, told);
+  if (state == nullptr || !quorum::can_elect(world) || !world.rack_links.isolations().empty() || (settings != nullptr && settings->delivery_timeout > world.config.session_timeout)) return false;
+  const WhySteps chain = chain_of(world, told.producer->error_event);
+  const auto actions = std::ranges::count_if(chain, &WhyStep::is_action);
+  const auto is_crash = [&world](const WhyStep& step) { return step.is_action && world.event(step.event)->reason == EventReason::killed; };
+  const std::vector<BrokerId> isr = isr_at(world, told.partition, told.at);
+  return actions == 1 && std::ranges::any_of(chain, is_crash) && std::ssize(isr) > min_isr_of(world, world.meta.topic(told.partition.topic));
+}
+bool outlasts_failover(const World& world, const ToldError& told) { return !fails_during_failover(world, told); }
+/// A producer that retries a rejected write sees only that it has expired.
+bool lacks_stopped_replicas(const World& world, const ToldError& told) {
+  const PartitionState* state = state_of(world, told);
+  return state != nullptr && state->leader.v >= 0 && can_use_acks_1(world, told) && some_are<Absence::down>(world, told) &&
+         std::ssize(state->isr) < min_isr_of(world, world.meta.topic(told.partition.topic));
+}
+bool lacks_producer_id(const World& world, const ToldError& told) {
+  const ProducerSettings* settings = settings_of(told);
+  return settings != nullptr && settings->idempotence && settings->transactional_id.empty() && told.producer->producer_id < 0 &&
+         !quorum::can_elect(world);
+}
+bool has_no_delivery_timeout(const World& world, const ToldError&) { return !world.preset.has(Rule::delivery_timeout); }
+/// With KIP-848, the broker sets the session timeout and the heartbeat interval.
+bool uses_consumer_protocol(const World&, const ToldError& told) { return told.consumer->settings.consumer_protocol; }
+
+/// Only the coordinator can then have raised its epoch.
+bool has_no_rival(const World& world, const ToldError& told) {
+  const ProducerSettings* own = settings_of(told);
+  const auto may_use_id = [own](const Producer& p) { return p.real || p.settings->transactional_id == own->transactional_id; };
+  return own != nullptr && !own->transactional_id.empty() && world.transcripts.empty() && std::ranges::count_if(world.producers, may_use_id) == 1;
+}
+bool has_no_committed_offset(const World&, const ToldError& told) { return told.text.starts_with("Undefined offset"); }
+
+constexpr Explanation kProducer[] = {
+    {ErrorCode::NOT_ENOUGH_REPLICAS,
+     "why.producer.not_enough_replicas"_msg,
+     {Advice{"why.producer.fix.restore_brokers_for_min_isr"_msg, some_are<Absence::down>, "", FixScope::stopped_replicas},
+      Advice{"why.producer.fix.finish_reassignment"_msg, some_are<Absence::being_added>},
+      Advice{"why.producer.fix.let_followers_catch_up"_msg, some_are<Absence::behind>, "", FixScope::running_replicas},
+      Advice{"why.producer.fix.add_replicas"_msg, has_too_few_replicas},
+      Advice{"why.producer.fix.lower_min_isr"_msg, can_lower_min_isr, "why.cost.lower_min_isr"_msg, FixScope::lower_min_isr},
+      Advice{"why.producer.fix.use_acks_1"_msg, can_use_acks_1, "why.cost.acks_1"_msg, FixScope::acks_1}}},
+    {ErrorCode::NOT_ENOUGH_REPLICAS_AFTER_APPEND,
+     "why.producer.not_enough_replicas_after_append"_msg,
+     {Advice{"why.producer.fix.restore_brokers"_msg, some_are<Absence::down>, "", FixScope::stopped_replicas},
+      Advice{"why.producer.fix.finish_reassignment"_msg, some_are<Absence::being_added>},
+      Advice{"why.producer.fix.let_followers_catch_up"_msg, some_are<Absence::behind>, "", FixScope::running_replicas},
+      Advice{"why.producer.fix.idempotence_no_duplicates"_msg, is_not_idempotent}}},
+    {ErrorCode::NOT_LEADER_OR_FOLLOWER, "why.producer.not_leader_or_follower"_msg, {"why.producer.fix.refreshes_metadata"_msg}},
+    {ErrorCode::KAFKA_STORAGE_ERROR, "why.log_dir_offline"_msg, {"why.producer.fix.refreshes_metadata"_msg}},
+    {ErrorCode::LEADER_NOT_AVAILABLE,
+     "why.producer.leader_not_available"_msg,
+     {Advice{"why.producer.fix.restore_isr_or_elr_broker"_msg, nullptr, "", FixScope::eligible_replica},
+      Advice{"why.producer.fix.enable_unclean_election"_msg, may_not_lead_uncleanly, "", FixScope::unclean_election}}},
+    {ErrorCode::REQUEST_TIMED_OUT,
+     "why.producer.no_producer_id"_msg,
+     {"why.producer.fix.restore_quorum"_msg,
+      Advice{"why.producer.fix.restore_brokers_for_min_isr"_msg, lacks_stopped_replicas, "", FixScope::stopped_replicas}},
+     lacks_producer_id},
+    {ErrorCode::REQUEST_TIMED_OUT,
+     "why.producer.request_timeout"_msg,
+     {"why.producer.fix.raise_request_timeout"_msg},
+     has_no_delivery_timeout},
+    {ErrorCode::REQUEST_TIMED_OUT,
+     "why.producer.delivery_timeout"_msg,
+     {Advice{"why.producer.fix.restore_brokers_for_min_isr"_msg, lacks_stopped_replicas, "", FixScope::stopped_replicas},
+      Advice{"why.producer.fix.raise_delivery_timeout"_msg, fails_during_failover},
+      Advice{"why.producer.fix.raise_delivery_timeout"_msg, outlasts_failover, "why.cost.longer_outage"_msg}}},
+    {ErrorCode::NETWORK_EXCEPTION,
+     "why.producer.network_exception"_msg,
+     {Advice{"why.producer.fix.enable_retries"_msg, does_not_try_again, "why.cost.retries"_msg},
+      Advice{"why.producer.fix.idempotence_discards_retry"_msg, is_not_idempotent}}},
+    {ErrorCode::OUT_OF_ORDER_SEQUENCE_NUMBER,
+     "why.producer.out_of_order_sequence"_msg,
+     {"why.producer.fix.bumps_epoch"_msg,
+      Advice{"why.producer.fix.acks_all_min_isr"_msg, has_others}}},
+    {ErrorCode::UNKNOWN_PRODUCER_ID, "why.producer.unknown_producer_id"_msg, {"why.producer.fix.bumps_epoch"_msg}},
+    {ErrorCode::INVALID_PRODUCER_EPOCH, "why.producer.transaction_timed_out"_msg, {"why.producer.fix.raise_transaction_timeout"_msg}, has_no_rival},
+    {ErrorCode::INVALID_PRODUCER_EPOCH,
+     "why.producer.invalid_producer_epoch"_msg,
+     {"why.producer.fix.unique_transactional_id"_msg}},
+    {ErrorCode::PRODUCER_FENCED,
+     "why.producer.producer_fenced"_msg,
+     {"why.producer.fix.unique_transactional_id"_msg,
+      "why.producer.fix.raise_transaction_timeout"_msg}},
+    {ErrorCode::INVALID_TXN_STATE,
+     "why.producer.partition_not_in_transaction"_msg,
+     {"why.producer.fix.add_partitions_to_txn"_msg}},
+    {ErrorCode::TRANSACTION_ABORTABLE,
+     "why.producer.partition_not_in_transaction"_msg,
+     {"why.producer.fix.abort_and_retry"_msg}},
+    {ErrorCode::MESSAGE_TOO_LARGE,
+     "why.producer.message_too_large"_msg,
+     {"why.producer.fix.smaller_batches"_msg,
+      "why.producer.fix.raise_max_message_bytes"_msg}},
+    {ErrorCode::RECORD_LIST_TOO_LARGE,
+     "why.producer.record_list_too_large"_msg,
+     {"why.producer.fix.smaller_batches"_msg,
+      "why.producer.fix.raise_segment_bytes"_msg}},
+    {ErrorCode::UNKNOWN_TOPIC_OR_PARTITION,
+     "why.producer.unknown_topic_or_partition"_msg,
+     {"why.producer.fix.create_topic"_msg}},
+    {ErrorCode::INVALID_TOPIC_EXCEPTION,
+     "why.producer.invalid_topic"_msg,
+     {"why.producer.fix.valid_topic_name"_msg}},
+    {ErrorCode::INVALID_RECORD,
+     "why.producer.invalid_record"_msg,
+     {"why.producer.fix.valid_records"_msg}},
+    {ErrorCode::INVALID_TIMESTAMP,
+     "why.producer.invalid_timestamp"_msg,
+     {"why.producer.fix.correct_clock"_msg,
+      "why.producer.fix.log_append_time"_msg}},
+    {ErrorCode::UNSUPPORTED_FOR_MESSAGE_FORMAT,
+     "why.producer.unsupported_message_format"_msg,
+     {"why.producer.fix.upgrade_client"_msg}},
+    {ErrorCode::CORRUPT_MESSAGE,
+     "why.producer.corrupt_message"_msg,
+     {"why.producer.fix.resend_batch"_msg}},
+};
+
+/// Behind REQUEST_TIMED_OUT, where the partition has a leader and the producer waits for the ISR.
+constexpr Explanation kHeldUp{
+    ErrorCode::REQUEST_TIMED_OUT,
+    "why.producer.waiting_for_isr"_msg,
+    {Advice{"why.producer.fix.restore_stalled_follower"_msg, nullptr, "", FixScope::isr_followers}}};
+
+/// What a consumer does without help, unless it has been stopped. A real one may only have lost its connection.
+constexpr Advice automatic(TextId recovery) {
+  return {recovery, [](const World&, const ToldError& told) { return told.consumer->running || told.consumer->real; }};
+}
+constexpr Advice kFindsAgain = automatic("why.consumer.fix.rediscovers_coordinator"_msg);
+/// The error came before __consumer_offsets was created, or before the consumer could learn of that.
+bool precedes_offsets_topic(const World& world, const ToldError& told) {
+  const Topic* topic = world.meta.find(coordinator::kOffsetsTopic);
+  const Event* created = topic == nullptr ? nullptr : world.event(topic->event);
+  return created != nullptr && told.at < created->time + told.consumer->settings.retry_backoff;
+}
+/// Of a consumer: {0} the coordinator, {1} the group, {2} its state, {3} its generation, {4} the consumer, {5} the partition of
+/// __consumer_offsets, {6} session.timeout.ms, {7} max.poll.interval.ms, {8} heartbeat.interval.ms, {9} auto.offset.reset.
+constexpr Explanation kConsumer[] = {
+    {ErrorCode::COORDINATOR_NOT_AVAILABLE, "why.consumer.offsets_topic_new"_msg, {kFindsAgain}, precedes_offsets_topic},
+    {ErrorCode::NOT_COORDINATOR,
+     "why.consumer.not_coordinator"_msg,
+     {kFindsAgain}},
+    {ErrorCode::COORDINATOR_NOT_AVAILABLE,
+     "why.consumer.coordinator_not_available"_msg,
+     {"why.consumer.fix.restore_offsets_replica"_msg,
+      kFindsAgain}},
+    {ErrorCode::COORDINATOR_LOAD_IN_PROGRESS,
+     "why.consumer.coordinator_load_in_progress"_msg,
+     {kFindsAgain}},
+    {ErrorCode::REBALANCE_IN_PROGRESS,
+     "why.consumer.rebalance_in_progress"_msg,
+     {automatic("why.consumer.fix.rejoins"_msg),
+      "why.consumer.fix.cooperative_sticky"_msg,
+      "why.consumer.fix.static_membership"_msg}},
+    {ErrorCode::UNKNOWN_MEMBER_ID,
+     "why.consumer.unknown_member_of_consumer_group"_msg,
+     {automatic("why.consumer.fix.joins_as_new_member"_msg),
+      "why.consumer.fix.raise_max_poll_interval"_msg},
+     uses_consumer_protocol},
+    {ErrorCode::UNKNOWN_MEMBER_ID,
+     "why.consumer.unknown_member_id"_msg,
+     {automatic("why.consumer.fix.joins_as_new_member"_msg),
+      "why.consumer.fix.raise_session_timeout"_msg,
+      "why.consumer.fix.raise_max_poll_interval"_msg}},
+    {ErrorCode::ILLEGAL_GENERATION,
+     "why.consumer.illegal_generation"_msg,
+     {automatic("why.consumer.fix.rejoins"_msg)}},
+    {ErrorCode::FENCED_INSTANCE_ID,
+     "why.consumer.fenced_instance_id"_msg,
+     {"why.consumer.fix.unique_instance_id"_msg}},
+    {ErrorCode::UNRELEASED_INSTANCE_ID,
+     "why.consumer.unreleased_instance_id"_msg,
+     {"why.consumer.fix.unique_instance_id"_msg,
+      "why.consumer.fix.await_session_timeout"_msg}},
+    {ErrorCode::UNSTABLE_OFFSET_COMMIT,
+     "why.consumer.unstable_offset_commit"_msg,
+     {"why.consumer.fix.end_transaction"_msg}},
+    {ErrorCode::KAFKA_STORAGE_ERROR,
+     "why.consumer.storage_error"_msg,
+     {automatic("why.fix.consumer_refreshes_metadata"_msg)}},
+    {ErrorCode::INCONSISTENT_GROUP_PROTOCOL,
+     "why.consumer.inconsistent_group_protocol"_msg,
+     {"why.consumer.fix.common_assignor"_msg}},
+    {ErrorCode::GROUP_MAX_SIZE_REACHED,
+     "why.consumer.group_max_size_reached"_msg,
+     {"why.consumer.fix.raise_group_max_size"_msg}},
+    {ErrorCode::OFFSET_OUT_OF_RANGE, "why.consumer.no_committed_offset"_msg, {"why.consumer.fix.auto_offset_reset"_msg}, has_no_committed_offset},
+    {ErrorCode::OFFSET_OUT_OF_RANGE,
+     "why.consumer.offset_out_of_range"_msg,
+     {Advice{"why.consumer.fix.auto_offset_reset"_msg, nullptr, "why.cost.offset_reset"_msg},
+      "why.consumer.fix.prevent_truncation"_msg}},
+    {ErrorCode::OFFSET_NOT_AVAILABLE,
+     "why.consumer.offset_not_available"_msg,
+     {automatic("why.fix.consumer_retries"_msg)}},
+    {ErrorCode::NETWORK_EXCEPTION,
+     "why.consumer.connection_closed"_msg,
+     {automatic("why.fix.consumer_reconnects"_msg)}},
+    {ErrorCode::REQUEST_TIMED_OUT,
+     "why.consumer.request_timed_out"_msg,
+     {"why.fix.resume_or_kill_broker"_msg}},
+    {ErrorCode::NOT_LEADER_OR_FOLLOWER,
+     "why.consumer.not_leader_or_follower"_msg,
+     {automatic("why.fix.consumer_refreshes_metadata"_msg)}},
+    {ErrorCode::FENCED_LEADER_EPOCH,
+     "why.consumer.fenced_leader_epoch"_msg,
+     {automatic("why.fix.consumer_refreshes_metadata"_msg)}},
+    {ErrorCode::UNKNOWN_LEADER_EPOCH,
+     "why.consumer.unknown_leader_epoch"_msg,
+     {automatic("why.fix.consumer_retries"_msg)}},
+    {ErrorCode::UNKNOWN_TOPIC_OR_PARTITION,
+     "why.consumer.unknown_topic"_msg,
+     {"why.fix.create_missing_topic"_msg}},
+};
+
+WhyStep sentence(const ToldError& told, WhyRole role, TextId text, Texts args) {
+  WhyStep step{.role = role, .at = told.at, .broker = told.broker, .partition = told.partition, .text = text, .args = std::move(args)};
+  if (told.producer != nullptr) step.client = told.producer->index;
+  if (told.consumer != nullptr) step.client = told.consumer->index;
+  return step;
+}
+
+std::string id_or(BrokerId id, const char* otherwise) { return id.v < 0 ? otherwise : std::to_string(id.v); }
+
+// What the broker that refused it goes by: it may have a setting of its own.
+LogConfig log_config_of(const World& world, const ToldError& told, const Topic* topic) {
+  const Broker* broker = world.broker(told.broker);
+  return log_config(broker == nullptr ? world.config : broker->config, topic == nullptr ? TopicConfig{} : topic->config);
+}
+
+// The value that only this error asks for.
+std::string special_value(const World& world, const ToldError& told, const Topic* topic) {
+  switch (told.error) {
+    case ErrorCode::MESSAGE_TOO_LARGE:
+      return std::to_string(log_config_of(world, told, topic).max_message_bytes);
+    case ErrorCode::RECORD_LIST_TOO_LARGE:
+      return std::to_string(log_config_of(world, told, topic).segment_bytes);
+    case ErrorCode::UNKNOWN_TOPIC_OR_PARTITION:
+      return world.config.auto_create ? "true" : "false";
+    default:
+      return (world.preset.has(Rule::kraft) ? "broker.session.timeout.ms = " : "zookeeper.session.timeout.ms = ") + shown(world.config.session_timeout);
+  }
+}
+
+Texts producer_values(const World& world, const ToldError& told) {
+  const Slot slot = told.partition.topic.v < 0 ? Slot{-1} : world.meta.slot_of(told.partition);
+  Texts v(10, "?");
+  const Topic* topic = nullptr;
+  v[0] = id_or(told.broker, "?");
+  v[1] = told.producer == nullptr ? Text("why.value.the_partition"_msg) : Text(told.producer->topic);
+  if (slot.v >= 0) {
+    topic = &world.meta.topic(told.partition.topic);
+    const PartitionState& now = world.meta.partition(slot).now();
+    v[1] = world.meta.name_of(told.partition);
+    v[2] = brokers_or_none(isr_at(world, told.partition, told.at));
+    v[3] = std::to_string(min_isr_of(world, *topic));
+    v[5] = now.leader.v < 0 ? "why.value.no_leader"_msg : Text::of("why.value.leader_broker"_msg, now.leader.v);
+    v[8] = join(missing_because(world, told, Absence::down));
+  }
+  v[9] = special_value(world, told, topic);
+  if (told.producer == nullptr) return v;
+  v[4] = told.producer->name;
+  if (told.producer->settings == nullptr || told.producer->real) {
+    v[6] = v[7] = "why.value.client_setting"_msg;
+    return v;
+  }
+  v[6] = shown(told.producer->settings->delivery_timeout);
+  v[7] = shown(told.producer->settings->request_timeout);
+  return v;
+}
+
+const coordinator::Group* group_of(const World& world, const Consumer& c) {
+  for (const Broker& b : world.brokers)
+    if (auto it = b.groups.groups.find(c.group); b.process_alive() && it != b.groups.groups.end()) return &it->second;
+  return nullptr;
+}
+
+/// The partition of __consumer_offsets that the consumer's group hangs on; {-1} while there is none.
+Slot home_of(const World& world, const Consumer& c) {
+  if (c.group.empty() || world.meta.find(coordinator::kOffsetsTopic) == nullptr) return Slot{-1};
+  return world.meta.slot_of(coordinator::home_of(world, c.group));
+}
+
+Texts consumer_values(const World& world, const ToldError& told) {
+  const Consumer& c = *told.consumer;
+  Texts v(10, "?");
+  const Slot home = home_of(world, c);
+  v[0] = id_or(c.coordinator, "?");
+  v[1] = c.group;
+  if (const coordinator::Group* g = group_of(world, c)) {
+    v[2] = coordinator::state_name(coordinator::state_of(*g));
+    v[3] = std::to_string(g->generation);
+  }
+  v[4] = c.name;
+  v[5] = home.v < 0 ? "__consumer_offsets" : world.meta.name_of(world.meta.partition(home).tp);
+  v[6] = c.real ? Text("why.value.client_setting"_msg) : Text(shown(c.settings.session_timeout));
+  v[7] = c.real ? Text("why.value.client_setting"_msg) : Text(shown(c.settings.max_poll_interval));
+  v[8] = c.real ? Text("why.value.client_setting"_msg) : Text(shown(c.settings.heartbeat_interval));
+  v[9] = c.real ? Text("why.value.client_setting"_msg) : Text(c.settings.offset_reset);
+  return v;
+}
+
+// The newest thing before the error that the coordinator, the group or a partition of the consumer went through.
+EventSeq cause_of(const World& world, const Consumer& c) {
+  EventSeq out{0};
+  const auto take = [&](EventSeq seq) {
+    const Event* e = world.event(seq);
+    if (e != nullptr && e->time <= c.last_error_at) out = causes::newest(out, seq);
+  };
+  take(c.event);
+  if (const Slot home = home_of(world, c); home.v >= 0) {
+    const Partition& p = world.meta.partition(home);
+    take(p.leader_event);
+    for (BrokerId id : p.now().replicas)
+      if (const Broker* b = world.broker(id); b != nullptr && !b->working()) take(b->state_event);
+  }
+  if (const coordinator::Group* g = group_of(world, c)) take(g->event);
+  for (const ConsumedPartition& a : c.assigned)
+    if (const Slot slot = world.meta.slot_of(a.tp); slot.v >= 0) take(world.meta.partition(slot).leader_event);
+  for (const Broker& b : world.brokers)
+    if (!b.working()) take(b.state_event);
+  return out;
+}
+
+Result<WhySteps> why_producer(const World& world, const Producer& p) {
+  WhySteps waits = why_waits(world, p);
+  if (p.error_event.v == 0 && waits.empty()) return Error{ErrorCode::INVALID_REQUEST, Text::of("why.error.producer_has_no_error"_msg, printable(p.name))};
+  if (!waits.empty()) return waits;
+  return why_event(world, p.error_event);
+}
+
+Result<WhySteps> why_consumer(const World& world, const Consumer& c) {
+  if (WhySteps stalled = why_processing(world, c); !stalled.empty()) return stalled;
+  const bool lacks_brokers = c.last_error == ErrorCode::COORDINATOR_NOT_AVAILABLE && home_of(world, c).v < 0 && !why_stuck(world, c.group).empty();
+  if (WhySteps waits = why_waits(world, c); !waits.empty() && !lacks_brokers) return waits;
+  if (c.last_error == ErrorCode::NONE) return Error{ErrorCode::INVALID_REQUEST, Text::of("why.error.consumer_has_no_error"_msg, printable(c.name))};
+  ToldError told;
+  told.error = c.last_error;
+  told.text = c.last_error_text;
+  told.at = c.last_error_at;
+  told.broker = c.coordinator;
+  told.consumer = &c;
+  WhySteps out = chain_of(world, cause_of(world, c));
+  WhyStep step = sentence(told, WhyRole::told, "why.consumer.received_error"_msg, {c.name, shown(c.last_error), c.last_error_text});
+  step.because = "{2}"_msg;
+  out.push_back(std::move(step));
+  // Without __consumer_offsets there is no coordinator to restore or to wait for.
+  if (lacks_brokers) {
+    const Text stuck = why_stuck(world, c.group);
+    out.push_back(sentence(told, WhyRole::rule, stuck.id(), stuck.args()));
+    out.push_back(sentence(told, WhyRole::remedy, "why.consumer.fix.add_brokers_for_offsets"_msg, {std::to_string(world.config.offsets_replication)}));
+    if (std::ranges::all_of(world.brokers, &Broker::working))
+      out.push_back(sentence(told, WhyRole::remedy, "why.consumer.fix.lower_offsets_replication"_msg, {std::to_string(world.brokers.size())}));
+    return out;
+  }
+  for (WhyStep& more : explain(world, told)) out.push_back(std::move(more));
+  return out;
+}
+
+}  // namespace
+
+WhySteps explain(const World& world, const ToldError& told) {
+  const Texts values = told.consumer != nullptr ? consumer_values(world, told) : producer_values(world, told);
+  WhySteps out;
+  const auto say = [&](const Explanation& row) {
+    out.push_back(sentence(told, WhyRole::rule, row.rule, values));
+    for (const Advice& remedy : row.remedies) {
+      if (remedy.text.empty() || (remedy.possible != nullptr && !remedy.possible(world, told))) continue;
+      out.push_back(sentence(told, WhyRole::remedy, remedy.text, values));
+      out.back().because = remedy.cost;
+      if (told.producer != nullptr) add_further_repairs(world, *told.producer, remedy.scope, out);
+    }
+  };
+  const auto add = [&](const Explanation& row) {
+    if (row.error != told.error || (row.applies != nullptr && !row.applies(world, told))) return false;
+    say(row);
+    return true;
+  };
+  const bool known = told.consumer != nullptr ? std::any_of(std::begin(kConsumer), std::end(kConsumer), add)
+                                              : std::any_of(std::begin(kProducer), std::end(kProducer), add);
+  if (told.error == ErrorCode::REQUEST_TIMED_OUT && told.producer != nullptr && world.meta.slot_of(told.partition).v >= 0) {
+    const bool led = world.meta.state(told.partition).leader.v >= 0;
+    const bool is_held_up = led && obstacles::lagging_followers(world, obstacles::direct_route(world, world.meta.slot_of(told.partition))).blocks;
+    if (is_held_up && told.producer->settings != nullptr && told.producer->settings->acks == -1) say(kHeldUp);
+    for (const Explanation& row : kProducer)
+      if (!led && row.error == ErrorCode::LEADER_NOT_AVAILABLE) say(row);
+  }
+  if (!known && !error_text(told.error).empty())
+    out.push_back(sentence(told, WhyRole::rule, "{0}"_msg, {std::string(error_text(told.error))}));
+  return out;
+}
+
+Result<WhySteps> why_error(const World& world, const std::string& client) {
+  const Producer* p = producer::find(world, client);
+  const Consumer* c = consumer::find(world, client);
+  if (p != nullptr && (p->error_event.v > 0 || c == nullptr)) return why_producer(world, *p);
+  if (c != nullptr) return why_consumer(world, *c);
+  return Error{ErrorCode::INVALID_REQUEST, Text::of("why.error.unknown_client"_msg, client)};
+}
+
+}  // namespace hw::history

@@ -1,0 +1,297 @@
+// Why acknowledged records are lost.
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "core/base/words.h"
+#include "core/cluster/broker/broker.h"
+#include "core/cluster/controller/controller.h"
+#include "core/analysis/why.h"
+
+namespace hw::history {
+namespace {
+
+std::string span_of(const LostRun& run) {
+  return run.count == 1 ? std::to_string(run.first.v) : fmt::format("{}\xE2\x80\x93{}", run.first.v, run.first.v + run.count - 1);
+}
+
+std::string name_of(const World& world, ProducerIndex producer) {
+  const auto i = static_cast<std::size_t>(producer.v);
+  return producer.v >= 0 && i < world.producers.size() ? world.producers[i].name : "?";
+}
+
+Result<const LostRun*> find_run(const World& world, const cmd::PartitionName& name, std::optional<Offset> offset) {
+  const Result<Slot> slot = slot_named(world, name);
+  if (!slot) return slot.error();
+  const TopicPartition tp = world.meta.partition(slot.value()).tp;
+  const auto& runs = world.ledger.lost_runs();
+  bool any = false;
+  for (auto run = runs.rbegin(); run != runs.rend(); ++run) {
+    if (run->tp != tp || run->first.v < 0) continue;
+    any = true;
+    if (!offset || (run->first <= *offset && *offset < run->first + run->count)) return &*run;
+  }
+  if (any) return Error{ErrorCode::INVALID_REQUEST, Text::of("why.error.offset_not_lost"_msg, offset->v, world.meta.name_of(tp))};
+  return Error{ErrorCode::INVALID_REQUEST, Text::of("why.error.nothing_lost"_msg, world.meta.name_of(tp))};
+}
+
+/// All that the sentences are made of, found once.
+struct Loss {
+  const World& world;
+  const LostRun& run;
+  const Event* cut;            // the election, or the cut of the leader's own log; null: no longer kept
+  Slot slot;
+  std::string name;            // of the partition
+  std::vector<BrokerId> isr;   // when they were acknowledged
+  /// The election that left them out; null if the leader itself lost them.
+  const fact::Election* election() const {
+    const auto* e = cut == nullptr ? nullptr : cut->knows<fact::Election>();
+    return e != nullptr && e->to.v >= 0 ? e : nullptr;
+  }
+  /// A deposed leader that was alone in its ISR waits for no follower, even with acks=all.
+  bool by_lone_deposed_leader() const { return run.told_after && election() != nullptr && election()->isr == std::vector{run.acked_by}; }
+  bool unclean() const { return cut != nullptr && cut->kind == EventKind::leader_unclean; }
+  /// An administrator's request elects uncleanly whatever unclean.leader.election.enable says.
+  bool requested() const { return unclean() && cut->reason == EventReason::unclean_election_requested; }
+  bool last_known_leader() const { return election() != nullptr && election()->last_known_leader; }
+  const Topic& topic() const { return world.meta.topic(run.tp.topic); }
+};
+
+WhyStep sentence(const Loss& loss, WhyRole role, Time at, TextId text, TextId because, Texts args) {
+  return {.role = role, .at = at, .partition = loss.run.tp, .text = text, .because = because, .args = std::move(args)};
+}
+
+// {0} broker, {1} partition, {2} epoch, {3} records, {4} producer, {5} offsets, {6} ISR, {7} min.insync.replicas
+WhyStep acknowledged(const Loss& loss) {
+  const LostRun& run = loss.run;
+  TextId text = "why.lost.acknowledged"_msg;
+  TextId because = "why.lost.acks_one"_msg;
+  if (loss.isr.size() == 1) because = "why.lost.acks_one_alone"_msg;
+  if (run.acks == -1) because = "why.lost.acks_all"_msg;
+  if (run.acked_by.v < 0) {
+    text = "why.lost.assumed_written"_msg;
+    because = "why.lost.acks_zero"_msg;
+  }
+  WhyStep step = sentence(loss, WhyRole::told, run.acked_first, text, because,
+                          {std::to_string(run.acked_by.v), loss.name, std::to_string(run.epoch.v), std::to_string(run.count),
+                           name_of(loss.world, run.producer), span_of(run), brokers_or_none(loss.isr),
+                           std::to_string(min_isr_of(loss.world, loss.topic()))});
+  step.client = run.producer;
+  step.broker = run.acked_by;
+  return step;
+}
+
+// A truncation of that broker's log that took the records: after the election, or before it (which is how the new leader lost them).
+const Event* cut_of_copy(const Loss& loss, BrokerId broker, bool before = false) {
+  for (const auto& e : loss.world.events) {
+    const auto* cut = e->partition == loss.run.tp && e->broker == broker ? e->knows<fact::Cut>() : nullptr;
+    if (cut == nullptr) continue;
+    if (before ? loss.cut == nullptr || e->seq > loss.cut->seq || e->time < loss.run.acked_first : loss.cut != nullptr && e->seq < loss.cut->seq)
+      continue;
+    if (cut->to <= loss.run.first && loss.run.first < cut->from) return e.get();
+  }
+  return nullptr;
+}
+
+/// The cut by which the new leader itself lost the records, before it was elected; null where it never had them.
+const Event* cut_of_heir(const Loss& loss) {
+  return loss.election() == nullptr ? nullptr : cut_of_copy(loss, loss.election()->to, true);
+}
+
+// Why just that replica leads now.
+WhyStep chosen(const Loss& loss, const fact::Election& election) {
+  const Texts args{std::to_string(election.to.v), join(election.replicas), brokers_or_none(election.isr), brokers_or_none(election.elr),
+                                      std::to_string(loss.run.first.v), loss.topic().name,
+                                      loss.world.preset.has(Rule::lag_by_messages) ? Text::of("why.value.lag_messages"_msg, loss.world.config.lag_messages_max)
+                                                                        : Text(shown(loss.world.config.lag_time_max))};
+  TextId text = "why.lost.elected_from_isr"_msg;
+  TextId because = "why.lost.in_sync_but_behind"_msg;
+  if (cut_of_heir(loss) != nullptr) because = "why.lost.truncated_before_election"_msg;
+  if (loss.run.told_after) because = "why.lost.acked_by_previous_leader"_msg;
+  if (loss.unclean()) {
+    text = "why.lost.elected_unclean"_msg;
+    because = "why.lost.unclean_election_allowed"_msg;
+    if (loss.cut->reason == EventReason::reassignment_cancelled) text = "why.lost.elected_on_cancellation"_msg;
+    if (loss.requested()) because = "why.lost.unclean_election_requested"_msg;
+    if (election.last_known_leader) {
+      text = "why.lost.elected_last_known_leader"_msg;
+      because = "why.lost.unclean_shutdown"_msg;
+    }
+  }
+  const Time at = loss.cut == nullptr ? loss.run.acked_last : loss.cut->time;
+  return sentence(loss, WhyRole::rule, at, text, because, args);
+}
+
+bool still_has(const Loss& loss, BrokerId broker) {
+  const Broker* b = loss.world.broker(broker);
+  const Replica* r = b == nullptr ? nullptr : b->replica(loss.slot);
+  return r != nullptr && r->hosted && r->log.start() <= loss.run.first && r->log.epoch_at(loss.run.first) == loss.run.epoch;
+}
+
+void add_copies(const Loss& loss, WhySteps& out) {
+  const PartitionState& now = loss.world.meta.partition(loss.slot).now();
+  std::vector<BrokerId> without;
+  for (BrokerId id : now.replicas)
+    if (!contains(loss.run.holders, id)) without.push_back(id);
+  const bool some_had_them = std::ranges::any_of(without, [&](BrokerId id) { return cut_of_copy(loss, id, true) != nullptr; });
+  if (!without.empty())
+    out.push_back(sentence(loss, WhyRole::copy, loss.cut == nullptr ? loss.run.acked_last : loss.cut->time,
+                           some_had_them ? "why.lost.replicas_lacking_records"_msg : "why.lost.replicas_without_records"_msg, "", {join(without)}));
+  for (BrokerId id : loss.run.holders) {
+    const std::string who = std::to_string(id.v);
+    if (const Event* cut = cut_of_copy(loss, id)) {
+      if (cut == loss.cut) continue;
+      WhyStep step = step_of(*cut);
+      step.role = WhyRole::copy;
+      out.push_back(std::move(step));
+      continue;
+    }
+    if (!still_has(loss, id) && cut_of_copy(loss, id, true) != nullptr) continue;
+    const Broker* b = loss.world.broker(id);
+    TextId text = "why.lost.replica_removed"_msg;
+    if (still_has(loss, id) && now.leader == id)
+      text = "why.lost.records_recovered"_msg;
+    else if (still_has(loss, id) && b != nullptr && b->process_alive())
+      text = "why.lost.will_truncate"_msg;
+    else if (still_has(loss, id))
+      text = "why.lost.will_truncate_on_return"_msg;
+    WhyStep step = sentence(loss, WhyRole::copy, loss.world.now(), text, "",
+                            {who, loss.name, b == nullptr ? "" : state_text(b->state), std::to_string(now.leader_epoch.v)});
+    step.broker = id;
+    out.push_back(std::move(step));
+  }
+}
+
+// What a person asked of the producer last, before it was told: its acks stand there.
+EventSeq asked_of_producer(const Loss& loss) {
+  EventSeq asked{0};
+  for (const auto& e : loss.world.events) {
+    if (e->time > loss.run.acked_first) break;
+    if (e->client.producer != loss.run.producer) continue;
+    if (e->kind == EventKind::client_started || e->kind == EventKind::command || e->kind == EventKind::config_changed) asked = e->seq;
+  }
+  return asked;
+}
+
+// What kept the new leader from fetching them while they were acknowledged: the newest fault of its own, or of a link of it.
+EventSeq kept_away(const Loss& loss) {
+  EventSeq out{0};
+  if (loss.election() == nullptr) return out;
+  const BrokerId heir = loss.election()->to;
+  // An event about the links of a rack does not name them.
+  std::vector<EventSeq> of_rack;
+  for (const auto& [link, periods] : loss.world.link_faults)
+    for (const FaultPeriod& period : periods.recent)
+      if (link.first == node(heir) || link.second == node(heir)) of_rack.push_back(period.event);
+  for (const auto& e : loss.world.events) {
+    if (e->time > loss.run.acked_last || e->seq >= loss.cut->seq) break;
+    const bool of_broker = e->broker == heir;
+    const auto* link = e->knows<fact::Link>();
+    const bool of_link = link != nullptr && (link->from == node(heir) || link->to == node(heir));
+    const bool of_replica = e->kind == EventKind::replica_fault && e->partition == loss.run.tp;
+    if (of_broker && (e->kind == EventKind::broker_state || e->kind == EventKind::network_fault || of_replica)) out = e->seq;
+    if (of_link || std::ranges::count(of_rack, e->seq) > 0) out = e->seq;
+  }
+  // That it came up, or that a fault was taken away, kept it from nothing.
+  return out.v > 0 && loss.world.event(out)->tone == EventTone::good ? EventSeq{0} : out;
+}
+
+/// The largest ISR without the new leader, from the acknowledgement until the election. With acks=all, such an ISR could still have
+/// acknowledged the records. It is empty if the new leader was always a member.
+std::vector<BrokerId> largest_isr_without_heir(const Loss& loss) {
+  std::vector<BrokerId> largest;
+  if (loss.election() == nullptr) return largest;
+  const auto consider = [&](const std::vector<BrokerId>& isr) {
+    if (!contains(isr, loss.election()->to) && isr.size() > largest.size()) largest = isr;
+  };
+  // A deposed leader gets no acknowledgement from its former followers.
+  if (!loss.run.told_after || loss.by_lone_deposed_leader()) consider(loss.isr);
+  for (const auto& e : loss.world.events) {
+    if (e->seq >= loss.cut->seq) break;
+    const auto* isr = e->partition == loss.run.tp && e->time >= loss.run.acked_first ? e->knows<fact::Isr>() : nullptr;
+    if (isr != nullptr) consider(isr->to);
+  }
+  return largest;
+}
+
+/// Whether a clean election could have lost the records too. Only acks=all puts them on every member of the ISR and the ELR.
+bool eligible_replica_lacked_them(const Loss& loss) {
+  const auto lacked = [&](BrokerId id) {
+    const Event* cut = cut_of_copy(loss, id);
+    const Replica* r = loss.world.broker(id)->replica(loss.slot);
+    const Offset end = cut != nullptr ? cut->knows<fact::Cut>()->from : r != nullptr ? r->log.end() : Offset{};
+    return !contains(loss.run.holders, id) || end < loss.run.first + loss.run.count;
+  };
+  return loss.run.acks != -1 && (std::ranges::any_of(loss.election()->isr, lacked) || std::ranges::any_of(loss.election()->elr, lacked));
+}
+
+// What would have kept them: what each sentence claims is tried in tests/unit/history_why_test.cpp.
+void add_remedies(const Loss& loss, WhySteps& out) {
+  const LostRun& run = loss.run;
+  const Time at = run.acked_first;
+  const auto remedy = [&](TextId text, Texts args) {
+    out.push_back(sentence(loss, WhyRole::remedy, at, text, "", std::move(args)));
+  };
+  const auto replicas = std::ssize(loss.world.meta.partition(loss.slot).now().replicas);
+  const bool only_copy = replicas <= 1;  // nobody else could have been asked
+  std::vector<BrokerId> too_small = largest_isr_without_heir(loss);
+  if (too_small.empty() && loss.isr.size() <= 1 && !run.told_after) too_small = loss.isr;
+  const std::int64_t needed = std::ssize(too_small) + 1;
+  const std::int32_t min_isr = min_isr_of(loss.world, loss.topic());
+  const bool rejects = !too_small.empty() && (needed > min_isr || loss.isr.size() <= 1);
+  if (run.acks != -1 && !rejects && !only_copy)
+    remedy("why.lost.fix.acks_all"_msg, {std::to_string(run.acks), brokers_or_none(loss.isr)});
+  if (rejects && needed <= replicas)
+    remedy(run.acks == -1 ? "why.lost.fix.min_isr"_msg : "why.lost.fix.acks_all_and_min_isr"_msg,
+           {std::to_string(run.acks == -1 ? min_isr : run.acks), join(too_small), std::to_string(needed)});
+  if (only_copy)
+    remedy("why.lost.fix.replication_factor"_msg, {join(loss.isr)});
+  if (loss.unclean() && loss.cut->reason == EventReason::reassignment_cancelled)
+    remedy("why.lost.fix.no_unclean_cancellation"_msg, {loss.name});
+  else if (loss.unclean() && !loss.last_known_leader() && !eligible_replica_lacked_them(loss))
+    remedy("why.lost.fix.no_unclean_election"_msg,
+           {loss.name, join(run.holders)});
+  const Event* by = loss.cut != nullptr && loss.cut->knows<fact::Cut>() != nullptr ? loss.cut : cut_of_heir(loss);
+  if (by == nullptr) return;
+  if (by->reason == EventReason::disk_replaced) return remedy("why.lost.fix.replace_disk_when_in_sync"_msg, {});
+  if (by->knows<fact::Cut>()->power_loss)
+    remedy("why.lost.fix.second_in_sync_replica"_msg, {});
+  else if (!loss.world.preset.has(Rule::truncates_by_epoch))
+    remedy("why.lost.fix.leader_epochs"_msg, {});
+}
+
+}  // namespace
+
+Result<WhySteps> why_lost(const World& world, const cmd::PartitionName& partition, std::optional<Offset> offset) {
+  Result<const LostRun*> found = find_run(world, partition, offset);
+  if (!found) return found.error();
+  const LostRun& run = *found.value();
+  const Slot slot = world.meta.slot_of(run.tp);
+  Loss loss{world, run, world.event(run.election), slot, world.meta.name_of(run.tp), isr_at(world, run.tp, run.acked_first)};
+  if (loss.by_lone_deposed_leader()) loss.isr = {run.acked_by};
+  WhySteps out;
+  merge(out, chain_of(world, asked_of_producer(loss)));
+  merge(out, chain_of(world, kept_away(loss)));
+  merge(out, chain_of(world, run.election));
+  // What took the ISR to what it was when they were acknowledged, and the partition its leader.
+  const Event *shrunk = nullptr, *offline = nullptr;
+  for (const auto& e : world.events) {
+    if (loss.cut != nullptr && e->seq >= loss.cut->seq) break;
+    if (e->partition != run.tp) continue;
+    if (e->kind == EventKind::isr_shrunk || e->kind == EventKind::isr_expanded) shrunk = e->kind == EventKind::isr_shrunk ? e.get() : nullptr;
+    if (e->kind == EventKind::leader_none) offline = e.get();
+    if (e->kind == EventKind::leader_changed || e->kind == EventKind::leader_unclean) offline = nullptr;
+  }
+  if (shrunk != nullptr) merge(out, chain_of(world, shrunk->seq));
+  if (offline != nullptr) merge(out, chain_of(world, offline->seq));
+  // Replicas that had the records and lost them before the election, for example with their disks.
+  for (const Broker& broker : world.brokers)
+    if (const Event* cut = cut_of_copy(loss, broker.id, true)) merge(out, chain_of(world, cut->seq));
+  merge(out, {acknowledged(loss)});
+  if (loss.election() != nullptr) merge(out, {chosen(loss, *loss.election())});
+  add_copies(loss, out);
+  add_remedies(loss, out);
+  return out;
+}
+
+}  // namespace hw::history

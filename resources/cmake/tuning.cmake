@@ -1,0 +1,111 @@
+# Warnings, optimization, precompiled headers and instrumentation. docs/building.md explains the choices.
+if(NOT CMAKE_BUILD_TYPE)
+  # Without a preset or a build type, build as ./run does, which is much quicker than -O3.
+  set(CMAKE_BUILD_TYPE Release)
+  set(HIGHWATER_QUICK_BUILD ON)
+  string(REPLACE -O3 -O1 CMAKE_CXX_FLAGS_RELEASE "${CMAKE_CXX_FLAGS_RELEASE}")
+endif()
+find_program(CCACHE ccache)
+if(CCACHE)
+  # Without this sloppiness ccache passes over every file that uses a precompiled header; without depend mode it takes one of a header that
+  # has other comments or macros by now, and GCC then reads that header twice.
+  set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env CCACHE_SLOPPINESS=pch_defines,time_macros CCACHE_DEPEND=1 ${CCACHE})
+endif()
+if(MSVC)
+  add_compile_options(/W3 /utf-8 /bigobj /permissive- /Zc:preprocessor)
+else()
+  add_compile_options(-Wall -Wextra -Wpedantic -Wshadow -Wno-missing-field-initializers)
+endif()
+# GCC 12 sees overlaps in std::string operator+ that are not there (its bug 105651).
+add_compile_options($<$<CXX_COMPILER_ID:GNU>:-Wno-restrict> $<$<CXX_COMPILER_ID:GNU>:-Wno-stringop-overflow>
+                    $<$<CXX_COMPILER_ID:GNU>:-Wno-array-bounds> $<$<CXX_COMPILER_ID:GNU>:-Wno-tsan>)
+if(CMAKE_CXX_COMPILER_ID STREQUAL Clang)
+  # Without a time in it, a precompiled header is the same each time, and ccache can keep the units that use it.
+  add_compile_options("SHELL:-Xclang -fno-pch-timestamp")
+  # GCC instantiates the templates of a precompiled header again in each unit, so this file would only slow it down.
+  set(HW_COMMON_TEMPLATES ${CMAKE_SOURCE_DIR}/core/base/common_templates.h)
+  # From version 19, Clang reports that libstdc++ 12's own std::stable_sort calls a deprecated function.
+  if(CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 19)
+    add_compile_options(-Wno-deprecated-declarations)
+  endif()
+endif()
+
+set(HW_COLD_OPTIONS)
+if(HIGHWATER_QUICK_BUILD AND NOT MSVC)
+  set(HW_COLD_OPTIONS -O0)
+  if(CMAKE_CXX_COMPILER_ID STREQUAL Clang)
+    # Cold units read the precompiled header of the hot units. Only the level of optimization differs.
+    list(APPEND HW_COLD_OPTIONS "SHELL:-Xclang -fno-validate-pch")
+    # Inlining only small functions leaves much less code to optimize.
+    add_compile_options("SHELL:-mllvm -inline-threshold=50")
+    # The lifetime markers of local variables only save stack space, except under ASan.
+    if(NOT HIGHWATER_SANITIZE)
+      add_compile_options("SHELL:-Xclang -disable-lifetime-markers")
+    endif()
+  endif()
+  # The sanitizer build checks the format strings at compile time, so this one need not.
+  if(NOT HIGHWATER_SANITIZE)
+    add_compile_definitions(FMT_CONSTEVAL=)
+  endif()
+endif()
+
+# Every change links several programs, and mold links one in a fraction of the default linker's time.
+find_program(HW_MOLD mold)
+if(HW_MOLD AND LINUX AND (HIGHWATER_QUICK_BUILD OR HIGHWATER_SANITIZE))
+  add_link_options(-fuse-ld=mold)
+endif()
+
+# Tests are compiled as without sanitizers: their own code is not what the sanitizers are meant to check.
+get_directory_property(HW_TEST_OPTIONS COMPILE_OPTIONS)
+if(HIGHWATER_SANITIZE)
+  # Each access is checked by address already; the fuzzers are built with the whole of undefined.
+  add_compile_options(-fsanitize=${HIGHWATER_SANITIZE} -fno-sanitize=null,alignment,object-size,vptr -fno-sanitize-recover=all
+                      -fno-omit-frame-pointer -g1 $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>)
+  add_link_options(-fsanitize=${HIGHWATER_SANITIZE})
+endif()
+if(HIGHWATER_COVERAGE)
+  add_compile_options(-O1 -fprofile-instr-generate -fcoverage-mapping)
+  add_link_options(-fprofile-instr-generate)
+endif()
+
+# hw_precompile(NAME LIBRARIES target... HEADERS header...): a precompiled header that several targets share.
+function(hw_precompile name)
+  cmake_parse_arguments(PARSE_ARGV 1 arg "" "" "LIBRARIES;HEADERS")
+  file(CONFIGURE OUTPUT ${name}.cpp CONTENT "")
+  add_library(${name} OBJECT ${CMAKE_CURRENT_BINARY_DIR}/${name}.cpp)
+  target_link_libraries(${name} PRIVATE ${arg_LIBRARIES})
+  target_precompile_headers(${name} PRIVATE ${arg_HEADERS})
+endfunction()
+
+# hw_borrow_precompiled(OWNER TARGET...): small cold targets read the precompiled header of OWNER. Only Clang can read it with other options.
+function(hw_borrow_precompiled owner)
+  if(HIGHWATER_QUICK_BUILD AND CMAKE_CXX_COMPILER_ID STREQUAL Clang)
+    foreach(target ${ARGN})
+      target_compile_options(${target} PRIVATE ${HW_COLD_OPTIONS})
+      target_precompile_headers(${target} REUSE_FROM ${owner})
+    endforeach()
+  endif()
+endfunction()
+
+# hw_tune_objects(OBJECTS LIBRARY PRECOMPILED IS_COLD): the options of a library's hot or cold objects.
+function(hw_tune_objects objects library precompiled is_cold)
+  if(is_cold AND HW_COLD_OPTIONS)
+    target_compile_options(${objects} PRIVATE ${HW_COLD_OPTIONS})
+    # GCC cannot read a header that it precompiled at another level of optimization.
+    if(NOT CMAKE_CXX_COMPILER_ID STREQUAL Clang)
+      get_target_property(libraries ${precompiled} LINK_LIBRARIES)
+      get_target_property(headers ${precompiled} PRECOMPILE_HEADERS)
+      string(APPEND precompiled _cold)
+      if(NOT TARGET ${precompiled})
+        hw_precompile(${precompiled} LIBRARIES ${libraries} HEADERS ${headers})
+        target_compile_options(${precompiled} PRIVATE ${HW_COLD_OPTIONS})
+      endif()
+    endif()
+  endif()
+  target_precompile_headers(${objects} REUSE_FROM ${precompiled})
+  # Every object has its own copy of the inline functions that it uses, and the linker keeps the first. That must be an optimized or
+  # instrumented one, so these objects go before all others.
+  if(HIGHWATER_SANITIZE OR HIGHWATER_COVERAGE OR (HIGHWATER_QUICK_BUILD AND NOT is_cold))
+    target_link_options(${library} INTERFACE $<TARGET_OBJECTS:${objects}>)
+  endif()
+endfunction()
