@@ -4,7 +4,7 @@ import os
 import pathlib
 import unittest
 
-from agreement import differences_in
+from agreement import differences
 
 FOLDER = pathlib.Path(__file__).resolve().parents[1] / "data" / "recorded-clients"
 PROGRAM = os.environ["HIGHWATER_PROGRAM"]
@@ -19,16 +19,17 @@ KNOWN_DIFFERENCES = {
 
 
 def differing(*options):
-    found = {folder.name: differences_in(PROGRAM, folder, options) for folder in FOLDER.iterdir()}
-    return {(name, seed) for name, seeds in found.items() for seed, differences in seeds.items() if differences}
+    for path in sorted(FOLDER.glob("*/*.json")):
+        if differences(PROGRAM, path, options):
+            yield path.parent.name, int(path.stem)
 
 
 class Agreement(unittest.TestCase):
     def test_only_the_known_sequences_differ(self):
-        self.assertEqual(differing(), set(KNOWN_DIFFERENCES))
+        self.assertEqual(set(differing()), set(KNOWN_DIFFERENCES))
 
     def test_the_comparison_finds_the_former_rules(self):
-        self.assertTrue(differing("--rules", "0.4") - set(KNOWN_DIFFERENCES))
+        self.assertTrue(any(each not in KNOWN_DIFFERENCES for each in differing("--rules", "0.4")))
 
 
 if __name__ == "__main__":

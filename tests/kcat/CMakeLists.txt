@@ -1,20 +1,24 @@
-# kcat against `highwater serve`: one test for each method of kcat_test.py.
+# kcat against `highwater serve`. Only the listed methods run by default.
+include(../program/python_tests.cmake)
+
 find_program(KCAT NAMES kcat kafkacat)
 if(NOT KCAT)
   message(STATUS "kcat is not installed: its tests are left out")
   return()
 endif()
 
-set(file ${CMAKE_CURRENT_SOURCE_DIR}/kcat_test.py)
-set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${file})
-file(STRINGS ${file} lines REGEX "^    def test_")
-foreach(line ${lines})
-  string(REGEX REPLACE "^    def test_([a-z0-9_]+).*" "\\1" name "${line}")
-  add_test(NAME kcat.${name} COMMAND Python3::Interpreter -B ${file} Kcat.test_${name})
-  set_tests_properties(kcat.${name} PROPERTIES LABELS clients ENVIRONMENT "HIGHWATER_PROGRAM=$<TARGET_FILE:highwater>;KCAT=${KCAT}")
-  hw_timeout(120 kcat.${name})
-endforeach()
+hw_python_methods(kcat clients kcat_test.py Kcat
+  a_scenario_breaks_the_cluster_under_a_client
+  consume_from
+  group
+  idempotence
+  keys_headers_and_nulls
+  list
+  logins_over_tls)
+hw_python_methods(kcat.injection clients injection_test.py Injection
+  a_client_gets_the_error_so_many_times_and_then_succeeds
+  metrics_count_isr_changes_and_lag_by_partition
+  the_ledger_counts_a_retry_as_the_topic_has_it)
 
-add_test(NAME kcat.injection COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/injection_test.py)
-set_tests_properties(kcat.injection PROPERTIES LABELS clients ENVIRONMENT "HIGHWATER_PROGRAM=$<TARGET_FILE:highwater>;KCAT=${KCAT}")
-hw_timeout(300 kcat.injection)
+get_directory_property(tests TESTS)
+set_property(TEST ${tests} APPEND PROPERTY ENVIRONMENT KCAT=${KCAT})

@@ -47,7 +47,7 @@ class Injection(unittest.TestCase):
         return self.kcat("-P", "-t", "t", "-p", str(partition), *words, text=value + "\n", **how)
 
     def read(self):
-        return self.kcat("-C", "-t", "t", "-p", "0", "-e", "-q").split()
+        return self.kcat("-C", "-t", "t", "-p", "0", "-e", "-q", "-X", "fetch.wait.max.ms=20").split()
 
     def test_a_client_gets_the_error_so_many_times_and_then_succeeds(self):
         self.ctl("inject Produce error=NOT_LEADER_OR_FOLLOWER topic=t count=3")

@@ -40,7 +40,8 @@ class Kcat(unittest.TestCase):
         return result.stdout
 
     def read(self, server, topic, *words):
-        return self.kcat(server, "-C", "-t", topic, "-e", "-q", *words).splitlines()
+        # kcat sees the end of a partition only when a fetch has waited in vain.
+        return self.kcat(server, "-C", "-t", topic, "-e", "-q", "-X", "fetch.wait.max.ms=20", *words).splitlines()
 
     def assert_refused(self, server, *words):
         """kcat -L is told that its login failed, and lists nothing. It is killed then: left to give up by itself it calls exit() while its

@@ -1,16 +1,36 @@
 # The program as people and their scripts call it: its commands for other people's tests, and every command that the guides show.
-set(names commands compare_clients ignored_settings import_files import_inputs import_plans import_sources input limits link_faults names output replay replay_coverage replay_inputs replay_mutations replay_outages replay_starts tools unmet_requests)
+include(python_tests.cmake)
+
+foreach(name compare_clients ignored_settings import_files import_plans import_sources tools unmet_requests)
+  hw_python_test(program.${name} program DEFAULT ${name}_test.py)
+endforeach()
+foreach(name limits replay_coverage replay_inputs replay_mutations replay_starts)
+  hw_python_test(program.${name} program FULL ${name}_test.py)
+endforeach()
+
+hw_python_split(program.commands program commands_test.py FULL Files.test_junit_of_check_says_how_to_repeat_a_finding)
+hw_python_split(program.import_inputs program import_inputs_test.py FULL PastedText)
+hw_python_split(program.link_faults program link_faults_test.py FULL LinkFaults.test_random_faults)
+hw_python_split(program.names program names_test.py FULL Scenarios)
+hw_python_split(program.replay program replay_test.py FULL BrokerLogs)
+hw_python_split(program.replay_outages program replay_outages_test.py FULL RecordedOutages)
+hw_python_split(program.input program input_test.py DEFAULT
+  Files.test_the_recorded_inputs_equal_their_twins
+  Spellings.test_pasted_kafka_commands
+  Streams)
+hw_python_split(program.output program output_test.py DEFAULT
+  AttachHistory.test_a_new_file_has_one_header
+  Destinations.test_links_are_followed_and_stay_links
+  FailedWrites.test_a_failed_command_keeps_the_old_result
+  Overwriting.test_each_command_refuses_its_inputs
+  StandardOutput.test_a_closed_pipe_is_quiet)
+
 if(HIGHWATER_UI)
   # These use commands that paint, such as `report` and `shot`.
-  list(APPEND names docs sessions)
-  add_test(NAME program.generated_docs COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/generate_docs_test.py)
-  set(tests program.generated_docs)
+  hw_python_test(program.docs program FULL docs_test.py)
+  hw_python_test(program.generated_docs program DEFAULT generate_docs_test.py)
+  hw_python_test(program.sessions program DEFAULT sessions_test.py)
 endif()
-foreach(name ${names})
-  add_test(NAME program.${name} COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/${name}_test.py)
-  list(APPEND tests program.${name})
-endforeach()
-set_tests_properties(${tests} PROPERTIES LABELS program ENVIRONMENT "HIGHWATER_PROGRAM=$<TARGET_FILE:highwater>")
-hw_timeout(300 ${tests})
+
 # With HIGHWATER_SEEDS=all, these run about 25 times as many seeds.
-hw_timeout(1800 program.link_faults program.replay_mutations)
+hw_timeout(1800 program.link_faults.full program.replay_mutations)

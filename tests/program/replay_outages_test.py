@@ -31,11 +31,17 @@ def words(statements):
 
 
 class RecordedOutages(ReplayCase):
+    # Several tests read the same replays, and none changes them.
+    replays = {}
+
     def each_replay(self):
         self.assertEqual(len(OUTAGES), 4)
         for folder in OUTAGES:
             for name, paths in input_sets(folder).items():
-                yield f"{folder.name}, {name}", json.loads((folder / "expected.json").read_text()), self.replay(*paths)
+                title = f"{folder.name}, {name}"
+                if title not in self.replays:
+                    self.replays[title] = self.replay(*paths)
+                yield title, json.loads((folder / "expected.json").read_text()), self.replays[title]
 
     def test_failures_are_told_in_their_order_and_at_their_time(self):
         for name, expected, replay in self.each_replay():

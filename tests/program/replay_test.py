@@ -335,7 +335,8 @@ class BrokerLogs(ReplayCase):
                 for name in ("quiet", "clicks")
             ),
         )
-        added = [state for state in history(self.replay(ZOOKEEPER, described)) if state not in history(self.replay(ZOOKEEPER))]
+        logged = history(self.replay(ZOOKEEPER))
+        added = [state for state in history(self.replay(ZOOKEEPER, described)) if state not in logged]
         self.assertEqual(added, [("quiet-0", 2, None, [2], False)])
 
     def test_a_truncation_after_clean_elections_was_not_committed(self):

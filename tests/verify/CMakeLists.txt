@@ -1,21 +1,21 @@
-# `highwater verify`: its command line, its verdicts, and one test for each method of bugs_test.py.
-add_test(NAME verify.command COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/command_test.py)
-add_test(NAME verify.verdict COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/verdict_test.py)
-set(tests verify.command verify.verdict)
+# `highwater verify`: its command line, its verdicts, and applications with planted bugs. Its runs take real time, so only the listed
+# methods run by default.
+include(../program/python_tests.cmake)
+
+hw_python_methods(verify.command clients command_test.py Command
+  a_fault_of_the_users_finds_dropped_records
+  a_finding_has_its_evidence_fix_session_and_reports
+  before_runs_first_in_each_run_and_must_succeed
+  invalid_options_are_refused_and_lose_nothing
+  no_process_survives
+  the_commands_arguments_are_passed_unchanged)
+hw_python_methods(verify.verdict clients verdict_test.py Verdict
+  a_consumer_that_leaves_half_of_the_feed_is_not_passed
+  a_consumer_that_stops_at_the_end_of_the_topic_gets_the_feed_first)
 
 execute_process(COMMAND /usr/bin/python3 -c "import confluent_kafka" RESULT_VARIABLE status OUTPUT_QUIET ERROR_QUIET)
 if(status EQUAL 0)
-  set(file ${CMAKE_CURRENT_SOURCE_DIR}/bugs_test.py)
-  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${file})
-  file(STRINGS ${file} lines REGEX "^    def test_")
-  foreach(line ${lines})
-    string(REGEX REPLACE "^    def test_([a-z0-9_]+).*" "\\1" name "${line}")
-    add_test(NAME verify.${name} COMMAND Python3::Interpreter -B ${file} Bugs.test_${name})
-    list(APPEND tests verify.${name})
-  endforeach()
+  hw_python_methods(verify clients bugs_test.py Bugs acks_one)
 else()
   message(STATUS "python3-confluent-kafka is not installed: the tests of planted bugs are left out")
 endif()
-
-set_tests_properties(${tests} PROPERTIES LABELS clients ENVIRONMENT "HIGHWATER_PROGRAM=$<TARGET_FILE:highwater>")
-hw_timeout(300 ${tests})

@@ -121,13 +121,13 @@ class Command(VerifyTest):
 
     def test_a_fed_line_may_end_in_a_blank(self):
         (self.folder / "lines").write_text("first order \nsecond order\t\n third order\n")
-        baseline = self.runs("--only baseline --feed orders=lines", CONSUME, status=0)["baseline"]
+        baseline = self.runs("--only baseline --feed orders=lines", f"{CONSUME} -c 3", status=0)["baseline"]
         self.assertEqual((baseline["counts"]["processed"], baseline["findings"]), (3, []))
 
     def test_passwords_on_the_command_line_stay_out_of_the_reports(self):
         words = ["--password", "MARKER one", "sasl.password=MARKER", "--url=https://svc:MARKER@db.invalid/", "-u", "svc:MARKER"]
         options = ["--only", "leader-killed-lagging", "--junit", "verify-out/junit.xml"]
-        script = f"while echo a; do sleep 0.01; done | {PRODUCE} -X acks=1"
+        script = f"seq 5 | {PRODUCE} -X acks=1"
         text = self.run_program("verify", *options, "--", "sh", "-c", script, "sh", *words, status=1)
         self.assertIn("--password '[hidden]'", text)
         for content in (text.encode(), *(path.read_bytes() for path in (self.folder / "verify-out").iterdir())):

@@ -17,7 +17,7 @@ LEAVES = (pyatspi.ROLE_TABLE, pyatspi.ROLE_LABEL, pyatspi.ROLE_PUSH_BUTTON, pyat
 def wait_for(what, probe):
     """Returns the first true result of probe()."""
     deadline = time.monotonic() + PATIENCE_S
-    # A probe reads the whole window through D-Bus, so a long wait asks less and less often.
+    # A probe may read the whole window through D-Bus, so a long wait asks less and less often.
     pause_s = 0.1
     while time.monotonic() < deadline:
         # A control can disappear between two D-Bus calls about it.
@@ -31,6 +31,11 @@ def wait_for(what, probe):
 
 def xdotool(*arguments):
     subprocess.run(["xdotool", *map(str, arguments)], check=True)
+
+
+def shown_child(parent, index):
+    child = parent.getChildAtIndex(index)
+    return child if child is not None and child.getState().contains(pyatspi.STATE_SHOWING) else None
 
 
 class Desktop:
@@ -52,6 +57,7 @@ class Desktop:
         self.application = wait_for("the window", application)
         self.application.setCacheMask(pyatspi.cache.NONE)
         self.roles = {}
+        self.caption = None
 
     def close(self):
         for process in (self.program, self.manager):
@@ -61,52 +67,77 @@ class Desktop:
     def check_running(self):
         assert self.program.poll() is None, f"Highwater exited with status {self.program.returncode}"
 
-    def shown(self, parent=None):
-        """Everything that is on the screen, except the rows of tables."""
+    def shown(self, parent=None, route=()):
+        """Each control on the screen with its route, except the rows of tables. A route has a child index for each level."""
         self.check_running()
-        for child in self.children(self.application if parent is None else parent):
-            if child is None or not child.getState().contains(pyatspi.STATE_SHOWING):
+        parent = self.application if parent is None else parent
+        # Iterating over the parent itself would ask for the number of its children before each one.
+        for index in range(parent.childCount):
+            if (child := shown_child(parent, index)) is None:
                 continue
-            yield child
+            yield (*route, index), child
             if child.path not in self.roles:
                 self.roles[child.path] = child.getRole()
             if self.roles[child.path] not in LEAVES:
-                yield from self.shown(child)
+                yield from self.shown(child, (*route, index))
 
-    @staticmethod
-    def children(parent):
-        """Iterating over the parent itself would ask for the number of its children before each one."""
-        return (parent.getChildAtIndex(index) for index in range(parent.childCount))
+    def control_at(self, route):
+        """Returns the control at this route, if it is on the screen."""
+        control = self.application
+        for index in route:
+            if index >= control.childCount or (control := shown_child(control, index)) is None:
+                return None
+        return control
 
-    def find(self, text):
-        """Waits for something whose name is `text`, or else contains it."""
-
-        def probe():
-            containing = None
-            for each in self.shown():
-                name = each.name
-                if name == text:
-                    return each
-                if containing is None and text in name:
-                    containing = each
-            return containing
-
+    def wait_for_text(self, text, probe):
         try:
             return wait_for(repr(text), probe)
         except AssertionError as error:
-            raise AssertionError(f"{error}. On the screen: {[each.name for each in self.shown() if each.name]}") from None
+            raise AssertionError(f"{error}. On the screen: {[each.name for _, each in self.shown() if each.name]}") from None
+
+    def expect(self, text):
+        """Waits until any name on the screen contains `text`."""
+        self.wait_for_text(text, lambda: any(text in each.name for _, each in self.shown()))
+
+    def expect_caption(self, text):
+        """Waits until a line or a button of the caption contains `text`. This is much cheaper than reading the whole window."""
+        if self.caption is None:
+            self.caption = self.find("Caption")
+        self.wait_for_text(text, lambda: any(text in each.name for _, each in self.shown(self.caption)))
+
+    def locate(self, text):
+        """Waits for a control whose name is `text`, or else contains it. Returns its route and the control."""
+
+        def probe():
+            containing = None
+            for route, each in self.shown():
+                name = each.name
+                if name == text:
+                    return route, each
+                if containing is None and text in name:
+                    containing = route, each
+            return containing
+
+        return self.wait_for_text(text, probe)
+
+    def find(self, text):
+        return self.locate(text)[1]
 
     def wait_until_gone(self, name):
-        wait_for(f"{name!r} to disappear", lambda: all(each.name != name for each in self.shown()))
+        wait_for(f"{name!r} to disappear", lambda: all(each.name != name for _, each in self.shown()))
 
     def click(self, text, across=0.5, button=1):
         """Clicks at that fraction of the control's width."""
-        pointer = None
+        pointer = route = None
 
         def is_in_place():
             """The previous click can still be changing the layout, so the control must be found twice in one place."""
-            nonlocal pointer
-            box = self.find(text).queryComponent().getExtents(pyatspi.DESKTOP_COORDS)
+            nonlocal pointer, route
+            control = self.control_at(route) if route else None
+            # A partial match must give way to an exact one that has appeared since.
+            if control is None or control.name != text:
+                route, control = self.locate(text)
+            box = control.queryComponent().getExtents(pyatspi.DESKTOP_COORDS)
             before, pointer = pointer, (box.x + int(box.width * across), box.y + box.height // 2)
             return box.width > 0 and pointer == before
 

@@ -1,5 +1,9 @@
-"""Follows the README's tour in order, with real mouse events, and tries other controls and the demos: test_tour.py PROGRAM"""
+"""Drives the real window with mouse events: test_tour.py PROGRAM [--full]
 
+It follows the README's tour in order. With --full, it instead tries every demo, a controlled shutdown and a fault on a real client.
+"""
+
+import argparse
 import os
 import re
 import socket
@@ -37,79 +41,98 @@ DEMO_OFFERS = {
 
 def run_demo(desktop, title):
     desktop.click(title)
-    desktop.find(DEMO_PAUSES[title])
+    desktop.expect_caption(DEMO_PAUSES[title])
     desktop.click("Continue")
-    desktop.find(DEMO_RESULTS[title])
-    desktop.find(DEMO_OFFERS[title])
+    desktop.expect_caption(DEMO_RESULTS[title])
+    desktop.expect_caption(DEMO_OFFERS[title])
+
+
+def create_topic_in_console(desktop):
+    desktop.click("Show or hide the Console panel")
+    desktop.expect("Console input")
+    xdotool("type", "kafka-topics.sh --create --topic tour --partitions 1 --replication-factor 3")
+    xdotool("key", "Return")
+    desktop.expect("Topic tour")
+    desktop.click("Show or hide the Console panel")
+
+
+def bootstrap_port(desktop):
+    return int(re.search(r"127\.0\.0\.1:(\d+)", desktop.find("Bootstrap server").name)[1])
 
 
 def stop_and_start_a_broker(desktop):
-    desktop.find("All replicas are in sync.")
+    desktop.expect_caption("All replicas are in sync.")
     desktop.click("Stop broker 2")
-    desktop.find("Broker 2 stopped. 2 new leaders: test_repli-0 on broker 0, test_repli-4 on broker 1.")
-    desktop.find("Broker 0 was the first remaining in-sync replica in the list 2, 0, 1 of test_repli-0.")
+    desktop.expect_caption("Broker 2 stopped. 2 new leaders: test_repli-0 on broker 0, test_repli-4 on broker 1.")
+    desktop.expect_caption("Broker 0 was the first remaining in-sync replica in the list 2, 0, 1 of test_repli-0.")
     desktop.click("Start broker 2")
-    desktop.find("Broker 2 joined the ISR of 6 partitions.")
+    desktop.expect_caption("Broker 2 joined the ISR of 6 partitions.")
 
 
 def follow_tour(desktop):
-    desktop.find("All replicas are in sync.")
+    desktop.expect_caption("All replicas are in sync.")
 
     # The clock is paused, because the next caption lasts only until the broker's session times out.
     desktop.click("Pause")
     desktop.click("Kill broker 1")
-    desktop.find("2 leaders unreachable.")
+    desktop.expect_caption("2 leaders unreachable.")
     desktop.click("Play")
-    desktop.find("Broker 1 killed (SIGKILL). 2 new leaders")
-    desktop.find("Why?")
-    desktop.find("Nothing was lost or duplicated.")
+    desktop.expect_caption("Broker 1 killed (SIGKILL). 2 new leaders")
+    desktop.expect_caption("Why?")
+    desktop.expect_caption("Nothing was lost or duplicated.")
 
     desktop.click("Compare settings")
-    desktop.click("acks=1, min ISR")
+    desktop.click("acks=1, min ISR 1–2")
     desktop.wait_until_gone("Update")
-    desktop.find("Writes to 2 partitions stopped for")
-    desktop.click("acks=1, min ISR")
-    desktop.find("Update")
-    desktop.find("Broker 1 killed (SIGKILL). 2 new leaders")
+    desktop.expect_caption("Writes to 2 partitions stopped for")
+    desktop.click("acks=1, min ISR 1–2")
+    desktop.expect("Update")
+    desktop.expect_caption("Broker 1 killed (SIGKILL). 2 new leaders")
     desktop.click("Close")
-    desktop.find("Compare settings")
+    desktop.expect("Compare settings")
 
-    desktop.click("min.insync.replicas=3")
-    desktop.find("6 partitions under min ISR.")
-    desktop.click("acks 1 for producer")
-    desktop.find("acks=0 or acks=1 still write")
+    desktop.click("Topic test_repli: min.insync.replicas=3")
+    desktop.expect_caption("6 partitions under min ISR.")
+    desktop.click("acks 1 for producer orders")
+    desktop.expect_caption("acks=0 or acks=1 still write")
     desktop.click("Start broker 1")
-    desktop.find("Broker 1 joined the ISR of 6 partitions.")
+    desktop.expect_caption("Broker 1 joined the ISR of 6 partitions.")
 
     desktop.click("Undo")
-    desktop.find("Still under min ISR: 6 partitions.")
+    desktop.expect_caption("Still under min ISR: 6 partitions.")
     desktop.click("Redo")
-    desktop.find("Broker 1 joined the ISR of 6 partitions.")
+    desktop.expect_caption("Broker 1 joined the ISR of 6 partitions.")
     desktop.click("Elect now")
-    desktop.find("2 new leaders")
+    desktop.expect_caption("2 new leaders")
     desktop.click("Start over")
-    desktop.find("3 brokers · 6 partitions")
+    desktop.expect_caption("3 brokers · 6 partitions")
     desktop.click("Undo")
-    desktop.find("2 new leaders")
+    desktop.expect_caption("2 new leaders")
 
     run_demo(desktop, "acks 0 / 1 / all")
     desktop.click("Back to my cluster")
-    desktop.find("2 new leaders")
+    desktop.expect_caption("2 new leaders")
 
-    desktop.click("Show or hide the Console panel")
-    desktop.find("Console input")
-    xdotool("type", "kafka-topics.sh --create --topic tour --partitions 1 --replication-factor 3")
-    xdotool("key", "Return")
-    desktop.find("Topic tour")
-    desktop.click("Show or hide the Console panel")
+    create_topic_in_console(desktop)
 
-    port = int(re.search(r"127\.0\.0\.1:(\d+)", desktop.find("Bootstrap server").name)[1])
-    with socket.create_connection(("127.0.0.1", port)):
-        desktop.find("real clients are connected")
+    with socket.create_connection(("127.0.0.1", bootstrap_port(desktop))):
+        desktop.expect("real clients are connected")
 
     desktop.click("Lessons")
-    desktop.find("Open a lesson from a file")
-    return port
+    desktop.expect("Open a lesson from a file")
+
+
+def run_every_demo(desktop):
+    desktop.expect_caption("All replicas are in sync.")
+    create_topic_in_console(desktop)
+    port = bootstrap_port(desktop)
+    desktop.click("Lessons")
+    desktop.expect("Open a lesson from a file")
+    for title in DEMO_RESULTS:
+        run_demo(desktop, title)
+    desktop.click("Back to my cluster")
+    desktop.expect("Topic tour")
+    verify_connected_client(desktop, port)
 
 
 def verify_connected_client(desktop, port):
@@ -130,24 +153,18 @@ def verify_connected_client(desktop, port):
 
 
 def main():
-    with tempfile.TemporaryDirectory() as home:
-        desktop = Desktop(sys.argv[1], home)
-        try:
-            port = follow_tour(desktop)
-            for title in DEMO_RESULTS:
-                run_demo(desktop, title)
-            desktop.click("Back to my cluster")
-            desktop.find("Topic tour")
-            verify_connected_client(desktop, port)
-        finally:
-            desktop.close()
-    with tempfile.TemporaryDirectory() as home:
-        desktop = Desktop(sys.argv[1], home)
-        try:
-            stop_and_start_a_broker(desktop)
-        finally:
-            desktop.close()
-    print("The tour and the five demos work.")
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("program")
+    parser.add_argument("--full", action="store_true")
+    options = parser.parse_args()
+    for check in (run_every_demo, stop_and_start_a_broker) if options.full else (follow_tour,):
+        with tempfile.TemporaryDirectory() as home:
+            desktop = Desktop(options.program, home)
+            try:
+                check(desktop)
+            finally:
+                desktop.close()
+        print(f"{check.__name__} passed")
 
 
 if __name__ == "__main__":
