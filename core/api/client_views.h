@@ -53,6 +53,8 @@ struct LingeringMemberView {
 struct StalledReadsView {
   std::vector<AssignedPartition> partitions;
   std::int64_t uncommitted = 0;
+  /// The count omits partitions whose leader is down.
+  bool is_lower_bound = false;
 };
 
 }  // namespace hw::api

@@ -91,13 +91,20 @@ bool is_failing_already(const api::Coming& event, const api::Snapshot& snapshot)
          producer->acked_at < producer->last_error_at;
 }
 
+/// The end of a stall that has not begun would read as a stall in the present.
+bool ends_future_stall(const api::Coming& event, const api::Snapshot& snapshot) {
+  const api::ProducerView* producer = event.recovers ? api::producer_in(snapshot, event.client.producer) : nullptr;
+  return producer != nullptr && !producer->wait;
+}
+
 }  // namespace
 
 std::vector<const api::Coming*> expected_events(const api::Snapshot& snapshot) {
   std::vector<const api::Coming*> expected;
   if (!snapshot.future) return expected;
   for (const api::Coming& event : snapshot.future->coming)
-    if (event.at > snapshot.now && !is_failing_already(event, snapshot)) expected.push_back(&event);
+    if (event.at > snapshot.now && !is_failing_already(event, snapshot) && !ends_future_stall(event, snapshot))
+      expected.push_back(&event);
   return expected;
 }
 

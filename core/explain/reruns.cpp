@@ -35,7 +35,7 @@ std::optional<RerunSettings> rerun_settings_of(const api::Snapshot& snapshot) {
   const api::Acks acks = producer_to_rerun(snapshot)->acks;
   const int min_isr = topic->partitions.front()->min_isr;
   return RerunSettings{acks == api::Acks::all ? "all" : std::to_string(static_cast<int>(acks)), min_isr, topic->replication_factor,
-                       !std::ranges::all_of(snapshot.consumers, &api::ConsumerView::real)};
+                       !std::ranges::all_of(snapshot.consumers, &api::ConsumerView::real), snapshot.producers.size() > 1};
 }
 
 api::CompareWanted reruns_wanted(const RerunSettings& current) {

@@ -15,6 +15,8 @@ struct RerunSettings {
   int min_isr = 1;
   int replicas = 1;
   bool has_consumers = false;
+  /// A rerun changes and counts all producers.
+  bool has_several_producers = false;
 };
 
 /// The first simulated producer that keeps writing, or null.

@@ -179,7 +179,7 @@ bool Fault::was_set_by(const Event& event) const {
 bool is_acknowledged_steadily(const api::ProducerView& producer, Time now) {
   const Duration wait = time_overdue(producer, now);
   if (producer.ack_latency.us == 0 || wait < kLagLimit) return producer.ack_latency.us > 0;
-  return now - producer.acked_at.value_or(Time{}) < kLagLimit && wait < producer.ack_latency + producer.ack_latency + kLagLimit;
+  return now - producer.acked_at.value_or(Time{}) < kLagLimit && wait < producer.ack_latency + kLagLimit;
 }
 
 Stall stall_of(const api::Snapshot& snapshot) {

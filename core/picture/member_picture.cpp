@@ -81,6 +81,8 @@ void show_waits(const World& world, ConsumerView& view) {
     // A leader that is down has only the high watermark of its last checkpoint.
     if (leader != nullptr && leader->role == Replica::Role::leader)
       stalled.uncommitted += leader->log.end() - leader->log.high_watermark();
+    else
+      stalled.is_lower_bound = true;
   }
   view.stalled = std::make_shared<const StalledReadsView>(std::move(stalled));
 }

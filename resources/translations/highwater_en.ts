@@ -1235,6 +1235,16 @@
     </message>
 </context>
 <context>
+    <name>hw::ui::ReassignDialog</name>
+    <message numerus="yes">
+        <source>The reassignment of %n partition(s) must end first. It waits until the new replica list is in sync.</source>
+        <translation>
+            <numerusform>The reassignment of %n partition must end first. It waits until the new replica list is in sync.</numerusform>
+            <numerusform>The reassignment of %n partitions must end first. It waits until the new replica list is in sync.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>hw::ui::Report</name>
     <message numerus="yes">
         <source>%1: %n change(s) of leader or ISR</source>

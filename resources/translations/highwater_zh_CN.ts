@@ -3431,6 +3431,10 @@ Type its name to continue: %1</source>
         <translation>* 部分写入仍继续。</translation>
     </message>
     <message>
+        <source>0, errors</source>
+        <translation>0，有错误</translation>
+    </message>
+    <message>
         <source>An action was rejected</source>
         <translation>有操作被拒绝</translation>
     </message>
@@ -3483,6 +3487,10 @@ records</source>
         <translation>以每个 acks 值和每个 min ISR 重新运行你的操作。</translation>
     </message>
     <message>
+        <source>Rows apply to all producers together.</source>
+        <translation>各行适用于所有生产者。</translation>
+    </message>
+    <message>
         <source>Stalled
 reads</source>
         <translation>读取
@@ -3525,10 +3533,6 @@ writes</source>
     <message>
         <source>acks=1 was lucky so far. It loses records if a leader fails while its followers lag.</source>
         <translation>acks=1 目前只是运气好。若 Leader 在 Follower 落后时故障，就会丢失消息。</translation>
-    </message>
-    <message>
-        <source>errors</source>
-        <translation>有错误</translation>
     </message>
     <message>
         <source>• current settings   &gt; still stalled   – not comparable</source>
@@ -4988,6 +4992,10 @@ writes</source>
     <message>
         <source>%1 more acked but lost</source>
         <translation>另丢失 %1 条已确认</translation>
+    </message>
+    <message>
+        <source>%1 more at min ISR</source>
+        <translation>另有 %1 个刚好等于最小 ISR</translation>
     </message>
     <message>
         <source>%1 more offline</source>
@@ -8947,10 +8955,6 @@ writes</source>
             <numerusform>%n 个分区的 ISR</numerusform>
         </translation>
     </message>
-    <message>
-        <source>acked but lost: %1 here, %2 in the other branch</source>
-        <translation>确认后丢失：这个分支 %1 条，另一个分支 %2 条</translation>
-    </message>
     <message numerus="yes">
         <source>and %n more</source>
         <translation>
@@ -8962,6 +8966,10 @@ writes</source>
         <translation>
             <numerusform>%n 个分区的 Leader</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>lost records: %1 here, %2 in the other branch</source>
+        <translation>丢失的消息：此处 %1，另一分支 %2</translation>
     </message>
     <message>
         <source>only in the other branch</source>
@@ -10033,16 +10041,16 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
 <context>
     <name>hw::ui::LedgerPanel</name>
     <message>
-        <source>Acked but lost: click a row to see the election that caused the loss</source>
-        <translation>确认后丢失：单击任一行，查看导致丢失的选举</translation>
-    </message>
-    <message>
         <source>Consumer delivery report</source>
         <translation>消费者发送报告</translation>
     </message>
     <message>
         <source>Filter the report</source>
         <translation>筛选发送报告</translation>
+    </message>
+    <message>
+        <source>Lost records: click a row to see the election that caused the loss</source>
+        <translation>丢失的消息：点击某行，查看造成丢失的选举</translation>
     </message>
     <message>
         <source>Producer delivery report</source>
@@ -10846,8 +10854,8 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
 <context>
     <name>hw::ui::Presenter</name>
     <message>
-        <source>Click Stop on broker %1 and watch its leaders move</source>
-        <translation>点击 broker %1 的“停止”，看它的 Leader 转移</translation>
+        <source>Stop or kill a broker and watch its leaders move</source>
+        <translation>停止或强制终止一个 broker，观察它的 Leader 迁移</translation>
     </message>
     <message>
         <source>Window blanked. Press any key to restore it.</source>
@@ -10981,6 +10989,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>取消</translation>
     </message>
     <message>
+        <source>Cancel the reassignment</source>
+        <translation>取消副本重分配</translation>
+    </message>
+    <message>
         <source>Change anyway</source>
         <translation>仍然更改</translation>
     </message>
@@ -11016,9 +11028,19 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <source>The first replica is the preferred leader. Brokers: %1</source>
         <translation>第一个副本是首选 Leader。broker：%1</translation>
     </message>
+    <message numerus="yes">
+        <source>The reassignment of %n partition(s) must end first. It waits until the new replica list is in sync.</source>
+        <translation>
+            <numerusform>%n 个分区的副本重分配必须先结束。它正在等待新的副本列表同步。</numerusform>
+        </translation>
+    </message>
     <message>
         <source>The replication factor of this partition changes from %1 to %2.</source>
         <translation>这个分区的副本因子从 %1 变成 %2。</translation>
+    </message>
+    <message>
+        <source>Wait</source>
+        <translation>等待</translation>
     </message>
     <message>
         <source>none</source>

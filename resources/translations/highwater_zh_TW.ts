@@ -3431,6 +3431,10 @@ Type its name to continue: %1</source>
         <translation>* 部分寫入仍繼續。</translation>
     </message>
     <message>
+        <source>0, errors</source>
+        <translation>0，有錯誤</translation>
+    </message>
+    <message>
         <source>An action was rejected</source>
         <translation>有操作被拒絕</translation>
     </message>
@@ -3483,6 +3487,10 @@ records</source>
         <translation>以每個 acks 值和每個 min ISR 重新執行你的操作。</translation>
     </message>
     <message>
+        <source>Rows apply to all producers together.</source>
+        <translation>各列適用於所有生產者。</translation>
+    </message>
+    <message>
         <source>Stalled
 reads</source>
         <translation>讀取
@@ -3525,10 +3533,6 @@ writes</source>
     <message>
         <source>acks=1 was lucky so far. It loses records if a leader fails while its followers lag.</source>
         <translation>acks=1 目前只是運氣好。若 Leader 在 Follower 落後時故障，就會遺失訊息。</translation>
-    </message>
-    <message>
-        <source>errors</source>
-        <translation>有錯誤</translation>
     </message>
     <message>
         <source>• current settings   &gt; still stalled   – not comparable</source>
@@ -4988,6 +4992,10 @@ writes</source>
     <message>
         <source>%1 more acked but lost</source>
         <translation>另遺失 %1 則已確認</translation>
+    </message>
+    <message>
+        <source>%1 more at min ISR</source>
+        <translation>另有 %1 個剛好等於最小 ISR</translation>
     </message>
     <message>
         <source>%1 more offline</source>
@@ -8947,10 +8955,6 @@ writes</source>
             <numerusform>%n 個分割區的 ISR</numerusform>
         </translation>
     </message>
-    <message>
-        <source>acked but lost: %1 here, %2 in the other branch</source>
-        <translation>確認後遺失：這個分支 %1 則，另一個分支 %2 則</translation>
-    </message>
     <message numerus="yes">
         <source>and %n more</source>
         <translation>
@@ -8962,6 +8966,10 @@ writes</source>
         <translation>
             <numerusform>%n 個分割區的 Leader</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>lost records: %1 here, %2 in the other branch</source>
+        <translation>遺失的訊息：此處 %1，另一分支 %2</translation>
     </message>
     <message>
         <source>only in the other branch</source>
@@ -10033,16 +10041,16 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
 <context>
     <name>hw::ui::LedgerPanel</name>
     <message>
-        <source>Acked but lost: click a row to see the election that caused the loss</source>
-        <translation>確認後遺失：點選任一列，查看造成遺失的選舉</translation>
-    </message>
-    <message>
         <source>Consumer delivery report</source>
         <translation>消費者傳送報告</translation>
     </message>
     <message>
         <source>Filter the report</source>
         <translation>篩選傳送報告</translation>
+    </message>
+    <message>
+        <source>Lost records: click a row to see the election that caused the loss</source>
+        <translation>遺失的訊息：按一下某列，查看造成遺失的選舉</translation>
     </message>
     <message>
         <source>Producer delivery report</source>
@@ -10846,8 +10854,8 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
 <context>
     <name>hw::ui::Presenter</name>
     <message>
-        <source>Click Stop on broker %1 and watch its leaders move</source>
-        <translation>按下 broker %1 的「停止」，看它的 Leader 轉移</translation>
+        <source>Stop or kill a broker and watch its leaders move</source>
+        <translation>停止或強制終止一個 broker，觀察它的 Leader 移轉</translation>
     </message>
     <message>
         <source>Window blanked. Press any key to restore it.</source>
@@ -10981,6 +10989,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>取消</translation>
     </message>
     <message>
+        <source>Cancel the reassignment</source>
+        <translation>取消副本重新指派</translation>
+    </message>
+    <message>
         <source>Change anyway</source>
         <translation>仍要變更</translation>
     </message>
@@ -11016,9 +11028,19 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <source>The first replica is the preferred leader. Brokers: %1</source>
         <translation>第一個副本是偏好 Leader。broker：%1</translation>
     </message>
+    <message numerus="yes">
+        <source>The reassignment of %n partition(s) must end first. It waits until the new replica list is in sync.</source>
+        <translation>
+            <numerusform>%n 個分割區的副本重新指派必須先結束。它正在等待新的副本清單同步。</numerusform>
+        </translation>
+    </message>
     <message>
         <source>The replication factor of this partition changes from %1 to %2.</source>
         <translation>這個分割區的副本因子從 %1 變成 %2。</translation>
+    </message>
+    <message>
+        <source>Wait</source>
+        <translation>等待</translation>
     </message>
     <message>
         <source>none</source>

@@ -354,19 +354,38 @@ std::vector<Command> ReassignDialog::commands() const {
   return {r};
 }
 
-bool confirmReplicationFactor(QWidget& parent, const api::Snapshot& snapshot, const cmd::TopicReplication& change) {
+namespace {
+
+bool confirmChange(QWidget& parent, const QString& why, const QString& yes, const QString& no) {
+  QMessageBox box(QMessageBox::Warning, ReassignDialog::tr("Replication factor"), why, QMessageBox::NoButton, &parent);
+  const QPushButton* confirm = box.addButton(yes, QMessageBox::AcceptRole);
+  box.setDefaultButton(box.addButton(no, QMessageBox::RejectRole));
+  box.exec();
+  return box.clickedButton() == confirm;
+}
+
+}  // namespace
+
+std::vector<Command> confirmReplicationFactor(QWidget& parent, const api::Snapshot& snapshot, const cmd::TopicReplication& change) {
   using explain::RejectedWrites;
   const auto topic = std::ranges::find(snapshot.topics, change.name, &api::TopicView::name);
-  const RejectedWrites rejected = topic == snapshot.topics.end() ? RejectedWrites::never : explain::rejected_writes_with(snapshot, **topic, text::plural(change.replication));
-  if (rejected == RejectedWrites::never) return true;
+  if (topic == snapshot.topics.end()) return {change};
+  std::vector<Command> cancels;
+  for (const auto& partition : (*topic)->partitions)
+    if (!partition->adding.empty() || !partition->removing.empty()) cancels.emplace_back(cmd::Reassign{{change.name, partition->id.partition.v}});
+  if (!cancels.empty()) {
+    const QString why = ReassignDialog::tr("The reassignment of %n partition(s) must end first. It waits until the new replica list is in sync.", nullptr, static_cast<int>(cancels.size()));
+    if (!confirmChange(parent, why, ReassignDialog::tr("Cancel the reassignment"), ReassignDialog::tr("Wait"))) return {};
+    return cancels;
+  }
+  const RejectedWrites rejected = explain::rejected_writes_with(snapshot, **topic, text::plural(change.replication));
+  if (rejected == RejectedWrites::never) return {change};
   const QString why = rejected == RejectedWrites::during_copy
                           ? ReassignDialog::tr("%1 will reject acks=all writes until the new replicas are in sync, because min.insync.replicas is %2.")
                           : ReassignDialog::tr("%1 will reject all acks=all writes, because min.insync.replicas is %2.");
-  QMessageBox box(QMessageBox::Warning, ReassignDialog::tr("Replication factor"), why.arg(text::qs(change.name), QString::number((*topic)->partitions.front()->min_isr)), QMessageBox::NoButton, &parent);
-  const QPushButton* change_anyway = box.addButton(ReassignDialog::tr("Change anyway"), QMessageBox::AcceptRole);
-  box.setDefaultButton(box.addButton(ReassignDialog::tr("Cancel"), QMessageBox::RejectRole));
-  box.exec();
-  return box.clickedButton() == change_anyway;
+  const QString min_isr = QString::number((*topic)->partitions.front()->min_isr);
+  if (!confirmChange(parent, why.arg(text::qs(change.name), min_isr), ReassignDialog::tr("Change anyway"), ReassignDialog::tr("Cancel"))) return {};
+  return {change};
 }
 
 }  // namespace hw::ui

@@ -172,7 +172,7 @@ struct WordLine {
 void showWords(QWidget* parent, const std::function<std::vector<WordLine>()>& lines);
 void showAbout(QWidget* parent);
 
-/// Asks first if the change would make the topic reject acks=all writes. Returns whether to go on.
-bool confirmReplicationFactor(QWidget& parent, const api::Snapshot& snapshot, const cmd::TopicReplication& change);
+/// Asks first if the change would reject writes, or if a reassignment is in its way. Returns the commands that the user chose.
+std::vector<Command> confirmReplicationFactor(QWidget& parent, const api::Snapshot& snapshot, const cmd::TopicReplication& change);
 
 }  // namespace hw::ui

@@ -194,7 +194,7 @@ LedgerPanel::LedgerPanel(QWidget* parent) : TablePanel(150, parent), lost_(new L
   lost_box_ = new QWidget(this);
   auto* lostLayout = flushColumn(lost_box_, scaled(2));
   auto* lostHead = roleLabel({}, "section", lost_box_);
-  inEveryLanguage(lostHead, [lostHead] { lostHead->setText(tr("Acked but lost: click a row to see the election that caused the loss")); });
+  inEveryLanguage(lostHead, [lostHead] { lostHead->setText(tr("Lost records: click a row to see the election that caused the loss")); });
   lostLayout->addWidget(lostHead);
   lostLayout->addWidget(lost_table, 1);
   auto* split = new QSplitter(Qt::Vertical, this);

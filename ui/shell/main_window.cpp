@@ -131,6 +131,7 @@ void MainWindow::build() {
   head_rows->addWidget(strip_);
   setMenuWidget(head);
   last_command_ = roleLabel({}, "dim", this);
+  last_command_->setIndent(24);
   last_command_->setContentsMargins(0, 0, scaled(8), 0);
   statusBar()->addPermanentWidget(last_command_);
   statusBar()->setSizeGripEnabled(false);
@@ -434,7 +435,9 @@ void MainWindow::wordLastCommand() {
 void MainWindow::run(const Command& command) {
   if (const auto* question = get_if<cmd::Why>(&command)) return focus_->askWhy(*question);
   const auto* change = get_if<cmd::TopicReplication>(&command);
-  if (!change || confirmReplicationFactor(*this, *bridge_.current(), *change)) bridge_.submit(command);
+  const std::vector<Command> chosen = change ? confirmReplicationFactor(*this, *bridge_.current(), *change) : std::vector{command};
+  if (chosen.size() == 1) bridge_.submit(chosen.front());
+  if (chosen.size() > 1) bridge_.submitAll(chosen);
 }
 
 void MainWindow::showMessage(const QString& text) { statusBar()->showMessage(text, kMessageMs); }

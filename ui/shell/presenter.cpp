@@ -109,7 +109,7 @@ void Presenter::setLargeText(bool large) {
 void Presenter::showFirstHint(const api::Snapshot& s) {
   if (hint_gone_ || s.brokers.empty()) return;
   hint_shown_ = true;
-  canvas_.setHint(tr("Click Stop on broker %1 and watch its leaders move").arg(s.brokers.back()->id.v));
+  canvas_.setHint(tr("Stop or kill a broker and watch its leaders move"));
 }
 
 void Presenter::dropHint() {

@@ -56,7 +56,7 @@ Counts countOf(const Differences& all) {
 QString summaryOf(const Differences& all, const Counts& n) {
   QStringList parts;
   if (all.lost[0] != all.lost[1])
-    parts << DifferenceModel::tr("acked but lost: %1 here, %2 in the other branch").arg(text::number(all.lost[0]), text::number(all.lost[1]));
+    parts << DifferenceModel::tr("lost records: %1 here, %2 in the other branch").arg(text::number(all.lost[0]), text::number(all.lost[1]));
   if (!all.brokers.empty()) parts << DifferenceModel::tr("%n broker(s) up in only one branch", nullptr, static_cast<int>(all.brokers.size()));
   if (n.leader > 0) parts << DifferenceModel::tr("leader of %n partition(s)", nullptr, n.leader);
   if (n.isr > 0) parts << DifferenceModel::tr("ISR of %n partition(s)", nullptr, n.isr);

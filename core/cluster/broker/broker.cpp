@@ -130,9 +130,9 @@ void is_up(World& world, Broker& b, TextId because) {
 
 TextId stop_reason(const World& world, const Broker& b, bool led_nothing) {
   if (led_nothing) return "broker.stopped.led_nothing"_msg;
-  // The controller has begun no shutdown for this registration.
-  if (const BrokerRegistration& r = *world.meta.broker(b.id); !world.zookeeper.exists && r.shutdown_offset.v < r.epoch.v)
-    return "broker.stopped.already_fenced"_msg;
+  // The response that says so is lost if the broker is cut off from the controller.
+  if (const Event* begun = world.event(b.state_event); begun != nullptr && begun->because == "broker.shutting_down.no_leaders"_msg)
+    return "broker.stopped.confirmed"_msg;
   const bool left_offline = std::ranges::any_of(world.meta.partitions(), [&b](const Partition& p) {
     return !p.deleted && p.last_leader == b.id && p.now().leader == kNoBroker;
   });

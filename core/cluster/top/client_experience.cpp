@@ -130,7 +130,11 @@ void add_stalls(const Records& records, Time now, api::RecordFlow& flow) {
     period.reasons = main_reasons(period.reasons, period.continues ? present_reasons(records) : std::set<api::StallReason>{});
     // With several causes, the partitions stall at different times. A consumer does not wait for a partition that gets no writes.
     const bool has_one_cause = period.reasons.size() == 1 && period.reasons.front().brokers.size() <= 1;
-    if (!has_one_cause || period.client.consumer.v >= 0) period.partitions = 0;
+    // A partition that rejects acks=all still takes the writes of another producer.
+    const auto was_active = [&period](const auto& each) {
+      return each.second->first_active < period.end && each.second->last_active > period.start;
+    };
+    if (!has_one_cause || period.client.consumer.v >= 0 || std::ranges::count_if(records, was_active) > 1) period.partitions = 0;
   }
 }
 

@@ -221,6 +221,14 @@ void add_consumer(const World& world, const Consumer& consumer, WaitList& waits)
   }
 }
 
+/// When the broker last changed its state or was slowed.
+Time last_fault_of(const World& world, BrokerId id) {
+  const Broker* broker = world.broker(id);
+  if (broker == nullptr) return {};
+  const Event* fault = world.event(broker->fault_event);
+  return std::max(broker->state_since, fault == nullptr ? Time{} : fault->time);
+}
+
 bool reads_other_partitions(const World& world, ClientIndex client, const std::vector<PartitionWait>& waits, Time stalled_since) {
   if (client.consumer.v < 0 || waits.front().key == TopicPartition{}) return false;
   const auto blocks = [](const PartitionWait& wait) {
@@ -297,15 +305,20 @@ std::optional<api::ClientWait> longest(const World& world, ClientIndex client, c
     if (wait.obstacle.detail == first->obstacle.detail) brokers.insert(wait.obstacle.brokers.begin(), wait.obstacle.brokers.end());
   const std::vector<ClientStall>& stalls = client_records::of(world, client).stalls;
   const bool extends_stall = !stalls.empty() && stalls.back().end >= first->gap.start;
-  const auto is_other = [&first](const Obstacle& reason) { return reason.detail != first->obstacle.detail; };
+  const auto is_other = [&](const Obstacle& reason) {
+    if (brokers.empty() || reason.brokers.empty()) return reason.detail != first->obstacle.detail;
+    return !std::ranges::includes(brokers, reason.brokers);
+  };
   const Time stalled_since = extends_stall ? std::min(stalls.back().start, first->since) : first->since;
+  const auto failed_later = [&](BrokerId id) { return last_fault_of(world, id) > stalled_since + api::kUsualWait; };
   return api::ClientWait{.partition = first->gap.partition,
                          .since = first->since,
                          .obstacle = first->obstacle,
                          .brokers = {brokers.begin(), brokers.end()},
                          .is_stall = first->gap.is_stall(),
                          .stalled_since = stalled_since,
-                         .had_other_reason = extends_stall && std::ranges::any_of(stalls.back().reasons, is_other),
+                         .had_other_reason = std::ranges::any_of(brokers, failed_later) ||
+                                             (extends_stall && std::ranges::any_of(stalls.back().reasons, is_other)),
                          .is_partial = reads_other_partitions(world, client, waits, stalled_since)};
 }
 

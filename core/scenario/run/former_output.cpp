@@ -19,7 +19,7 @@ std::string with_former_explanations(std::string out) {
       {"did not have the records when they were lost", "had not replicated the records"},
       {"a requested unclean election allows", "unclean.leader.election.enable allows"},
       {"a partition that it led is offline", "leadership moved to other brokers"},
-      {"the controller had already fenced it", "leadership moved to other brokers"},
+      {"the controller allowed it to stop", "leadership moved to other brokers"},
       {"timed out before the controller allowed it", "timed out before leadership moved"},
   });
   for (const auto& [today, former] : kCorrected) {

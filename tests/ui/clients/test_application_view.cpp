@@ -2,6 +2,7 @@
 #include "tests/ui/hand_window.h"
 
 #include <QLabel>
+#include <QMessageBox>
 #include <QPushButton>
 
 #include "painted_texts.h"
@@ -249,7 +250,7 @@ class TestApplicationView : public QObject, private HandWindow {
 
   void aConsumerDoesNotCountFromTheCheckpointOfADeadLeader() {
     play("producer set orders acks=1;advance 3s;kill broker 1;advance 4900ms");
-    HW_SHOWS(QStringLiteral(" %1 records above").arg(shown().producers.front().pending->acked_uncommitted));
+    HW_SHOWS(QStringLiteral("\u2265 %1 records above").arg(shown().producers.front().pending->acked_uncommitted));
   }
 
   void theChartCountsAStallUpToThePresent() {
@@ -343,6 +344,42 @@ class TestApplicationView : public QObject, private HandWindow {
     run("advance 1s");
     HW_SHOWS("Still under min ISR");
     QVERIFY2(!painted().contains("Cause: "), qPrintable(painted()));
+  }
+
+  void aReassignmentThatCannotEndCanBeCancelled() {
+    play(
+        "set topic test_repli min.insync.replicas=2;lag broker 1 58s;advance 50s;stop broker 0;advance 8s;"
+        "topic alter test_repli replication=2;lag broker 1 0s;advance 10s");
+    HW_SHOWS("The reassignment waits for broker 0.* more at min ISR| more at min ISR.*The reassignment waits for broker 0");
+    QTimer::singleShot(0, this, [] {
+      auto* box = qobject_cast<QMessageBox*>(QApplication::activeModalWidget());
+      QVERIFY(box != nullptr);
+      for (QAbstractButton* button : box->buttons())
+        if (button->text() == "Cancel the reassignment") button->click();
+    });
+    emit window_->canvas().commandRequested(cmd::TopicReplication{"test_repli", 3});
+    run("advance 1s");
+    for (const auto& partition : shown().topics.front()->partitions) QVERIFY(partition->removing.empty());
+  }
+
+  void twoProducersAreCountedTogether() {
+    play(
+        "producer start fast topic=test_repli acks=1 rate=10/s;set topic test_repli min.insync.replicas=3;lag broker 1 58s;advance "
+        "70s");
+    QCOMPARE(shown().experience->writes.stalls.back().partitions, 0U);
+    click("reruns");
+    QVERIFY(until([this] { return painted().contains("Rows apply to all producers together"); }, 20000));
+  }
+
+  void aWaitIsAsLongAsTheLatencyAndNotBlamedOnALaterLag() {
+    play("lag broker 2 900ms;advance 12s;lag broker 1 58s;advance 14s");
+    HW_SHOWS(R"(Waiting (\d+) s, now for broker.*> \1 s)");
+  }
+
+  void theEndOfAStallIsNotForecastBeforeItBegins() {
+    play("kill broker 1;advance 10ms");
+    HW_SHOWS("Next, in");
+    QVERIFY(!painted().contains("no longer stalled"));
   }
 
   void anEvictionNamesItsCoordinator() {

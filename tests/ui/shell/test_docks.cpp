@@ -96,7 +96,6 @@ class TestDocks : public QObject {
   }
 
   void consoleCompletion() {
-    const tests::CoreByHand core(test::calm());
     ConsoleEdit edit;
     edit.setLanguage([](const QString& line) {
       QStringList words;

@@ -40,6 +40,12 @@ auto urgencyOf(const api::GroupPartitionView& partition, Time now) {
                     std::bit_width(static_cast<std::uint64_t>(std::max(partition.lag, kLagThatMatters))));
 }
 
+QString hiddenRecordsText(const api::ConsumerView& consumer) {
+  if (!consumer.stalled || consumer.stalled->uncommitted == 0) return {};
+  const QString words = CanvasText::tr("%n record(s) above the high watermark", nullptr, pluralOf(consumer.stalled->uncommitted));
+  return consumer.stalled->is_lower_bound ? QStringLiteral("\u2265 ") + words : words;
+}
+
 }  // namespace
 
 void ClientNotes::addSession(const api::ConsumerView& consumer, Time now) {
@@ -58,9 +64,7 @@ void ClientNotes::addConsumer(const api::Snapshot& snapshot, const api::Consumer
   const explain::ReadProgress progress = explain::read_progress_of(snapshot, consumer);
   const QString words = CostWords::readProgress(progress, consumer, snapshot.now);
   if (progress.kind == Kind::stalled || progress.kind == Kind::delayed) {
-    const int hidden = consumer.stalled ? pluralOf(consumer.stalled->uncommitted) : 0;
-    addNotice({words, hidden > 0 ? CanvasText::tr("%n record(s) above the high watermark", nullptr, hidden) : QString()},
-              Tone::notice);
+    addNotice({words, hiddenRecordsText(consumer)}, Tone::notice);
   } else {
     addWrapped(words, FontRole::small,
                progress.records > 0            ? Tone::loss

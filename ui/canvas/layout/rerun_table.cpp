@@ -78,6 +78,7 @@ class RerunTableLayout {
   }
 
   void addRows() {
+    if (table_.has_several_producers) addText(tr("Rows apply to all producers together."), FontRole::small_bold, Tone::text);
     const QStringList headings{QStringLiteral("\nacks"), QStringLiteral("min\nISR"), tr("Latency\np50 / p99"),
                                tr("Without\nwrites"),    tr("Stalled\nreads"),       tr("Lost\nrecords")};
     for (const int line : {0, 1}) {
@@ -156,7 +157,7 @@ class RerunTableLayout {
       addCell(kReads, kReads, {QStringLiteral("\u2013")}, FontRole::small, Tone::text);
     const QString lost = count(result.lost + result.lost_unconfirmed);
     if (result.lost + result.lost_unconfirmed == 0 && result.refused > 0)
-      return addCell(kLost, kLost, {CostWords::tr("%1 failed").arg(count(result.refused)), tr("errors")}, FontRole::small,
+      return addCell(kLost, kLost, {CostWords::tr("%1 failed").arg(count(result.refused)), tr("0, errors"), lost}, FontRole::small,
                      Tone::notice);
     if (result.lost + result.lost_unconfirmed == 0) return addCell(kLost, kLost, {lost}, FontRole::small, Tone::text);
     const QString named = result.lost == 0               ? tr("%1 sent").arg(lost)

@@ -23,6 +23,7 @@ struct RerunTable {
   /// The row that plays in place of the user's run, or -1.
   int playing = -1;
   bool has_consumers = false;
+  bool has_several_producers = false;
   bool was_lucky = false;
   bool offers_failure = false;
 };

@@ -76,7 +76,7 @@ QStringList troubleSummary(const api::TopicView& t, Tone& tone) {
   if (no_answer) parts << CanvasText::tr("%n leader(s) unreachable", nullptr, no_answer);
   if (under_min) parts << CanvasText::tr("%1 under min ISR").arg(under_min);
   if (under) parts << (!parts.isEmpty() ? CanvasText::tr("%1 more under-replicated") : CanvasText::tr("%1 under-replicated")).arg(under);
-  if (at_min) parts << CanvasText::tr("%1 at min ISR").arg(at_min);
+  if (at_min) parts << (under ? CanvasText::tr("%1 more at min ISR") : CanvasText::tr("%1 at min ISR")).arg(at_min);
   if (unknown) parts << CanvasText::tr("%1 unknown").arg(unknown);
   tone = offline || no_answer || under_min ? Tone::loss : under ? Tone::trouble : Tone::notice;
   return parts;

@@ -42,7 +42,8 @@ std::vector<LedgerLine> ledgerLines(const api::Snapshot& s, const api::ProducerV
   const api::LedgerView& l = p.ledger;
   static const api::PendingRecordsView nothing;
   const api::PendingRecordsView& pending = p.pending ? *p.pending : nothing;
-  const bool shows_sent = full || p.acks == api::Acks::none;
+  // The count includes records that expired in the buffer.
+  const bool shows_sent = full || (p.acks == api::Acks::none && l.failed == 0);
   // One line says why the records of the verdict are at risk. Other counts would seem to contradict it.
   const std::int64_t on_one_broker = full || pending.acked_on_one_broker == pending.acked_at_risk ? pending.acked_on_one_broker : 0;
   const std::int64_t uncommitted = full || (on_one_broker == 0 && pending.acked_uncommitted == pending.acked_at_risk) ? pending.acked_uncommitted : 0;

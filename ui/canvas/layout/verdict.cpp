@@ -1,7 +1,6 @@
 #include "ui/canvas/layout/verdict.h"
 
 #include "core/api/client_views.h"
-#include "core/api/snapshot_lookup.h"
 #include "core/explain/client_targets.h"
 #include "ui/shared/broker_words.h"
 #include "ui/shared/words.h"
@@ -24,8 +23,8 @@ QString errorWords(const std::string& error) {
 }
 
 /// "Waiting 22 s for broker 2", or nothing if the reason is not known.
-QString awaitedWords(const api::ClientWait& wait, const api::Snapshot& s) {
-  const std::int64_t seconds = (s.now - wait.since).ms() / 1000;
+QString awaitedWords(const api::ClientWait& wait, Duration waited) {
+  const std::int64_t seconds = waited.ms() / 1000;
   const std::vector<BrokerId>& brokers = wait.brokers;
   switch (wait.obstacle.detail) {
     case api::StallReason::no_leader: return CanvasText::tr("Waiting %1 s: no leader").arg(seconds);
@@ -35,13 +34,7 @@ QString awaitedWords(const api::ClientWait& wait, const api::Snapshot& s) {
     default: break;
   }
   if (brokers.empty()) return {};
-  // A broker that failed during the wait does not account for all of it.
-  const auto failed_later = [&](BrokerId id) {
-    const api::BrokerView* broker = api::broker_in(s, id);
-    return broker != nullptr && broker->state != api::BrokerState::running && broker->state != api::BrokerState::starting &&
-           broker->state_since > wait.since + api::kUsualWait;
-  };
-  if (brokers.size() <= kBrokersNamed && std::ranges::all_of(brokers, failed_later))
+  if (brokers.size() <= kBrokersNamed && wait.had_other_reason)
     return CanvasText::tr("Waiting %1 s, now for %2").arg(seconds).arg(brokersPhrase(brokers));
   if (brokers.size() == 1) return CanvasText::tr("Waiting %1 s for broker %2").arg(seconds).arg(brokers.front().v);
   if (brokers.size() <= kBrokersNamed) return CanvasText::tr("Waiting %1 s for brokers %2").arg(seconds).arg(spacedBrokerList(brokers));
@@ -60,9 +53,10 @@ Verdict verdictOf(const api::Snapshot& s, const api::ProducerView& p) {
   const bool news = open && s.now - p.last_error_at < kRefusalIsNews;
   if (news || (open && (!p.running || (p.takes_input && p.unanswered == 0)))) return {{errorWords(p.last_error)}, Icon::cross, news ? Tone::loss : Tone::text_dim, true};
   if (!p.running) return {};
+  const QString awaited = p.wait && waitsTooLong(s, p) ? awaitedWords(*p.wait, s.now - *p.waits_since) : QString();
+  if (!awaited.isEmpty()) return {{awaited}, Icon::hourglass, Tone::notice, true};
   if (p.acks == api::Acks::none) return {{CanvasText::tr("No acks requested"), CanvasText::tr("No acks")}, Icon::ring, Tone::text_dim};
   if (waitsTooLong(s, p)) {
-    if (const QString awaited = p.wait ? awaitedWords(*p.wait, s) : QString(); !awaited.isEmpty()) return {{awaited}, Icon::hourglass, Tone::notice, true};
     const QString seconds = QString::number((s.now - *p.waits_since).us / 1000000), count = countText(p.unanswered);
     if (p.unanswered == 0) return {{CanvasText::tr("No ack for %1 s").arg(seconds), CanvasText::tr("No ack yet")}, Icon::hourglass, Tone::notice};
     return {{CanvasText::tr("%1 waiting for %2 s").arg(count, seconds), CanvasText::tr("%1 waiting").arg(count), CanvasText::tr("No ack yet")}, Icon::hourglass, Tone::notice};
