@@ -114,6 +114,10 @@ LossCounts loss_in(const std::vector<const Event*>& losses, const RecentEvents& 
   // A later election can bring records back, whatever caused it.
   for (const Event* event : recent.all) {
     if (event->kind != EventKind::records_back || event->partition != id || event->seq < losses.back()->seq) continue;
+    if (losses.front()->time == event->time) {
+      counts.recovered_earlier += event->count;
+      continue;
+    }
     counts.lost -= event->count;
     counts.recovered += event->count;
     counts.unconfirmed.reset();
@@ -249,6 +253,7 @@ LossCounts loss_of(const CausalChain& chain, const RecentEvents& recent, const a
     const LossCounts counts = loss_in(entry.second, recent, snapshot);
     total.lost += counts.lost;
     total.recovered += counts.recovered;
+    total.recovered_earlier += counts.recovered_earlier;
     const std::int64_t divergent = divergent_records(snapshot, entry.first);
     total.unacknowledged += divergent - counts.lost;
     truncated = truncated || divergent < counts.lost;

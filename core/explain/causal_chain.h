@@ -54,6 +54,8 @@ struct LossCounts {
   std::int64_t lost = 0;
   /// Records that an election has brought back. They are deducted from `lost`.
   std::int64_t recovered = 0;
+  /// Records of an earlier loss that the same election has brought back.
+  std::int64_t recovered_earlier = 0;
   /// Those of `lost` that were sent with acks=0. It is not known once some of the records have been recovered.
   std::optional<std::int64_t> unconfirmed;
   /// Further divergent records of the former leader, which it had not acknowledged.

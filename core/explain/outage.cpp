@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/api/client_views.h"
 #include "core/api/snapshot_lookup.h"
 #include "core/api/source.h"
 #include "core/explain/elections.h"
@@ -90,6 +91,13 @@ void describe_under_min_isr(Outage& outage, const PartitionList& partitions, con
     return refusal != nullptr && refusal->error == ErrorCode::REQUEST_TIMED_OUT;
   };
   if (recent.latest(is_timeout) != nullptr) outage.holds_earlier_writes = true;
+  // Records that expire in the producer's buffer get the same error.
+  const auto has_expired = [](const api::ProducerView& producer) { return !producer.real && producer.ledger.failed > 0; };
+  const auto has_appended = [](const api::ProducerView& producer) {
+    return producer.real || producer.ledger.kept_unacked > 0 || (producer.pending && producer.pending->in_log > 0);
+  };
+  if (std::ranges::any_of(snapshot.producers, has_expired) && std::ranges::none_of(snapshot.producers, has_appended))
+    outage.holds_earlier_writes = false;
   outage.hides_accepted_writes = outage.accepts_other_acks && snapshot.min_isr_holds_high_watermark;
   outage.brokers = brokers_out_of_isr(partitions);
 }

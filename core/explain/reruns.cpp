@@ -34,8 +34,13 @@ std::optional<RerunSettings> rerun_settings_of(const api::Snapshot& snapshot) {
   if (topic == nullptr) return std::nullopt;
   const api::Acks acks = producer_to_rerun(snapshot)->acks;
   const int min_isr = topic->partitions.front()->min_isr;
-  return RerunSettings{acks == api::Acks::all ? "all" : std::to_string(static_cast<int>(acks)), min_isr, topic->replication_factor,
-                       !std::ranges::all_of(snapshot.consumers, &api::ConsumerView::real), snapshot.producers.size() > 1};
+  const auto differs = [acks](const api::ProducerView& other) { return other.running && !other.real && other.acks != acks; };
+  return RerunSettings{acks == api::Acks::all ? "all" : std::to_string(static_cast<int>(acks)),
+                       min_isr,
+                       topic->replication_factor,
+                       !std::ranges::all_of(snapshot.consumers, &api::ConsumerView::real),
+                       snapshot.producers.size() > 1,
+                       std::ranges::any_of(snapshot.producers, differs)};
 }
 
 api::CompareWanted reruns_wanted(const RerunSettings& current) {
@@ -55,7 +60,7 @@ std::vector<RerunRow> rerun_rows_of(const api::CompareTable& table, const RerunS
                          outcome_of(rows.back().result) == outcome_of(rerun.worst);
     if (!repeats) rows.push_back({acks, min_isr, min_isr, rerun.worst, rerun.refused});
     rows.back().last_min_isr = min_isr;
-    if (acks != current.acks || min_isr != current.min_isr) continue;
+    if (current.has_mixed_acks || acks != current.acks || min_isr != current.min_isr) continue;
     rows.back().has_current_settings = true;
     rows.back().is_own_run = outcome_of(rerun.worst) == outcome_of(table.unchanged);
   }

@@ -17,6 +17,8 @@ struct RerunSettings {
   bool has_consumers = false;
   /// A rerun changes and counts all producers.
   bool has_several_producers = false;
+  /// No row has the current settings then.
+  bool has_mixed_acks = false;
 };
 
 /// The first simulated producer that keeps writing, or null.

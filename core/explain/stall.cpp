@@ -33,11 +33,6 @@ std::vector<Follower> followers_where(const api::Snapshot& snapshot, Predicate h
   return found;
 }
 
-/// How long the producer's oldest record has waited, beyond linger.ms.
-Duration time_overdue(const api::ProducerView& producer, Time now) {
-  return now - producer.waits_since.value_or(now) - millis(producer.linger_ms);
-}
-
 bool writes_to(const api::ProducerView& producer, const api::TopicView& topic, const api::PartitionView& partition) {
   return topic.name == producer.topic && (producer.partition < 0 || producer.partition == partition.id.partition.v);
 }
@@ -174,6 +169,10 @@ bool Fault::was_set_by(const Event& event) const {
   if (kind == ReplicaFault::broker_down) return event.kind == EventKind::broker_state;
   if (kind == ReplicaFault::log_dir_offline) return event.kind == EventKind::log_dir;
   return event.kind == EventKind::network_fault || event.kind == EventKind::replica_fault;
+}
+
+Duration time_overdue(const api::ProducerView& producer, Time now) {
+  return now - producer.waits_since.value_or(now) - millis(producer.linger_ms);
 }
 
 bool is_acknowledged_steadily(const api::ProducerView& producer, Time now) {

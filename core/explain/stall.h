@@ -75,4 +75,7 @@ struct Slowness {
 Slowness slowness_of(const api::Snapshot& snapshot);
 bool has_recent_error(const api::ProducerView& producer, Time now);
 
+/// How long the producer's oldest record has waited, beyond linger.ms.
+Duration time_overdue(const api::ProducerView& producer, Time now);
+
 }  // namespace hw::explain

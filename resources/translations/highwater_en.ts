@@ -243,24 +243,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n record(s) lost from the log (%1 lost in this run).</source>
+        <source>%n record(s) lost</source>
         <translation>
-            <numerusform>%n record lost from the log (%1 lost in this run).</numerusform>
-            <numerusform>%n records lost from the log (%1 lost in this run).</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n record(s) lost, %1 recovered.</source>
-        <translation>
-            <numerusform>%n record lost, %1 recovered.</numerusform>
-            <numerusform>%n records lost, %1 recovered.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n record(s) lost.</source>
-        <translation>
-            <numerusform>%n record lost.</numerusform>
-            <numerusform>%n records lost.</numerusform>
+            <numerusform>%n record lost</numerusform>
+            <numerusform>%n records lost</numerusform>
         </translation>
     </message>
     <message numerus="yes">

@@ -1797,6 +1797,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
 <context>
     <name>Narrator</name>
     <message>
+        <source>%1 (%2 lost in this run).</source>
+        <translation>%1（本次執行共遺失 %2 則）。</translation>
+    </message>
+    <message>
         <source>%1 acknowledged and lost</source>
         <translation>%1 則已確認卻遺失</translation>
     </message>
@@ -1915,6 +1919,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>%1，%2</translation>
     </message>
     <message>
+        <source>%1, %2 recovered</source>
+        <translation>%1，找回 %2 則</translation>
+    </message>
+    <message>
         <source>%1.</source>
         <translation>%1。</translation>
     </message>
@@ -2009,21 +2017,9 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n record(s) lost from the log (%1 lost in this run).</source>
+        <source>%n record(s) lost</source>
         <translation>
-            <numerusform>日誌遺失 %n 則訊息（本次執行共遺失 %1 則）。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n record(s) lost, %1 recovered.</source>
-        <translation>
-            <numerusform>遺失 %n 則訊息，找回 %1 則。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n record(s) lost.</source>
-        <translation>
-            <numerusform>遺失 %n 則訊息。</numerusform>
+            <numerusform>遺失 %n 則訊息</numerusform>
         </translation>
     </message>
     <message>
@@ -3431,7 +3427,7 @@ Type its name to continue: %1</source>
         <translation>* 部分寫入仍繼續。</translation>
     </message>
     <message>
-        <source>0, errors</source>
+        <source>0 + errors</source>
         <translation>0，有錯誤</translation>
     </message>
     <message>
@@ -3533,6 +3529,10 @@ writes</source>
     <message>
         <source>acks=1 was lucky so far. It loses records if a leader fails while its followers lag.</source>
         <translation>acks=1 目前只是運氣好。若 Leader 在 Follower 落後時故障，就會遺失訊息。</translation>
+    </message>
+    <message>
+        <source>errors</source>
+        <translation>錯誤</translation>
     </message>
     <message>
         <source>• current settings   &gt; still stalled   – not comparable</source>
@@ -7055,7 +7055,7 @@ writes</source>
     </message>
     <message>
         <source>Waiting %1 s, now for %2</source>
-        <translation>已等待 %1 秒，目前在等 %2</translation>
+        <translation>%1 秒，現等 %2</translation>
     </message>
     <message>
         <source>Waiting %1 s: new leader not reached</source>

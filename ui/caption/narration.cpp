@@ -76,13 +76,13 @@ class Narrator {
   QString lossHeadline() const {
     const explain::LossCounts& loss = now_.loss;
     if (loss.lost <= 0) return {};
-    // The cards also count earlier losses, and acks=0 records that reached no log.
-    if (const std::int64_t total = explain::records_lost_in_run(snapshot_); total > loss.lost)
-      return tr("%n record(s) lost from the log (%1 lost in this run).", nullptr, text::plural(loss.lost)).arg(total);
     // The timeline shows the loss and the recovery apart.
-    if (loss.recovered > 0)
-      return tr("%n record(s) lost, %1 recovered.", nullptr, text::plural(loss.lost + loss.recovered)).arg(loss.recovered);
-    return tr("%n record(s) lost.", nullptr, text::plural(loss.lost));
+    QString words = tr("%n record(s) lost", nullptr, text::plural(loss.lost + loss.recovered));
+    if (const std::int64_t back = loss.recovered + loss.recovered_earlier; back > 0)
+      words = tr("%1, %2 recovered").arg(words).arg(back);
+    // The cards also count earlier losses, and acks=0 records that reached no log.
+    const std::int64_t total = explain::records_lost_in_run(snapshot_);
+    return total > loss.lost ? tr("%1 (%2 lost in this run).").arg(words).arg(total) : CaptionWords::tr("%1.").arg(words);
   }
 
   CaptionText splitCaption() const {
@@ -152,8 +152,8 @@ class Narrator {
                           blockedConsumer(),
                           staleHighWatermarkSentence(now_.waits),
                           sessionSentence(now_.chain, snapshot_)};
-    sentences += outageExplanation(now_, snapshot_);
-    sentences << registrationSentence(snapshot_) << reassignmentWaitSentence(now_.waits) << drainingSentence(now_.waits);
+    sentences << registrationSentence(snapshot_) << outageExplanation(now_, snapshot_);
+    sentences << reassignmentWaitSentence(now_.waits) << drainingSentence(now_.waits);
     const bool available = now_.outage.partitions == 0;
     const QString preferred = pendingElectionSentence(now_.waits, cmd::ElectionKind::preferred, snapshot_.now);
     // After a restart, the question is why the broker leads nothing.

@@ -54,7 +54,7 @@ QString stallHeadline(const explain::Stall& stall, const api::Snapshot& snapshot
     if (stall.producer_is_slow && explain::is_acknowledged_steadily(*producer, snapshot.now))
       return CaptionWords::tr("Producer %1 is slow: an acknowledgement takes %2.")
           .arg(text::qs(producer->name), durationText(millis(producer->ack_latency.ms() / 100 * 100)));
-    const Duration wait = snapshot.now - producer->waits_since.value_or(snapshot.now);
+    const Duration wait = explain::time_overdue(*producer, snapshot.now);
     const int waiting = text::plural(producer->unanswered);
     return (stall.producer_is_slow
                 ? CaptionWords::tr("Producer %1 is slow: %n record(s) waiting, for up to %2.", nullptr, waiting)

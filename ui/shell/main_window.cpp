@@ -435,9 +435,8 @@ void MainWindow::wordLastCommand() {
 void MainWindow::run(const Command& command) {
   if (const auto* question = get_if<cmd::Why>(&command)) return focus_->askWhy(*question);
   const auto* change = get_if<cmd::TopicReplication>(&command);
-  const std::vector<Command> chosen = change ? confirmReplicationFactor(*this, *bridge_.current(), *change) : std::vector{command};
-  if (chosen.size() == 1) bridge_.submit(chosen.front());
-  if (chosen.size() > 1) bridge_.submitAll(chosen);
+  if (!change) return void(bridge_.submit(command));
+  for (const Command& chosen : confirmReplicationFactor(*this, *bridge_.current(), *change)) bridge_.submit(chosen);
 }
 
 void MainWindow::showMessage(const QString& text) { statusBar()->showMessage(text, kMessageMs); }

@@ -244,6 +244,16 @@ void on_alter_timeout(World& world, Broker& broker, Slot slot) {
   leader::ask_controller(world, broker, *r);
 }
 
+std::vector<BrokerId> awaited_outside_isr(const World& world, const Broker& broker, const Replica& r) {
+  std::vector<BrokerId> awaited;
+  if (world.preset.has(Rule::lag_by_messages)) return awaited;
+  for (const RemoteReplica& remote : r.remotes)
+    if (remote.end < r.log.end() && !contains(maximal_isr(r), remote.broker) && leader::caught_up(world, broker, r, remote) &&
+        leader::may_join(world, broker, remote.broker))
+      awaited.push_back(remote.broker);
+  return awaited;
+}
+
 bool high_watermark_is_stale(const World& world, const Broker& broker, const Replica& r) {
   return r.role == Replica::Role::leader && leader::committable_end(world, broker, r) > r.log.high_watermark();
 }

@@ -106,7 +106,9 @@ Obstacle lagging_followers(const World& world, const Route& route) {
   const Replica* leader = broker.replica(route.slot);
   if (leader == nullptr) return {};
   Obstacle obstacle = on_route(world, route, StallReason::follower, false);
-  for (const BrokerId id : replica::maximal_isr(*leader)) {
+  std::vector<BrokerId> awaited = replica::maximal_isr(*leader);
+  for (const BrokerId id : replica::awaited_outside_isr(world, broker, *leader)) awaited.push_back(id);
+  for (const BrokerId id : awaited) {
     if (id == route.leader) continue;
     const Broker& follower = *world.broker(id);
     const api::Replication replication = replication_in(world, follower, follower.replica(route.slot), &broker, leader);

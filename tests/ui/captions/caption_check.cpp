@@ -303,7 +303,7 @@ class CaptionChecker {
       return lost;
     };
     rule("earlier loss", "In total, # records? lost", [total](const Words& w) { return w[0].toInt() == total(); });
-    rule("loss", R"(# records? lost(?:, \d+ recovered| from the log \(# lost in this run\))?)", [this, total](const Words& w) {
+    rule("loss", R"(# records? lost(?:, \d+ recovered)?(?: \(# lost in this run\))?)", [this, total](const Words& w) {
       names_effects_ = tells_loss_ = true;
       if (w.size() > 1 ? w[1].toInt() != total() : w[0].toInt() < total()) return false;
       std::int64_t lost = 0;

@@ -312,9 +312,9 @@ class TestApplicationView : public QObject, private HandWindow {
 
   void theHeadlineCountsAcksZeroRecordsThatReachedNoLog() {
     play(
-        "producer set orders acks=0 rate=1000/s key=sequence;lag broker 0 5s;lag broker 2 5s;advance 2s;kill broker 1;advance 11s");
-    HW_SHOWS(QStringLiteral(R"(records lost from the log \(%1 lost in this run\))")
-                 .arg(shown().producers.front().ledger.unconfirmed_lost));
+        "producer set orders acks=0;lag broker 0 5s;lag broker 2 5s;advance 2s;pause broker 1;advance 1s;kill broker 1;advance "
+        "11s");
+    HW_SHOWS(QStringLiteral(R"(records lost \(%1 lost in this run\))").arg(shown().producers.front().ledger.unconfirmed_lost));
   }
 
   void aStallThatUndoReturnsToContinues() {
@@ -368,7 +368,8 @@ class TestApplicationView : public QObject, private HandWindow {
         "70s");
     QCOMPARE(shown().experience->writes.stalls.back().partitions, 0U);
     click("reruns");
-    QVERIFY(until([this] { return painted().contains("Rows apply to all producers together"); }, 20000));
+    QVERIFY(until([this] { return painted().contains("Rows apply to all producers together") && has("reruns/own"); }, 20000));
+    QVERIFY(!window_->canvas().controlName("reruns/all/3").contains("current"));
   }
 
   void aWaitIsAsLongAsTheLatencyAndNotBlamedOnALaterLag() {
@@ -380,6 +381,12 @@ class TestApplicationView : public QObject, private HandWindow {
     play("kill broker 1;advance 10ms");
     HW_SHOWS("Next, in");
     QVERIFY(!painted().contains("no longer stalled"));
+  }
+
+  void expiredRecordsAreNotSaidToWaitInTheLog() {
+    play("stop broker 0;advance 5050ms;set topic test_repli min.insync.replicas=3;advance 123s");
+    QVERIFY(shown().producers.front().ledger.failed > 0);
+    HW_SHOWS("Producers with acks=all get NOT_ENOUGH_REPLICAS");
   }
 
   void anEvictionNamesItsCoordinator() {

@@ -156,7 +156,7 @@ class TestBeside : public QObject, private TimeWindow {
     const auto lost = [](const Snapshot& s) { return s.producers[0].ledger.acked_then_lost; };
     QCOMPARE(lost(shown()), std::int64_t{0});
     QVERIFY(lost(*shown().beside) > 0);
-    QTRY_VERIFY2(sides().differenceLabel()->text().contains(QStringLiteral("acked but lost: 0 here")), qPrintable(sides().differenceLabel()->text()));
+    QTRY_VERIFY2(sides().differenceLabel()->text().contains(QStringLiteral("lost records: 0 here")), qPrintable(sides().differenceLabel()->text()));
     const int row = rowOf("partition/test_repli-0");
     QVERIFY(row >= 0);
     QCOMPARE(sides().differenceModel()->row(row).tone, Tone::loss);

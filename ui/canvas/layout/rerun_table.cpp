@@ -157,8 +157,8 @@ class RerunTableLayout {
       addCell(kReads, kReads, {QStringLiteral("\u2013")}, FontRole::small, Tone::text);
     const QString lost = count(result.lost + result.lost_unconfirmed);
     if (result.lost + result.lost_unconfirmed == 0 && result.refused > 0)
-      return addCell(kLost, kLost, {CostWords::tr("%1 failed").arg(count(result.refused)), tr("0, errors"), lost}, FontRole::small,
-                     Tone::notice);
+      return addCell(kLost, kLost, {CostWords::tr("%1 failed").arg(count(result.refused)), tr("0 + errors"), tr("errors")},
+                     FontRole::small, Tone::notice);
     if (result.lost + result.lost_unconfirmed == 0) return addCell(kLost, kLost, {lost}, FontRole::small, Tone::text);
     const QString named = result.lost == 0               ? tr("%1 sent").arg(lost)
                           : result.lost_unconfirmed == 0 ? tr("%1 acked").arg(lost)

@@ -66,7 +66,7 @@ std::vector<LedgerLine> ledgerLines(const api::Snapshot& s, const api::ProducerV
 
 QString latencyText(const api::Snapshot& s, const api::ProducerView& p) {
   if (p.acks == api::Acks::none) return CanvasText::tr("no acks");
-  if (waitsTooLong(s, p)) return QStringLiteral("> ") + CostWords::seconds(secs((s.now - *p.waits_since).ms() / 1000));
+  if (waitsTooLong(s, p)) return QStringLiteral("> ") + CostWords::seconds(secs(explain::time_overdue(p, s.now).ms() / 1000));
   if (p.wait && p.wait->is_stall) return CanvasText::tr("no acks");
   return p.ack_latency.us > 0 ? CostWords::latency(p.ack_latency) : CanvasText::tr("unknown");
 }
@@ -93,7 +93,7 @@ double layoutVerdict(ProducerCard& c, const Verdict& v, double left, double righ
   const double x = c.verdict_glyph.right() + 5, room = right + 3 - x;
   if (v.wraps) {
     c.verdict.setHeight(3);
-    for (const QString& part : f.wrap(FontRole::small_bold, v.words.front(), room, 2)) {
+    for (const QString& part : f.wrap(FontRole::small_bold, v.words.front(), room, 3)) {
       c.texts.push_back(textAt(f, FontRole::small_bold, v.tone, part, x, c.verdict.bottom() - 1.5, room, line));
       c.verdict.setHeight(c.verdict.height() + line);
     }

@@ -2,6 +2,7 @@
 
 #include "core/api/client_views.h"
 #include "core/explain/client_targets.h"
+#include "core/explain/stall.h"
 #include "ui/shared/broker_words.h"
 #include "ui/shared/words.h"
 
@@ -53,11 +54,11 @@ Verdict verdictOf(const api::Snapshot& s, const api::ProducerView& p) {
   const bool news = open && s.now - p.last_error_at < kRefusalIsNews;
   if (news || (open && (!p.running || (p.takes_input && p.unanswered == 0)))) return {{errorWords(p.last_error)}, Icon::cross, news ? Tone::loss : Tone::text_dim, true};
   if (!p.running) return {};
-  const QString awaited = p.wait && waitsTooLong(s, p) ? awaitedWords(*p.wait, s.now - *p.waits_since) : QString();
+  const QString awaited = p.wait && waitsTooLong(s, p) ? awaitedWords(*p.wait, explain::time_overdue(p, s.now)) : QString();
   if (!awaited.isEmpty()) return {{awaited}, Icon::hourglass, Tone::notice, true};
   if (p.acks == api::Acks::none) return {{CanvasText::tr("No acks requested"), CanvasText::tr("No acks")}, Icon::ring, Tone::text_dim};
   if (waitsTooLong(s, p)) {
-    const QString seconds = QString::number((s.now - *p.waits_since).us / 1000000), count = countText(p.unanswered);
+    const QString seconds = QString::number(explain::time_overdue(p, s.now).us / 1000000), count = countText(p.unanswered);
     if (p.unanswered == 0) return {{CanvasText::tr("No ack for %1 s").arg(seconds), CanvasText::tr("No ack yet")}, Icon::hourglass, Tone::notice};
     return {{CanvasText::tr("%1 waiting for %2 s").arg(count, seconds), CanvasText::tr("%1 waiting").arg(count), CanvasText::tr("No ack yet")}, Icon::hourglass, Tone::notice};
   }
