@@ -1,36 +1,17 @@
-# The tests, found by where they lie: a new file needs no change here. Folders may be empty or absent.
-#   unit/ sim/ protocol/   *.cpp, GoogleTest; one program for each folder
-#   scenarios/             *.hw, one test for each: `highwater play --exact` must find its output as expected. resources/ too: lessons
-#   ui/                    tests of the window, in one program
-#   rdkafka/ kcat/ clients/   real clients against `highwater serve`, each by its own CMakeLists.txt
-#   verify/                `highwater verify`, and applications with planted bugs
-#   program/               the command line, and the commands that the docs show
-#   released/              what released versions offer and have stored
-#   sequences/             the simulation against recordings of Apache Kafka
-#   experience/            the simulated clients against recordings of Kafka's Java clients
-#   ci/                    the scripts in .ci
-#   bench/                 bench_*.cpp, Google Benchmark; target `benches`
-#   lint/                  rules about the sources
+# The tests. README.md lists the folders, and suites.cmake divides them between `./test` and `./test full`.
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
 find_package(GTest REQUIRED)
 include(GoogleTest)
+include(suites.cmake)
 set_directory_properties(PROPERTIES COMPILE_OPTIONS "${HW_TEST_OPTIONS}")
-
-# hw_timeout(SECONDS TEST...): limits long tests. A test's own limit overrides ctest's --timeout, with which the nightly run allows for
-# the sanitizers, so their builds with the window set none.
-if(NOT (HIGHWATER_UI AND (HIGHWATER_SANITIZE OR CMAKE_CXX_FLAGS MATCHES "-fsanitize")))
-  set(own_timeouts ON)
-endif()
-function(hw_timeout seconds)
-  if(own_timeouts)
-    set_tests_properties(${ARGN} PROPERTIES TIMEOUT ${seconds})
-  endif()
-endfunction()
 
 # The tests' own code runs briefly, so it is not worth optimizing.
 if(CMAKE_UNITY_BUILD AND NOT HIGHWATER_BENCH AND NOT HIGHWATER_FUZZ AND NOT MSVC)
   add_compile_options(-O0)
 endif()
+
+configure_file(environment.cmake.in environment.cmake @ONLY)
+set_property(DIRECTORY APPEND PROPERTY TEST_INCLUDE_FILES ${CMAKE_CURRENT_BINARY_DIR}/environment.cmake)
 
 # What tests of several folders use.
 set_source_files_properties(where.cpp PROPERTIES COMPILE_DEFINITIONS HW_TESTS_DIR="${CMAKE_CURRENT_SOURCE_DIR}")
@@ -65,8 +46,21 @@ foreach(folder unit sim protocol)
   target_link_libraries(test_${folder} PRIVATE tests_common GTest::gmock_main nlohmann_json::nlohmann_json)
   hw_test_units(test_${folder} 36 ${sources})
   target_precompile_headers(test_${folder} REUSE_FROM core_tests_pch)
-  gtest_discover_tests(test_${folder} TEST_PREFIX ${folder}. DISCOVERY_TIMEOUT 60 PROPERTIES LABELS ${folder})
 endforeach()
+hw_google_tests(protocol protocol FULL Compression.ABatchThatUnpacksToAGigabyte*)
+hw_google_tests(sim sim FULL
+  Causes.TheSameHoldsForEveryCommandOfTheTables
+  Check.FindsTheKnownFlawOfTheAgeThatHasIt
+  Determinism/EveryScenario.*
+  Fixes.*
+  TransactionsSim.WholeOrNotAtAllUnderRandomFaults)
+hw_google_tests(unit unit FULL
+  Bombs.*HundredThousand*
+  Bombs.AnAnswerThatWouldFillTheMemoryEndsItsConnection
+  CommandText.RandomBytesNeverBreakTheReader
+  DamagedFiles.AScenario*
+  HistoryWhatIf.SameAsWhatReallyComesInALargerCluster
+  Quorum.FaultsOfAllKindsBreakNoInvariantAndAreRepeated)
 
 file(GLOB_RECURSE scenarios CONFIGURE_DEPENDS RELATIVE ${CMAKE_SOURCE_DIR} ${CMAKE_CURRENT_SOURCE_DIR}/scenarios/*.hw
      ${CMAKE_SOURCE_DIR}/resources/*.hw)
@@ -86,44 +80,11 @@ if(HIGHWATER_UI)
 endif()
 
 foreach(folder rdkafka kcat clients verify program released sequences experience ci)
-  if(TARGET highwater AND EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/CMakeLists.txt)
-    add_subdirectory(${folder})
-  endif()
+  add_subdirectory(${folder})
 endforeach()
 
 if(HIGHWATER_BENCH)
-  find_package(benchmark REQUIRED)
-  add_custom_target(benches)
-  if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/bench/CMakeLists.txt)
-    add_subdirectory(bench)
-    get_property(targets DIRECTORY bench PROPERTY BUILDSYSTEM_TARGETS)
-    list(FILTER targets INCLUDE REGEX "^bench_")
-  else()
-    set(targets)
-    file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/bench/bench_*.cpp)
-    foreach(source ${sources})
-      cmake_path(GET source STEM name)
-      if(name MATCHES "^bench_(ui|window|frame|canvas)")
-        if(NOT HIGHWATER_UI)
-          continue()
-        endif()
-        set(library highwater_ui)
-      else()
-        set(library)
-      endif()
-      add_executable(${name} ${source})
-      target_link_libraries(${name} PRIVATE ${library} tests_common benchmark::benchmark)
-      if(name STREQUAL "bench_clients")  # against `highwater serve` and librdkafka's mock cluster
-        find_library(HW_LIB_rdkafka rdkafka REQUIRED)
-        target_link_libraries(${name} PRIVATE ${HW_LIB_rdkafka})
-        add_dependencies(${name} highwater)
-      endif()
-      list(APPEND targets ${name})
-    endforeach()
-  endif()
-  if(targets)
-    add_dependencies(benches ${targets})
-  endif()
+  add_subdirectory(bench)
 endif()
 
 add_subdirectory(fuzz)

@@ -57,7 +57,7 @@ class Steps(unittest.TestCase):
         plan = (ROOT / ".ci/run").read_text().split("nightly)")[0]
         self.assertEqual(
             re.findall(r"^(?:required|background) +(.*)", plan, re.MULTILINE),
-            ["./test", "./test alone", ".ci/sanitize", "./test lint"],
+            ["./test", "./test full", "./test alone", ".ci/sanitize", "./test lint"],
         )
 
     def test_a_background_step_runs_beside_earlier_steps_at_the_lowest_priority(self):
@@ -162,6 +162,7 @@ class ClientSuites(unittest.TestCase):
                 skipped.add(re.findall(r"^class (\w+)", before, re.MULTILINE)[-1] + ".*")
         selected = re.search(r'^NEED_KAFKA = "(.*)"', (ROOT / "tests/clients/run.py").read_text(), re.MULTILINE)[1]
         self.assertEqual(set(selected.split(":")), skipped)
+        self.assertIn(f"set(need_kafka {selected})", (ROOT / "tests/suites.cmake").read_text())
 
     def test_the_nightly_plan_names_every_suite(self):
         suites = re.findall(r'^    "([\w-]+)": \(', (ROOT / "tests/clients/run.py").read_text(), re.MULTILINE)

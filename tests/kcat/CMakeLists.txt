@@ -1,6 +1,4 @@
 # kcat against `highwater serve`. Only the listed methods run by default.
-include(../program/python_tests.cmake)
-
 find_program(KCAT NAMES kcat kafkacat)
 if(NOT KCAT)
   message(STATUS "kcat is not installed: its tests are left out")

@@ -13,5 +13,5 @@ git -C "$sources" archive --prefix=highwater/ HEAD | tar -C "$clean" -x
 # shellcheck disable=SC2016
 unshare --pid --kill-child --mount-proc="$clean/proc" sh -ec 'mount --rbind /dev "$1/dev"; exec chroot "$@"' sh "$clean" \
   env -i PATH=/usr/bin:/usr/sbin HOME=/var/tmp LANG=C.UTF-8 ${http_proxy:+"http_proxy=$http_proxy"} \
-  sh -ec 'cd /highwater; ./run shot --out build/window.png; test -s build/window.png; ./test'
+  sh -ec 'cd /highwater; ./run shot --out build/window.png; test -s build/window.png; ./test all'
 rm -rf --one-file-system "$clean"

@@ -1,6 +1,4 @@
 # The program as people and their scripts call it: its commands for other people's tests, and every command that the guides show.
-include(python_tests.cmake)
-
 foreach(name compare_clients ignored_settings import_files import_plans import_sources tools unmet_requests)
   hw_python_test(program.${name} program DEFAULT ${name}_test.py)
 endforeach()

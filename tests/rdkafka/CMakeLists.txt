@@ -19,7 +19,7 @@ add_dependencies(test_rdkafka highwater)
 if(own_timeouts)
   set(limit TIMEOUT 120)
 endif()
-gtest_discover_tests(test_rdkafka TEST_PREFIX rdkafka. DISCOVERY_TIMEOUT 60 PROPERTIES LABELS clients ${limit})
+hw_google_tests(rdkafka clients FULL Assignors/Rebalance.* Broker/BrokenTransactions.* PROPERTIES ${limit})
 # The RD_KAFKA_V macros of librdkafka use this extension.
 target_compile_options(test_rdkafka PRIVATE $<$<CXX_COMPILER_ID:Clang,AppleClang>:-Wno-gnu-statement-expression>)
 # librdkafka starts C11 threads, on which the thread sanitizer crashes. The server that these tests start still runs under it.

@@ -12,13 +12,45 @@ hw_test_units(test_window 30 ${sources})
 add_dependencies(test_window highwater)
 
 set(environment QT_QPA_PLATFORM=offscreen LANG=C.UTF-8 HIGHWATER_PROGRAM=$<TARGET_FILE:highwater>)
+function(hw_window_test name suite)
+  hw_test(${name} ui ${suite} test_window ${ARGN})
+  set_tests_properties(${name} PROPERTIES ENVIRONMENT "${environment};FONTCONFIG_FILE=${CMAKE_CURRENT_SOURCE_DIR}/fonts.conf")
+  hw_timeout(900 ${name})
+endfunction()
+
+# The suites and functions that only `./test full` runs. Most repeat a check for every lesson, demo, size or language.
+set(full_suites ui.picture ui.texts)
+set(full_shell.shot wholeWindow)
+set(full_shell.window nothingIsCutOff)
+set(full_ui.beside backwardsAtAnySpeed)
+set(full_ui.classroom keyMomentsAreRestoredInAnyOrder menusFitTheScreen)
+set(full_ui.demos hasTheSameResultAfterRandomActions pausesAndEndsWithinThirtySeconds savingDuringADemoSavesTheUsersRun
+    theAcksDemoShowsThePriceBeforeTheLoss theResultsAccountForTheRecordsInThePicture theUsersRunComesBackAsItWas)
+set(full_ui.exercises aSolutionIsJudged theFilesSolutionMeetsItsGoals)
+set(full_ui.export aDemoRestsAtItsPauseAndItsResult aSlowMachineExportsTheSameFile)
+set(full_ui.first_screen cellsKeepTheirWordsInEveryFont everyKindOfElectionIsMarkedAndExplained)
+set(full_ui.language buttonsHoldTheirWords changesAsIfOpenedSo findsAllThatItSays)
+set(full_ui.lesson_routes everyLessonCanBeFinished)
+set(full_ui.lessons eachLesson)
+set(full_ui.live anOrderNobodyPlanned)
+set(full_ui.live.records nothingOverlapsOrIsCut)
+set(full_ui.shots anSvgLooksLikeItsPng)
+set(full_ui.time oddOrders)
+
+# It needs Apache Kafka, and `./test clients lab` runs it.
+list(REMOVE_ITEM sources ${CMAKE_CURRENT_SOURCE_DIR}/live/test_lab.cpp)
 foreach(source ${sources})
   file(STRINGS ${source} suite REGEX "^HW_WINDOW_SUITE")
   if(suite MATCHES "\"(.+)\"")
-    add_test(NAME ${CMAKE_MATCH_1} COMMAND test_window ${CMAKE_MATCH_1})
-    set_tests_properties(${CMAKE_MATCH_1} PROPERTIES LABELS ui
-                         ENVIRONMENT "${environment};FONTCONFIG_FILE=${CMAKE_CURRENT_SOURCE_DIR}/fonts.conf")
-    hw_timeout(900 ${CMAKE_MATCH_1})
+    set(name ${CMAKE_MATCH_1})
+    if(name IN_LIST full_suites)
+      hw_window_test(${name} FULL ${name})
+    elseif(DEFINED full_${name})
+      hw_window_test(${name} DEFAULT ${name} --except ${full_${name}})
+      hw_window_test(${name}.full FULL ${name} ${full_${name}})
+    else()
+      hw_window_test(${name} DEFAULT ${name})
+    endif()
   elseif(source MATCHES "/test_[^/]*$")
     message(FATAL_ERROR "${source} has no line that starts with HW_WINDOW_SUITE, so its tests would never run.")
   endif()
@@ -28,13 +60,15 @@ set_tests_properties(ui.first_screen.tall_fonts PROPERTIES LABELS ui
                      ENVIRONMENT "${environment};FONTCONFIG_FILE=${CMAKE_CURRENT_SOURCE_DIR}/tall_fonts.conf")
 
 # The real executable under Xvfb with a window manager. It needs the Python of the system, which has pyatspi.
-add_test(NAME ui.end_to_end
-         COMMAND xvfb-run --auto-servernum "--server-args=-screen 0 1280x720x24" dbus-run-session --
-                 /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/end_to_end/test_tour.py $<TARGET_FILE:highwater>)
-set_tests_properties(ui.end_to_end PROPERTIES LABELS ui)
-hw_timeout(900 ui.first_screen.tall_fonts ui.end_to_end)
+set(tour xvfb-run --auto-servernum "--server-args=-screen 0 1280x720x24" dbus-run-session --
+    /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/end_to_end/test_tour.py $<TARGET_FILE:highwater>)
+hw_test(ui.end_to_end ui DEFAULT ${tour})
+hw_test(ui.end_to_end.full ui FULL ${tour} --full)
+# Two calls of xvfb-run that start together can choose the same display.
+set_tests_properties(ui.end_to_end ui.end_to_end.full PROPERTIES RESOURCE_LOCK xvfb)
+hw_timeout(900 ui.first_screen.tall_fonts ui.end_to_end ui.end_to_end.full)
 # The longest tests start first.
-set_tests_properties(ui.end_to_end ui.demos ui.lesson_routes ui.texts PROPERTIES COST 60)
+set_tests_properties(ui.end_to_end ui.end_to_end.full ui.demos.full ui.lesson_routes.full ui.texts PROPERTIES COST 60)
 
 add_executable(soak_window soak/soak_window.cpp)
 add_executable(print_settings ../released/print_settings.cpp)

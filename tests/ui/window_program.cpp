@@ -1,5 +1,6 @@
 #include "tests/ui/window_program.h"
 
+#include <QMetaMethod>
 #include <cstdio>
 #include <map>
 #include <memory>
@@ -23,7 +24,18 @@ int runWindowSuite(QObject* (*create)(), int argc, char** argv) {
   const QApplication application(argc, argv);
   QApplication::setAttribute(Qt::AA_Use96Dpi, true);
   const std::unique_ptr<QObject> suite(create());
-  return QTest::qExec(suite.get(), argc, argv);
+  QStringList arguments = QApplication::arguments();
+  // `--except FUNCTION...` runs all other test functions.
+  if (arguments.value(1) == "--except") {
+    const QStringList omitted = arguments.mid(2) + QStringList{"initTestCase", "cleanupTestCase", "init", "cleanup"};
+    arguments.resize(1);
+    const QMetaObject& type = *suite->metaObject();
+    for (int index = QObject::staticMetaObject.methodCount(); index < type.methodCount(); ++index) {
+      const QString name = type.method(index).name();
+      if (!omitted.contains(name) && !name.endsWith("_data")) arguments << name;
+    }
+  }
+  return QTest::qExec(suite.get(), arguments);
 }
 
 }  // namespace hw::tests

@@ -1,7 +1,5 @@
 # `highwater verify`: its command line, its verdicts, and applications with planted bugs. Its runs take real time, so only the listed
 # methods run by default.
-include(../program/python_tests.cmake)
-
 hw_python_methods(verify.command clients command_test.py Command
   a_fault_of_the_users_finds_dropped_records
   a_finding_has_its_evidence_fix_session_and_reports
