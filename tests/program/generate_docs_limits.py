@@ -101,7 +101,8 @@ TABLES: dict[str, list[tuple[str, ...]]] = {
         ),
         (
             "`find`",
-            "The newest {core/analysis/find.h kFoundMax count} matches, read at {core/attach/search.cpp kSearchBytesPerSecond bytes}"
+            "The newest {core/analysis/find.h kFoundMax count} matches, "
+            "read at {core/attach/search.cpp kSearchBytesPerSecond bytes}"
             "/s. Batches from before Kafka 0.11, or above {core/protocol/batch.h kUnpackedMax bytes}, are reported as unreadable.",
         ),
         ("Cluster size for live what-if results", "{core/attach/deaths.h kPartitionsMost count} partitions"),
@@ -128,7 +129,8 @@ TABLES: dict[str, list[tuple[str, ...]]] = {
         ("Lesson file in the window", "{ui/lessons/lesson_library.cpp kLargestLesson bytes}"),
         (
             "Link",
-            "{core/scenario/run/link.h kLinkLengthMax count} characters, and {core/scenario/run/link.h kLinkedBytesMax bytes} after decompression",
+            "{core/scenario/run/link.h kLinkLengthMax count} characters, "
+            "and {core/scenario/run/link.h kLinkedBytesMax bytes} after decompression",
         ),
         ("Input of `import`, not counting log messages", "{core/importer/large_input.cpp kKeptBytesMax bytes}"),
         ("Unrecognized text in an input of `import`", "{core/importer/large_input.cpp kUnmarkedBytesMax bytes}"),

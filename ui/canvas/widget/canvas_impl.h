@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "core/api/command.h"
+#include "core/api/host_parts.h"
 #include "core/api/records.h"
 #include "core/api/snapshot.h"
 #include "ui/canvas/layout/offset_motion.h"
