@@ -164,12 +164,11 @@ def main():
     if not faults:
         sys.exit("There is no such patch.")
     failing = prepare(faults)
-    table = (HERE / "README.md").read_text()
     failed = 0
     for fault in faults:
         why = missed(fault, failing)
-        if not why and (f"`{fault.name}`" not in table or fault.test not in table):
-            why = "caught, but the table in README.md lacks it or its test"
+        if not why and "\n# rule: " not in fault.path.read_text():
+            why = "caught, but the patch does not state its rule"
         failed += bool(why)
         print(f"MISSED  {fault.name}: {why}" if why else f"caught  {fault.name}  by {fault.test}", flush=True)
     print(f"{len(faults) - failed} passed, {failed} failed")
