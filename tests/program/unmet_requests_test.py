@@ -62,7 +62,8 @@ class UnmetRequests(unittest.TestCase):
         self.assertTrue((self.folder / lesson).read_text().startswith("@lesson"))
 
     def test_a_scrape_after_settle_shows_the_settled_state(self):
-        _, ready = self.serve("--metrics", "0", "--topic", "orders:1:3")
+        short_sessions = ("--set", "broker.session.timeout.ms=1000", "--set", "broker.heartbeat.interval.ms=250")
+        _, ready = self.serve("--metrics", "0", "--topic", "orders:1:3", *short_sessions)
         for command, active in (("stop broker 1", 2), ("bring-back", 3)) * 3:
             self.assertEqual(self.run_program("ctl", "--control", ready["control"], command, "settle").returncode, 0)
             with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(ready["metrics"], timeout=60) as page:

@@ -68,7 +68,7 @@ hw_test(ui.end_to_end.full ui FULL ${tour} --full)
 set_tests_properties(ui.end_to_end ui.end_to_end.full PROPERTIES RESOURCE_LOCK xvfb)
 hw_timeout(900 ui.first_screen.tall_fonts ui.end_to_end ui.end_to_end.full)
 # The longest tests start first.
-set_tests_properties(ui.end_to_end ui.end_to_end.full ui.demos.full ui.lesson_routes.full ui.texts PROPERTIES COST 60)
+set_tests_properties(ui.application_view ui.end_to_end ui.end_to_end.full ui.demos.full ui.lesson_routes.full ui.texts PROPERTIES COST 60)
 
 add_executable(soak_window soak/soak_window.cpp)
 add_executable(print_settings ../released/print_settings.cpp)

@@ -35,8 +35,8 @@ bool eventually(F so) {
 
 class AttachLive : public testing::Test {
  protected:
-  AttachLive()
-      : core_(tests::session({"cluster ids=1,2,3 racks=a,b,c", "topic create orders assignment=1:2:3,2:3:1 min.insync.replicas=2", "producer start p topic=orders rate=100/s key=sequence", "advance 2s"}),
+  explicit AttachLive(const char* cluster = "cluster ids=1,2,3 racks=a,b,c")
+      : core_(tests::session({cluster, "topic create orders assignment=1:2:3,2:3:1 min.insync.replicas=2", "producer start p topic=orders rate=100/s key=sequence", "advance 2s"}),
               server::CoreThread::Options{}) {
     server::ListenOptions how;
     how.port = 0;
@@ -117,14 +117,20 @@ TEST_F(AttachLive, ABrokersDeathIsSeenAndTheMomentBeforeIsKept) {
   ASSERT_TRUE(becomes(host, [](const api::Snapshot& s) { return s.time.live && s.topics[0]->partitions[0]->leader == BrokerId{2}; }));
 }
 
-TEST_F(AttachLive, AnUncleanElectionIsNeverShownAsClean) {
+/// While ports are open, virtual time passes no faster than real time.
+class AttachLiveShortTimeouts : public AttachLive {
+ protected:
+  AttachLiveShortTimeouts()
+      : AttachLive("cluster ids=1,2,3 replica.lag.time.max.ms=2000 broker.session.timeout.ms=2000 broker.heartbeat.interval.ms=500") {}
+};
+
+TEST_F(AttachLiveShortTimeouts, AnUncleanElectionIsNeverShownAsClean) {
   AttachedHost host(options());
   ASSERT_TRUE(becomes(host, [](const api::Snapshot& s) { return s.brokers.size() == 3; }));
-  for (const char* line : {"topic create t assignment=1:2 unclean.leader.election.enable=true", "freeze replica t-0 2", "produce t-0 count=5 acks=1", "advance 50s"})
+  for (const char* line : {"topic create t assignment=1:2 unclean.leader.election.enable=true", "freeze replica t-0 2", "produce t-0 count=5 acks=1"})
     core_.submit_line(line);
   ASSERT_TRUE(becomes(host, [](const api::Snapshot& s) { return s.topics.size() == 2 && s.topics[1]->partitions[0]->isr.size() == 1; }));
   core_.submit_line("kill broker 1");
-  core_.submit_line("advance 10s");
   EXPECT_TRUE(tells(host, "t-0: leader 1 → 2, epoch 1, possibly an unclean election"));
 }
 
