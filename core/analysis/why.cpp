@@ -32,9 +32,7 @@ WhySteps chain_of(const World& world, const causes::Causes& events) {
   if (ancestry.missing.v > 0)
     out.push_back({.role = WhyRole::rule, .at = world.events.empty() ? Time{} : world.events.front()->time,
                    .text = "why.cause_not_in_history"_msg, .args = {std::to_string(ancestry.missing.v)}});
-  if (ancestry.omitted.v > 0)
-    out.push_back({.role = WhyRole::rule, .at = world.event(ancestry.omitted)->time, .text = "why.causes_omitted"_msg,
-                   .args = {std::to_string(ancestry.omitted.v)}});
+  if (ancestry.omission) out.push_back(*ancestry.omission);
   for (const Event* event : ancestry.events) out.push_back(step_of(*event));
   return out;
 }

@@ -112,7 +112,12 @@ Answer why(const cmd::Why& what, const Course& course) {
   const Event* e = course.event(what.event);
   if (e == nullptr) return refused(what, Text::of("attach.error.event_not_found"_msg, what.event.v));
   Answer out;
-  for (const Event* link : explain::ancestry_of({e->seq}, [&course](EventSeq seq) { return course.event(seq); }).events) {
+  const explain::Ancestry ancestry = explain::ancestry_of({e->seq}, [&course](EventSeq seq) { return course.event(seq); });
+  if (const auto& step = ancestry.omission) {
+    out.why.push_back(*step);
+    out.output = Text(step->text, step->args).english();
+  }
+  for (const Event* link : ancestry.events) {
     out.why.push_back(explain::step_of(*link));
     out.output += (out.output.empty() ? "" : "\n") + line_of(*link);
   }

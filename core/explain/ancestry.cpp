@@ -21,8 +21,13 @@ Ancestry ancestry_of(std::vector<EventSeq> events, const FindEvent& find, Follow
     const EventSeq next = std::ranges::max(events);
     if (next.v <= 0) break;
     const Event* event = find(next);
-    if (event == nullptr || out.events.size() == kAncestryMax) {
-      (event == nullptr ? out.missing : out.omitted) = next;
+    if (event == nullptr) {
+      out.missing = next;
+      break;
+    }
+    if (out.events.size() == kAncestryMax) {
+      out.omission = {
+          .role = history::WhyRole::rule, .at = event->time, .text = "why.causes_omitted"_msg, .args = {std::to_string(next.v)}};
       break;
     }
     out.events.push_back(event);

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <functional>
+#include <optional>
 #include <vector>
 
 #include "core/api/why_step.h"
@@ -22,8 +23,8 @@ struct Ancestry {
   std::vector<const Event*> events;
   /// The cause at which the walk ended because it is no longer kept, or 0.
   EventSeq missing{0};
-  /// The cause at which the walk ended because the chain is too long to read, or 0.
-  EventSeq omitted{0};
+  /// It is set if the walk ended because the chain is too long to read, and says so.
+  std::optional<history::WhyStep> omission;
 };
 
 Ancestry ancestry_of(std::vector<EventSeq> events, const FindEvent& find, Follow follow = Follow::all_causes);

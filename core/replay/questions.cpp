@@ -39,7 +39,12 @@ scenario::Answer explain(const Timeline& timeline, const cmd::Why& why) {
   scenario::Answer answer;
   std::deque<Event> made;
   const auto find = [&](EventSeq seq) { return &made.emplace_back(timeline.event(static_cast<std::size_t>(seq.v - 1))); };
-  for (const Event* event : explain::ancestry_of({why.event}, find).events) {
+  const explain::Ancestry ancestry = explain::ancestry_of({why.event}, find);
+  if (const auto& step = ancestry.omission) {
+    answer.why.push_back(*step);
+    answer.output = Text(step->text, step->args).english();
+  }
+  for (const Event* event : ancestry.events) {
     const Source source = timeline.source_of(timeline.steps()[static_cast<std::size_t>(event->seq.v - 1)]);
     const std::string quote = timeline.incident().quote_of(source);
     const std::string evidence = fmt::format("{}{}{}", timeline.incident().place_of(source), quote.empty() ? "" : ": ", quote);
