@@ -235,6 +235,7 @@ void Digest::refusal(const World& world, const Event& e) {
   const std::size_t at = item(e, e.broker, e.args.at(0));
   if (!found_[at].phrases.empty()) return;
   const Slot slot = world.meta.slot_of(e.partition);
+  if (e.knows<fact::Refusal>()->is_expiry()) found_[at].client_effect = Text::of("forecast.records_expire"_msg, e.args.at(0));
   if (!too_few_in_sync(e) || slot.v < 0) {
     found_[at].phrases = {{"forecast.produce_fails"_msg, {e.args.at(0), std::string(error_name(e.knows<fact::Refusal>()->error))}}};
     return;
@@ -244,6 +245,7 @@ void Digest::refusal(const World& world, const Event& e) {
   const std::int32_t required = effective_min_isr(world, topic, state.replicas.size());
   // Kafka's own text gives the members of the ISR, as a set; told to a room it reads as their number.
   found_[at].because = {"forecast.writes_rejected.min_isr"_msg, {text_of(required)}};
+  found_[at].client_effect = Text::of("forecast.producer_gets"_msg, e.args.at(0), std::string(error_name(e.knows<fact::Refusal>()->error)));
   std::int64_t alike = 0;
   for (const Slot other : topic.slots) {
     const Partition& p = world.meta.partition(other);

@@ -67,7 +67,7 @@ struct ClientWait {
   Time stalled_since;
   /// An earlier part of that stall had another obstacle.
   bool had_other_reason = false;
-  /// A consumer has read records during that stall, and nothing blocks some of its partitions.
+  /// A consumer has read records during that stall, so it did not begin on all its partitions.
   bool is_partial = false;
 };
 

@@ -149,6 +149,8 @@ struct Link {
 struct Refusal {
   ErrorCode error = ErrorCode::NONE;
   std::string text;
+  /// The producer gave up by itself. The Java client reports that with the exception of REQUEST_TIMED_OUT.
+  bool is_expiry() const { return text.starts_with("Expiring "); }
 };
 struct Nothing {};
 struct Kinds : Types<Nothing, Election, Isr, Cut, Loss, Link, Refusal> {};

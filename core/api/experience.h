@@ -55,6 +55,8 @@ struct Experience {
   std::vector<LossMark> losses;
   /// The ledger keeps only the newest losses, so the counts of the marks can be too low.
   bool omits_losses = false;
+  /// A later election recovered some lost records, which the marks no longer count.
+  bool has_recovered = false;
 };
 
 }  // namespace hw::api

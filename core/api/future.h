@@ -37,6 +37,7 @@ struct Coming {
   std::vector<std::pair<TopicPartition, BrokerId>> elected;        // The leaders that it elects.
   EventReason reason = EventReason::unspecified;  // Of its first event.
   bool recovers = false;         // A partition is online again, a producer writes again, or lost records are back.
+  Text client_effect;            // An error as its producer sees it, where the phrases alone could mislead.
   bool operator==(const Coming&) const = default;
 };
 

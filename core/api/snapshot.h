@@ -178,6 +178,7 @@ struct ReplicaView {
   bool fenced = false;               // Its broker runs, and is fenced.
   bool stale_leader = false;         // Its fenced broker has not learned that it lost the leadership.
   bool stale_commits = false;        // That leader still reaches all of the ISR that it knows, so it commits writes.
+  bool awaited_outside_isr = false;  // It caught up within the lag limit, so the high watermark waits for it as for an ISR member.
 
   /// Every view shows this status.
   ReplicaStatus status() const;

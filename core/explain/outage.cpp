@@ -70,6 +70,23 @@ bool waits_in_log(const api::ProducerView& producer, const api::PartitionView& p
          (producer.ledger.in_flight > 0 && !producer.last_error.starts_with("NOT_ENOUGH"));
 }
 
+bool holds_earlier_writes(const PartitionList& partitions, const api::Snapshot& snapshot, const RecentEvents& recent) {
+  // Records that expire in the producer's buffer get the same error.
+  const auto has_expired = [](const api::ProducerView& producer) { return !producer.real && producer.ledger.failed > 0; };
+  const auto has_appended = [](const api::ProducerView& producer) {
+    return producer.real || producer.ledger.kept_unacked > 0 || (producer.pending && producer.pending->in_log > 0);
+  };
+  if (std::ranges::any_of(snapshot.producers, has_expired) && std::ranges::none_of(snapshot.producers, has_appended)) return false;
+  for (const api::PartitionView* partition : partitions)
+    for (const api::ProducerView& producer : snapshot.producers)
+      if (waits_in_log(producer, *partition, snapshot)) return true;
+  const auto is_timeout = [](const Event& event) {
+    const auto* refusal = event.knows<fact::Refusal>();
+    return refusal != nullptr && refusal->error == ErrorCode::REQUEST_TIMED_OUT;
+  };
+  return recent.latest(is_timeout) != nullptr;
+}
+
 void describe_under_min_isr(Outage& outage, const PartitionList& partitions, const api::Snapshot& snapshot,
                             const CausalChain& chain, const RecentEvents& recent) {
   const std::set<TopicPartition> shrunk = chain.partitions_with(EventKind::isr_shrunk);
@@ -80,24 +97,12 @@ void describe_under_min_isr(Outage& outage, const PartitionList& partitions, con
     };
     if (shrunk.contains(partition->id) || std::ranges::any_of(chain.roots, sets_minimum)) ++outage.from_chain;
     for (const api::ProducerView& producer : snapshot.producers) {
-      outage.holds_earlier_writes = outage.holds_earlier_writes || waits_in_log(producer, *partition, snapshot);
       if (producer.running && producer.acks != api::Acks::all &&
           api::topic_in(snapshot, partition->id.topic)->name == producer.topic)
         outage.accepts_other_acks = true;
     }
   }
-  const auto is_timeout = [](const Event& event) {
-    const auto* refusal = event.knows<fact::Refusal>();
-    return refusal != nullptr && refusal->error == ErrorCode::REQUEST_TIMED_OUT;
-  };
-  if (recent.latest(is_timeout) != nullptr) outage.holds_earlier_writes = true;
-  // Records that expire in the producer's buffer get the same error.
-  const auto has_expired = [](const api::ProducerView& producer) { return !producer.real && producer.ledger.failed > 0; };
-  const auto has_appended = [](const api::ProducerView& producer) {
-    return producer.real || producer.ledger.kept_unacked > 0 || (producer.pending && producer.pending->in_log > 0);
-  };
-  if (std::ranges::any_of(snapshot.producers, has_expired) && std::ranges::none_of(snapshot.producers, has_appended))
-    outage.holds_earlier_writes = false;
+  outage.holds_earlier_writes = holds_earlier_writes(partitions, snapshot, recent);
   outage.hides_accepted_writes = outage.accepts_other_acks && snapshot.min_isr_holds_high_watermark;
   outage.brokers = brokers_out_of_isr(partitions);
 }

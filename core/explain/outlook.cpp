@@ -123,6 +123,12 @@ Outlook outlook_of(const api::Snapshot& snapshot) {
     if (outlook.loss == nullptr && event->kind == EventKind::records_lost) outlook.loss = event;
     if (outlook.recovery == nullptr && event->recovers) outlook.recovery = event;
   }
+  for (const auto& [partition, id] : outlook.next->elected) {
+    const api::BrokerView* broker = api::broker_in(snapshot, id);
+    if (broker != nullptr && outlook.next->kind == EventKind::broker_fenced &&
+        (broker->state == api::BrokerState::killed || broker->state == api::BrokerState::paused))
+      outlook.dead_successors.insert(id);
+  }
   return outlook;
 }
 

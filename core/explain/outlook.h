@@ -2,6 +2,7 @@
 #pragma once
 
 #include <optional>
+#include <set>
 #include <vector>
 
 #include "core/api/snapshot.h"
@@ -31,6 +32,8 @@ struct Outlook {
   /// The first loss of records, and the first recovery of a partition, a producer or lost records. Either may be `next`.
   const api::Coming* loss = nullptr;
   const api::Coming* recovery = nullptr;
+  /// Brokers that `next` elects although they are down, because their sessions have not timed out.
+  std::set<BrokerId> dead_successors;
 };
 
 Outlook outlook_of(const api::Snapshot& snapshot);

@@ -104,9 +104,11 @@ void add_consumers(Stall& stall, const std::set<TopicPartition>& stalled, const 
   if (stall.consumers_wait && has_others) stall.other_partitions_continue = true;
 }
 
+bool is_awaited(const api::ReplicaView& replica) { return holds_up_commits(replica.status()) || replica.awaited_outside_isr; }
+
 Stall stall_of_followers(const api::Snapshot& snapshot) {
-  const auto followers = followers_where(
-      snapshot, [](const api::ReplicaView& replica) { return replica.behind_since && holds_up_commits(replica.status()); });
+  const auto followers =
+      followers_where(snapshot, [](const api::ReplicaView& replica) { return replica.behind_since && is_awaited(replica); });
   if (followers.empty()) return {};
   const Follower& worst = *std::ranges::max_element(followers, {}, [](const Follower& each) { return each.replica->behind; });
   Stall stall{.partition = worst.partition, .replica = worst.replica, .fault = fault_of(worst, snapshot), .only_delays = true};
@@ -119,11 +121,12 @@ Stall stall_of_followers(const api::Snapshot& snapshot) {
   }
   // The cells also show the lag where no record is missing at this moment.
   const auto lags_too = [&stall](const api::ReplicaView& replica) {
-    return stall.brokers.contains(replica.broker) && holds_up_commits(replica.status());
+    return stall.brokers.contains(replica.broker) && is_awaited(replica);
   };
   for (const Follower& follower : followers_where(snapshot, lags_too)) {
     stalled.insert(follower.partition->id);
     ++stall.followers;
+    stall.waits_outside_isr = stall.waits_outside_isr || follower.replica->awaited_outside_isr;
   }
   stall.partitions = static_cast<int>(stalled.size());
   add_producers(stall, stalled, snapshot);

@@ -21,7 +21,7 @@ struct Fault {
   bool was_set_by(const Event& event) const;
 };
 
-/// The ISR members that hold up a high watermark, or else the producer that has waited longest.
+/// The followers that hold up a high watermark, or else the producer that has waited longest.
 struct Stall {
   std::set<BrokerId> brokers;
   int followers = 0;
@@ -34,6 +34,8 @@ struct Stall {
 
   /// The follower fetches often enough to stay in the ISR, so records are committed late rather than not at all.
   bool only_delays = false;
+  /// One of the followers is not in the ISR.
+  bool waits_outside_isr = false;
   /// The producer is only delayed, so its record has no stall.
   bool producer_is_slow = false;
   bool acks_all_waits = false;

@@ -38,6 +38,12 @@ bool delays_reassignment(const api::PartitionView& partition, const api::Replica
   return replica.adding || (partition.adding.empty() && !partition.removing.empty());
 }
 
+/// While records arrive, a fetch proves only that the follower had caught up at the fetch before it.
+bool needs_two_fetches(const api::ReplicaView& replica, Duration limit) {
+  const Duration delay = replica.replication.delay;
+  return !replica.in_isr && !replica.adding && replica.online && delay < limit && delay * 2 >= limit;
+}
+
 }  // namespace
 
 Waits waits_of(const api::Snapshot& snapshot) {
@@ -53,6 +59,7 @@ Waits waits_of(const api::Snapshot& snapshot) {
     bool keeps_slow_member = false;
     for (const api::ReplicaView& replica : partition.replicas) {
       if (delays_reassignment(partition, replica)) waits.awaited_by_reassignment.insert(replica.broker);
+      if (needs_two_fetches(replica, snapshot.lag_time_max)) waits.delay_below_lag_limit = replica.replication.delay;
       if (replica.leader || !replica.in_isr || !replica.online || replica.behind != 0) continue;
       if (replica.replication.delay <= snapshot.lag_time_max) continue;
       waits.caught_up_despite_lag.insert(replica.broker);

@@ -28,6 +28,8 @@ struct Waits {
   /// Brokers whose lag exceeds replica.lag.time.max.ms, and the number of ISRs that keep them because they lack no record there.
   std::set<BrokerId> caught_up_despite_lag;
   int isrs_despite_lag = 0;
+  /// A follower is outside the ISR, although its fetches are delayed by less than the lag limit. This is that delay.
+  std::optional<Duration> delay_below_lag_limit;
   /// Brokers that are down or lag, and must join an ISR before a reassignment can complete.
   std::set<BrokerId> awaited_by_reassignment;
   /// A producer that still has requests in flight with its previous acks.

@@ -50,7 +50,8 @@ Text short_label(const Event& event) {
     return Text::of("timeline.label.member_evicted"_msg, event.args[1], std::to_string(event.broker.v));
   if (event.kind == EventKind::config_changed && event.title == "{0}: {1} = {2}"_msg)
     return event.args[1].english() + "=" + event.args[2].english();
-  if (const auto* refusal = event.knows<fact::Refusal>()) return std::string(error_name(refusal->error));
+  if (const auto* refusal = event.knows<fact::Refusal>())
+    return refusal->is_expiry() ? Text("timeline.label.delivery_timeout"_msg) : Text(std::string(error_name(refusal->error)));
   for (const auto& [title, label] : kShortForms)
     if (title == event.title) return {label, event.args};
   return {event.title, event.args};
@@ -63,7 +64,7 @@ bool NoteTaker::is_repeat(const Event& event) {
   const auto* refusal = event.knows<fact::Refusal>();
   if (refusal == nullptr && event.kind != EventKind::group_rebalance && event.kind != EventKind::share_delivery) return false;
   if (last_seen_.size() > kSubjectsMax) last_seen_.clear();
-  const std::string subject = refusal != nullptr ? std::string(error_name(refusal->error)) : event.args.front().english();
+  const std::string subject = (refusal != nullptr ? short_label(event) : event.args.front()).english();
   const auto [last, is_first] = last_seen_.try_emplace({event.kind, subject}, event.time);
   const Duration since = event.time - std::exchange(last->second, event.time);
   return !is_first && since <= (event.kind == EventKind::group_rebalance ? kRebalanceRepeats : kErrorRepeats);

@@ -328,6 +328,8 @@ PartitionPicture picture_of(const World& world, const std::vector<Standing>& sta
   for (BrokerId id : s.replicas) {
     ReplicaView& r = view.replicas.emplace_back(replica_picture(world, standings, s, id, slot, lead, leader, detail, out.undecided));
     if (leader != nullptr) r.behind_since = appended_at(leader->log, r.behind);
+    r.awaited_outside_isr = !r.in_isr && r.online && r.replication.lagging && lead != nullptr && leader != nullptr &&
+                            replica::awaits_outside_isr(world, *lead, *leader, id);
   }
   const std::int32_t effective = effective_min_isr(world, topic, s.replicas.size());
   fill_trouble(view, effective);

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/api/client_views.h"
+#include "core/cluster/top/obstacles.h"
 
 namespace hw::api {
 namespace {
@@ -45,9 +46,11 @@ Offset committed_until(const World& world, const PartitionLog& log) {
   return until;
 }
 
-bool expects_fast_replication(const World& world, const PartitionState& state) {
+bool expects_fast_replication(const World& world, Slot slot) {
+  const PartitionState& state = world.meta.partition(slot).now();
   const auto lags = [&](BrokerId id) { return id != state.leader && world.broker(id)->faults.lag >= kLagThatCounts; };
-  return state.isr.size() > 1 && std::none_of(state.isr.begin(), state.isr.end(), lags);
+  return state.isr.size() > 1 && std::none_of(state.isr.begin(), state.isr.end(), lags) &&
+         !obstacles::to_writes(world, obstacles::direct_route(world, slot), true).is_known();
 }
 
 std::int64_t unacknowledged_in_log(const World& world, const Producer& producer) {
@@ -133,7 +136,7 @@ void PendingRecords::update(const World& world, Slot slot) {
 
   Exposed& exposed = partitions_[slot];
   if (exposed.epoch != partition.now().leader_epoch) exposed = {.epoch = partition.now().leader_epoch};
-  const Duration grace = expects_fast_replication(world, partition.now()) ? kUsualReplication : Duration{};
+  const Duration grace = expects_fast_replication(world, slot) ? kUsualReplication : Duration{};
   const auto begin_at = [&](Range& range, Offset from) {
     const LogEntry* oldest = from < log.end() ? log.find(from) : nullptr;
     range.from = from;

@@ -250,10 +250,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>After an unclean shutdown, %n partition(s) can only get an unclean election, which waits for %1 while the setting is off.</source>
+        <source>After an unclean shutdown, Kafka waits for %1, and then elects the last known leader of %n partition(s).</source>
         <translation>
-            <numerusform>After an unclean shutdown, %n partition can only get an unclean election, which waits for %1 while the setting is off.</numerusform>
-            <numerusform>After an unclean shutdown, %n partitions can only get an unclean election, which waits for %1 while the setting is off.</numerusform>
+            <numerusform>After an unclean shutdown, Kafka waits for %1, and then elects the last known leader of %n partition.</numerusform>
+            <numerusform>After an unclean shutdown, Kafka waits for %1, and then elects the last known leader of %n partitions.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -376,10 +376,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>The ISR keeps %1 on %n partition(s) without new records.</source>
+        <source>The ISR keeps %1 on %n partition(s) where no record is missing.</source>
         <translation>
-            <numerusform>The ISR keeps %1 on %n partition without new records.</numerusform>
-            <numerusform>The ISR keeps %1 on %n partitions without new records.</numerusform>
+            <numerusform>The ISR keeps %1 on %n partition where no record is missing.</numerusform>
+            <numerusform>The ISR keeps %1 on %n partitions where no record is missing.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -580,6 +580,13 @@
         <translation>
             <numerusform>%n unclean election</numerusform>
             <numerusform>%n unclean elections</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>(+%n event(s))</source>
+        <translation>
+            <numerusform>(+%n event)</numerusform>
+            <numerusform>(+%n events)</numerusform>
         </translation>
     </message>
     <message numerus="yes">

@@ -885,10 +885,6 @@
         <translation>还能承受一个 broker 故障。</translation>
     </message>
     <message>
-        <source>Partly stalled for %1</source>
-        <translation>已部分停滞 %1</translation>
-    </message>
-    <message>
         <source>Partly stopped for %1</source>
         <translation>部分中断 %1</translation>
     </message>
@@ -899,6 +895,10 @@
     <message>
         <source>Records so far: %1.</source>
         <translation>目前为止的消息：%1。</translation>
+    </message>
+    <message>
+        <source>Some partitions stalled for %1</source>
+        <translation>部分分区已停滞 %1</translation>
     </message>
     <message>
         <source>Some writes stopped for %1 (%2).</source>
@@ -2047,9 +2047,9 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>即将发生：%1</translation>
     </message>
     <message numerus="yes">
-        <source>After an unclean shutdown, %n partition(s) can only get an unclean election, which waits for %1 while the setting is off.</source>
+        <source>After an unclean shutdown, Kafka waits for %1, and then elects the last known leader of %n partition(s).</source>
         <translation>
-            <numerusform>未正常关闭之后，%n 个分区只能进行 Unclean 选举；设置关闭时，该选举要等待 %1。</numerusform>
+            <numerusform>非正常关闭后，Kafka 会等待 %1，再为 %n 个分区选出最后已知的 Leader。</numerusform>
         </translation>
     </message>
     <message>
@@ -2109,6 +2109,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>Broker %1 的拉取延迟 %2。</translation>
     </message>
     <message>
+        <source>Catching up takes two fetches, so %1 each exceeds the %2 limit.</source>
+        <translation>追上需要两次拉取，每次 %1 就会超过 %2 的上限。</translation>
+    </message>
+    <message>
         <source>Cause: %1.</source>
         <translation>原因：%1。</translation>
     </message>
@@ -2165,6 +2169,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>无法确定 broker %1 当选 %3 的 Leader 是否为 Unclean 选举。</translation>
     </message>
     <message>
+        <source>Kafka elects the last known leader regardless of the unclean setting.</source>
+        <translation>无论 Unclean 选举如何设置，Kafka 都会选出最后已知的 Leader。</translation>
+    </message>
+    <message>
         <source>Leaders do not move back by themselves.</source>
         <translation>Leader 不会自动移回。</translation>
     </message>
@@ -2207,6 +2215,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>没有任何一方拥有过半的控制器。</translation>
     </message>
     <message>
+        <source>Not fenced yet: %1.</source>
+        <translation>%1 已宕机，但控制器仍认为它存活。</translation>
+    </message>
+    <message>
         <source>Now %1</source>
         <translation>目前 %1</translation>
     </message>
@@ -2233,6 +2245,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>
             <numerusform>在 %n 个分区上，只有 acks=1 和 acks=0 能继续，且客户端须能连上 Leader。</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Outside the ISR, a recently caught-up follower still holds back commits.</source>
+        <translation>最近追上过的 Follower 即使不在 ISR 中，仍会延后提交。</translation>
     </message>
     <message>
         <source>Partition %1</source>
@@ -2355,9 +2371,9 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>%3 的 ISR 和 ELR 都为空，因此无论 Unclean 选举如何设置，都选出最后已知的 Leader broker %1。</translation>
     </message>
     <message numerus="yes">
-        <source>The ISR keeps %1 on %n partition(s) without new records.</source>
+        <source>The ISR keeps %1 on %n partition(s) where no record is missing.</source>
         <translation>
-            <numerusform>%n 个分区没有新记录，因此 %1 仍留在其 ISR 中。</numerusform>
+            <numerusform>在 %n 个不缺消息的分区上，ISR 保留 %1。</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -3416,15 +3432,15 @@ Type its name to continue: %1</source>
         <source>%1 sent</source>
         <translation>已发送 %1</translation>
     </message>
+    <message>
+        <source>* Not all writes, or not all of that time.</source>
+        <translation>* 期间仍有部分写入成功。</translation>
+    </message>
     <message numerus="yes">
         <source>* Not all writes: at most %n partition(s) at a time.</source>
         <translation>
             <numerusform>* 并非所有写入：同时最多 %n 个分区。</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>* Some writes continued.</source>
-        <translation>* 部分写入仍继续。</translation>
     </message>
     <message>
         <source>0 + errors</source>
@@ -3465,6 +3481,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Compares again, up to the moment shown.</source>
         <translation>重新比较，直到当前显示的时刻。</translation>
+    </message>
+    <message>
+        <source>Each time is the sum of all stalls, partial ones too.</source>
+        <translation>时间为所有停滞的总和，含部分停滞。</translation>
     </message>
     <message>
         <source>Latency
@@ -3525,6 +3545,10 @@ writes</source>
     <message>
         <source>acks=%1, min ISR %2</source>
         <translation>acks=%1，min ISR %2</translation>
+    </message>
+    <message>
+        <source>acks=1 loses records if a leader fails while its followers lag.</source>
+        <translation>若 Leader 在 Follower 落后时故障，acks=1 会丢失消息。</translation>
     </message>
     <message>
         <source>acks=1 was lucky so far. It loses records if a leader fails while its followers lag.</source>
@@ -3662,6 +3686,12 @@ writes</source>
         <source>%n unclean election(s)</source>
         <translation>
             <numerusform>%n 次 Unclean 选举</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>(+%n event(s))</source>
+        <translation>
+            <numerusform>（另有 %n 个事件）</numerusform>
         </translation>
     </message>
     <message>
@@ -5146,12 +5176,16 @@ writes</source>
         <translation>%1：本次运行为 %2，另一次运行为 %3</translation>
     </message>
     <message>
+        <source>%1: ISR limit</source>
+        <translation>%1：ISR 上限</translation>
+    </message>
+    <message>
         <source>%1: from broker %2 to broker %3</source>
         <translation>%1：从 broker %2 移到 broker %3</translation>
     </message>
     <message>
-        <source>%1: leaves ISR</source>
-        <translation>%1：离开 ISR</translation>
+        <source>%1: may leave ISR</source>
+        <translation>%1：可能离开 ISR</translation>
     </message>
     <message>
         <source>%1: min.insync.replicas=%2</source>
@@ -5320,8 +5354,8 @@ writes</source>
         <translation>中止事务</translation>
     </message>
     <message>
-        <source>Above the mark (%1, replica.lag.time.max.ms), its followers leave the ISR.</source>
-        <translation>超过标记（%1，replica.lag.time.max.ms）时，它的 Follower 会离开 ISR。</translation>
+        <source>Above the mark (%1, replica.lag.time.max.ms), its followers leave the ISR. They can from half of that, because catching up takes two fetches.</source>
+        <translation>超过标记（%1，replica.lag.time.max.ms）时，它的 Follower 会离开 ISR。追上需要两次拉取，因此达到一半就可能离开。</translation>
     </message>
     <message>
         <source>Acked</source>
@@ -7962,10 +7996,6 @@ writes</source>
         <translation>请求</translation>
     </message>
     <message>
-        <source>request timed out</source>
-        <translation>请求超时</translation>
-    </message>
-    <message>
         <source>response</source>
         <translation>响应</translation>
     </message>
@@ -8048,6 +8078,10 @@ writes</source>
     <message>
         <source>the producer reported a failed send</source>
         <translation>生产者报告发送失败</translation>
+    </message>
+    <message>
+        <source>timed out</source>
+        <translation>超时</translation>
     </message>
     <message>
         <source>tombstone: a null value that deletes the key</source>
@@ -8375,6 +8409,10 @@ writes</source>
     <message>
         <source>%1 lost at %2. With acks=0, the producer did not learn that no leader took them.</source>
         <translation>在 %2 丢失 %1 条消息。acks=0 的生产者不知道没有 Leader 收下它们。</translation>
+    </message>
+    <message>
+        <source>%1 still lost</source>
+        <translation>%1 条仍丢失</translation>
     </message>
     <message>
         <source>%1/s</source>
@@ -10049,16 +10087,16 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>筛选发送报告</translation>
     </message>
     <message>
+        <source>Lost records</source>
+        <translation>丢失的消息</translation>
+    </message>
+    <message>
         <source>Lost records: click a row to see the election that caused the loss</source>
         <translation>丢失的消息：点击某行，查看造成丢失的选举</translation>
     </message>
     <message>
         <source>Producer delivery report</source>
         <translation>生产者的发送报告</translation>
-    </message>
-    <message>
-        <source>Records acked but lost</source>
-        <translation>确认后丢失的消息</translation>
     </message>
     <message>
         <source>Start producer…</source>
@@ -11253,6 +11291,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>日志末端</translation>
     </message>
     <message>
+        <source>Lost records</source>
+        <translation>丢失的消息</translation>
+    </message>
+    <message>
         <source>No acknowledged records were lost, no partitions went offline, and no writes were rejected.</source>
         <translation>没有已确认的消息丢失，没有分区离线，也没有写入被拒绝。</translation>
     </message>
@@ -11271,10 +11313,6 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>Playback</source>
         <translation>播放</translation>
-    </message>
-    <message>
-        <source>Records acked but lost</source>
-        <translation>确认后丢失的消息</translation>
     </message>
     <message>
         <source>Replicas</source>

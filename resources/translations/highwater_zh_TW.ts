@@ -885,10 +885,6 @@
         <translation>還能承受一個 broker 故障。</translation>
     </message>
     <message>
-        <source>Partly stalled for %1</source>
-        <translation>已部分停滯 %1</translation>
-    </message>
-    <message>
         <source>Partly stopped for %1</source>
         <translation>部分中斷 %1</translation>
     </message>
@@ -899,6 +895,10 @@
     <message>
         <source>Records so far: %1.</source>
         <translation>目前為止的訊息：%1。</translation>
+    </message>
+    <message>
+        <source>Some partitions stalled for %1</source>
+        <translation>部分分割區已停滯 %1</translation>
     </message>
     <message>
         <source>Some writes stopped for %1 (%2).</source>
@@ -2047,9 +2047,9 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>即將發生：%1</translation>
     </message>
     <message numerus="yes">
-        <source>After an unclean shutdown, %n partition(s) can only get an unclean election, which waits for %1 while the setting is off.</source>
+        <source>After an unclean shutdown, Kafka waits for %1, and then elects the last known leader of %n partition(s).</source>
         <translation>
-            <numerusform>未正常關閉之後，%n 個分割區只能進行 Unclean 選舉；設定關閉時，該選舉要等待 %1。</numerusform>
+            <numerusform>非正常關閉後，Kafka 會等待 %1，再為 %n 個分割區選出最後已知的 Leader。</numerusform>
         </translation>
     </message>
     <message>
@@ -2109,6 +2109,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>Broker %1 的抓取延遲 %2。</translation>
     </message>
     <message>
+        <source>Catching up takes two fetches, so %1 each exceeds the %2 limit.</source>
+        <translation>追上需要兩次抓取，每次 %1 就會超過 %2 的上限。</translation>
+    </message>
+    <message>
         <source>Cause: %1.</source>
         <translation>原因：%1。</translation>
     </message>
@@ -2165,6 +2169,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>無法確定 broker %1 當選 %3 的 Leader 是否為 Unclean 選舉。</translation>
     </message>
     <message>
+        <source>Kafka elects the last known leader regardless of the unclean setting.</source>
+        <translation>無論 Unclean 選舉的設定為何，Kafka 都會選出最後已知的 Leader。</translation>
+    </message>
+    <message>
         <source>Leaders do not move back by themselves.</source>
         <translation>Leader 不會自動移回。</translation>
     </message>
@@ -2207,6 +2215,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>沒有任何一方擁有過半的控制器。</translation>
     </message>
     <message>
+        <source>Not fenced yet: %1.</source>
+        <translation>%1 已停擺，但控制器仍認為它存活。</translation>
+    </message>
+    <message>
         <source>Now %1</source>
         <translation>目前 %1</translation>
     </message>
@@ -2233,6 +2245,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>
             <numerusform>在 %n 個分割區上，只有 acks=1 和 acks=0 能繼續，且用戶端須能連上 Leader。</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Outside the ISR, a recently caught-up follower still holds back commits.</source>
+        <translation>最近追上過的 Follower 即使不在 ISR 中，仍會延後提交。</translation>
     </message>
     <message>
         <source>Partition %1</source>
@@ -2355,9 +2371,9 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>%3 的 ISR 與 ELR 都是空的，因此不論 Unclean 選舉的設定，都選出最後已知的 Leader broker %1。</translation>
     </message>
     <message numerus="yes">
-        <source>The ISR keeps %1 on %n partition(s) without new records.</source>
+        <source>The ISR keeps %1 on %n partition(s) where no record is missing.</source>
         <translation>
-            <numerusform>%n 個分割區沒有新記錄，因此 %1 仍留在其 ISR 中。</numerusform>
+            <numerusform>在 %n 個不缺訊息的分割區上，ISR 保留 %1。</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -3416,15 +3432,15 @@ Type its name to continue: %1</source>
         <source>%1 sent</source>
         <translation>已送出 %1</translation>
     </message>
+    <message>
+        <source>* Not all writes, or not all of that time.</source>
+        <translation>* 期間仍有部分寫入成功。</translation>
+    </message>
     <message numerus="yes">
         <source>* Not all writes: at most %n partition(s) at a time.</source>
         <translation>
             <numerusform>* 並非所有寫入：同時最多 %n 個分割區。</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>* Some writes continued.</source>
-        <translation>* 部分寫入仍繼續。</translation>
     </message>
     <message>
         <source>0 + errors</source>
@@ -3465,6 +3481,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Compares again, up to the moment shown.</source>
         <translation>重新比較，直到目前顯示的時刻。</translation>
+    </message>
+    <message>
+        <source>Each time is the sum of all stalls, partial ones too.</source>
+        <translation>時間為所有停滯的總和，含部分停滯。</translation>
     </message>
     <message>
         <source>Latency
@@ -3525,6 +3545,10 @@ writes</source>
     <message>
         <source>acks=%1, min ISR %2</source>
         <translation>acks=%1，min ISR %2</translation>
+    </message>
+    <message>
+        <source>acks=1 loses records if a leader fails while its followers lag.</source>
+        <translation>若 Leader 在 Follower 落後時故障，acks=1 會遺失訊息。</translation>
     </message>
     <message>
         <source>acks=1 was lucky so far. It loses records if a leader fails while its followers lag.</source>
@@ -3662,6 +3686,12 @@ writes</source>
         <source>%n unclean election(s)</source>
         <translation>
             <numerusform>%n 次 Unclean 選舉</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>(+%n event(s))</source>
+        <translation>
+            <numerusform>（另有 %n 個事件）</numerusform>
         </translation>
     </message>
     <message>
@@ -5146,12 +5176,16 @@ writes</source>
         <translation>%1：這次執行為 %2，另一次執行為 %3</translation>
     </message>
     <message>
+        <source>%1: ISR limit</source>
+        <translation>%1：ISR 上限</translation>
+    </message>
+    <message>
         <source>%1: from broker %2 to broker %3</source>
         <translation>%1：從 broker %2 移到 broker %3</translation>
     </message>
     <message>
-        <source>%1: leaves ISR</source>
-        <translation>%1：離開 ISR</translation>
+        <source>%1: may leave ISR</source>
+        <translation>%1：可能離開 ISR</translation>
     </message>
     <message>
         <source>%1: min.insync.replicas=%2</source>
@@ -5320,8 +5354,8 @@ writes</source>
         <translation>中止交易</translation>
     </message>
     <message>
-        <source>Above the mark (%1, replica.lag.time.max.ms), its followers leave the ISR.</source>
-        <translation>超過標記（%1，replica.lag.time.max.ms）時，它的 Follower 會離開 ISR。</translation>
+        <source>Above the mark (%1, replica.lag.time.max.ms), its followers leave the ISR. They can from half of that, because catching up takes two fetches.</source>
+        <translation>超過標記（%1，replica.lag.time.max.ms）時，它的 Follower 會離開 ISR。追上需要兩次抓取，因此達到一半就可能離開。</translation>
     </message>
     <message>
         <source>Acked</source>
@@ -7962,10 +7996,6 @@ writes</source>
         <translation>請求</translation>
     </message>
     <message>
-        <source>request timed out</source>
-        <translation>請求逾時</translation>
-    </message>
-    <message>
         <source>response</source>
         <translation>回應</translation>
     </message>
@@ -8048,6 +8078,10 @@ writes</source>
     <message>
         <source>the producer reported a failed send</source>
         <translation>生產者回報送出失敗</translation>
+    </message>
+    <message>
+        <source>timed out</source>
+        <translation>逾時</translation>
     </message>
     <message>
         <source>tombstone: a null value that deletes the key</source>
@@ -8375,6 +8409,10 @@ writes</source>
     <message>
         <source>%1 lost at %2. With acks=0, the producer did not learn that no leader took them.</source>
         <translation>在 %2 遺失 %1 則訊息。acks=0 的生產者不知道沒有 Leader 收下它們。</translation>
+    </message>
+    <message>
+        <source>%1 still lost</source>
+        <translation>%1 則仍遺失</translation>
     </message>
     <message>
         <source>%1/s</source>
@@ -10049,16 +10087,16 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>篩選傳送報告</translation>
     </message>
     <message>
+        <source>Lost records</source>
+        <translation>遺失的訊息</translation>
+    </message>
+    <message>
         <source>Lost records: click a row to see the election that caused the loss</source>
         <translation>遺失的訊息：按一下某列，查看造成遺失的選舉</translation>
     </message>
     <message>
         <source>Producer delivery report</source>
         <translation>生產者的傳送報告</translation>
-    </message>
-    <message>
-        <source>Records acked but lost</source>
-        <translation>確認後遺失的訊息</translation>
     </message>
     <message>
         <source>Start producer…</source>
@@ -11253,6 +11291,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>日誌末端</translation>
     </message>
     <message>
+        <source>Lost records</source>
+        <translation>遺失的訊息</translation>
+    </message>
+    <message>
         <source>No acknowledged records were lost, no partitions went offline, and no writes were rejected.</source>
         <translation>沒有已確認的訊息遺失，沒有分割區離線，也沒有寫入被拒絕。</translation>
     </message>
@@ -11271,10 +11313,6 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>Playback</source>
         <translation>播放</translation>
-    </message>
-    <message>
-        <source>Records acked but lost</source>
-        <translation>確認後遺失的訊息</translation>
     </message>
     <message>
         <source>Replicas</source>

@@ -122,7 +122,8 @@ class Narrator {
     const QString own_outage = now_.outage.from_chain > 0 ? outage : QString();
     CaptionText out{.mood = mood(), .subject = now_.subject};
     // Several names would take the words that the cause of a loss or a stall needs.
-    const bool names_leaders = now_.changes.leaders.size() == 1 || (now_.blocked_consumer == nullptr && now_.loss.lost == 0);
+    const bool names_leaders =
+        now_.changes.leaders.size() == 1 || (now_.blocked_consumer == nullptr && now_.loss.lost == 0 && !electsLastKnownLeader());
     out.headline = shortenedForms({causes, incident, lost, own_outage, leaderChanges(names_leaders), isr, outage}).mid(0, 1);
     // Where there is no room for both, an incident matters more than its cause.
     out.headline += shortenedForms({incident.isEmpty() ? causes : incident, lost, own_outage, leaderChanges(false), isr, outage});
@@ -146,20 +147,20 @@ class Narrator {
   }
 
   QStringList chainExplanation() const {
-    QStringList sentences{incidentExplanation(),
-                          lossBreakdown(),
-                          lossCause(),
-                          blockedConsumer(),
-                          staleHighWatermarkSentence(now_.waits),
-                          sessionSentence(now_.chain, snapshot_)};
-    sentences << registrationSentence(snapshot_) << outageExplanation(now_, snapshot_);
+    QStringList sentences{incidentExplanation(), lossCause(), lossBreakdown(), blockedConsumer(),
+                          staleHighWatermarkSentence(now_.waits)};
+    const QStringList session{sessionSentence(now_.chain, snapshot_)};
+    const QStringList outage = QStringList{registrationSentence(snapshot_)} + outageExplanation(now_, snapshot_);
+    // What an offline partition waits for matters more than how its leader was fenced.
+    sentences << (now_.outage.status == explain::PartitionStatus::offline ? outage + session : session + outage);
     sentences << reassignmentWaitSentence(now_.waits) << drainingSentence(now_.waits);
     const bool available = now_.outage.partitions == 0;
     const QString preferred = pendingElectionSentence(now_.waits, cmd::ElectionKind::preferred, snapshot_.now);
     // After a restart, the question is why the broker leads nothing.
     const bool has_rejoined = now_.election == nullptr && now_.chain.latest(EventKind::isr_expanded) != nullptr;
     if (has_rejoined) sentences << preferred;
-    sentences << reason() << newController();
+    const QString two_fetches = twoFetchesSentence(now_.waits, snapshot_.lag_time_max);
+    sentences << two_fetches << reason() << newController();
     if (available) sentences << stallHeadline(now_.stall, snapshot_) << faultSentence(now_.stall.fault, snapshot_);
     sentences << soleCopySentence(snapshot_) << logCleanup();
     const bool complete = available && !now_.stall.exists() && now_.under_replication.partitions == 0;
@@ -172,16 +173,24 @@ class Narrator {
                             has_rejoined ? preferred : QString()};
     // After a handover without a stall, the election is the news.
     const bool has_stalled = now_.aftermath->writes != nullptr || now_.aftermath->reads != nullptr;
-    return waits + QStringList{lossCause(), has_stalled ? QString() : reason()} + CostWords::summary(*now_.aftermath) + sentences;
+    QStringList summary = CostWords::summary(*now_.aftermath);
+    summary.insert(1, two_fetches);
+    if (has_stalled && now_.loss.lost == 0 && electsLastKnownLeader())
+      summary.insert(3, tr("Kafka elects the last known leader regardless of the unclean setting."));
+    return waits + QStringList{lossCause(), has_stalled ? QString() : reason()} + summary + sentences;
+  }
+
+  bool electsLastKnownLeader() const {
+    return now_.election != nullptr &&
+           explain::rule_of_election(*now_.election, snapshot_) == explain::ElectionRule::last_known_leader;
   }
 
   QString lossCause() const {
     if (now_.loss.is_due_to_acks) return tr("Without acks=all, those writes did not wait for followers.");
     const bool was_unclean = now_.election != nullptr && now_.election->kind == EventKind::leader_unclean;
     if (now_.loss.lost == 0 || !was_unclean) return {};
-    return explain::rule_of_election(*now_.election, snapshot_) == explain::ElectionRule::last_known_leader
-               ? tr("The last known leader lacks them, and Kafka elects it even with unclean elections off.")
-               : tr("Unclean election: the new leader does not have them.");
+    return electsLastKnownLeader() ? tr("The last known leader lacks them, and Kafka elects it even with unclean elections off.")
+                                   : tr("Unclean election: the new leader does not have them.");
   }
 
   QString blockedConsumer() const {
@@ -265,6 +274,8 @@ class Narrator {
     const Event* joined = now_.chain.latest(EventKind::isr_expanded);
     if (!left && !joined) return {};
     const IsrChange newest = !left || (joined && joined->seq > left->seq) ? IsrChange::joined : IsrChange::left;
+    // Replicas that a reassignment removes have not failed.
+    if (newest == IsrChange::left && !explain::reassignments_of(now_.chain, recent_, snapshot_).roots.empty()) return {};
     std::set<BrokerId> ids;
     std::set<TopicPartition> partitions;
     std::size_t replicas = 0;

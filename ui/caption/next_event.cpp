@@ -38,9 +38,11 @@ QStringList nextEventForms(const api::Snapshot& snapshot) {
           .arg(coming::left(outlook.next->at - snapshot.now), coming::sentence(*outlook.next));
   QStringList later;
   for (const api::Coming* event : {outlook.loss, outlook.recovery})
-    if (event != nullptr && event != outlook.next)
+    if (event != nullptr && event != outlook.next && (event == outlook.loss || outlook.dead_successors.empty()))
       later << CaptionWords::tr("%1.").arg(coming::begun(coming::line(*event, snapshot.now)));
   QStringList details{remainingIsrSentence(outlook.isrs), lagLimitSentence(*outlook.next, snapshot)};
+  if (!outlook.dead_successors.empty())
+    details = {CaptionWords::tr("Not fenced yet: %1.").arg(brokersInCaption(outlook.dead_successors))};
   details.removeAll(QString());
   if (later.isEmpty() && details.isEmpty()) return {next};
 

@@ -40,8 +40,7 @@ QStringList offlineExplanation(const explain::Situation& now, const api::Snapsho
       sentences << CaptionWords::tr("Unclean election is enabled, so any replica that returns first is elected.");
   } else if (outage.unclean_only > 0) {
     sentences << CaptionWords::tr(
-                     "After an unclean shutdown, %n partition(s) can only get an unclean election, which waits for %1 while the "
-                     "setting is off.",
+                     "After an unclean shutdown, Kafka waits for %1, and then elects the last known leader of %n partition(s).",
                      nullptr, outage.unclean_only)
                      .arg(brokersInCaption(outage.unclean_brokers));
   }

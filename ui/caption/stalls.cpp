@@ -98,7 +98,9 @@ QStringList stallConsequences(const explain::Stall& stall, const api::Snapshot& 
   if (stall.producer != nullptr && explain::has_recent_error(*stall.producer, snapshot.now))
     return {errorSentence(*stall.producer)};
   if (stall.replica == nullptr) return {};
-  QStringList sentences{CaptionWords::tr("The high watermark waits for every ISR member.")};
+  QStringList sentences{stall.waits_outside_isr
+                            ? CaptionWords::tr("Outside the ISR, a recently caught-up follower still holds back commits.")
+                            : CaptionWords::tr("The high watermark waits for every ISR member.")};
   if (stall.acks_all_waits) sentences << acksAllSentence(stall);
   if (stall.acks_1_continues) sentences << CaptionWords::tr("acks=1 continues.");
   if (stall.consumers_wait) sentences << consumersSentence(stall);

@@ -2,6 +2,7 @@
 
 #include "ui/caption/cause_words.h"
 #include "ui/shared/text.h"
+#include "ui/shared/words.h"
 
 namespace hw::ui {
 
@@ -25,8 +26,14 @@ QString staleHighWatermarkSentence(const explain::Waits& waits) {
 
 QString isrDespiteLagSentence(const explain::Waits& waits) {
   if (waits.isrs_despite_lag == 0) return {};
-  return CaptionWords::tr("The ISR keeps %1 on %n partition(s) without new records.", nullptr, waits.isrs_despite_lag)
+  return CaptionWords::tr("The ISR keeps %1 on %n partition(s) where no record is missing.", nullptr, waits.isrs_despite_lag)
       .arg(brokersInCaption(waits.caught_up_despite_lag));
+}
+
+QString twoFetchesSentence(const explain::Waits& waits, Duration lag_limit) {
+  if (!waits.delay_below_lag_limit) return {};
+  return CaptionWords::tr("Catching up takes two fetches, so %1 each exceeds the %2 limit.")
+      .arg(canvas::durationText(*waits.delay_below_lag_limit), canvas::durationText(lag_limit));
 }
 
 QString reassignmentWaitSentence(const explain::Waits& waits) {

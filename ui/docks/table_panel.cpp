@@ -186,7 +186,7 @@ LedgerPanel::LedgerPanel(QWidget* parent) : TablePanel(150, parent), lost_(new L
   auto* ledger_table = addTable(ledger, [] { return tr("Producer delivery report"); },
                                 [](const QVariant& id) { return Selection::ofProducer(ProducerIndex{id.toInt()}); },
                                 [ledger](const Selection& thing) { return thing.kind == Selection::Kind::producer ? ledger->find(thing.client.producer.v) : -1; });
-  auto* lost_table = addTable(lost_, [] { return tr("Records acked but lost"); });
+  auto* lost_table = addTable(lost_, [] { return tr("Lost records"); });
   processing_table_ = addTable(processing_, [] { return tr("Consumer delivery report"); },
                                [](const QVariant& id) { return Selection::ofGroup(id.toString()); },
                                [this](const Selection& thing) { return thing.kind == Selection::Kind::group ? processing_->find(thing.group.toStdString()) : -1; });

@@ -245,7 +245,7 @@ Html Report::tables() const {
     const std::int64_t seq = lost.row(row).election;
     return eventLink(EventSeq{seq}, {}).isEmpty() ? QString() : QStringLiteral("#e%1").arg(seq);
   };
-  add(tr("Records acked but lost"), lost, elections);
+  add(tr("Lost records"), lost, elections);
   add(tr("Delivery report by consumer group"), ProcessingModel());
   add(tr("Partitions"), PartitionModel(), {.first_by = PartitionModel::state});
   addHtml(tr("Replicas"), replicas());

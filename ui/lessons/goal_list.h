@@ -18,7 +18,6 @@ class GoalList : public QWidget {
 
   QLabel* conditions() const { return conditions_; }
   QLabel* outcome() const { return outcome_; }
-  QPushButton* hintButton() const { return hints_; }
   QPushButton* whyButton() const { return why_; }
   QPushButton* retryButton() const { return retry_; }
 

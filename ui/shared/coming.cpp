@@ -22,6 +22,7 @@ constexpr std::size_t kLines = 14;
 }  // namespace
 
 QString sentence(const api::Coming& c) {
+  if (!c.client_effect.empty() && c.phrases.size() == 1) return coreSaid(c.client_effect);
   QString out;
   for (const api::Coming::Phrase& phrase : c.phrases) {
     const QString words = coreFilled(phrase.text, phrase.args);

@@ -6,7 +6,6 @@
 #include <QKeyEvent>
 #include <QLabel>
 #include <QLineEdit>
-#include <QMessageBox>
 #include <QPushButton>
 #include <QPlainTextEdit>
 #include <QSettings>
@@ -44,8 +43,8 @@
 #include "ui/shell/client_faults.h"
 #include "ui/shell/frames.h"
 #include "ui/shell/incident_dock.h"
-#include "ui/shell/offsets_preview.h"
 #include "ui/shell/panel_bar.h"
+#include "ui/shell/real_change.h"
 #include "ui/shell/reruns.h"
 #include "ui/shell/source_bar.h"
 #include "ui/shell/stage.h"
@@ -175,7 +174,7 @@ void MainWindow::connectAll() {
     if (loud != events.rend() && QAccessible::isActive()) canvas_->announce(text::title(*loud));
   });
 
-  bridge_.setGate([this](const std::vector<Command>& line) { return mayChange(line); });
+  bridge_.setGate([this](const std::vector<Command>& line) { return confirmRealChange(*this, bridge_, line); });
   connect(source_->lockButton(), &QPushButton::clicked, files_, &Files::toggleLock);
   connect(source_->cancelSearchButton(), &QPushButton::clicked, this, [this] { bridge_.ownHost().tell(&api::Searches::cancel_search); });
   connect(source_->copyButton(), &QPushButton::clicked, files_, &Files::breakCopy);
@@ -318,24 +317,6 @@ void MainWindow::requestRecords() {
   bridge_.host().tell(&api::Records::look_at_records, canvas_chooses ? canvas_records_ : panels_->records().wanted());
 }
 
-bool MainWindow::mayChange(const std::vector<Command>& line) {
-  const Command& command = line.front();
-  const auto source = bridge_.current()->source;
-  // What cannot be done is refused with its reason; there is nothing to ask. Nor where brokers were started to be broken.
-  if (api::has(*bridge_.current(), api::Capability::processes) || api::can_do(source.get(), command) != api::WhyNot::possible) return true;
-  QMessageBox box(QMessageBox::Warning, tr("Highwater"), tr("Change the real cluster %1?").arg(text::qs(source->name)), QMessageBox::NoButton, this);
-  box.setTextFormat(Qt::PlainText);
-  const QString tool = bridge_.toolLines(line);
-  box.setInformativeText(tool.isEmpty() ? text::qs(scenario::command_text(bridge_.host(), command)) : tool);
-  auto* yes = box.addButton(tr("Change"), QMessageBox::AcceptRole);
-  auto* no = box.addButton(tr("Cancel"), QMessageBox::RejectRole);
-  box.setDefaultButton(no);
-  box.setEscapeButton(no);
-  if (const auto* reset = get_if<cmd::ResetOffsets>(&command)) addOffsetsPreview(box, *yes, bridge_, *reset);
-  box.exec();
-  return box.clickedButton() == yes;
-}
-
 void MainWindow::showFirstHint() {
   if (!settings_ || !settings_->value(kHintRead).toBool()) presenter_->showFirstHint(*bridge_.current());
 }
@@ -371,7 +352,7 @@ void MainWindow::showAll() {
   const auto before = std::exchange(told_, s);
   if (before == s) return;
   const bool undone = before && !s->time.redo.empty() && s->time.redo != before->time.redo;
-  const bool switched = before && before->time.branch != s->time.branch && before->time.acts == s->time.acts;
+  const bool switched = before && before->time.branch != s->time.branch && (before->time.acts == s->time.acts || s->now < before->now);
   if (undone || switched || (before && before->cluster != s->cluster)) showLastCommand({}, {});
   source_->apply(*s);
   incident_->apply(*s);
@@ -436,7 +417,7 @@ void MainWindow::run(const Command& command) {
   if (const auto* question = get_if<cmd::Why>(&command)) return focus_->askWhy(*question);
   const auto* change = get_if<cmd::TopicReplication>(&command);
   if (!change) return void(bridge_.submit(command));
-  for (const Command& chosen : confirmReplicationFactor(*this, *bridge_.current(), *change)) bridge_.submit(chosen);
+  bridge_.submitAll(confirmReplicationFactor(*this, *bridge_.current(), *change));
 }
 
 void MainWindow::showMessage(const QString& text) { statusBar()->showMessage(text, kMessageMs); }

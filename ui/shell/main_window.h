@@ -96,8 +96,6 @@ class MainWindow : public QMainWindow {
   void onAnswer(const api::CommandResult& result);
   void onSubmitted(const Command& command, quint64 id);
   void restyle();
-  /// Before a real cluster is changed: the command of Kafka's tools that does it, and a question.
-  bool mayChange(const std::vector<Command>& line);
   /// What is not said anew by itself.
   void retranslate();
   /// `tool`: the same as a line of Kafka's tools.

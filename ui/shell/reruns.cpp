@@ -116,6 +116,7 @@ void Reruns::takeRows(const api::CompareTable& compared, const api::Snapshot& sn
     table_.rows = explain::rerun_rows_of(compared, settings_);
     table_.has_consumers = settings_.has_consumers;
     table_.has_several_producers = settings_.has_several_producers;
+    table_.has_several_stalls = compared_->experience && compared_->experience->writes.stalls.size() > 1;
     table_.was_lucky = explain::was_lucky(table_.rows, settings_);
     table_.offers_failure = table_.was_lucky && explain::losing_failure_of(snapshot).has_value();
   }

@@ -127,7 +127,7 @@ void ClientChart::addLosses(std::vector<Mark>& marks) const {
     const QString count =
         (snapshot_->time.experience->omits_losses ? QStringLiteral("\u2265 ") : QString()) + canvas::countText(records);
     mark.rect |= rect;
-    mark.labels = {CostWords::tr("%1 lost").arg(count)};
+    mark.labels = {(snapshot_->time.experience->has_recovered ? tr("%1 still lost") : CostWords::tr("%1 lost")).arg(count)};
     if (loss.at > snapshot_->now) mark.moment = std::min(loss.at + secs(1), snapshot_->time.end);
     if (const auto topic = findTopic(*snapshot_, loss.partition.topic); topic && loss.offset.v >= 0)
       mark.question = {

@@ -62,7 +62,8 @@ class LabelPlacer {
       parts << metrics.elidedText(label, Qt::ElideRight, scaled(kWordsWidthMax));
     }
     QString words = parts.join(QStringLiteral(" \u00B7 "));
-    if (!rest.empty() && with_time) words += QStringLiteral(" (+%1)").arg(rest.size());
+    if (!rest.empty() && with_time)
+      words += QLatin1Char(' ') + StoryText::tr("(+%n event(s))", nullptr, static_cast<int>(rest.size()));
     const QString time = with_time ? canvas::wholeSeconds(at) + QStringLiteral(" \u00B7") : QString();
     const double width =
         std::ceil(QFontMetricsF(font_).horizontalAdvance(time) + metrics.horizontalAdvance(words) + 3 * kLabelPadding);

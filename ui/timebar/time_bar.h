@@ -24,7 +24,6 @@ class TimeBar : public QWidget {
   void apply(const std::shared_ptr<const api::Snapshot>& snapshot);
   TimeTrack* track() const { return track_; }
   ClientChart* chart() const { return chart_; }
-  QToolButton* backButton() const { return back_; }
   QToolButton* reverseButton() const { return reverse_; }
   QToolButton* undoButton() const { return undo_; }
   QToolButton* redoButton() const { return redo_; }

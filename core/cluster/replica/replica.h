@@ -30,8 +30,8 @@ void on_fetch_wait_over(World& world, Broker& broker, std::int64_t wait);
 void on_epoch_query(World& world, Broker& broker, const msg::Message& message, const msg::EpochQuery& query);
 /// The ISR that the high watermark goes by: whom the leader asked to be let into it counts from then on (Partition.maximalIsr, KIP-497).
 const std::vector<BrokerId>& maximal_isr(const Replica& r);
-/// The followers outside that ISR which hold the high watermark back, because they have caught up recently.
-std::vector<BrokerId> awaited_outside_isr(const World& world, const Broker& broker, const Replica& r);
+/// Whether the high watermark waits for a follower outside the ISR, which it does if that caught up within the lag limit.
+bool awaits_outside_isr(const World& world, const Broker& broker, const Replica& r, BrokerId follower);
 void on_alter_answer(World& world, Broker& broker, const msg::Message& message, const msg::AlterPartitionAnswer& answer);
 void on_alter_timeout(World& world, Broker& broker, Slot slot);
 /// A consumer's connection is gone: its long poll is not answered any more.

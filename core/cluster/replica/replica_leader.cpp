@@ -29,17 +29,16 @@ bool caught_up(const World& world, const Broker& broker, const Replica& r, const
 
 bool may_join(const World& world, const Broker& broker, BrokerId id) { return world.meta.alive_seen(id, broker.applied); }
 
+bool holds_high_watermark(const World& world, const Broker& broker, const Replica& r, const RemoteReplica& remote) {
+  return contains(maximal_isr(r), remote.broker) ||
+         (!world.preset.has(Rule::lag_by_messages) && caught_up(world, broker, r, remote) && may_join(world, broker, remote.broker));
+}
+
 Offset committable_end(const World& world, const Broker& broker, const Replica& r) {
   if (world.preset.has(Rule::holds_hw_below_min_isr) && under_min_isr(world, broker, r)) return r.log.high_watermark();
   Offset to = r.log.end();
-  const std::vector<BrokerId>& isr = maximal_isr(r);
-  for (const RemoteReplica& remote : r.remotes) {
-    if (remote.end >= to) continue;
-    bool counts = contains(isr, remote.broker);
-    if (!counts && !world.preset.has(Rule::lag_by_messages))
-      counts = caught_up(world, broker, r, remote) && may_join(world, broker, remote.broker);
-    if (counts) to = remote.end;
-  }
+  for (const RemoteReplica& remote : r.remotes)
+    if (remote.end < to && holds_high_watermark(world, broker, r, remote)) to = remote.end;
   return to;
 }
 
@@ -244,14 +243,11 @@ void on_alter_timeout(World& world, Broker& broker, Slot slot) {
   leader::ask_controller(world, broker, *r);
 }
 
-std::vector<BrokerId> awaited_outside_isr(const World& world, const Broker& broker, const Replica& r) {
-  std::vector<BrokerId> awaited;
-  if (world.preset.has(Rule::lag_by_messages)) return awaited;
+bool awaits_outside_isr(const World& world, const Broker& broker, const Replica& r, BrokerId follower) {
+  if (contains(maximal_isr(r), follower)) return false;
   for (const RemoteReplica& remote : r.remotes)
-    if (remote.end < r.log.end() && !contains(maximal_isr(r), remote.broker) && leader::caught_up(world, broker, r, remote) &&
-        leader::may_join(world, broker, remote.broker))
-      awaited.push_back(remote.broker);
-  return awaited;
+    if (remote.broker == follower) return remote.end < r.log.end() && leader::holds_high_watermark(world, broker, r, remote);
+  return false;
 }
 
 bool high_watermark_is_stale(const World& world, const Broker& broker, const Replica& r) {

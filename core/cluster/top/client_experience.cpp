@@ -180,6 +180,8 @@ api::Experience of(const World& world) {
   for (const auto& [partition, records] : world.ledger.lost_now()) unmarked += records;
   for (const api::LossMark& mark : experience.losses) unmarked -= mark.records;
   experience.omits_losses = unmarked > 0;
+  for (const LostRun& run : world.ledger.lost_runs())
+    if (const BatchFate* fate = world.ledger.find(run.batch); fate != nullptr && !fate->lost()) experience.has_recovered = true;
   return experience;
 }
 

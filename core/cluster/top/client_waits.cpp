@@ -229,15 +229,6 @@ Time last_fault_of(const World& world, BrokerId id) {
   return std::max(broker->state_since, fault == nullptr ? Time{} : fault->time);
 }
 
-bool reads_other_partitions(const World& world, ClientIndex client, const std::vector<PartitionWait>& waits, Time stalled_since) {
-  if (client.consumer.v < 0 || waits.front().key == TopicPartition{}) return false;
-  const auto blocks = [](const PartitionWait& wait) {
-    return wait.obstacle.blocks && wait.obstacle.reason != StallReason::unowned;
-  };
-  return client_records::of(world, client).progress_of({}) > stalled_since + kBlockedLimit &&
-         std::ranges::count_if(waits, blocks) < std::ssize(world.consumers[static_cast<std::size_t>(client.consumer.v)].assigned);
-}
-
 bool is_at_work(const World& world, ClientIndex client) {
   if (client.producer.v < 0) return world.consumers[static_cast<std::size_t>(client.consumer.v)].running;
   const Producer& producer = world.producers[static_cast<std::size_t>(client.producer.v)];
@@ -311,15 +302,16 @@ std::optional<api::ClientWait> longest(const World& world, ClientIndex client, c
   };
   const Time stalled_since = extends_stall ? std::min(stalls.back().start, first->since) : first->since;
   const auto failed_later = [&](BrokerId id) { return last_fault_of(world, id) > stalled_since + api::kUsualWait; };
-  return api::ClientWait{.partition = first->gap.partition,
-                         .since = first->since,
-                         .obstacle = first->obstacle,
-                         .brokers = {brokers.begin(), brokers.end()},
-                         .is_stall = first->gap.is_stall(),
-                         .stalled_since = stalled_since,
-                         .had_other_reason = std::ranges::any_of(brokers, failed_later) ||
-                                             (extends_stall && std::ranges::any_of(stalls.back().reasons, is_other)),
-                         .is_partial = reads_other_partitions(world, client, waits, stalled_since)};
+  return api::ClientWait{
+      .partition = first->gap.partition,
+      .since = first->since,
+      .obstacle = first->obstacle,
+      .brokers = {brokers.begin(), brokers.end()},
+      .is_stall = first->gap.is_stall(),
+      .stalled_since = stalled_since,
+      .had_other_reason =
+          std::ranges::any_of(brokers, failed_later) || (extends_stall && std::ranges::any_of(stalls.back().reasons, is_other)),
+      .is_partial = client.consumer.v >= 0 && client_records::of(world, client).progress_of({}) > stalled_since + kBlockedLimit};
 }
 
 void check_before(World& world, Time until) {

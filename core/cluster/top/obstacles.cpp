@@ -106,10 +106,9 @@ Obstacle lagging_followers(const World& world, const Route& route) {
   const Replica* leader = broker.replica(route.slot);
   if (leader == nullptr) return {};
   Obstacle obstacle = on_route(world, route, StallReason::follower, false);
-  std::vector<BrokerId> awaited = replica::maximal_isr(*leader);
-  for (const BrokerId id : replica::awaited_outside_isr(world, broker, *leader)) awaited.push_back(id);
-  for (const BrokerId id : awaited) {
-    if (id == route.leader) continue;
+  for (const RemoteReplica& remote : leader->remotes) {
+    const BrokerId id = remote.broker;
+    if (!contains(replica::maximal_isr(*leader), id) && !replica::awaits_outside_isr(world, broker, *leader, id)) continue;
     const Broker& follower = *world.broker(id);
     const api::Replication replication = replication_in(world, follower, follower.replica(route.slot), &broker, leader);
     if (!replication.lagging) continue;

@@ -62,8 +62,10 @@ Fared fared(const World& world) {
   const api::RecordFlow writes = joined(producers, world.now());
   out.no_writes_s = writes.stalled_time.seconds();
   out.ends_stalled = writes.is_stalled();
-  out.stalls_are_partial = !writes.stalls.empty() && std::ranges::all_of(writes.stalls, [](const api::StallPeriod& stall) { return stall.extent == api::StallPeriod::Extent::partial; });
-  if (!writes.stalls.empty()) {
+  using Extent = api::StallPeriod::Extent;
+  const auto all_are = [&writes](Extent extent) { return std::ranges::count(writes.stalls, extent, &api::StallPeriod::extent) == std::ssize(writes.stalls); };
+  out.stalls_are_partial = !all_are(Extent::total);
+  if (out.stalls_are_partial && all_are(Extent::partial)) {
     const auto [fewest, most] = std::ranges::minmax_element(writes.stalls, {}, &api::StallPeriod::partitions);
     out.stalled_partitions = fewest->partitions == 0 ? 0 : most->partitions;
   }

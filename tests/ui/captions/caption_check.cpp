@@ -230,7 +230,10 @@ class CaptionChecker {
     rule("loss by election", "Unclean election: the new leader does not have them", [this](const Words&) {
       return newest([this](const Event& e) { return e.kind == EventKind::leader_unclean && inChain(e); }) != nullptr;
     });
-    rule("loss by last known leader", "The last known leader lacks them, and Kafka elects it even with unclean elections off",
+    rule("loss by last known leader",
+         "Kafka elects the last known leader regardless of the unclean setting|The last known leader lacks them, and Kafka elects "
+         "it even with unclean elections "
+         "off",
          [this](const Words&) {
            return newest([this](const Event& e) {
                     return e.kind == EventKind::leader_unclean && e.knows<fact::Election>()->last_known_leader && inChain(e);
@@ -404,10 +407,10 @@ class CaptionChecker {
       return std::ranges::includes(replicasWhere(isOffline, is_eligible), idSetOf(w[0]));
     });
     rule("awaited crashed brokers",
-         "After an unclean shutdown, # partitions? can only get an unclean election, which waits for IDS while the setting is off",
+         "After an unclean shutdown, Kafka waits for IDS, and then elects the last known leader of # partitions?",
          [this](const Words& w) {
            const auto is_down = [](const api::ReplicaView& replica) { return !replica.online; };
-           return w[0].toInt() <= count(isOffline) && std::ranges::includes(replicasWhere(isOffline, is_down), idSetOf(w[1]));
+           return w[1].toInt() <= count(isOffline) && std::ranges::includes(replicasWhere(isOffline, is_down), idSetOf(w[0]));
          });
     rule("any replica", "Unclean election is enabled, so any replica that returns first is elected", [this](const Words&) {
       return std::ranges::any_of(now_.topics, [](const auto& topic) { return topic->unclean_enabled; });
@@ -471,7 +474,7 @@ class CaptionChecker {
                                                   std::ranges::any_of(p.replicas, &api::ReplicaView::online);
                                          }) > 0;
          });
-    rule("idle member", "The ISR keeps IDS on # partitions? without new records", [this](const Words& w) {
+    rule("idle member", "The ISR keeps IDS on # partitions? where no record is missing", [this](const Words& w) {
       const auto is_idle = [&](const api::ReplicaView& r) { return idSetOf(w[0]).contains(r.broker) && r.in_isr && r.behind == 0; };
       return w[1].toInt() <= count([&](const api::PartitionView& p) { return std::ranges::any_of(p.replicas, is_idle); });
     });
@@ -494,7 +497,18 @@ class CaptionChecker {
   }
 
   void addStallRules() {
-    const auto lags = [](const api::ReplicaView& replica) { return replica.in_isr && !replica.leader && replica.behind > 0; };
+    const auto lags = [](const api::ReplicaView& replica) {
+      return (replica.in_isr || replica.awaited_outside_isr) && !replica.leader && replica.behind > 0;
+    };
+    rule("outside the ISR", "Outside the ISR, a recently caught-up follower still holds back commits", [this](const Words&) {
+      const auto waits = [](const api::ReplicaView& r) { return r.leader && r.hw < r.leo; };
+      return count([&](const api::PartitionView& p) {
+               return p.isr.size() < p.replicas.size() && std::ranges::any_of(p.replicas, waits);
+             }) > 0;
+    });
+    rule("two fetches", "Catching up takes two fetches, so # s each exceeds the # s limit", [this](const Words& w) {
+      return secs(w[1].toInt()) == now_.lag_time_max && w[0].toInt() * 2 >= w[1].toInt() && count(lacksReplicas) > 0;
+    });
     rule("one follower", R"(Broker # is # records? behind, so (\S+) cannot commit (?:them|it))", [this, lags](const Words& w) {
       const api::PartitionView* partition = named(w[2]);
       const api::ReplicaView* replica = partition ? ui::findReplica(*partition, BrokerId{w[0].toInt()}) : nullptr;
@@ -507,7 +521,7 @@ class CaptionChecker {
                return isServed(partition) && std::ranges::any_of(partition.replicas, [&](const api::ReplicaView& replica) {
                         const bool cell_shows_it = replica.status() == api::ReplicaStatus::lagging ||
                                                    replica.status() == api::ReplicaStatus::offline_in_isr;
-                        return cell_shows_it && ids.contains(replica.broker);
+                        return (cell_shows_it || replica.awaited_outside_isr) && ids.contains(replica.broker);
                       });
              });
     };

@@ -323,7 +323,7 @@ class TestCaptions : public QObject, private HandWindow {
   void noCleanElectionIsPromisedAfterACrash() {
     NarratedRun run({"cluster brokers=3", "topic create orders assignment=0:1:2 min.insync.replicas=2", "advance 2s",
                      "kill broker 2", "advance 12s", "kill broker 1", "advance 12s", "kill broker 0", "advance 12s"});
-    QVERIFY2(run.explanation().contains("can only get an unclean election, which waits for brokers 0, 1 while the setting is off."),
+    QVERIFY2(run.explanation().contains("Kafka waits for brokers 0, 1, and then elects the last known leader of"),
              qPrintable(run.explanation()));
     QVERIFY(!run.explanation().contains("A clean election"));
   }
@@ -353,7 +353,8 @@ class TestCaptions : public QObject, private HandWindow {
                      "thaw replica orders-0 1", "thaw replica orders-0 2", "advance 12s"},
                     true);
     QVERIFY2(run.headline().contains("10 records lost."), qPrintable(run.headline()));
-    QVERIFY2(run.explanation().startsWith("Of 15 divergent records: 5 acknowledged and lost, 5 lost with acks=0, 5 that the old "
+    QVERIFY2(run.explanation().startsWith("Without acks=all, those writes did not wait for followers. Of 15 divergent records: 5 "
+                                          "acknowledged and lost, 5 lost with acks=0, 5 that the old "
                                           "leader had not acknowledged."),
              qPrintable(run.explanation()));
   }

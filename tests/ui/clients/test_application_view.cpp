@@ -389,6 +389,74 @@ class TestApplicationView : public QObject, private HandWindow {
     HW_SHOWS("Producers with acks=all get NOT_ENOUGH_REPLICAS");
   }
 
+  void aStallThatBeganOnSomePartitionsSaysSo() {
+    play("freeze replica test_repli-0 1;producer set orders acks=1;advance 15s;kill all;advance 4s");
+    HW_SHOWS(R"(Some partitions stalled for 1\d s)");
+  }
+
+  void aRerunMarksMixedStalls() {
+    play("lag broker 2 60s;advance 20s;lag broker 2 0s;advance 10s;kill broker 1;advance 15s");
+    click("reruns");
+    QVERIFY(until([this] { return has("reruns/all/3"); }, 2000));
+    for (const api::Compared& row : shown().compared->rows) QVERIFY(row.worst.stalls_are_partial);
+    HW_SHOWS("Not all writes, or not all of that time");
+  }
+
+  void aRerunDropsTheLastActionFromTheStatusBar() {
+    play("kill broker 1;advance 15s;producer set orders acks=1");
+    window_->bridge().submit(cmd::BrokerAction{cmd::BrokerVerb::kill, BrokerId{2}, 0});
+    QVERIFY(until([this] { return painted().contains("At 00:25: Broker 2 killed"); }, 2000));
+    click("reruns");
+    click("reruns/all/3");
+    QVERIFY(until([this] { return shown().now < Time{} + secs(25); }, 2000));
+    QVERIFY2(!painted().contains("At 00:25"), qPrintable(painted()));
+  }
+
+  void anExpiryIsNotCalledARequestTimeout() {
+    play("stop broker 0;advance 5050ms;set topic test_repli min.insync.replicas=3;advance 110s");
+    HW_SHOWS("records from producer orders fail \\(delivery timeout");
+    run("advance 13s");
+    HW_SHOWS("Delivery timeout");
+    QVERIFY2(!painted().contains("REQUEST_TIMED_OUT"), qPrintable(painted()));
+  }
+
+  void aFollowerOutsideTheIsrCanHoldBackCommits() {
+    play(
+        "producer start p2 topic=test_repli rate=10/s acks=1 key=sequence;lag broker 1 1s;advance 12s;lag broker 1 22s;advance "
+        "41s");
+    HW_SHOWS("Catching up takes two fetches, so 22 s each exceeds the 30 s limit");
+    run("advance 10s");
+    HW_SHOWS("Commits on 4 partitions are delayed by broker 1.*Outside the ISR");
+    run("set topic test_repli min.insync.replicas=3");
+    run("advance 8s");
+    HW_SHOWS(R"(stalled for 1\d s\. Now: under min ISR)");
+  }
+
+  void anUncommittedRecordIsNeverSaidToBeRead() {
+    play("producer set orders acks=1;stop broker 1;advance 5050ms;set topic test_repli min.insync.replicas=3;advance 100ms");
+    QVERIFY2(!painted().contains("Has read every"), qPrintable(painted()));
+  }
+
+  void theElectionOfADeadBrokerIsExplained() {
+    play("kill broker 0;advance 5s;kill broker 1;advance 1s");
+    HW_SHOWS("Not fenced yet: broker 1");
+  }
+
+  void aHarmlessUncleanElectionIsExplained() {
+    play("kill broker 0;kill broker 1;advance 15s;kill broker 2;advance 15s");
+    HW_SHOWS("Kafka waits for broker 2, and then elects the last known leader of 6 partitions");
+    run("start broker 2");
+    run("advance 10s");
+    HW_SHOWS("Kafka elects the last known leader regardless of the unclean setting");
+  }
+
+  void theTableSaysThatItAddsUpStalls() {
+    play("kill broker 1;advance 15s;kill broker 2;advance 15s");
+    click("reruns");
+    QVERIFY(until([this] { return has("reruns/1/1"); }, 2000));
+    HW_SHOWS("Each time is the sum of all stalls");
+  }
+
   void anEvictionNamesItsCoordinator() {
     play("consumer kill c1;advance 50s");
     HW_SHOWS(R"(c1 evicted by broker \d)");

@@ -108,7 +108,7 @@ class TestControls : public QObject, private HandWindow {
     run("producer stop orders");
     run("lag broker 1 40s");
     run("advance 50s");
-    QVERIFY2(caption().contains("The ISR keeps broker 1 on 4 partitions without new records."), qPrintable(caption()));
+    QVERIFY2(caption().contains("The ISR keeps broker 1 on 4 partitions where no record is missing."), qPrintable(caption()));
   }
 
   void electNowEndsTheWaitForAnUncleanElection() {

@@ -285,7 +285,7 @@ class TestDocks : public QObject {
     panel.show();
     panel.apply(test::share(test::articleSnapshot()));
     const auto tables = panel.findChildren<QTableView*>();
-    auto* lost = *std::find_if(tables.begin(), tables.end(), [](auto* t) { return t->accessibleName().contains("lost"); });
+    auto* lost = *std::find_if(tables.begin(), tables.end(), [](auto* t) { return t->accessibleName() == "Lost records"; });
     QVERIFY(!lost->isVisible());
     panel.apply(test::share(test::troubledSnapshot()));
     QTRY_VERIFY(lost->isVisible());

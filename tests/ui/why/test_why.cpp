@@ -73,7 +73,7 @@ class TestWhy : public QObject, private HandWindow {
   void aLostRecordTellsWhoTookItAndWhatWouldHaveKeptIt() {
     open(kLoss);
     raise(QStringLiteral("ledger"));
-    auto* lost = table(QStringLiteral("Records acked but lost"));
+    auto* lost = table(QStringLiteral("Lost records"));
     QVERIFY(lost != nullptr);
     QTRY_COMPARE(lost->model()->rowCount(), 1);
     QTest::mouseClick(lost->viewport(), Qt::LeftButton, {}, lost->visualRect(lost->model()->index(0, 1)).center());
@@ -88,7 +88,7 @@ class TestWhy : public QObject, private HandWindow {
   void aStepIsAPlaceInTime() {
     open(kLoss);
     raise(QStringLiteral("ledger"));
-    auto* lost = table(QStringLiteral("Records acked but lost"));
+    auto* lost = table(QStringLiteral("Lost records"));
     QTRY_COMPARE(lost->model()->rowCount(), 1);
     QTest::mouseClick(lost->viewport(), Qt::LeftButton, {}, lost->visualRect(lost->model()->index(0, 1)).center());
     QTRY_VERIFY(says(QStringLiteral("acks=all instead of acks=1")));

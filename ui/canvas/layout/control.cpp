@@ -197,7 +197,7 @@ Html controlTip(const api::Snapshot& s, const Control& c) {
     case ControlKind::lag:
       return name + lineBreak()
           + CanvasText::tr("Adds this delay to each of the broker's replica fetches.") + QStringLiteral(" ")
-          + CanvasText::tr("Above the mark (%1, replica.lag.time.max.ms), its followers leave the ISR.").arg(durationText(s.lag_time_max));
+          + CanvasText::tr("Above the mark (%1, replica.lag.time.max.ms), its followers leave the ISR. They can from half of that, because catching up takes two fetches.").arg(durationText(s.lag_time_max));
     case ControlKind::rerun: return name + lineBreak() + c.help;
     case ControlKind::cell: return cellTip(s, c);
     case ControlKind::partition: return partitionWords(s, c);

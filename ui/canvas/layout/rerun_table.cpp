@@ -1,5 +1,6 @@
 #include "ui/canvas/layout/rerun_table.h"
 
+#include <algorithm>
 #include <cmath>
 #include <set>
 
@@ -37,8 +38,11 @@ class RerunTableLayout {
     if (table_.playing >= 0) {
       addText(tr("This is a rerun. Click its row again to return."), FontRole::small, Tone::accent);
     } else if (table_.was_lucky) {
-      addText(tr("acks=1 was lucky so far. It loses records if a leader fails while its followers lag."), FontRole::small,
-              Tone::notice);
+      const bool has_failed =
+          std::ranges::any_of(table_.rows, [](const auto& row) { return row.acks == "1" && row.result.no_writes_s > 0; });
+      addText(has_failed ? tr("acks=1 was lucky so far. It loses records if a leader fails while its followers lag.")
+                         : tr("acks=1 loses records if a leader fails while its followers lag."),
+              FontRole::small, Tone::notice);
     } else if (is_ready) {
       addText(tr("Click a row to play that run."), FontRole::small, Tone::text_dim);
     }
@@ -89,6 +93,8 @@ class RerunTableLayout {
     y_ = std::ceil(y_) + 2;
     for (int index = 0; const explain::RerunRow& row : table_.rows) addRow(row, index++);
     addText(tr("• current settings   > still stalled   – not comparable"), FontRole::tiny, Tone::text_dim);
+    if (table_.has_several_stalls)
+      addText(tr("Each time is the sum of all stalls, partial ones too."), FontRole::tiny, Tone::text_dim);
     std::set<std::size_t> stalled;
     for (const explain::RerunRow& row : table_.rows)
       if (row.result.stalls_are_partial) stalled.insert(row.result.stalled_partitions);
@@ -96,7 +102,7 @@ class RerunTableLayout {
       addText(tr("* Not all writes: at most %n partition(s) at a time.", nullptr, static_cast<int>(*stalled.begin())),
               FontRole::small_bold, Tone::text);
     else if (!stalled.empty())
-      addText(tr("* Some writes continued."), FontRole::small_bold, Tone::text);
+      addText(tr("* Not all writes, or not all of that time."), FontRole::small_bold, Tone::text);
     y_ += 2;
   }
 
@@ -147,7 +153,8 @@ class RerunTableLayout {
     const QString tight = QString(both).replace(QLatin1String(" / "), QLatin1String("/"));
     const QStringList latency{
         both, tight,
-        QString(tight).replace(QLatin1String(" ms/"), QLatin1String(tight.endsWith(QLatin1String(" ms")) ? "/" : " ms/")), median};
+        QString(tight).replace(QLatin1String(" ms/"), QLatin1String(tight.endsWith(QLatin1String(" ms")) ? "/" : " ms/")),
+        QStringLiteral("p50 ") + median, median};
     addCell(kLatency, kLatency, result.acked > 0 ? latency : QStringList{CanvasText::tr("no acks")}, FontRole::small, Tone::text);
     addStall(kWrites, result.no_writes_s, result.ends_stalled, result.stalls_are_partial);
     // Without writes, a consumer has nothing to wait for, so its stalls would look too short.

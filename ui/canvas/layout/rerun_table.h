@@ -24,6 +24,7 @@ struct RerunTable {
   int playing = -1;
   bool has_consumers = false;
   bool has_several_producers = false;
+  bool has_several_stalls = false;
   bool was_lucky = false;
   bool offers_failure = false;
 };

@@ -17,7 +17,7 @@ constexpr Duration kLongTransaction = secs(3);  // others come and go too fast f
 QString errorWords(const std::string& error) {
   if (error.starts_with("NOT_ENOUGH_REPLICAS")) return CanvasText::tr("not enough replicas");
   if (error == "NOT_LEADER_OR_FOLLOWER") return CanvasText::tr("not the leader");
-  if (error == "REQUEST_TIMED_OUT") return CanvasText::tr("request timed out");
+  if (error == "REQUEST_TIMED_OUT") return CanvasText::tr("timed out");
   if (error == "NETWORK_EXCEPTION") return CanvasText::tr("connection lost");
   if (error == "OUT_OF_ORDER_SEQUENCE_NUMBER") return CanvasText::tr("sequence gap");
   return QString::fromStdString(error).toLower().replace(QLatin1Char('_'), QLatin1Char(' '));
@@ -45,7 +45,7 @@ QString awaitedWords(const api::ClientWait& wait, Duration waited) {
 }  // namespace
 
 bool waitsTooLong(const api::Snapshot& s, const api::ProducerView& p) {
-  return p.waits_since && s.now - *p.waits_since > api::kUsualWait + millis(p.linger_ms);
+  return explain::time_overdue(p, s.now) > api::kUsualWait;
 }
 
 Verdict verdictOf(const api::Snapshot& s, const api::ProducerView& p) {

@@ -51,7 +51,7 @@ void paintFrame(QPainter& p, const CellLayout& c, const api::ReplicaView& r, Lev
 }
 
 void paintHighWatermark(QPainter& p, const CellLayout& c, Level level) {
-  if (c.hw_x < 0) return;
+  if (c.hw_x < 0 || (c.hw_x > c.gap_label.rect.left() && c.hw_x < c.gap_label.rect.right())) return;
   const double over = level == Level::compact ? 1 : 3;
   p.fillRect(QRectF(c.hw_x - 1, c.log.lane.top() - over + 1, 2, c.log.lane.height() + 2 * over - 1), toneColor(Tone::high_watermark));
 }

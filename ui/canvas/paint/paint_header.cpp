@@ -53,10 +53,10 @@ void paintLagSlider(QPainter& p, const QRectF& s, Duration lag, Duration lag_tim
   p.drawLine(QLineF(x0, y, x1, y));
   for (const Duration tick : kLagTicks) p.fillRect(QRectF(std::round(lagX(s, tick)) - 0.5, y - 4, 1, 8), toneColor(Tone::quiet));
   if (lag_time_max.us > 0 && lag_time_max < secs(60)) {
-    // Beyond this mark a follower leaves the ISR.
+    // Beyond this mark a follower leaves the ISR. It can from half of that, because catching up takes two fetches.
     const double m = lagX(s, lag_time_max);
     p.setPen(QPen(withAlpha(toneColor(Tone::loss), 110), 3, Qt::SolidLine, Qt::RoundCap));
-    p.drawLine(QLineF(m + 2, y, x1, y));
+    p.drawLine(QLineF(lagX(s, lag_time_max / 2), y, x1, y));
     p.setPen(QPen(toneColor(Tone::loss), 1.6));
     p.drawLine(QLineF(m, y - 5, m, y + 5));
   }
