@@ -132,6 +132,15 @@ Outlook outlook_of(const api::Snapshot& snapshot) {
   return outlook;
 }
 
+bool expects_outage(const api::Snapshot& snapshot) {
+  for (const api::Coming* event : expected_events(snapshot)) {
+    for (const auto& [id, size] : event->isr_sizes)
+      if (const api::PartitionView* partition = api::partition_in(snapshot, id); partition != nullptr && size < partition->min_isr)
+        return true;
+  }
+  return false;
+}
+
 std::vector<ComingLeader> coming_leaders(const api::Snapshot& snapshot) {
   constexpr Duration kNear = secs(30);
   std::vector<ComingLeader> leaders;

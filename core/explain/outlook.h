@@ -38,6 +38,9 @@ struct Outlook {
 
 Outlook outlook_of(const api::Snapshot& snapshot);
 
+/// Whether the forecast takes a partition offline or under min ISR.
+bool expects_outage(const api::Snapshot& snapshot);
+
 struct ComingLeader {
   TopicPartition partition;
   BrokerId broker;

@@ -54,6 +54,8 @@ Waits waits_of(const api::Snapshot& snapshot) {
     if (!waits.election && !snapshot.rolling_restart && !snapshot.balancing)
       waits.election = pending_election(cmd::ElectionKind::preferred, snapshot);
   }
+  std::set<TopicPartition> shrinking;
+  for (const api::Coming* event : expected_events(snapshot)) shrinking.insert(event->out_of_isr.begin(), event->out_of_isr.end());
   api::for_each_user_partition(snapshot, [&](const api::TopicView&, const api::PartitionView& partition) {
     if (partition.high_watermark_is_stale && !partition.under_min_isr) ++waits.stale_high_watermarks;
     bool keeps_slow_member = false;
@@ -61,7 +63,7 @@ Waits waits_of(const api::Snapshot& snapshot) {
       if (delays_reassignment(partition, replica)) waits.awaited_by_reassignment.insert(replica.broker);
       if (needs_two_fetches(replica, snapshot.lag_time_max)) waits.delay_below_lag_limit = replica.replication.delay;
       if (replica.leader || !replica.in_isr || !replica.online || replica.behind != 0) continue;
-      if (replica.replication.delay <= snapshot.lag_time_max) continue;
+      if (replica.replication.delay <= snapshot.lag_time_max || shrinking.contains(partition.id)) continue;
       waits.caught_up_despite_lag.insert(replica.broker);
       keeps_slow_member = true;
     }

@@ -5796,6 +5796,10 @@ writes</source>
         <translation>拉取响应（消费者）</translation>
     </message>
     <message>
+        <source>Follows none of your topics</source>
+        <translation>未跟随你的任何主题</translation>
+    </message>
+    <message>
         <source>Freeze the fetcher</source>
         <translation>冻结拉取</translation>
     </message>
@@ -5902,6 +5906,10 @@ writes</source>
     <message>
         <source>Injected fault: %1</source>
         <translation>注入的故障：%1</translation>
+    </message>
+    <message>
+        <source>Internal topics only</source>
+        <translation>仅内部主题</translation>
     </message>
     <message>
         <source>Isolate</source>
@@ -6160,18 +6168,6 @@ writes</source>
     <message>
         <source>No delay</source>
         <translation>无延迟</translation>
-    </message>
-    <message>
-        <source>No effect</source>
-        <translation>没有作用</translation>
-    </message>
-    <message>
-        <source>No effect: it follows no leader</source>
-        <translation>没有作用：它不跟随任何 Leader</translation>
-    </message>
-    <message>
-        <source>No effect: no followers</source>
-        <translation>没有作用：没有 Follower</translation>
     </message>
     <message>
         <source>No group</source>
@@ -7092,8 +7088,12 @@ writes</source>
         <translation>%1 秒，现等 %2</translation>
     </message>
     <message>
-        <source>Waiting %1 s: new leader not reached</source>
-        <translation>已等待 %1 秒：尚未连上新的 Leader</translation>
+        <source>Waiting %1 s. Now: %2</source>
+        <translation>已等待 %1 秒。目前：%2</translation>
+    </message>
+    <message>
+        <source>Waiting %1 s. Now: outdated metadata</source>
+        <translation>已等待 %1 秒。目前：元数据过时</translation>
     </message>
     <message>
         <source>Waiting %1 s: no leader</source>

@@ -5796,6 +5796,10 @@ writes</source>
         <translation>抓取回應（消費者）</translation>
     </message>
     <message>
+        <source>Follows none of your topics</source>
+        <translation>未跟隨你的任何主題</translation>
+    </message>
+    <message>
         <source>Freeze the fetcher</source>
         <translation>停住抓取</translation>
     </message>
@@ -5902,6 +5906,10 @@ writes</source>
     <message>
         <source>Injected fault: %1</source>
         <translation>注入的故障：%1</translation>
+    </message>
+    <message>
+        <source>Internal topics only</source>
+        <translation>僅內部主題</translation>
     </message>
     <message>
         <source>Isolate</source>
@@ -6160,18 +6168,6 @@ writes</source>
     <message>
         <source>No delay</source>
         <translation>無延遲</translation>
-    </message>
-    <message>
-        <source>No effect</source>
-        <translation>沒有作用</translation>
-    </message>
-    <message>
-        <source>No effect: it follows no leader</source>
-        <translation>沒有作用：它不跟隨任何 Leader</translation>
-    </message>
-    <message>
-        <source>No effect: no followers</source>
-        <translation>沒有作用：沒有 Follower</translation>
     </message>
     <message>
         <source>No group</source>
@@ -7092,8 +7088,12 @@ writes</source>
         <translation>%1 秒，現等 %2</translation>
     </message>
     <message>
-        <source>Waiting %1 s: new leader not reached</source>
-        <translation>已等待 %1 秒：尚未連上新的 Leader</translation>
+        <source>Waiting %1 s. Now: %2</source>
+        <translation>已等待 %1 秒。目前：%2</translation>
+    </message>
+    <message>
+        <source>Waiting %1 s. Now: outdated metadata</source>
+        <translation>已等待 %1 秒。目前：中繼資料過時</translation>
     </message>
     <message>
         <source>Waiting %1 s: no leader</source>

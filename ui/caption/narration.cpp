@@ -163,7 +163,8 @@ class Narrator {
     sentences << two_fetches << reason() << newController();
     if (available) sentences << stallHeadline(now_.stall, snapshot_) << faultSentence(now_.stall.fault, snapshot_);
     sentences << soleCopySentence(snapshot_) << logCleanup();
-    const bool complete = available && !now_.stall.exists() && now_.under_replication.partitions == 0;
+    const bool complete =
+        available && !now_.stall.exists() && now_.blocked_consumer == nullptr && now_.under_replication.partitions == 0;
     sentences << (complete ? health() : underReplicationSentence(now_, snapshot_));
     sentences << isrDespiteLagSentence(now_.waits) << (now_.aftermath ? QString() : earlierLoss()) << preferred;
     if (!now_.aftermath) return sentences;

@@ -19,9 +19,17 @@ using client_records::key_of;
 // A healthy response can take as long as a follower's fetch waits (replica.fetch.wait.max.ms).
 constexpr Duration kHealthyWait = millis(500);
 
+/// When the broker last changed its state or was slowed.
+Time last_fault_of(const World& world, BrokerId id) {
+  const Broker* broker = world.broker(id);
+  if (broker == nullptr) return {};
+  const Event* fault = world.event(broker->fault_event);
+  return std::max(broker->state_since, fault == nullptr ? Time{} : fault->time);
+}
+
 class WaitList {
  public:
-  WaitList(const World& world, ClientIndex client) : now_(world.now()), record_(client_records::of(world, client)) {}
+  WaitList(const World& world, ClientIndex client) : world_(world), now_(world.now()), record_(client_records::of(world, client)) {}
 
   const ClientRecord& record() const { return record_; }
   bool is_overdue(Time since) const { return since <= now_ - kHealthyWait; }
@@ -41,6 +49,7 @@ class WaitList {
     gap.start = std::min(gap.start, std::max(since, record_.progress_of(key)));
     gap.end = now_;
     gap.partition = partition;
+    if (is_still_delay(gap, obstacle)) obstacle.blocks = false;
     if (obstacle.blocks && !gap.obstacle.blocks && now_ - gap.start > api::kUsualWait) gap.first_obstacle = gap.obstacle;
     // A check can fall into the moment in which __consumer_offsets is created, which does not explain the first join.
     if (obstacle.reason == StallReason::rebalance && now_ - gap.start <= api::kUsualWait) gap.obstacle = obstacle;
@@ -52,6 +61,14 @@ class WaitList {
   }
 
  private:
+  /// The fetch that a slow follower sent before its lag was raised still returns, and can end the wait.
+  bool is_still_delay(const ProgressGap& gap, const Obstacle& obstacle) const {
+    const auto has_just_changed = [this](BrokerId id) { return now_ - last_fault_of(world_, id) <= kBlockedLimit; };
+    return obstacle.detail == StallReason::follower && gap.obstacle.detail == StallReason::follower && !gap.obstacle.blocks &&
+           std::ranges::any_of(obstacle.brokers, has_just_changed);
+  }
+
+  const World& world_;
   Time now_;
   const ClientRecord& record_;
   std::vector<PartitionWait> waits_;
@@ -219,14 +236,6 @@ void add_consumer(const World& world, const Consumer& consumer, WaitList& waits)
     if (is_busy ? obstacle.blocks : obstacle.is_known() || has_overdue_record(world, consumer, partition))
       waits.add(partition.tp, partition.tp, waits.start_of_read_wait(partition.tp), std::move(obstacle));
   }
-}
-
-/// When the broker last changed its state or was slowed.
-Time last_fault_of(const World& world, BrokerId id) {
-  const Broker* broker = world.broker(id);
-  if (broker == nullptr) return {};
-  const Event* fault = world.event(broker->fault_event);
-  return std::max(broker->state_since, fault == nullptr ? Time{} : fault->time);
 }
 
 bool is_at_work(const World& world, ClientIndex client) {

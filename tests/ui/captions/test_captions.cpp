@@ -165,7 +165,7 @@ class TestCaptions : public QObject, private HandWindow {
     QVERIFY2(
         run.headline().startsWith("Brokers 0, 1 killed (SIGKILL). Broker 2 paused (SIGSTOP). 1 partition offline. 3 new leaders"),
         qPrintable(run.headline()));
-    QVERIFY2(run.explanation().startsWith("The sessions of brokers 0, 1, 2 timed out 9 s after their last heartbeats."),
+    QVERIFY2(run.explanation().contains("The sessions of brokers 0, 1, 2 timed out 9 s after their last heartbeats."),
              qPrintable(run.explanation()));
   }
 

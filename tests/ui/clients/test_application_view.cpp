@@ -412,6 +412,29 @@ class TestApplicationView : public QObject, private HandWindow {
     QVERIFY2(!painted().contains("At 00:25"), qPrintable(painted()));
   }
 
+  void aRaisedLagDoesNotTurnAnEndingDelayIntoAStall() {
+    play("lag broker 2 1s;advance 10900ms;lag broker 2 60s;advance 3s");
+    QCOMPARE(shown().experience->reads.stalls.size(), 1U);
+    QVERIFY2(!painted().contains("The ISR keeps broker 2"), qPrintable(painted()));
+  }
+
+  void lagOnInternalTopicsIsNotDenied() {
+    play(
+        "cluster brokers=3;topic create t assignment=0,1,2;consumer start a group=g topic=t;advance 10s;lag broker 0 60s;lag "
+        "broker 1 60s;consumer start b group=g topic=t;advance 15s");
+    HW_SHOWS("is stalled because");
+    QVERIFY2(!painted().contains(QRegularExpression("No effect|All replicas are in sync")), qPrintable(painted()));
+  }
+
+  void aBrokerThatShutsDownHasNoReassuringForecast() {
+    play("advance 1s", true);
+    QTest::mouseMove(&window_->canvas(), window_->canvas().controlRect("broker/0/kill").center().toPoint());
+    QTRY_VERIFY_WITH_TIMEOUT((pass(100), painted().contains("If broker 0 died")), tests::kPatienceMs);
+    window_->bridge().submit(cmd::BrokerAction{cmd::BrokerVerb::stop, BrokerId{0}, 0});
+    QVERIFY(until([this] { return painted().contains("Shutting down"); }, 2000));
+    QVERIFY(!painted().contains("If broker 0 died"));
+  }
+
   void anExpiryIsNotCalledARequestTimeout() {
     play("stop broker 0;advance 5050ms;set topic test_repli min.insync.replicas=3;advance 110s");
     HW_SHOWS("records from producer orders fail \\(delivery timeout");

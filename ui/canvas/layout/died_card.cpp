@@ -34,7 +34,7 @@ bool hasOutage(const api::Snapshot& snapshot) {
   });
 }
 
-/// `more` says that other partitions are unavailable already.
+/// `more` says that other partitions are unavailable already, or will be.
 void addPartitionLines(std::vector<DiedLine>& lines, const api::IfDiedNow& died, bool more, double room, const Fonts& fonts) {
   const int offline = died.partitions_offline;
   const int under = died.partitions_under_min_isr;
@@ -112,11 +112,13 @@ DiedCard layoutDied(const api::Snapshot& snapshot, const ViewState& view, const 
   card.broker = brokerOfCard(snapshot, view, selection);
   const api::BrokerView* broker = findBroker(snapshot, card.broker);
   if (!broker) return card;
+  // The counts leave out what happens anyway, so they would be reassuring zeros.
+  if (broker->state == api::BrokerState::shutting_down) return {};
   const api::IfDiedNow& died = broker->if_died;
   card.bad = explain::rank_of(died) != explain::FailureRank{};
   card.known = died.settled || card.bad;
   if (!card.known && !snapshot.what_if) return {};
-  card.already_bad = hasOutage(snapshot);
+  card.already_bad = hasOutage(snapshot) || explain::expects_outage(snapshot);
 
   std::vector<DiedLine> lines;
   if (card.known) {

@@ -172,7 +172,7 @@ void addLagScale(std::vector<TextBox>& texts, const QRectF& slider, double right
   if (with_name && (brokerIsDown(b) || b.replicas > b.leads)) line.place({{CanvasText::tr("Lag")}, FontRole::tiny, Tone::text_dim, slider.left() + 2});
   if (brokerIsDown(b)) return;
   if (b.replicas == b.leads) {
-    const QStringList forms{CanvasText::tr("No effect: it follows no leader"), CanvasText::tr("No effect: no followers"), CanvasText::tr("No effect")};
+    const QStringList forms{CanvasText::tr("Follows none of your topics"), CanvasText::tr("Internal topics only")};
     line.place({forms, FontRole::tiny, b.lag.us > 0 ? Tone::notice : Tone::text_dim, slider.left()});
     return;
   }

@@ -4,6 +4,7 @@
 #include "core/explain/client_targets.h"
 #include "core/explain/stall.h"
 #include "ui/shared/broker_words.h"
+#include "ui/shared/cost_words.h"
 #include "ui/shared/words.h"
 
 namespace hw::ui::canvas {
@@ -27,11 +28,13 @@ QString errorWords(const std::string& error) {
 QString awaitedWords(const api::ClientWait& wait, Duration waited) {
   const std::int64_t seconds = waited.ms() / 1000;
   const std::vector<BrokerId>& brokers = wait.brokers;
+  if (wait.had_other_reason && (wait.obstacle.detail == api::StallReason::no_leader || wait.obstacle.detail == api::StallReason::min_isr))
+    return CanvasText::tr("Waiting %1 s. Now: %2").arg(seconds).arg(CostWords::reason(wait.obstacle));
   switch (wait.obstacle.detail) {
     case api::StallReason::no_leader: return CanvasText::tr("Waiting %1 s: no leader").arg(seconds);
     case api::StallReason::min_isr: return CanvasText::tr("Waiting %1 s: under min ISR").arg(seconds);
     case api::StallReason::high_watermark: return CanvasText::tr("Waiting %1 s for the high watermark").arg(seconds);
-    case api::StallReason::stale_leader: return CanvasText::tr("Waiting %1 s: new leader not reached").arg(seconds);
+    case api::StallReason::stale_leader: return CanvasText::tr("Waiting %1 s. Now: outdated metadata").arg(seconds);
     default: break;
   }
   if (brokers.empty()) return {};
