@@ -426,12 +426,16 @@ class TestApplicationView : public QObject, private HandWindow {
     QVERIFY2(!painted().contains(QRegularExpression("No effect|All replicas are in sync")), qPrintable(painted()));
   }
 
-  void aBrokerThatShutsDownHasNoReassuringForecast() {
+  void aBrokerThatStopsOrStartsHasNoFailureForecast() {
     play("advance 1s", true);
     QTest::mouseMove(&window_->canvas(), window_->canvas().controlRect("broker/0/kill").center().toPoint());
     QTRY_VERIFY_WITH_TIMEOUT((pass(100), painted().contains("If broker 0 died")), tests::kPatienceMs);
     window_->bridge().submit(cmd::BrokerAction{cmd::BrokerVerb::stop, BrokerId{0}, 0});
     QVERIFY(until([this] { return painted().contains("Shutting down"); }, 2000));
+    QVERIFY(!painted().contains("If broker 0 died"));
+    run("advance 15s");
+    window_->bridge().submit(cmd::BrokerAction{cmd::BrokerVerb::start, BrokerId{0}, 0});
+    QVERIFY(until([this] { return painted().contains("Starting"); }, 2000));
     QVERIFY(!painted().contains("If broker 0 died"));
   }
 

@@ -112,8 +112,8 @@ DiedCard layoutDied(const api::Snapshot& snapshot, const ViewState& view, const 
   card.broker = brokerOfCard(snapshot, view, selection);
   const api::BrokerView* broker = findBroker(snapshot, card.broker);
   if (!broker) return card;
-  // The counts leave out what happens anyway, so they would be reassuring zeros.
-  if (broker->state == api::BrokerState::shutting_down) return {};
+  // The counts are relative to the cluster after this broker has stopped or started, which is not the one on the screen.
+  if (broker->state == api::BrokerState::shutting_down || broker->state == api::BrokerState::starting) return {};
   const api::IfDiedNow& died = broker->if_died;
   card.bad = explain::rank_of(died) != explain::FailureRank{};
   card.known = died.settled || card.bad;
