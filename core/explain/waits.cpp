@@ -44,6 +44,21 @@ bool needs_two_fetches(const api::ReplicaView& replica, Duration limit) {
   return !replica.in_isr && !replica.adding && replica.online && delay < limit && delay * 2 >= limit;
 }
 
+void add_slow_members(Waits& waits, const api::Snapshot& snapshot) {
+  std::set<TopicPartition> shrinking;
+  for (const api::Coming* event : expected_events(snapshot)) shrinking.insert(event->out_of_isr.begin(), event->out_of_isr.end());
+  api::for_each_user_partition(snapshot, [&](const api::TopicView&, const api::PartitionView& partition) {
+    bool keeps_slow_member = false;
+    for (const api::ReplicaView& replica : partition.replicas) {
+      if (replica.leader || !replica.in_isr || !replica.online || replica.behind != 0) continue;
+      if (replica.replication.delay <= snapshot.lag_time_max || shrinking.contains(partition.id)) continue;
+      waits.caught_up_despite_lag.insert(replica.broker);
+      keeps_slow_member = true;
+    }
+    if (keeps_slow_member) ++waits.isrs_despite_lag;
+  });
+}
+
 }  // namespace
 
 Waits waits_of(const api::Snapshot& snapshot) {
@@ -54,21 +69,14 @@ Waits waits_of(const api::Snapshot& snapshot) {
     if (!waits.election && !snapshot.rolling_restart && !snapshot.balancing)
       waits.election = pending_election(cmd::ElectionKind::preferred, snapshot);
   }
-  std::set<TopicPartition> shrinking;
-  for (const api::Coming* event : expected_events(snapshot)) shrinking.insert(event->out_of_isr.begin(), event->out_of_isr.end());
   api::for_each_user_partition(snapshot, [&](const api::TopicView&, const api::PartitionView& partition) {
     if (partition.high_watermark_is_stale && !partition.under_min_isr) ++waits.stale_high_watermarks;
-    bool keeps_slow_member = false;
     for (const api::ReplicaView& replica : partition.replicas) {
       if (delays_reassignment(partition, replica)) waits.awaited_by_reassignment.insert(replica.broker);
       if (needs_two_fetches(replica, snapshot.lag_time_max)) waits.delay_below_lag_limit = replica.replication.delay;
-      if (replica.leader || !replica.in_isr || !replica.online || replica.behind != 0) continue;
-      if (replica.replication.delay <= snapshot.lag_time_max || shrinking.contains(partition.id)) continue;
-      waits.caught_up_despite_lag.insert(replica.broker);
-      keeps_slow_member = true;
     }
-    if (keeps_slow_member) ++waits.isrs_despite_lag;
   });
+  add_slow_members(waits, snapshot);
   for (const api::ProducerView& producer : snapshot.producers)
     if (producer.draining > 0) waits.draining_producer = &producer;
   return waits;

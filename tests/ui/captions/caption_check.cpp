@@ -52,6 +52,7 @@ class CaptionChecker {
     addOutageRules();
     addOutageDetailRules();
     addWaitRules();
+    addFollowerRules();
     addStallRules();
   }
 
@@ -496,7 +497,7 @@ class CaptionChecker {
          });
   }
 
-  void addStallRules() {
+  void addFollowerRules() {
     const auto lags = [](const api::ReplicaView& replica) {
       return (replica.in_isr || replica.awaited_outside_isr) && !replica.leader && replica.behind > 0;
     };
@@ -529,6 +530,9 @@ class CaptionChecker {
     rule("followers", "Commits on # partitions? are delayed by IDS", [followers](const Words& w) {
       return followers({w[1], w[0]});
     });
+  }
+
+  void addStallRules() {
     rule("sole copies", "# acknowledged records? exists? (?:only on broker #|on one broker only)", [this](const Words& w) {
       std::int64_t most = 0;
       for (const auto& [id, partition] : partitions_) {
