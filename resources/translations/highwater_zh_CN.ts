@@ -909,6 +909,10 @@
         <translation>已停滞 %1</translation>
     </message>
     <message>
+        <source>Stalled on and off for %1</source>
+        <translation>断续停滞 %1</translation>
+    </message>
+    <message>
         <source>Stopped for %1</source>
         <translation>中断 %1</translation>
     </message>
@@ -10575,6 +10579,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
 </context>
 <context>
     <name>hw::ui::MainWindow</name>
+    <message>
+        <source>%1. Every partition also needs a leader.</source>
+        <translation>%1。每个分区也都需要有 Leader。</translation>
+    </message>
     <message>
         <source>%1: bring it back online first</source>
         <translation>%1：请先让它恢复在线</translation>

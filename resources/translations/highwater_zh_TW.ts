@@ -909,6 +909,10 @@
         <translation>已停滯 %1</translation>
     </message>
     <message>
+        <source>Stalled on and off for %1</source>
+        <translation>斷續停滯 %1</translation>
+    </message>
+    <message>
         <source>Stopped for %1</source>
         <translation>中斷 %1</translation>
     </message>
@@ -10575,6 +10579,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
 </context>
 <context>
     <name>hw::ui::MainWindow</name>
+    <message>
+        <source>%1. Every partition also needs a leader.</source>
+        <translation>%1。每個分割區也都需要有 Leader。</translation>
+    </message>
     <message>
         <source>%1: bring it back online first</source>
         <translation>%1：請先讓它恢復上線</translation>

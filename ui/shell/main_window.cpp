@@ -383,6 +383,7 @@ void MainWindow::onAnswer(const api::CommandResult& result) {
   }
   QString error = coreSaid(result.error);
   if (result.error.id() == "partition.error.no_leader"_msg) error = tr("%1: bring it back online first").arg(error);
+  if (result.error.id() == "topic.replication.error.too_few_brokers"_msg) error = tr("%1. Every partition also needs a leader.").arg(error);
   showMessage(error);
   // The status bar is far from the control that was clicked.
   if (canvas_->underMouse()) QToolTip::showText(QCursor::pos(), error, canvas_);

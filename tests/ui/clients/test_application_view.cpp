@@ -4,6 +4,7 @@
 #include <QLabel>
 #include <QMessageBox>
 #include <QPushButton>
+#include <QStatusBar>
 
 #include "painted_texts.h"
 #include "tests/ui/window_program.h"
@@ -437,6 +438,19 @@ class TestApplicationView : public QObject, private HandWindow {
     window_->bridge().submit(cmd::BrokerAction{cmd::BrokerVerb::start, BrokerId{0}, 0});
     QVERIFY(until([this] { return painted().contains("Starting"); }, 2000));
     QVERIFY(!painted().contains("If broker 0 died"));
+  }
+
+  void overlappingStallsAreNotCalledOneLongStall() {
+    play(
+        "producer set orders acks=1;freeze replica test_repli-0 1;advance 8s;freeze replica test_repli-1 1;advance 4s;thaw replica "
+        "test_repli-0 1;advance 3s");
+    HW_SHOWS(R"(Stalled on and off for 1\d s)");
+  }
+
+  void aRejectedReplicationFactorNamesBothConditions() {
+    play("topic create t assignment=0,1,2;advance 1s;kill broker 1;advance 15s");
+    window_->bridge().submit(cmd::TopicReplication{.name = "t", .replication = 3});
+    QVERIFY(until([this] { return window_->statusBar()->currentMessage().endsWith("also needs a leader."); }, 2000));
   }
 
   void anExpiryIsNotCalledARequestTimeout() {
