@@ -31,6 +31,7 @@
 #include <fstream>
 #include <mutex>
 #include <sstream>
+#include <thread>
 
 #if !defined(_WIN32)
 extern char** environ;
@@ -57,6 +58,37 @@ std::vector<std::string> environment_of(const Program& program) {
   for (const auto& [name, value] : program.environment) out.push_back(name + '=' + value);
   return out;
 }
+
+#if defined(__linux__)
+std::string read_proc_file(const std::filesystem::path& path) {
+  std::ostringstream text;
+  text << std::ifstream(path, std::ios::binary).rdbuf();
+  return text.str();
+}
+
+/// The addresses of a process's code and stack, as fields 26 to 28 of proc_pid_stat(5). It is empty if the process has no memory.
+std::string memory_layout_of(const std::filesystem::path& process) {
+  const std::string stat = read_proc_file(process / "stat");
+  std::istringstream words(stat.substr(stat.rfind(')') + 1));
+  std::vector<std::string> fields(3);
+  for (std::string field; words >> field;) fields.push_back(field);
+  return fields.size() <= 28 || fields[23] == "0" ? "" : fields[26] + ' ' + fields[27] + ' ' + fields[28];
+}
+
+/// During execve(), Linux reports an empty or truncated environment, so this waits until the new program is loaded.
+std::string environment_of_process(const std::filesystem::path& process) {
+  constexpr int kAttemptsMax = 2000;
+  for (int attempt = 0; attempt < kAttemptsMax; ++attempt) {
+    const std::string layout = memory_layout_of(process);
+    if (layout.empty()) break;
+    std::string environment = read_proc_file(process / "environ");
+    const bool is_loading = environment.empty() && layout.starts_with("0 ");
+    if (!is_loading && memory_layout_of(process) == layout) return environment;
+    std::this_thread::sleep_for(std::chrono::milliseconds(1));
+  }
+  return {};
+}
+#endif
 
 std::atomic<bool> interrupted = false;
 
@@ -88,9 +120,7 @@ bool group_is_running([[maybe_unused]] int process) {
   for (std::filesystem::directory_iterator it("/proc", error), end; !error && it != end; it.increment(error)) {
     const int member = std::atoi(it->path().filename().c_str());
     if (member <= 0 || ::getpgid(member) != process) continue;
-    std::ifstream file(it->path() / "stat");
-    std::string stat;
-    std::getline(file, stat, '\0');
+    const std::string stat = read_proc_file(it->path() / "stat");
     const std::size_t name_end = stat.rfind(") ");
     if (name_end != std::string::npos && stat[name_end + 2] != 'Z') return true;
   }
@@ -110,7 +140,7 @@ void kill_processes_with([[maybe_unused]] const std::string& variable, [[maybe_u
     for (std::filesystem::directory_iterator it("/proc", error), end; !error && it != end; it.increment(error)) {
       const int process = std::atoi(it->path().filename().c_str());
       if (process <= 0) continue;
-      std::ifstream environment(it->path() / "environ", std::ios::binary);
+      std::istringstream environment(environment_of_process(it->path()));
       for (std::string entry; std::getline(environment, entry, '\0');)
         if (entry == wanted && ::kill(process, SIGKILL) == 0) found = true;
     }
