@@ -78,6 +78,7 @@ WhyStep acknowledged(const Loss& loss) {
                            std::to_string(min_isr_of(loss.world, loss.topic()))});
   step.client = run.producer;
   step.broker = run.acked_by;
+  step.until = run.acked_last;
   return step;
 }
 

@@ -36,6 +36,7 @@ struct Fared {
   double no_reads_s = 0;        // The time in which a consumer was stalled.
   bool ends_stalled = false;    // A producer is still stalled at the end.
   bool stalls_are_partial = false;  // Other partitions or producers wrote records during one stall.
+  bool read_stalls_are_partial = false;
   bool reads_end_stalled = false;   // A consumer is still stalled at the end.
   std::size_t stalled_partitions = 0;  // The most in one stall. It is 0 if a producer stalled on all that it uses.
 };

@@ -31,6 +31,7 @@ struct WhyStep {
   Texts args;
   bool is_action = false;   // A user did it, so Branches::replay_without can leave it out.
   std::string commands{};   // Of a fix that commands can carry out: all of them, separated by "; ".
+  Time until{};             // The last of several moments, if it is later than `at`.
 };
 
 /// "event", "told", "rule", "copy", "remedy".

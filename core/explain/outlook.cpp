@@ -6,6 +6,7 @@
 
 #include "core/api/snapshot_lookup.h"
 #include "core/explain/replica_status.h"
+#include "core/explain/replication_factor.h"
 
 namespace hw::explain {
 namespace {
@@ -69,11 +70,12 @@ RemainingIsrs remaining_isrs(const Remaining& isrs, const api::Snapshot& snapsho
     const api::PartitionView* partition = api::partition_in(snapshot, id);
     if (partition == nullptr || partition->under_min_isr) continue;
     if (isr.size == 0) continue;
-    if (isr.size < partition->min_isr) {
+    const int min_isr = min_isr_in_force(snapshot, *partition);
+    if (isr.size < min_isr) {
       ++remaining.fall_under_min_isr;
       continue;
     }
-    sizes_and_minimums.emplace(isr.size, partition->min_isr);
+    sizes_and_minimums.emplace(isr.size, min_isr);
     ++enough;
     if (commits_resume(*partition, isr.leaving, snapshot)) ++unblocked;
   }
@@ -132,10 +134,15 @@ Outlook outlook_of(const api::Snapshot& snapshot) {
   return outlook;
 }
 
-bool expects_outage(const api::Snapshot& snapshot) {
+bool has_or_expects_outage(const api::Snapshot& snapshot) {
+  for (const auto& topic : snapshot.topics) {
+    for (const auto& partition : topic->partitions)
+      if (status_of(*partition) >= PartitionStatus::under_min_isr) return true;
+  }
   for (const api::Coming* event : expected_events(snapshot)) {
     for (const auto& [id, size] : event->isr_sizes)
-      if (const api::PartitionView* partition = api::partition_in(snapshot, id); partition != nullptr && size < partition->min_isr)
+      if (const api::PartitionView* partition = api::partition_in(snapshot, id);
+          partition != nullptr && size < min_isr_in_force(snapshot, *partition))
         return true;
   }
   return false;

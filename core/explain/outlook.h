@@ -38,8 +38,8 @@ struct Outlook {
 
 Outlook outlook_of(const api::Snapshot& snapshot);
 
-/// Whether the forecast takes a partition offline or under min ISR.
-bool expects_outage(const api::Snapshot& snapshot);
+/// Whether a partition is offline or under min ISR, or is forecast to be.
+bool has_or_expects_outage(const api::Snapshot& snapshot);
 
 struct ComingLeader {
   TopicPartition partition;

@@ -11,7 +11,7 @@ api::Replication replication_of(const FollowerConditions& follower) {
   if (!follower.broker_works) return {true, ReplicaFault::broker_down};
   if (follower.log_dir_offline) return {true, ReplicaFault::log_dir_offline};
   if (follower.frozen) return {true, ReplicaFault::frozen};
-  if (follower.link_cut) return {true, ReplicaFault::link_cut};
+  if (follower.link_cut) return {!follower.leader_isolated || follower.time_behind.us > 0, ReplicaFault::link_cut};
 
   // Nearly every follower in a large cluster is healthy.
   const bool is_slowed = follower.link_faulty || follower.bandwidth_limited || follower.leader_slowed;

@@ -16,6 +16,8 @@ struct FollowerConditions {
   bool log_dir_offline = false;
   bool frozen = false;
   bool link_cut = false;
+  /// The leader is cut off from the rest of the cluster. Like a dead leader, it does not make its followers lag.
+  bool leader_isolated = false;
   bool link_faulty = false;
   /// The broker's lag and the replica's own delay.
   Duration fetch_delay;
@@ -34,6 +36,14 @@ api::Replication replication_of(const FollowerConditions& follower);
 constexpr bool holds_up_commits(api::ReplicaStatus status) {
   return status == api::ReplicaStatus::lagging || status == api::ReplicaStatus::offline_in_isr;
 }
+
+inline bool is_awaited(const api::ReplicaView& replica) {
+  return holds_up_commits(replica.status()) || replica.awaited_outside_isr;
+}
+
+/// The least fetch delay that can remove a follower from the ISR. While records arrive, a fetch proves only that the follower had
+/// caught up at the fetch before it.
+constexpr Duration least_delay_to_leave_isr(Duration lag_time_max) { return lag_time_max / 2; }
 
 /// The first record of the replica that no other broker has, unless a follower is about to fetch it. Otherwise it is -1.
 std::int64_t first_offset_only_on(const api::PartitionView& partition, const api::ReplicaView& replica);

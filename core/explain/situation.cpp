@@ -74,7 +74,8 @@ bool joined_while_lagging(const CausalChain& chain, const api::Snapshot& snapsho
   const Event* expanded = chain.latest(EventKind::isr_expanded);
   const api::PartitionView* partition = expanded == nullptr ? nullptr : api::partition_in(snapshot, expanded->partition);
   return partition != nullptr && std::ranges::any_of(partition->replicas, [&snapshot](const api::ReplicaView& replica) {
-           return replica.in_isr && replica.behind > 0 && replica.replication.delay * 2 >= snapshot.lag_time_max;
+           return replica.in_isr && replica.behind > 0 &&
+                  replica.replication.delay >= least_delay_to_leave_isr(snapshot.lag_time_max);
          });
 }
 

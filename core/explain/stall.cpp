@@ -104,8 +104,6 @@ void add_consumers(Stall& stall, const std::set<TopicPartition>& stalled, const 
   if (stall.consumers_wait && has_others) stall.other_partitions_continue = true;
 }
 
-bool is_awaited(const api::ReplicaView& replica) { return holds_up_commits(replica.status()) || replica.awaited_outside_isr; }
-
 Stall stall_of_followers(const api::Snapshot& snapshot) {
   const auto followers =
       followers_where(snapshot, [](const api::ReplicaView& replica) { return replica.behind_since && is_awaited(replica); });

@@ -6,6 +6,7 @@
 #include "core/api/source.h"
 #include "core/explain/outage.h"
 #include "core/explain/outlook.h"
+#include "core/explain/replica_status.h"
 
 namespace hw::explain {
 namespace {
@@ -38,10 +39,9 @@ bool delays_reassignment(const api::PartitionView& partition, const api::Replica
   return replica.adding || (partition.adding.empty() && !partition.removing.empty());
 }
 
-/// While records arrive, a fetch proves only that the follower had caught up at the fetch before it.
 bool needs_two_fetches(const api::ReplicaView& replica, Duration limit) {
   const Duration delay = replica.replication.delay;
-  return !replica.in_isr && !replica.adding && replica.online && delay < limit && delay * 2 >= limit;
+  return !replica.in_isr && !replica.adding && replica.online && delay < limit && delay >= least_delay_to_leave_isr(limit);
 }
 
 void add_slow_members(Waits& waits, const api::Snapshot& snapshot) {

@@ -69,10 +69,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>Up to date, but %n record(s) lost from the log</source>
+        <source>Up to date, but %n record(s) lost on its partitions</source>
         <translation>
-            <numerusform>Up to date, but %n record lost from the log</numerusform>
-            <numerusform>Up to date, but %n records lost from the log</numerusform>
+            <numerusform>Up to date, but %n record lost on its partitions</numerusform>
+            <numerusform>Up to date, but %n records lost on its partitions</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -476,10 +476,10 @@
 <context>
     <name>RerunTableLayout</name>
     <message numerus="yes">
-        <source>* Not all writes: at most %n partition(s) at a time.</source>
+        <source>* Partly. Writes: at most %n partition(s) at a time.</source>
         <translation>
-            <numerusform>* Not all writes: at most %n partition at a time.</numerusform>
-            <numerusform>* Not all writes: at most %n partitions at a time.</numerusform>
+            <numerusform>* Partly. Writes: at most %n partition at a time.</numerusform>
+            <numerusform>* Partly. Writes: at most %n partitions at a time.</numerusform>
         </translation>
     </message>
 </context>

@@ -921,9 +921,9 @@
         <translation>左侧%1；右侧%2。</translation>
     </message>
     <message numerus="yes">
-        <source>Up to date, but %n record(s) lost from the log</source>
+        <source>Up to date, but %n record(s) lost on its partitions</source>
         <translation>
-            <numerusform>已追上，但日志丢失了 %n 条消息</numerusform>
+            <numerusform>已追上，但其分区丢失了 %n 条消息</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -2113,8 +2113,8 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>Broker %1 的拉取延迟 %2。</translation>
     </message>
     <message>
-        <source>Catching up takes two fetches, so %1 each exceeds the %2 limit.</source>
-        <translation>追上需要两次拉取，每次 %1 就会超过 %2 的上限。</translation>
+        <source>Catching up takes two fetches, so %1 each uses up the %2 limit.</source>
+        <translation>追上需要两次拉取，每次 %1 就会用完 %2 的上限。</translation>
     </message>
     <message>
         <source>Cause: %1.</source>
@@ -3298,8 +3298,8 @@ Type its name to continue: %1</source>
         <translation>解冻(&amp;T)</translation>
     </message>
     <message>
-        <source>&amp;Why can it not lead?</source>
-        <translation>它为何不能担任 Leader？(&amp;W)</translation>
+        <source>&amp;Why does it not lead?</source>
+        <translation>为什么它不是 Leader(&amp;W)？</translation>
     </message>
     <message>
         <source>A leader does not fetch.</source>
@@ -3437,13 +3437,13 @@ Type its name to continue: %1</source>
         <translation>已发送 %1</translation>
     </message>
     <message>
-        <source>* Not all writes, or not all of that time.</source>
-        <translation>* 期间仍有部分写入成功。</translation>
+        <source>* Not all partitions, or not all of that time.</source>
+        <translation>* 并非所有分区，或并非整段时间。</translation>
     </message>
     <message numerus="yes">
-        <source>* Not all writes: at most %n partition(s) at a time.</source>
+        <source>* Partly. Writes: at most %n partition(s) at a time.</source>
         <translation>
-            <numerusform>* 并非所有写入：同时最多 %n 个分区。</numerusform>
+            <numerusform>* 部分停滞。写入：同时最多 %n 个分区。</numerusform>
         </translation>
     </message>
     <message>
@@ -7116,8 +7116,8 @@ writes</source>
         <translation>等待注册</translation>
     </message>
     <message>
-        <source>Why can broker %1 not lead this partition?</source>
-        <translation>broker %1 为何不能担任这个分区的 Leader？</translation>
+        <source>Why does broker %1 not lead this partition?</source>
+        <translation>为什么 broker %1 不是此分区的 Leader？</translation>
     </message>
     <message>
         <source>With acks=0</source>
@@ -12413,6 +12413,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>略过这个操作</translation>
     </message>
     <message>
+        <source>client</source>
+        <translation>客户端</translation>
+    </message>
+    <message>
         <source>event %1</source>
         <translation>事件 %1</translation>
     </message>
@@ -12423,10 +12427,6 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>replica</source>
         <translation>副本</translation>
-    </message>
-    <message>
-        <source>response</source>
-        <translation>响应</translation>
     </message>
     <message>
         <source>rule</source>

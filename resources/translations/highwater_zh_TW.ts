@@ -921,9 +921,9 @@
         <translation>左側%1；右側%2。</translation>
     </message>
     <message numerus="yes">
-        <source>Up to date, but %n record(s) lost from the log</source>
+        <source>Up to date, but %n record(s) lost on its partitions</source>
         <translation>
-            <numerusform>已追上，但日誌遺失了 %n 則訊息</numerusform>
+            <numerusform>已追上，但其分割區遺失了 %n 則訊息</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -2113,8 +2113,8 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>Broker %1 的抓取延遲 %2。</translation>
     </message>
     <message>
-        <source>Catching up takes two fetches, so %1 each exceeds the %2 limit.</source>
-        <translation>追上需要兩次抓取，每次 %1 就會超過 %2 的上限。</translation>
+        <source>Catching up takes two fetches, so %1 each uses up the %2 limit.</source>
+        <translation>追上需要兩次抓取，每次 %1 就會用完 %2 的上限。</translation>
     </message>
     <message>
         <source>Cause: %1.</source>
@@ -3298,8 +3298,8 @@ Type its name to continue: %1</source>
         <translation>放行(&amp;T)</translation>
     </message>
     <message>
-        <source>&amp;Why can it not lead?</source>
-        <translation>它為何不能擔任 Leader？(&amp;W)</translation>
+        <source>&amp;Why does it not lead?</source>
+        <translation>為什麼它不是 Leader(&amp;W)？</translation>
     </message>
     <message>
         <source>A leader does not fetch.</source>
@@ -3437,13 +3437,13 @@ Type its name to continue: %1</source>
         <translation>已送出 %1</translation>
     </message>
     <message>
-        <source>* Not all writes, or not all of that time.</source>
-        <translation>* 期間仍有部分寫入成功。</translation>
+        <source>* Not all partitions, or not all of that time.</source>
+        <translation>* 並非所有分割區，或並非整段時間。</translation>
     </message>
     <message numerus="yes">
-        <source>* Not all writes: at most %n partition(s) at a time.</source>
+        <source>* Partly. Writes: at most %n partition(s) at a time.</source>
         <translation>
-            <numerusform>* 並非所有寫入：同時最多 %n 個分割區。</numerusform>
+            <numerusform>* 部分停滯。寫入：同時最多 %n 個分割區。</numerusform>
         </translation>
     </message>
     <message>
@@ -7116,8 +7116,8 @@ writes</source>
         <translation>等待註冊</translation>
     </message>
     <message>
-        <source>Why can broker %1 not lead this partition?</source>
-        <translation>broker %1 為何不能擔任這個分割區的 Leader？</translation>
+        <source>Why does broker %1 not lead this partition?</source>
+        <translation>為什麼 broker %1 不是此分割區的 Leader？</translation>
     </message>
     <message>
         <source>With acks=0</source>
@@ -12413,6 +12413,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>略過這個動作</translation>
     </message>
     <message>
+        <source>client</source>
+        <translation>用戶端</translation>
+    </message>
+    <message>
         <source>event %1</source>
         <translation>事件 %1</translation>
     </message>
@@ -12423,10 +12427,6 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>replica</source>
         <translation>副本</translation>
-    </message>
-    <message>
-        <source>response</source>
-        <translation>回應</translation>
     </message>
     <message>
         <source>rule</source>

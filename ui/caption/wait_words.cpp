@@ -32,7 +32,7 @@ QString isrDespiteLagSentence(const explain::Waits& waits) {
 
 QString twoFetchesSentence(const explain::Waits& waits, Duration lag_limit) {
   if (!waits.delay_below_lag_limit) return {};
-  return CaptionWords::tr("Catching up takes two fetches, so %1 each exceeds the %2 limit.")
+  return CaptionWords::tr("Catching up takes two fetches, so %1 each uses up the %2 limit.")
       .arg(canvas::durationText(*waits.delay_below_lag_limit), canvas::durationText(lag_limit));
 }
 

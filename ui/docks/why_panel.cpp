@@ -91,7 +91,7 @@ void WhyPanel::ask(HostBridge& bridge, const cmd::Why& question) {
 QString WhyPanel::roleOf(const api::WhyStep& step) {
   switch (step.role) {
     case api::WhyRole::event: break;
-    case api::WhyRole::told: return tr("response");
+    case api::WhyRole::told: return tr("client");
     case api::WhyRole::rule: return tr("rule");
     case api::WhyRole::copy: return tr("replica");
     case api::WhyRole::remedy: return tr("fix");
@@ -112,6 +112,7 @@ QWidget* WhyPanel::rowOf(const api::WhyStep& step, QWidget* body) {
   const QString role = roleOf(step);
   const QString sentence = coreFilled(step.text, step.args);
   QString when = text::clock(step.at);
+  if (step.until > step.at) when += QStringLiteral(" \u2013 ") + text::clock(step.until);
   if (step.event.v > 0) when += QStringLiteral("  ·  ") + tr("event %1").arg(step.event.v);
   if (step.role == api::WhyRole::remedy) when.clear();
   auto* button = new QPushButton(role.isEmpty() ? when : when.isEmpty() ? role : when + QStringLiteral("  ·  ") + role, row);

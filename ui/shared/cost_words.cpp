@@ -154,7 +154,7 @@ QString CostWords::readProgress(const explain::ReadProgress& progress, const api
     case behind:
       return tr("Processing takes %1 per record").arg(canvas::durationText(consumer.poll_loop->work));
     case missed_lost:
-      return tr("Up to date, but %n record(s) lost from the log", nullptr, records);
+      return tr("Up to date, but %n record(s) lost on its partitions", nullptr, records);
     case skipped:
       return tr("Up to date, but its group skipped %n record(s)", nullptr, records);
     case complete_since_joining:

@@ -60,7 +60,7 @@ cmd::PartitionName Focus::targetName() const {
   return {topic ? topic->name : std::string(), id.partition.v};
 }
 
-void Focus::pickEvent(EventSeq seq) {
+void Focus::explainEvent(EventSeq seq) {
   auto& model = panels_.eventModel();
   const auto* found = model.find(seq);
   if (!found) {
@@ -79,6 +79,15 @@ void Focus::pickEvent(EventSeq seq) {
       if (event.kind == EventKind::records_lost && run.partition == event.partition && run.election <= seq && (!lost || run.election >= lost->election)) lost = &run;
   if (lost) askWhyLost(lost->partition, lost->first);
   else askWhy({.event = seq});
+}
+
+void Focus::pickEvent(EventSeq seq) {
+  explainEvent(seq);
+  const auto* found = panels_.eventModel().find(seq);
+  if (!found) return;
+  const Event event = *found;
+  const std::shared_ptr<const api::Snapshot> shown = bridge_.current();
+  const auto& s = *shown;
   if (event.partition.topic.v >= 0 && findPartition(s, event.partition)) {
     const bool replica = event.broker != kNoBroker && (event.kind == EventKind::truncated || event.kind == EventKind::replica_fault);
     selected_.choose(replica ? Selection::ofReplica(event.partition, event.broker) : Selection::ofPartition(event.partition));

@@ -24,6 +24,8 @@ class Focus : public QObject {
   void askWhy(const cmd::Why& question);
   /// The event in the log, what led to it, and what it is about.
   void pickEvent(EventSeq seq);
+  /// Leaves the selection alone, because a selected partition filters the timeline.
+  void explainEvent(EventSeq seq);
 
  signals:
   void messageRequested(const QString& text);

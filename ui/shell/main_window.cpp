@@ -285,7 +285,7 @@ void MainWindow::connectCaptions() {
   connect(time_->nextLine(), &NextLine::wordsShown, strip_, &CaptionStrip::setOutlookWords);
   connect(&bridge_, &HostBridge::events, this, &MainWindow::wordLastCommand);
   connect(captions_, &Captions::whyRequested, this, [this](EventSeq event) {
-    if (event.v > 0) return focus_->pickEvent(event);
+    if (event.v > 0) return focus_->explainEvent(event);
     if (const std::string client = explain::stalled_client(*bridge_.current()); !client.empty()) focus_->askWhy({.about = cmd::Why::About::error, .client = client});
   });
   // The table and the panel together would leave too little room for the replicas.

@@ -306,7 +306,9 @@ std::optional<api::ClientWait> longest(const World& world, ClientIndex client, c
   const std::vector<ClientStall>& stalls = client_records::of(world, client).stalls;
   const bool extends_stall = !stalls.empty() && stalls.back().end >= first->gap.start;
   const auto is_other = [&](const Obstacle& reason) {
-    if (brokers.empty() || reason.brokers.empty()) return reason.detail != first->obstacle.detail;
+    // One broker can be a dead leader and a dead follower at once, but a leader change comes after both.
+    if (brokers.empty() || reason.brokers.empty() || first->obstacle.detail == StallReason::stale_leader)
+      return reason.detail != first->obstacle.detail;
     return !std::ranges::includes(brokers, reason.brokers);
   };
   const Time stalled_since = extends_stall ? std::min(stalls.back().start, first->since) : first->since;

@@ -71,6 +71,7 @@ Fared fared(const World& world) {
   }
   const api::RecordFlow reads = joined(consumers, world.now());
   out.no_reads_s = reads.stalled_time.seconds();
+  for (const api::StallPeriod& stall : reads.stalls) out.read_stalls_are_partial = out.read_stalls_are_partial || stall.extent != Extent::total;
   out.reads_end_stalled = reads.is_stalled();
   return out;
 }
@@ -333,6 +334,7 @@ bool Comparison::step() {
   row_->worst.reads_end_stalled = row_->worst.reads_end_stalled || ran.fared.reads_end_stalled;
   row_->worst.stalled_partitions = std::max(row_->worst.stalled_partitions, ran.fared.stalled_partitions);
   row_->worst.ends_stalled = row_->worst.ends_stalled || ran.fared.ends_stalled;
+  row_->worst.read_stalls_are_partial = (seed_ == 0 || row_->worst.read_stalls_are_partial) && ran.fared.read_stalls_are_partial;
   row_->worst.stalls_are_partial = (seed_ == 0 || row_->worst.stalls_are_partial) && ran.fared.stalls_are_partial;
   for (const api::FaredColumn& c : api::kFaredColumns) {
     row_->mean.*c.field += ran.fared.*c.field / static_cast<double>(table_.seeds);

@@ -507,7 +507,7 @@ class CaptionChecker {
                return p.isr.size() < p.replicas.size() && std::ranges::any_of(p.replicas, waits);
              }) > 0;
     });
-    rule("two fetches", "Catching up takes two fetches, so # s each exceeds the # s limit", [this](const Words& w) {
+    rule("two fetches", "Catching up takes two fetches, so # s each uses up the # s limit", [this](const Words& w) {
       return secs(w[1].toInt()) == now_.lag_time_max && w[0].toInt() * 2 >= w[1].toInt() && count(lacksReplicas) > 0;
     });
     rule("one follower", R"(Broker # is # records? behind, so (\S+) cannot commit (?:them|it))", [this, lags](const Words& w) {

@@ -161,7 +161,7 @@ class TestApplicationView : public QObject, private HandWindow {
     click("reruns");
     QVERIFY(until([this] { return has("reruns/1/3") && has("reruns/failure"); }, 2000));
     HW_SHOWS(R"(8\.6 s\* >2[12][.\d]* s 0)");
-    HW_SHOWS("9 ms / \u2013 >22 s");
+    HW_SHOWS("\u2013 / \u2013 >22 s");
     const QRectF row = window_->canvas().controlRect("reruns/all/3");
     click("reruns/all/3");
     QCOMPARE(window_->canvas().controlRect("reruns/all/3"), row);
@@ -400,7 +400,7 @@ class TestApplicationView : public QObject, private HandWindow {
     click("reruns");
     QVERIFY(until([this] { return has("reruns/all/3"); }, 2000));
     for (const api::Compared& row : shown().compared->rows) QVERIFY(row.worst.stalls_are_partial);
-    HW_SHOWS("Not all writes, or not all of that time");
+    HW_SHOWS("Not all partitions, or not all of that time");
   }
 
   void aRerunDropsTheLastActionFromTheStatusBar() {
@@ -465,7 +465,7 @@ class TestApplicationView : public QObject, private HandWindow {
     play(
         "producer start p2 topic=test_repli rate=10/s acks=1 key=sequence;lag broker 1 1s;advance 12s;lag broker 1 22s;advance "
         "41s");
-    HW_SHOWS("Catching up takes two fetches, so 22 s each exceeds the 30 s limit");
+    HW_SHOWS("Catching up takes two fetches, so 22 s each uses up the 30 s limit");
     run("advance 10s");
     HW_SHOWS("Commits on 4 partitions are delayed by broker 1.*Outside the ISR");
     run("set topic test_repli min.insync.replicas=3");
@@ -501,6 +501,47 @@ class TestApplicationView : public QObject, private HandWindow {
   void anEvictionNamesItsCoordinator() {
     play("consumer kill c1;advance 50s");
     HW_SHOWS(R"(c1 evicted by broker \d)");
+  }
+
+  void whyGivesTheSpanOfSeveralAcknowledgements() {
+    loseRecords();
+    explainFirstMark();
+    QStringList links;
+    for (const QPushButton* button : window_->why().findChildren<QPushButton*>()) links << button->text();
+    QVERIFY2(links.join('\n').contains(QRegularExpression("00:1[01]\\S* \u2013 00:1[23].*client")), qPrintable(links.join('\n')));
+  }
+
+  void theFollowersOfAnIsolatedLeaderDoNotLag() {
+    play("advance 50ms;isolate broker 1;advance 5s");
+    for (const auto& partition : shown().topics.front()->partitions)
+      for (const api::ReplicaView& replica : partition->replicas)
+        QCOMPARE(replica.status() == api::ReplicaStatus::lagging, replica.broker == BrokerId{1} && !replica.leader);
+    run("advance 10s");
+    HW_SHOWS(R"(stalled for 1\d s\. Now: leader change)");
+  }
+
+  void anOfflineInternalPartitionCountsAsAnOutage() {
+    play(
+        "cluster brokers=3 offsets.topic.replication.factor=1;topic create t replication=3;consumer start c group=g "
+        "topic=t;advance 5s;kill broker 1;advance 15s",
+        true);
+    QTest::mouseMove(&window_->canvas(), window_->canvas().controlRect("broker/0/kill").center().toPoint());
+    QTRY_VERIFY_WITH_TIMEOUT((pass(100), painted().contains(QRegularExpression("0 more (partitions )?offline"))),
+                             tests::kPatienceMs);
+  }
+
+  void theTableMarksPartialReadStalls() {
+    play("freeze replica test_repli-0 1;advance 10s;thaw replica test_repli-0 1;advance 5s");
+    click("reruns");
+    QVERIFY(until([this] { return has("reruns/all/3"); }, 2000));
+    HW_SHOWS(R"( 0 s [\d.]+ s\* 0 )");
+  }
+
+  void whyInTheCaptionSelectsNothing() {
+    play("kill broker 1;advance 15s");
+    window_->findChild<CaptionStrip*>()->button(CaptionStrip::Button::why)->click();
+    QVERIFY(until([this] { return window_->why().shown() > 0; }, 2000));
+    QCOMPARE(window_->canvas().selection().kind, Selection::Kind::none);
   }
 
   void aComparisonCanBeCancelled() {

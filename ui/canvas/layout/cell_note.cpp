@@ -31,9 +31,7 @@ CellNote cellNoteOf(const api::Snapshot& snapshot, const ViewState& view, const 
   CellNote note;
   note.details = view.details;
   note.lagging = replica.status() == api::ReplicaStatus::lagging;
-  note.commits_wait = partition.under_min_isr ||
-                      std::ranges::any_of(partition.replicas, explain::holds_up_commits, &api::ReplicaView::status) ||
-                      std::ranges::any_of(partition.replicas, &api::ReplicaView::awaited_outside_isr);
+  note.commits_wait = partition.under_min_isr || std::ranges::any_of(partition.replicas, explain::is_awaited);
   const api::BrokerView* broker = findBroker(snapshot, replica.broker);
   note.waits_to_register = replicaState(replica) == ReplicaState::offline && broker != nullptr && broker->previous_session_ends;
   note.alone_from = explain::first_offset_only_on(partition, replica);

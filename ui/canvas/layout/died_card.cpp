@@ -25,15 +25,6 @@ BrokerId brokerOfCard(const api::Snapshot& snapshot, const ViewState& view, cons
   return view.details ? explain::worst_broker_to_lose(snapshot) : kNoBroker;
 }
 
-bool hasOutage(const api::Snapshot& snapshot) {
-  const auto unavailable = [](const auto& partition) {
-    return explain::status_of(*partition) >= explain::PartitionStatus::under_min_isr;
-  };
-  return std::any_of(snapshot.topics.begin(), snapshot.topics.end(), [&](const auto& topic) {
-    return !topic->internal && std::any_of(topic->partitions.begin(), topic->partitions.end(), unavailable);
-  });
-}
-
 /// `more` says that other partitions are unavailable already, or will be.
 void addPartitionLines(std::vector<DiedLine>& lines, const api::IfDiedNow& died, bool more, double room, const Fonts& fonts) {
   const int offline = died.partitions_offline;
@@ -118,7 +109,7 @@ DiedCard layoutDied(const api::Snapshot& snapshot, const ViewState& view, const 
   card.bad = explain::rank_of(died) != explain::FailureRank{};
   card.known = died.settled || card.bad;
   if (!card.known && !snapshot.what_if) return {};
-  card.already_bad = hasOutage(snapshot) || explain::expects_outage(snapshot);
+  card.already_bad = explain::has_or_expects_outage(snapshot);
 
   std::vector<DiedLine> lines;
   if (card.known) {

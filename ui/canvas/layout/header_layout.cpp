@@ -4,6 +4,7 @@
 #include <array>
 #include <cmath>
 
+#include "core/explain/replica_status.h"
 #include "ui/canvas/layout/text_line.h"
 #include "ui/shared/coming.h"
 #include "ui/shared/cost_words.h"
@@ -176,9 +177,10 @@ void addLagScale(std::vector<TextBox>& texts, const QRectF& slider, double right
     line.place({forms, FontRole::tiny, b.lag.us > 0 ? Tone::notice : Tone::text_dim, slider.left()});
     return;
   }
-  const QString mark = QStringLiteral("%1\u2013%2").arg(QString::number(limit.seconds() / 2), CostWords::seconds(limit));
+  const Duration least = explain::least_delay_to_leave_isr(limit);
+  const QString mark = QStringLiteral("%1\u2013%2").arg(QString::number(least.seconds()), CostWords::seconds(limit));
   if (limit.us > 0 && limit < lagAt(1))
-    line.place({{CanvasText::tr("%1: may leave ISR").arg(mark), CanvasText::tr("%1: ISR limit").arg(mark), mark}, FontRole::tiny, Tone::text_dim, lagX(slider, limit / 2) - 6, 0, 6});
+    line.place({{CanvasText::tr("%1: may leave ISR").arg(mark), CanvasText::tr("%1: ISR limit").arg(mark), mark}, FontRole::tiny, Tone::text_dim, lagX(slider, least) - 6, 0, 6});
   for (const Duration tick : kLagTicks)
     line.place({{tick.us > 0 ? durationText(tick) : QStringLiteral("0")}, FontRole::tiny, Tone::text_dim, lagX(slider, tick), 0.5, 2});
 }

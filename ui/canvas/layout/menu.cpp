@@ -137,7 +137,7 @@ Entries replicaMenu(const api::Snapshot& s, const api::PartitionView& p, const a
   const cmd::PartitionName name = partitionName(s, p.id);
   Entries e;
   if (r.status() != api::ReplicaStatus::leader && api::has(s, api::Capability::internals))
-    e.push_back(entry(CanvasText::tr("Why can broker %1 not lead this partition?").arg(r.broker.v), cmd::Why{.about = cmd::Why::About::leader, .partition = name, .broker = r.broker}));
+    e.push_back(entry(CanvasText::tr("Why does broker %1 not lead this partition?").arg(r.broker.v), cmd::Why{.about = cmd::Why::About::leader, .partition = name, .broker = r.broker}));
   const QString leads = CanvasText::tr("This replica is the leader. Only followers fetch.");
   if (r.frozen) e.push_back(entry(CanvasText::tr("Thaw the fetcher"), cmd::ReplicaFreeze{name, r.broker, false}));
   else e.push_back(entryUnless(CanvasText::tr("Freeze the fetcher"), cmd::ReplicaFreeze{name, r.broker, true}, r.leader, leads));

@@ -96,13 +96,16 @@ class RerunTableLayout {
     if (table_.has_several_stalls)
       addText(tr("Each time is the sum of all stalls, partial ones too."), FontRole::tiny, Tone::text_dim);
     std::set<std::size_t> stalled;
-    for (const explain::RerunRow& row : table_.rows)
+    bool has_partial_reads = false;
+    for (const explain::RerunRow& row : table_.rows) {
       if (row.result.stalls_are_partial) stalled.insert(row.result.stalled_partitions);
+      has_partial_reads = has_partial_reads || row.result.read_stalls_are_partial;
+    }
     if (stalled.size() == 1 && !stalled.contains(0))
-      addText(tr("* Not all writes: at most %n partition(s) at a time.", nullptr, static_cast<int>(*stalled.begin())),
+      addText(tr("* Partly. Writes: at most %n partition(s) at a time.", nullptr, static_cast<int>(*stalled.begin())),
               FontRole::small_bold, Tone::text);
-    else if (!stalled.empty())
-      addText(tr("* Not all writes, or not all of that time."), FontRole::small_bold, Tone::text);
+    else if (!stalled.empty() || has_partial_reads)
+      addText(tr("* Not all partitions, or not all of that time."), FontRole::small_bold, Tone::text);
     y_ += 2;
   }
 
@@ -155,11 +158,13 @@ class RerunTableLayout {
         both, tight,
         QString(tight).replace(QLatin1String(" ms/"), QLatin1String(tight.endsWith(QLatin1String(" ms")) ? "/" : " ms/")),
         QStringLiteral("p50 ") + median, median};
-    addCell(kLatency, kLatency, result.acked > 0 ? latency : QStringList{CanvasText::tr("no acks")}, FontRole::small, Tone::text);
+    const bool has_median = result.waiting + result.refused < result.acked;
+    const QString other = result.acked > 0 ? QStringLiteral("\u2013 / \u2013") : CanvasText::tr("no acks");
+    addCell(kLatency, kLatency, has_median ? latency : QStringList{other}, FontRole::small, Tone::text);
     addStall(kWrites, result.no_writes_s, result.ends_stalled, result.stalls_are_partial);
     // Without writes, a consumer has nothing to wait for, so its stalls would look too short.
     if (table_.has_consumers && (result.reads_end_stalled || !result.ends_stalled))
-      addStall(kReads, result.no_reads_s, result.reads_end_stalled, false);
+      addStall(kReads, result.no_reads_s, result.reads_end_stalled, result.read_stalls_are_partial);
     else
       addCell(kReads, kReads, {QStringLiteral("\u2013")}, FontRole::small, Tone::text);
     const QString lost = count(result.lost + result.lost_unconfirmed);

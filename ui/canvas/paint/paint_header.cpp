@@ -1,6 +1,7 @@
 // Broker columns and their headers.
 #include <cmath>
 
+#include "core/explain/replica_status.h"
 #include "ui/canvas/paint/icons.h"
 #include "ui/canvas/paint/paint.h"
 
@@ -56,7 +57,7 @@ void paintLagSlider(QPainter& p, const QRectF& s, Duration lag, Duration lag_tim
     // Beyond this mark a follower leaves the ISR. It can from half of that, because catching up takes two fetches.
     const double m = lagX(s, lag_time_max);
     p.setPen(QPen(withAlpha(toneColor(Tone::loss), 110), 3, Qt::SolidLine, Qt::RoundCap));
-    p.drawLine(QLineF(lagX(s, lag_time_max / 2), y, x1, y));
+    p.drawLine(QLineF(lagX(s, explain::least_delay_to_leave_isr(lag_time_max)), y, x1, y));
     p.setPen(QPen(toneColor(Tone::loss), 1.6));
     p.drawLine(QLineF(m, y - 5, m, y + 5));
   }

@@ -15,7 +15,7 @@ class ReplicaPage : public InspectorPage {
   ReplicaPage(TopicPartition partition, BrokerId broker, HostBridge& b, QWidget* parent)
       : InspectorPage(b, parent), partition_(partition), broker_(broker) {
     form_ = form();
-    why_ = why(tr("&Why can it not lead?"), [this] { return cmd::Why{.about = cmd::Why::About::leader, .partition = name(), .broker = broker_}; });
+    why_ = why(tr("&Why does it not lead?"), [this] { return cmd::Why{.about = cmd::Why::About::leader, .partition = name(), .broker = broker_}; });
     section(tr("Fetcher faults"));
     freeze_ = action(tr("&Freeze"), [this] { return Command{cmd::ReplicaFreeze{name(), broker_, true}}; });
     thaw_ = action(tr("&Thaw"), [this] { return Command{cmd::ReplicaFreeze{name(), broker_, false}}; });
