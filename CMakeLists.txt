@@ -13,6 +13,7 @@ if(NOT DEFINED ENV{SOURCE_DATE_EPOCH})
 endif()
 set(HW_RELEASE_EPOCH $ENV{SOURCE_DATE_EPOCH})
 set(CMAKE_AUTORCC_OPTIONS --format-version 1)  # later ones have the times of the files
+list(APPEND CMAKE_AUTORCC_OPTIONS --threshold 30)  # Compressed resources compile faster.
 
 option(HIGHWATER_UI "Build the Qt window (off: core, play, check only; no Qt needed)" ON)
 option(HIGHWATER_TESTS "Build the tests" ON)

@@ -33,19 +33,20 @@ hw_unit(explain HOT explain)
 
 hw_component(cluster DEPENDS explain protocol)
 hw_unit(cluster COLD
-  cluster/apis/admin cluster/apis/groups cluster/apis/txn tool_text
-  cluster/controller/controller_configs.cpp
+  cluster/apis/admin cluster/apis/groups cluster/apis/txn cluster/shares cluster/txn cluster/zookeeper tool_text
+  cluster/apis/gate/injection_messages.cpp cluster/apis/records/data_share.cpp
+  cluster/clients/consumer_share.cpp cluster/clients/producer_settings.cpp cluster/clients/tool_consumer.cpp
+  cluster/clients/tool_producer.cpp cluster/clients/tools.cpp
+  cluster/controller/controller_configs.cpp cluster/model/share_assignor.cpp cluster/quorum/quorum_voters.cpp
   cluster/groups/coordinator_consumer_store.cpp cluster/groups/coordinator_mixed.cpp cluster/groups/coordinator_share.cpp
   cluster/groups/coordinator_streams.cpp cluster/groups/coordinator_streams_store.cpp
   cluster/groups/coordinator_streams_target.cpp cluster/groups/coordinator_streams_topics.cpp
   cluster/settings/client_settings.cpp cluster/settings/config_catalog_broker.cpp cluster/settings/config_catalog_clients.cpp
   cluster/settings/config_catalog_descriptions.cpp cluster/settings/config_catalog_effects.cpp cluster/settings/setting_views.cpp
-  cluster/shares/dead_letters.cpp cluster/shares/state_log.cpp
   cluster/top/execute.cpp cluster/top/operations.cpp cluster/top/racks.cpp)
 hw_unit(cluster HOT cluster/world cluster/model cluster/settings log planner sim)
 hw_unit(cluster HOT cluster/clients cluster/apis/gate cluster/apis/records cluster/apis/shared cluster/top)
-hw_unit(cluster HOT
-  cluster/broker cluster/controller cluster/groups cluster/quorum cluster/replica cluster/shares cluster/txn cluster/zookeeper)
+hw_unit(cluster HOT cluster/broker cluster/controller cluster/groups cluster/quorum cluster/replica)
 
 hw_component(history DEPENDS cluster)
 hw_unit(history HOT history)
