@@ -22,6 +22,11 @@ struct StallPeriod {
   std::vector<Obstacle> reasons;
   /// The client that stalled first.
   ClientIndex client;
+  /// The longest wait of one partition.
+  Duration longest_gap;
+
+  /// Shorter stalls overlap, and no partition waited for about the whole time.
+  bool is_intermittent() const { return extent == Extent::partial && longest_gap + secs(2) < end - start; }
 };
 
 /// The writes of all producers, or the reads of all consumers.

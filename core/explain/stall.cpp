@@ -91,8 +91,10 @@ void add_producers(Stall& stall, const std::set<TopicPartition>& stalled, const 
     if (producer.acks != api::Acks::all) continue;
     stall.acks_all_waits = true;
     stall.other_partitions_continue = stall.other_partitions_continue || has_others;
-    if (producer.last_error == "REQUEST_TIMED_OUT" && producer.last_error_at > stall.replica->behind_since)
-      stall.acks_all_timed_out = true;
+    if (stall.only_delays && time_overdue(producer, snapshot.now) > stall.replica->replication.delay * 2 + kLagLimit)
+      stall.acks_all_queues = true;
+    const Time waits_since = std::min(producer.waits_since.value_or(kNever), stall.replica->behind_since.value_or(kNever));
+    if (producer.last_error == "REQUEST_TIMED_OUT" && producer.last_error_at > waits_since) stall.acks_all_timed_out = true;
   }
 }
 

@@ -39,6 +39,8 @@ struct Stall {
   /// The producer is only delayed, so its record has no stall.
   bool producer_is_slow = false;
   bool acks_all_waits = false;
+  /// A write waits for longer than the two fetches that commit it, because earlier requests are ahead of it.
+  bool acks_all_queues = false;
   bool acks_all_timed_out = false;
   bool acks_1_continues = false;
   bool consumers_wait = false;

@@ -271,6 +271,13 @@
         </translation>
     </message>
     <message numerus="yes">
+        <source>Commits on %n other partition(s) wait for %1, still in the ISR.</source>
+        <translation>
+            <numerusform>Commits on %n other partition wait for %1, still in the ISR.</numerusform>
+            <numerusform>Commits on %n other partitions wait for %1, still in the ISR.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>Commits on %n partition(s) are delayed by %1.</source>
         <translation>
             <numerusform>Commits on %n partition are delayed by %1.</numerusform>
@@ -476,10 +483,10 @@
 <context>
     <name>RerunTableLayout</name>
     <message numerus="yes">
-        <source>* Partly. Writes: at most %n partition(s) at a time.</source>
+        <source>* Not all writes: at most %n partition(s) at a time.</source>
         <translation>
-            <numerusform>* Partly. Writes: at most %n partition at a time.</numerusform>
-            <numerusform>* Partly. Writes: at most %n partitions at a time.</numerusform>
+            <numerusform>* Not all writes: at most %n partition at a time.</numerusform>
+            <numerusform>* Not all writes: at most %n partitions at a time.</numerusform>
         </translation>
     </message>
 </context>

@@ -837,6 +837,10 @@
         <translation>消费者停滞 %1</translation>
     </message>
     <message>
+        <source>Consumers were partly stalled for %1 (%2).</source>
+        <translation>消费者部分停滞了 %1（%2）。</translation>
+    </message>
+    <message>
         <source>Consumers were stalled for %1 (%2).</source>
         <translation>消费者停滞了 %1（%2）。</translation>
     </message>
@@ -901,8 +905,16 @@
         <translation>部分分区已停滞 %1</translation>
     </message>
     <message>
+        <source>Some partitions stalled on and off for %1</source>
+        <translation>部分分区断续停滞 %1</translation>
+    </message>
+    <message>
         <source>Some writes stopped for %1 (%2).</source>
         <translation>部分写入中断了 %1（%2）。</translation>
+    </message>
+    <message>
+        <source>Some writes stopped on and off for %1 (%2).</source>
+        <translation>部分写入断续停止了 %1（%2）。</translation>
     </message>
     <message>
         <source>Stalled for %1</source>
@@ -1919,6 +1931,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>%1 条旧 Leader 尚未确认</translation>
     </message>
     <message>
+        <source>%1&apos;s session timed out %2 after its last heartbeat.</source>
+        <translation>%1 的会话在最后一次心跳的 %2后超时。</translation>
+    </message>
+    <message>
         <source>%1, %2</source>
         <translation>%1，%2</translation>
     </message>
@@ -2121,6 +2137,12 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>原因：%1。</translation>
     </message>
     <message numerus="yes">
+        <source>Commits on %n other partition(s) wait for %1, still in the ISR.</source>
+        <translation>
+            <numerusform>另外 %n 个分区的提交在等待仍在 ISR 中的 %1。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>Commits on %n partition(s) are delayed by %1.</source>
         <translation>
             <numerusform>%1 使 %n 个分区的提交延迟。</numerusform>
@@ -2171,6 +2193,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message>
         <source>It is not known whether the election of broker %1 for %3 was clean.</source>
         <translation>无法确定 broker %1 当选 %3 的 Leader 是否为 Unclean 选举。</translation>
+    </message>
+    <message>
+        <source>Its requests queue, so their delays add up.</source>
+        <translation>其请求依次排队，因此延迟会累加。</translation>
     </message>
     <message>
         <source>Kafka elects the last known leader regardless of the unclean setting.</source>
@@ -2485,10 +2511,6 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message>
         <source>The rolling restart waits for full ISRs before it begins.</source>
         <translation>滚动重启要等 ISR 补齐才会开始。</translation>
-    </message>
-    <message>
-        <source>The session of %1 timed out %2 after its last heartbeat.</source>
-        <translation>%1 的会话在最后一次心跳的 %2后超时。</translation>
     </message>
     <message>
         <source>The sessions of %1 timed out %2 after their last heartbeats.</source>
@@ -3441,9 +3463,9 @@ Type its name to continue: %1</source>
         <translation>* 并非所有分区，或并非整段时间。</translation>
     </message>
     <message numerus="yes">
-        <source>* Partly. Writes: at most %n partition(s) at a time.</source>
+        <source>* Not all writes: at most %n partition(s) at a time.</source>
         <translation>
-            <numerusform>* 部分停滞。写入：同时最多 %n 个分区。</numerusform>
+            <numerusform>* 并非所有写入：同时最多 %n 个分区。</numerusform>
         </translation>
     </message>
     <message>
@@ -4528,8 +4550,8 @@ writes</source>
         <translation>图例(&amp;G)</translation>
     </message>
     <message>
-        <source>Leave the lesson first.</source>
-        <translation>请先离开课程。</translation>
+        <source>Leave the lesson first: click All lessons in the Lessons panel (F2).</source>
+        <translation>请先退出课程：在课程面板（F2）中点击“所有课程”。</translation>
     </message>
     <message>
         <source>Left, Page Up</source>
@@ -11465,10 +11487,6 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
 </context>
 <context>
     <name>hw::ui::Reruns</name>
-    <message>
-        <source>Click Live first.</source>
-        <translation>请先单击“实时”。</translation>
-    </message>
     <message>
         <source>No follower is in sync. Start the stopped brokers first.</source>
         <translation>没有同步的 Follower。请先启动已停止的 broker。</translation>

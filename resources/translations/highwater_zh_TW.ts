@@ -837,6 +837,10 @@
         <translation>消費者停滯 %1</translation>
     </message>
     <message>
+        <source>Consumers were partly stalled for %1 (%2).</source>
+        <translation>消費者部分停滯了 %1（%2）。</translation>
+    </message>
+    <message>
         <source>Consumers were stalled for %1 (%2).</source>
         <translation>消費者停滯了 %1（%2）。</translation>
     </message>
@@ -901,8 +905,16 @@
         <translation>部分分割區已停滯 %1</translation>
     </message>
     <message>
+        <source>Some partitions stalled on and off for %1</source>
+        <translation>部分分割區斷續停滯 %1</translation>
+    </message>
+    <message>
         <source>Some writes stopped for %1 (%2).</source>
         <translation>部分寫入中斷了 %1（%2）。</translation>
+    </message>
+    <message>
+        <source>Some writes stopped on and off for %1 (%2).</source>
+        <translation>部分寫入斷續停止了 %1（%2）。</translation>
     </message>
     <message>
         <source>Stalled for %1</source>
@@ -1919,6 +1931,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>%1 則舊 Leader 尚未確認</translation>
     </message>
     <message>
+        <source>%1&apos;s session timed out %2 after its last heartbeat.</source>
+        <translation>%1 的工作階段在最後一次心跳的 %2後逾時。</translation>
+    </message>
+    <message>
         <source>%1, %2</source>
         <translation>%1，%2</translation>
     </message>
@@ -2121,6 +2137,12 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>原因：%1。</translation>
     </message>
     <message numerus="yes">
+        <source>Commits on %n other partition(s) wait for %1, still in the ISR.</source>
+        <translation>
+            <numerusform>另外 %n 個分割區的提交在等待仍在 ISR 中的 %1。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>Commits on %n partition(s) are delayed by %1.</source>
         <translation>
             <numerusform>%1 使 %n 個分割區的提交延遲。</numerusform>
@@ -2171,6 +2193,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message>
         <source>It is not known whether the election of broker %1 for %3 was clean.</source>
         <translation>無法確定 broker %1 當選 %3 的 Leader 是否為 Unclean 選舉。</translation>
+    </message>
+    <message>
+        <source>Its requests queue, so their delays add up.</source>
+        <translation>其請求依序排隊，因此延遲會累加。</translation>
     </message>
     <message>
         <source>Kafka elects the last known leader regardless of the unclean setting.</source>
@@ -2485,10 +2511,6 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message>
         <source>The rolling restart waits for full ISRs before it begins.</source>
         <translation>滾動重啟要等 ISR 補齊才會開始。</translation>
-    </message>
-    <message>
-        <source>The session of %1 timed out %2 after its last heartbeat.</source>
-        <translation>%1 的工作階段在最後一次心跳的 %2後逾時。</translation>
     </message>
     <message>
         <source>The sessions of %1 timed out %2 after their last heartbeats.</source>
@@ -3441,9 +3463,9 @@ Type its name to continue: %1</source>
         <translation>* 並非所有分割區，或並非整段時間。</translation>
     </message>
     <message numerus="yes">
-        <source>* Partly. Writes: at most %n partition(s) at a time.</source>
+        <source>* Not all writes: at most %n partition(s) at a time.</source>
         <translation>
-            <numerusform>* 部分停滯。寫入：同時最多 %n 個分割區。</numerusform>
+            <numerusform>* 並非所有寫入：同時最多 %n 個分割區。</numerusform>
         </translation>
     </message>
     <message>
@@ -4528,8 +4550,8 @@ writes</source>
         <translation>圖例(&amp;G)</translation>
     </message>
     <message>
-        <source>Leave the lesson first.</source>
-        <translation>請先離開課程。</translation>
+        <source>Leave the lesson first: click All lessons in the Lessons panel (F2).</source>
+        <translation>請先離開課程：在課程面板（F2）中按「所有課程」。</translation>
     </message>
     <message>
         <source>Left, Page Up</source>
@@ -11465,10 +11487,6 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
 </context>
 <context>
     <name>hw::ui::Reruns</name>
-    <message>
-        <source>Click Live first.</source>
-        <translation>請先按「即時」。</translation>
-    </message>
     <message>
         <source>No follower is in sync. Start the stopped brokers first.</source>
         <translation>沒有同步的 Follower。請先啟動已停止的 broker。</translation>

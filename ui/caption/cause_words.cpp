@@ -193,9 +193,9 @@ QString sessionSentence(const explain::CausalChain& chain, const api::Snapshot& 
     timeouts.insert(broker->session_timeout);
   }
   if (timeouts.size() != 1) return {};
-  return (ids.size() == 1 ? CaptionWords::tr("The session of %1 timed out %2 after its last heartbeat.")
-                          : CaptionWords::tr("The sessions of %1 timed out %2 after their last heartbeats."))
-      .arg(brokersInCaption(ids), canvas::durationText(*timeouts.begin()));
+  return coming::begun((ids.size() == 1 ? CaptionWords::tr("%1's session timed out %2 after its last heartbeat.")
+                                        : CaptionWords::tr("The sessions of %1 timed out %2 after their last heartbeats."))
+                           .arg(brokersInCaption(ids), canvas::durationText(*timeouts.begin())));
 }
 
 QString registrationSentence(const api::Snapshot& snapshot) {

@@ -52,8 +52,12 @@ QStringList unreachableExplanation(const explain::Situation& now, const api::Sna
   QStringList sentences{otherBrokerDown(silent, now, snapshot)};
   if (now.outage.no_controller) return sentences << noControllerSentence();
   if (silent.empty()) return sentences;
-  return sentences << (silent.size() == 1 ? CaptionWords::tr("No leader is elected until the session of %1 times out.")
-                                          : CaptionWords::tr("Each leader on %1 is replaced only when its session times out."))
+  sentences << (silent.size() == 1 ? CaptionWords::tr("No leader is elected until the session of %1 times out.")
+                                   : CaptionWords::tr("Each leader on %1 is replaced only when its session times out."))
+                   .arg(brokersInCaption(silent));
+  if (now.stall.brokers != silent) return sentences;
+  return sentences << CaptionWords::tr("Commits on %n other partition(s) wait for %1, still in the ISR.", nullptr,
+                                       now.stall.partitions)
                           .arg(brokersInCaption(silent));
 }
 

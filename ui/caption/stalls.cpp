@@ -102,6 +102,7 @@ QStringList stallConsequences(const explain::Stall& stall, const api::Snapshot& 
                             ? CaptionWords::tr("Outside the ISR, a recently caught-up follower still holds back commits.")
                             : CaptionWords::tr("The high watermark waits for every ISR member.")};
   if (stall.acks_all_waits) sentences << acksAllSentence(stall);
+  if (stall.acks_all_queues) sentences << CaptionWords::tr("Its requests queue, so their delays add up.");
   if (stall.acks_1_continues) sentences << CaptionWords::tr("acks=1 continues.");
   if (stall.consumers_wait) sentences << consumersSentence(stall);
   return sentences;

@@ -74,6 +74,7 @@ QStringList CostWords::stallLabels(const api::StallPeriod& stall) {
     label = stall.extent == Extent::partial ? tr("Consumers partly stalled for %1")
             : stall.extent == Extent::most  ? tr("Consumers mostly stalled for %1")
                                             : tr("Consumers stalled for %1");
+  if (stall.is_intermittent()) label = tr("Some partitions stalled on and off for %1");
   label = label.arg(stall.continues ? tr("%1 so far").arg(length) : length);
   return {tr("%1: %2").arg(label, reasons(stall)), label, length};
 }
@@ -82,12 +83,15 @@ QString CostWords::stalls(const explain::Aftermath& aftermath) {
   const auto length = [](const api::StallPeriod& stall) { return seconds(stall.end - stall.start); };
   if (aftermath.writes == nullptr && aftermath.reads == nullptr) return tr("Writes did not stop.");
   if (aftermath.writes == nullptr)
-    return tr("Consumers were stalled for %1 (%2).").arg(length(*aftermath.reads), reasons(*aftermath.reads));
+    return (aftermath.reads->extent == Extent::total ? tr("Consumers were stalled for %1 (%2).")
+                                                     : tr("Consumers were partly stalled for %1 (%2)."))
+        .arg(length(*aftermath.reads), reasons(*aftermath.reads));
   const api::StallPeriod& writes = *aftermath.writes;
   QString sentence = writes.extent == Extent::partial ? tr("Some writes stopped for %1 (%2).") : tr("Writes stopped for %1 (%2).");
   if (writes.extent == Extent::partial && writes.partitions > 0)
     sentence = tr("Writes to %n partition(s) stopped for up to %1 (%2).", nullptr, static_cast<int>(writes.partitions));
   if (writes.extent == Extent::most) sentence = tr("Writes mostly stopped for %1 (%2).");
+  if (writes.is_intermittent()) sentence = tr("Some writes stopped on and off for %1 (%2).");
   return sentence.arg(length(writes), reasons(writes));
 }
 

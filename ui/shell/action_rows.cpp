@@ -100,7 +100,7 @@ void Actions::addTime() {
          parts_.demos.stop();
          parts_.bridge.request(&api::Branches::start_over);
        },
-       .why_not = [this, why_not_rewind] { return parts_.panels.lessons().active() ? tr("Leave the lesson first.") : why_not_rewind(); },
+       .why_not = [this, why_not_rewind] { return parts_.panels.lessons().active() ? tr("Leave the lesson first: click All lessons in the Lessons panel (F2).") : why_not_rewind(); },
        .needs = anyOf<&api::HostParts::branches>});
   add({.id = "time.live", .menu = menu, .text = tr("&Live"), .does = [this] { parts_.bridge.host().go_live(); }});
   add({.id = "time.backwards", .menu = menu, .text = tr("Play back&wards"), .does = [this] { parts_.time.playBackwards(); }, .needs = anyOf<&api::HostParts::playback>});
@@ -332,7 +332,7 @@ void Actions::addDemos() {
 void Actions::addAccidents() {
   for (const FailureScenario& scenario : failureScenarios())
     add({.id = scenario.id, .menu = InMenu::accident, .text = scenario.title, .does = [this, scenario] { parts_.demos.start(scenario, parts_.focus.targetPartition()); },
-         .why_not = [this] { return parts_.panels.lessons().away() ? tr("Leave the lesson first.") : whyNot(Command{cmd::KillLeader{}}); }});
+         .why_not = [this] { return parts_.panels.lessons().away() ? tr("Leave the lesson first: click All lessons in the Lessons panel (F2).") : whyNot(Command{cmd::KillLeader{}}); }});
 }
 
 void Actions::addExports() {

@@ -23,6 +23,7 @@
 #include "ui/docks/table_panel.h"
 #include "ui/docks/what_if_panel.h"
 #include "ui/docks/why_panel.h"
+#include "ui/lessons/lesson_editor.h"
 #include "ui/lessons/lessons_panel.h"
 #include "ui/models/event_model.h"
 #include "ui/shared/style.h"
@@ -126,8 +127,9 @@ void Panels::connectAll(HostBridge& bridge) {
   connect(lessons_, &LessonsPanel::opened, this, &Panels::showLessons);
   connect(lessons_, &LessonsPanel::left, this, &Panels::makeRoom);
   connect(dockOf(*lessons_), &Dock::closed, this, [this] {
-    lessons_open_ = false;
-    makeRoom();
+    // The panel has the only controls of a lesson. The editor stays open, because it may have unsaved changes.
+    if (!lessons_->editor().isOpen()) lessons_->leave();
+    hideLessons();
   });
   connect(dockOf(*lessons_)->toggleViewAction(), &QAction::triggered, this, [this](bool on) {
     if (on) showLessons();
@@ -369,7 +371,13 @@ void Panels::closeLessons() {
 void Panels::toggleLessons() {
   Dock* dock = dockOf(*lessons_);
   if (dock->isHidden() || dock->visibleRegion().isEmpty()) return showLessons();
-  dock->close();
+  hideLessons();
+}
+
+void Panels::hideLessons() {
+  dockOf(*lessons_)->hide();
+  lessons_open_ = false;
+  makeRoom();
 }
 
 void Panels::setLookedAt(bool on) {

@@ -100,6 +100,7 @@ class Panels : public QObject {
   void shown();
 
  private:
+  void hideLessons();
   void build(HostBridge& bridge);
   void connectAll(HostBridge& bridge);
   Dock* add(const QString& name, const Words& title, const Dock::MakePanel& make_panel, Qt::DockWidgetArea area);

@@ -47,6 +47,7 @@ void Reruns::apply(const api::Snapshot& snapshot, bool is_scripted) {
   if (!table_.is_open) return;
   if (request_ != 0 && snapshot.compared && snapshot.compared->request == request_) takeRows(*snapshot.compared, snapshot);
   followBranch(snapshot);
+  if (failure_awaits_live_ && snapshot.time.live) return startFailure();
   if (failure_) return continueFailure(snapshot);
   const bool shows_own_run =
       table_.is_open && table_.playing < 0 && snapshot.time.branch == compared_->time.branch && !snapshot.time.seeking;
@@ -152,9 +153,10 @@ void Reruns::returnToOwnRun() {
 
 void Reruns::startFailure() {
   const std::shared_ptr<const api::Snapshot> shown = bridge_.current();
+  failure_awaits_live_ = !shown->time.live;
+  if (failure_awaits_live_) return bridge_.host().go_live();
   const std::optional<explain::LosingFailure> failure = explain::losing_failure_of(*shown);
   if (!failure) return emit messageRequested(tr("No follower is in sync. Start the stopped brokers first."));
-  if (!shown->time.live) return emit messageRequested(tr("Click Live first."));
   std::vector<Command> lag;
   std::vector<Command> kill{cmd::BrokerAction{cmd::BrokerVerb::kill, failure->leader, 0}};
   for (const BrokerId follower : failure->followers) {
@@ -195,6 +197,7 @@ void Reruns::close() {
   own_ = rerun_ = compared_ = nullptr;
   left_ = BranchId{-1};
   failure_.reset();
+  failure_awaits_live_ = false;
   show();
 }
 

@@ -63,6 +63,7 @@ class Reruns : public QObject {
     Duration until_election;
   };
   std::optional<Failure> failure_;
+  bool failure_awaits_live_ = false;
 };
 
 }  // namespace hw::ui

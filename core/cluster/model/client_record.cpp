@@ -113,10 +113,12 @@ void ClientRecord::note_gap(const ProgressGap& gap) {
   for (auto next = stall + 1; next != stalls.end() && next->start <= stall->end; next = stalls.erase(next)) {
     stalled_time = stalled_time - (next->end - next->start);
     stall->end = std::max(stall->end, next->end);
+    stall->longest_gap = std::max(stall->longest_gap, next->longest_gap);
     for (const TopicPartition partition : next->partitions) add_partition(*stall, partition);
     for (const api::Obstacle& reason : next->reasons) add_reason(*stall, reason);
   }
   stalled_time = stalled_time + (stall->end - stall->start);
+  stall->longest_gap = std::max(stall->longest_gap, gap.end - start);
   add_partition(*stall, gap.partition);
   add_reason(*stall, gap.first_obstacle);
   add_reason(*stall, gap.obstacle);

@@ -64,6 +64,8 @@ struct ClientStall {
   std::vector<TopicPartition> partitions;
   /// The first few that differ, in the order in which they appeared.
   std::vector<api::Obstacle> reasons;
+  /// The longest wait of one partition.
+  Duration longest_gap;
 };
 
 /// A present wait of one partition, which may become a stall.

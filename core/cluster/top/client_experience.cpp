@@ -116,6 +116,7 @@ void add_stalls(const Records& records, Time now, api::RecordFlow& flow) {
     }
     api::StallPeriod& period = flow.stalls.back();
     period.end = std::max(period.end, stall.end);
+    period.longest_gap = std::max(period.longest_gap, stall.longest_gap);
     const auto extends_it = [&stall](const auto& gap) { return gap.second.is_stall() && gap.second.end > stall.start; };
     period.continues =
         period.continues || (now - stall.end <= kBlockedLimit && std::ranges::any_of(entry.record->gaps, extends_it));

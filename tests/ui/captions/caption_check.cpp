@@ -199,12 +199,13 @@ class CaptionChecker {
           });
         });
     rule("automatic rebalance", "Automatic leader rebalance", [this](const Words&) { return newest(isAutomatic) != nullptr; });
-    rule("session", "The sessions? of IDS timed out # s after (?:its|their) last heartbeats?", [this](const Words& w) {
-      Ids fenced;
-      for (const Event& event : evidence_.events)
-        if (event.kind == EventKind::broker_fenced && inChain(event)) fenced.insert(event.broker);
-      return fenced == idSetOf(w[0]) && secs(w[1].toInt()) == now_.brokers.front()->session_timeout;
-    });
+    rule("session", "(?:The sessions of )?IDS(?:'s session)? timed out # s after (?:its|their) last heartbeats?",
+         [this](const Words& w) {
+           Ids fenced;
+           for (const Event& event : evidence_.events)
+             if (event.kind == EventKind::broker_fenced && inChain(event)) fenced.insert(event.broker);
+           return fenced == idSetOf(w[0]) && secs(w[1].toInt()) == now_.brokers.front()->session_timeout;
+         });
     rule("new controller", R"((Broker \d+ elected controller, epoch \d+))", [this](const Words& w) {
       return newest([&](const Event& event) { return inChain(event) && ui::text::title(event) == w[0]; }) != nullptr;
     });
@@ -240,12 +241,13 @@ class CaptionChecker {
                     return e.kind == EventKind::leader_unclean && e.knows<fact::Election>()->last_known_leader && inChain(e);
                   }) != nullptr;
          });
-    rule("past stall", R"((?:Some writes|Writes|Writes mostly|Writes to \d+ partitions?) stopped for (?:up to )?[\d.]+ s \(.*\))",
+    rule("past stall",
+         R"((?:Some writes|Writes|Writes mostly|Writes to \d+ partitions?) stopped (?:on and off )?for (?:up to )?[\d.]+ s \(.*\))",
          [this](const Words&) {
            return std::ranges::any_of(now_.producers,
                                       [](const auto& each) { return each.longest_ack_wait > secs(1) || each.ledger.failed > 0; });
          });
-    rule("no stall", R"(Writes did not stop|Consumers were stalled for [\d.]+ s \(.*\))", [this](const Words&) {
+    rule("no stall", R"(Writes did not stop|Consumers were (?:partly )?stalled for [\d.]+ s \(.*\))", [this](const Words&) {
       return std::ranges::none_of(now_.producers,
                                   [this](const auto& each) { return now_.now - each.waits_since.value_or(now_.now) > secs(2); });
     });
@@ -527,9 +529,10 @@ class CaptionChecker {
              });
     };
     rule("followers", "IDS lags?, so new records are not committed on # partitions?", followers);
-    rule("followers", "Commits on # partitions? are delayed by IDS", [followers](const Words& w) {
-      return followers({w[1], w[0]});
-    });
+    rule("followers", "Commits on # (?:partitions? are delayed by|other partitions? wait for) IDS(?:, still in the ISR)?",
+         [followers](const Words& w) {
+           return followers({w[1], w[0]});
+         });
   }
 
   void addStallRules() {
@@ -553,6 +556,10 @@ class CaptionChecker {
     rule("slow member", "Each commit waits for IDS, which the ISR still includes", [this](const Words& w) {
       return std::ranges::includes(replicasWhere(isServed, [](const api::ReplicaView& r) { return r.in_isr && !r.leader; }),
                                    idSetOf(w[0]));
+    });
+    rule("general fact", "Its requests queue, so their delays add up", [this](const Words&) {
+      return std::ranges::any_of(now_.producers,
+                                 [](const auto& each) { return each.acks == api::Acks::all && each.unanswered > 1; });
     });
     rule("reassurance", "All replicas are in sync", [this](const Words&) { return !somethingIsStuck(); });
     rule("general fact",

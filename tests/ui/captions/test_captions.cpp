@@ -120,7 +120,7 @@ class TestCaptions : public QObject, private HandWindow {
     QCOMPARE(run.headline(), "Broker 0 killed at 00:17. 2 new leaders: orders-0 on broker 1, orders-1 on broker 1.");
     QCOMPARE(run.explanation(),
              "Writes stopped for 8.5 s (broker 0 unavailable). Nothing was lost or duplicated. "
-             "The session of broker 0 timed out 9 s after its last heartbeat. Broker 1 was the first remaining in-sync replica in "
+             "Broker 0's session timed out 9 s after its last heartbeat. Broker 1 was the first remaining in-sync replica in "
              "the list 2, 0, 1 of "
              "orders-0. 3 partitions under-replicated. Preferred leaders wait for the controller's check, in 261 s (every 300 s).");
   }
@@ -316,8 +316,7 @@ class TestCaptions : public QObject, private HandWindow {
     QCOMPARE(wrong("Broker 0 killed at 00:07. 2 new leaders: orders-0 on broker 1, orders-1 on broker 1.", ""), 0);
     QCOMPARE(wrong("Broker 0 killed at 00:07. 3 new leaders: orders-0 on broker 1, orders-1 on broker 1.", ""), 1);
     QCOMPARE(wrong("Broker 2 running. 2 new leaders: orders-0 on broker 1, orders-1 on broker 1.", ""), 1);
-    QCOMPARE(
-        wrong("Broker 2 running.", "The session of broker 0 timed out 9 s after its last heartbeat. All replicas are in sync."), 2);
+    QCOMPARE(wrong("Broker 2 running.", "Broker 0's session timed out 9 s after its last heartbeat. All replicas are in sync."), 2);
   }
 
   void noCleanElectionIsPromisedAfterACrash() {

@@ -6,6 +6,7 @@
 #include <QPushButton>
 #include <QStatusBar>
 
+#include "core/explain/outlook.h"
 #include "painted_texts.h"
 #include "tests/ui/window_program.h"
 #include "ui/caption/caption_strip.h"
@@ -523,11 +524,8 @@ class TestApplicationView : public QObject, private HandWindow {
   void anOfflineInternalPartitionCountsAsAnOutage() {
     play(
         "cluster brokers=3 offsets.topic.replication.factor=1;topic create t replication=3;consumer start c group=g "
-        "topic=t;advance 5s;kill broker 1;advance 15s",
-        true);
-    QTest::mouseMove(&window_->canvas(), window_->canvas().controlRect("broker/0/kill").center().toPoint());
-    QTRY_VERIFY_WITH_TIMEOUT((pass(100), painted().contains(QRegularExpression("0 more (partitions )?offline"))),
-                             tests::kPatienceMs);
+        "topic=t;advance 5s;kill broker 1;advance 15s");
+    QVERIFY(explain::has_or_expects_outage(shown()));
   }
 
   void theTableMarksPartialReadStalls() {
@@ -542,6 +540,32 @@ class TestApplicationView : public QObject, private HandWindow {
     window_->findChild<CaptionStrip*>()->button(CaptionStrip::Button::why)->click();
     QVERIFY(until([this] { return window_->why().shown() > 0; }, 2000));
     QCOMPARE(window_->canvas().selection().kind, Selection::Kind::none);
+  }
+
+  void theChartDoesNotCallOverlappingStallsOneStall() {
+    play(
+        "freeze replica test_repli-0 1;advance 8s;freeze replica test_repli-1 1;advance 4s;thaw replica test_repli-0 1;advance "
+        "6s;thaw replica test_repli-1 1;advance 3s");
+    QVERIFY2(chart().marks().at(0).tip.contains("stalled on and off for"), qPrintable(chart().marks().at(0).tip));
+  }
+
+  void theCaptionSaysWhyAKillStopsEveryPartition() {
+    play("kill broker 1;advance 4s");
+    HW_SHOWS("Commits on 4 other partitions wait for broker 1, still in the ISR");
+  }
+
+  void theCaptionSaysWhyAWaitExceedsTheLag() {
+    play("lag broker 1 2400ms;advance 15s");
+    HW_SHOWS("Its requests queue");
+  }
+
+  void theOfferedFailureAlsoStartsFromThePast() {
+    play("advance 5s");
+    click("reruns");
+    core_->seek(Time{} + secs(12));
+    QVERIFY(until([this] { return !shown().time.live && !shown().time.seeking; }, 2000));
+    click("reruns/failure");
+    QVERIFY(until([this] { return shown().time.live && painted().contains("The followers lag"); }, 2000));
   }
 
   void aComparisonCanBeCancelled() {

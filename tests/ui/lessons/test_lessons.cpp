@@ -34,6 +34,16 @@ class TestLessons : public LessonWindow {
     QTRY_COMPARE(now()->topics.empty() ? std::size_t{0} : now()->topics.front()->partitions.size(), std::size_t{3});
   }
 
+  void closingThePanelLeavesTheLessonButF2OnlyHidesIt() {
+    openShort(0);
+    QVERIFY(idle());
+    press(Qt::Key_F2);
+    QVERIFY(!panel().isVisible() && panel().active());
+    press(Qt::Key_F2);
+    panel().parentWidget()->close();
+    QVERIFY(!panel().isVisible() && !panel().active());
+  }
+
   void aChoiceRevealsAndTheClusterShowsIt() {
     openShort(0);
     QVERIFY(idle());

@@ -81,6 +81,11 @@ class RerunTableLayout {
                                            : textEndingAt(fonts_, role, tone, text, left + room + 4, y_, room));
   }
 
+  /// Without writes, a consumer has nothing to wait for, so its stalls would look too short.
+  bool showsReads(const api::Fared& result) const {
+    return table_.has_consumers && (result.reads_end_stalled || !result.ends_stalled);
+  }
+
   void addRows() {
     if (table_.has_several_producers) addText(tr("Rows apply to all producers together."), FontRole::small_bold, Tone::text);
     const QStringList headings{QStringLiteral("\nacks"), QStringLiteral("min\nISR"), tr("Latency\np50 / p99"),
@@ -99,10 +104,10 @@ class RerunTableLayout {
     bool has_partial_reads = false;
     for (const explain::RerunRow& row : table_.rows) {
       if (row.result.stalls_are_partial) stalled.insert(row.result.stalled_partitions);
-      has_partial_reads = has_partial_reads || row.result.read_stalls_are_partial;
+      has_partial_reads = has_partial_reads || (showsReads(row.result) && row.result.read_stalls_are_partial);
     }
-    if (stalled.size() == 1 && !stalled.contains(0))
-      addText(tr("* Partly. Writes: at most %n partition(s) at a time.", nullptr, static_cast<int>(*stalled.begin())),
+    if (stalled.size() == 1 && !stalled.contains(0) && !has_partial_reads)
+      addText(tr("* Not all writes: at most %n partition(s) at a time.", nullptr, static_cast<int>(*stalled.begin())),
               FontRole::small_bold, Tone::text);
     else if (!stalled.empty() || has_partial_reads)
       addText(tr("* Not all partitions, or not all of that time."), FontRole::small_bold, Tone::text);
@@ -162,8 +167,7 @@ class RerunTableLayout {
     const QString other = result.acked > 0 ? QStringLiteral("\u2013 / \u2013") : CanvasText::tr("no acks");
     addCell(kLatency, kLatency, has_median ? latency : QStringList{other}, FontRole::small, Tone::text);
     addStall(kWrites, result.no_writes_s, result.ends_stalled, result.stalls_are_partial);
-    // Without writes, a consumer has nothing to wait for, so its stalls would look too short.
-    if (table_.has_consumers && (result.reads_end_stalled || !result.ends_stalled))
+    if (showsReads(result))
       addStall(kReads, result.no_reads_s, result.reads_end_stalled, result.read_stalls_are_partial);
     else
       addCell(kReads, kReads, {QStringLiteral("\u2013")}, FontRole::small, Tone::text);
