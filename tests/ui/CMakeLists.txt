@@ -36,6 +36,11 @@ set(full_ui.live anOrderNobodyPlanned)
 set(full_ui.live.records nothingOverlapsOrIsCut)
 set(full_ui.shots anSvgLooksLikeItsPng)
 set(full_ui.time oddOrders)
+# This suite has a case for each combination of faults. The default suite runs one for each feature, and the full suite the others.
+set(default_ui.application_view
+    oneScreenTellsWhatAKillCost aStalledConsumerSaysWhy aClickOnAPastStallExplainsIt aClickOnALossNamesTheActionsAndTheAcks
+    twoRunsGetTheWholeCanvasAndAVerdict aRowPlaysItsRunAndOneMoreClickReturns theOfferedFailureEndsTheLuckOfAcksOne
+    aComparisonCanBeCancelled twelveBrokersKeepTheirLabels theInspectorShowsADeadMemberOfTheIsr)
 
 # It needs Apache Kafka, and `./test clients lab` runs it.
 list(REMOVE_ITEM sources ${CMAKE_CURRENT_SOURCE_DIR}/live/test_lab.cpp)
@@ -48,6 +53,9 @@ foreach(source ${sources})
     elseif(DEFINED full_${name})
       hw_window_test(${name} DEFAULT ${name} --except ${full_${name}})
       hw_window_test(${name}.full FULL ${name} ${full_${name}})
+    elseif(DEFINED default_${name})
+      hw_window_test(${name} DEFAULT ${name} ${default_${name}})
+      hw_window_test(${name}.full FULL ${name} --except ${default_${name}})
     else()
       hw_window_test(${name} DEFAULT ${name})
     endif()
@@ -68,7 +76,7 @@ hw_test(ui.end_to_end.full ui FULL ${tour} --full)
 set_tests_properties(ui.end_to_end ui.end_to_end.full PROPERTIES RESOURCE_LOCK xvfb)
 hw_timeout(900 ui.first_screen.tall_fonts ui.end_to_end ui.end_to_end.full)
 # The longest tests start first.
-set_tests_properties(ui.application_view ui.end_to_end ui.end_to_end.full ui.demos.full ui.lesson_routes.full ui.texts PROPERTIES COST 60)
+set_tests_properties(ui.application_view.full ui.end_to_end ui.end_to_end.full ui.demos.full ui.lesson_routes.full ui.texts PROPERTIES COST 60)
 
 add_executable(soak_window soak/soak_window.cpp)
 add_executable(print_settings ../released/print_settings.cpp)
