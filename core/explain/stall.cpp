@@ -93,7 +93,9 @@ void add_producers(Stall& stall, const std::set<TopicPartition>& stalled, const 
     stall.other_partitions_continue = stall.other_partitions_continue || has_others;
     if (stall.only_delays && time_overdue(producer, snapshot.now) > stall.replica->replication.delay * 2 + kLagLimit)
       stall.acks_all_queues = true;
-    const Time waits_since = std::min(producer.waits_since.value_or(kNever), stall.replica->behind_since.value_or(kNever));
+    // A delayed follower keeps catching up, so its present lag is younger than the wait of the producer.
+    const std::optional<Time> waits_since =
+        stall.only_delays && producer.waits_since ? producer.waits_since : stall.replica->behind_since;
     if (producer.last_error == "REQUEST_TIMED_OUT" && producer.last_error_at > waits_since) stall.acks_all_timed_out = true;
   }
 }

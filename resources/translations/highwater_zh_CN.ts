@@ -2195,10 +2195,6 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>无法确定 broker %1 当选 %3 的 Leader 是否为 Unclean 选举。</translation>
     </message>
     <message>
-        <source>Its requests queue, so their delays add up.</source>
-        <translation>其请求依次排队，因此延迟会累加。</translation>
-    </message>
-    <message>
         <source>Kafka elects the last known leader regardless of the unclean setting.</source>
         <translation>无论 Unclean 选举如何设置，Kafka 都会选出最后已知的 Leader。</translation>
     </message>
@@ -2289,6 +2285,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>首选 Leader 要等控制器检查，还有 %1 秒（每 %2 秒一次）。</translation>
     </message>
     <message>
+        <source>Produce requests queue, so their delays add up.</source>
+        <translation>Produce 请求依次排队，因此延迟会累加。</translation>
+    </message>
+    <message>
         <source>Producer %1 got %2.</source>
         <translation>生产者 %1 收到 %2。</translation>
     </message>
@@ -2365,6 +2365,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message>
         <source>Rolling restart: broker %1 (%2 of %3), without a wait for the ISRs.</source>
         <translation>滚动重启：broker %1（第 %2 个，共 %3 个），不等待 ISR。</translation>
+    </message>
+    <message>
+        <source>Some acks=all writes have timed out.</source>
+        <translation>部分 acks=all 写入已超时。</translation>
     </message>
     <message>
         <source>Start it with an empty disk, or bring all back.</source>

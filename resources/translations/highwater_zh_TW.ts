@@ -2195,10 +2195,6 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>無法確定 broker %1 當選 %3 的 Leader 是否為 Unclean 選舉。</translation>
     </message>
     <message>
-        <source>Its requests queue, so their delays add up.</source>
-        <translation>其請求依序排隊，因此延遲會累加。</translation>
-    </message>
-    <message>
         <source>Kafka elects the last known leader regardless of the unclean setting.</source>
         <translation>無論 Unclean 選舉的設定為何，Kafka 都會選出最後已知的 Leader。</translation>
     </message>
@@ -2289,6 +2285,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>偏好 Leader 要等控制器檢查，還有 %1 秒（每 %2 秒一次）。</translation>
     </message>
     <message>
+        <source>Produce requests queue, so their delays add up.</source>
+        <translation>Produce 請求依序排隊，因此延遲會累加。</translation>
+    </message>
+    <message>
         <source>Producer %1 got %2.</source>
         <translation>生產者 %1 收到 %2。</translation>
     </message>
@@ -2365,6 +2365,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message>
         <source>Rolling restart: broker %1 (%2 of %3), without a wait for the ISRs.</source>
         <translation>滾動重啟：broker %1（第 %2 個，共 %3 個），不等待 ISR。</translation>
+    </message>
+    <message>
+        <source>Some acks=all writes have timed out.</source>
+        <translation>部分 acks=all 寫入已逾時。</translation>
     </message>
     <message>
         <source>Start it with an empty disk, or bring all back.</source>

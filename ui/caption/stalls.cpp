@@ -24,6 +24,7 @@ QString errorSentence(const api::ProducerView& producer) {
 }
 
 QString acksAllSentence(const explain::Stall& stall) {
+  if (stall.acks_all_timed_out && stall.only_delays) return CaptionWords::tr("Some acks=all writes have timed out.");
   if (stall.acks_all_timed_out) return CaptionWords::tr("acks=all gets REQUEST_TIMED_OUT.");
   if (stall.only_delays) return CaptionWords::tr("acks=all is delayed.");
   return stall.other_partitions_continue ? CaptionWords::tr("acks=all is blocked on the stalled partitions.")
@@ -102,7 +103,7 @@ QStringList stallConsequences(const explain::Stall& stall, const api::Snapshot& 
                             ? CaptionWords::tr("Outside the ISR, a recently caught-up follower still holds back commits.")
                             : CaptionWords::tr("The high watermark waits for every ISR member.")};
   if (stall.acks_all_waits) sentences << acksAllSentence(stall);
-  if (stall.acks_all_queues) sentences << CaptionWords::tr("Its requests queue, so their delays add up.");
+  if (stall.acks_all_queues) sentences << CaptionWords::tr("Produce requests queue, so their delays add up.");
   if (stall.acks_1_continues) sentences << CaptionWords::tr("acks=1 continues.");
   if (stall.consumers_wait) sentences << consumersSentence(stall);
   return sentences;

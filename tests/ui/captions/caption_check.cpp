@@ -557,9 +557,12 @@ class CaptionChecker {
       return std::ranges::includes(replicasWhere(isServed, [](const api::ReplicaView& r) { return r.in_isr && !r.leader; }),
                                    idSetOf(w[0]));
     });
-    rule("general fact", "Its requests queue, so their delays add up", [this](const Words&) {
+    rule("general fact", "Produce requests queue, so their delays add up", [this](const Words&) {
       return std::ranges::any_of(now_.producers,
                                  [](const auto& each) { return each.acks == api::Acks::all && each.unanswered > 1; });
+    });
+    rule("general fact", "Some acks=all writes have timed out", [this](const Words&) {
+      return std::ranges::any_of(now_.producers, [](const auto& each) { return each.retried + each.ledger.failed > 0; });
     });
     rule("reassurance", "All replicas are in sync", [this](const Words&) { return !somethingIsStuck(); });
     rule("general fact",

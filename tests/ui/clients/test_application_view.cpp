@@ -556,7 +556,9 @@ class TestApplicationView : public QObject, private HandWindow {
 
   void theCaptionSaysWhyAWaitExceedsTheLag() {
     play("lag broker 1 2400ms;advance 15s");
-    HW_SHOWS("Its requests queue");
+    HW_SHOWS("Produce requests queue");
+    for (const char* line : {"lag broker 1 6s", "advance 60s"}) run(line);
+    HW_SHOWS("Some acks=all writes have timed out");
   }
 
   void theOfferedFailureAlsoStartsFromThePast() {
