@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <map>
+#include <tuple>
 #include <utility>
 
 #include "core/base/sort.h"
@@ -244,13 +245,16 @@ StoryLane summary_lane(const std::vector<StoryLane>& lanes) {
     const SpanState* before;
     const SpanState* after;
   };
+  // A summary does not name the number of leaders.
+  const auto summarized = [](const SpanState& state) {
+    return std::tie(state.kind, state.process, state.role, state.lagging, state.out_of_isr, state.owner);
+  };
   std::vector<Turn> turns;
   for (const StoryLane& lane : lanes) {
     for (std::size_t i = 0; i < lane.spans.size(); ++i) {
       const SpanState* before = i == 0 ? nullptr : &lane.spans[i - 1].state;
       const SpanState& after = lane.spans[i].state;
-      if (before == nullptr || before->kind != after.kind || before->owner != after.owner)
-        turns.push_back({lane.spans[i].from, before, &after});
+      if (before == nullptr || summarized(*before) != summarized(after)) turns.push_back({lane.spans[i].from, before, &after});
     }
   }
   stable_sort(turns, [](const Turn& a, const Turn& b) { return a.at < b.at; });

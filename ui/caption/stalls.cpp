@@ -63,7 +63,8 @@ QString stallHeadline(const explain::Stall& stall, const api::Snapshot& snapshot
         .arg(text::qs(producer->name), durationText(secs(wait.ms() / 1000)));
   }
   if (stall.replica == nullptr) return {};
-  if (stall.followers == 1)
+  // A follower outside the ISR also lacks records that are committed already.
+  if (stall.followers == 1 && !stall.waits_outside_isr)
     return CaptionWords::tr("Broker %1 is %n record(s) behind, so %2 cannot commit them.", nullptr,
                             text::plural(stall.replica->behind))
         .arg(QString::number(stall.replica->broker.v), text::qs(stall.partition->name));

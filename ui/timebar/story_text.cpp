@@ -192,24 +192,31 @@ QStringList StoryText::rowAt(const StoryRows& rows, const StoryRow& row, Time at
 }
 
 QString StoryText::rowTip(const StoryRows& rows, const StoryRow& row, Time at, Time end) {
-  const std::vector<history::Span>& spans = row.lane.spans;
-  const auto next =
-      std::partition_point(spans.begin() + 1, spans.end(), [at](const history::Span& span) { return span.from <= at; });
+  // The period in which every line of the tip holds.
+  Time from;
+  Time until = kNever;
+  const auto narrow_to = [&](const history::StoryLane& lane) {
+    const auto next =
+        std::partition_point(lane.spans.begin() + 1, lane.spans.end(), [at](const history::Span& span) { return span.from <= at; });
+    from = std::max(from, std::prev(next)->from);
+    if (next != lane.spans.end()) until = std::min(until, next->from);
+  };
+  narrow_to(row.lane);
   const QStringList words = rowAt(rows, row, at);
   if (words.isEmpty()) return {};
   QStringList lines;
   if (row.members.empty() || row.members.size() > kTipLanesMax) lines << named(row.name, words.front());
   for (std::size_t i = 0; row.members.size() <= kTipLanesMax && i < row.members.size(); ++i) {
+    narrow_to(row.members[i]);
     const QStringList own = stateWords(row.members[i].at(at), rows.knowsLag());
     if (!own.isEmpty()) lines << named(row.member_names[i], own.front());
   }
-  const Time from = std::prev(next)->from;
-  if (next == spans.end()) {
+  if (until == kNever) {
     lines << tr("From %1").arg(text::clock(from));
   } else {
-    lines << tr("From %1 to %2 (%3)").arg(text::clock(from), text::clock(next->from), canvas::durationText(next->from - from));
+    lines << tr("From %1 to %2 (%3)").arg(text::clock(from), text::clock(until), canvas::durationText(until - from));
   }
-  if (at > end || (next != spans.end() && next->from > end)) lines << tr("Times after %1 are a forecast.").arg(text::clock(end));
+  if (at > end || (until != kNever && until > end)) lines << tr("Times after %1 are a forecast.").arg(text::clock(end));
   return lines.join(QLatin1Char('\n'));
 }
 

@@ -570,6 +570,21 @@ class TestApplicationView : public QObject, private HandWindow {
     QVERIFY(until([this] { return shown().time.live && painted().contains("The followers lag"); }, 2000));
   }
 
+  void theTimelineDoesNotKeepACountThatHasChanged() {
+    play(
+        "cluster brokers=3;topic create t assignment=0:1:2,0:1:2;advance 1s;freeze replica t-0 1;advance 1s;freeze replica t-1 "
+        "1;advance 25s");
+    HW_SHOWS("Broker 1: lagging on 2 partitions");
+  }
+
+  void committedRecordsAreNotSaidToWaitForAFollower() {
+    play(
+        "cluster brokers=3;topic create t assignment=0:1:2;producer start p topic=t rate=10/s acks=1;stop broker 2;advance 15s;lag "
+        "broker 2 7s;start broker 2;advance 12s");
+    QVERIFY(shown().topics.front()->partitions.front()->replicas.back().awaited_outside_isr);
+    HW_SHOWS("Commits on 1 partition are delayed by broker 2");
+  }
+
   void aComparisonCanBeCancelled() {
     play("advance 5s");
     window_->canvas().activate("reruns");
