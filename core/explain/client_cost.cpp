@@ -129,6 +129,7 @@ ReadProgress read_progress_of(const api::Snapshot& snapshot, const api::Consumer
     return producer.pending && producer.pending->acked_uncommitted > 0 && std::ranges::count(consumer.topics, producer.topic) > 0;
   };
   if (std::ranges::any_of(snapshot.producers, holds_records_back)) return {};
+  if (std::ranges::count(snapshot.consumers, consumer.group, &api::ConsumerView::group) > 1) return {Kind::complete_while_assigned};
   return {consumer.records_read == positions ? Kind::complete : Kind::complete_since_joining};
 }
 

@@ -46,7 +46,17 @@ std::set<TopicPartition> blocking_offsets_partitions(const api::Snapshot& snapsh
 std::string stalled_client(const api::Snapshot& snapshot);
 
 struct ReadProgress {
-  enum class Kind : std::uint8_t { unknown, stalled, delayed, behind, missed_lost, skipped, complete_since_joining, complete };
+  enum class Kind : std::uint8_t {
+    unknown,
+    stalled,
+    delayed,
+    behind,
+    missed_lost,
+    skipped,
+    complete_while_assigned,
+    complete_since_joining,
+    complete
+  };
   Kind kind = Kind::unknown;
   /// The records that were lost or skipped.
   std::int64_t records = 0;

@@ -114,6 +114,8 @@ Situation situation_of(const api::Snapshot& snapshot, const RecentEvents& recent
   now.under_replication = under_replication_of(snapshot, now.stall_comes_first ? CausalChain{} : now.chain);
   if (!is_blocked && !now.incident.exists()) now.aftermath = aftermath_of(snapshot, recent);
   if (now.outage.partitions == 0 && !is_new(now.chain, snapshot.now)) now.blocked_consumer = consumer_without_coordinator(snapshot);
+  // Electing the preferred leaders would not help that consumer.
+  if (now.blocked_consumer != nullptr) now.waits.election.reset();
   now.joined_while_lagging = joined_while_lagging(now.chain, snapshot);
   now.election = election_to_explain(now);
   if (const Event* subject = subject_of(now, snapshot, recent)) now.subject = subject->seq;

@@ -78,6 +78,15 @@ Fault fault_of(const Follower& follower, const api::Snapshot& snapshot) {
   }
 }
 
+void add_acks_all_wait(Stall& stall, const api::ProducerView& producer, Time now) {
+  if (stall.only_delays && time_overdue(producer, now) > stall.replica->replication.delay * 2 + kLagLimit)
+    stall.acks_all_queues = true;
+  // A delayed follower keeps catching up, so its present lag is younger than the wait of the producer.
+  const std::optional<Time> waits_since =
+      stall.only_delays && producer.waits_since ? producer.waits_since : stall.replica->behind_since;
+  if (producer.last_error == "REQUEST_TIMED_OUT" && producer.last_error_at > waits_since) stall.acks_all_timed_out = true;
+}
+
 void add_producers(Stall& stall, const std::set<TopicPartition>& stalled, const api::Snapshot& snapshot) {
   for (const api::ProducerView& producer : snapshot.producers) {
     if (!producer.running && !producer.waits_since) continue;
@@ -91,12 +100,7 @@ void add_producers(Stall& stall, const std::set<TopicPartition>& stalled, const 
     if (producer.acks != api::Acks::all) continue;
     stall.acks_all_waits = true;
     stall.other_partitions_continue = stall.other_partitions_continue || has_others;
-    if (stall.only_delays && time_overdue(producer, snapshot.now) > stall.replica->replication.delay * 2 + kLagLimit)
-      stall.acks_all_queues = true;
-    // A delayed follower keeps catching up, so its present lag is younger than the wait of the producer.
-    const std::optional<Time> waits_since =
-        stall.only_delays && producer.waits_since ? producer.waits_since : stall.replica->behind_since;
-    if (producer.last_error == "REQUEST_TIMED_OUT" && producer.last_error_at > waits_since) stall.acks_all_timed_out = true;
+    add_acks_all_wait(stall, producer, snapshot.now);
   }
 }
 

@@ -857,6 +857,10 @@
         <translation>已读取加入后所有已确认的消息</translation>
     </message>
     <message>
+        <source>Has read its share of the acked records</source>
+        <translation>已读完分给它的已确认消息</translation>
+    </message>
+    <message>
         <source>Mostly stopped for %1</source>
         <translation>大部分中断 %1</translation>
     </message>
@@ -2153,10 +2157,6 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>消费者 %1 已停滞，因为%2。</translation>
     </message>
     <message>
-        <source>Consumer %1 killed.</source>
-        <translation>消费者 %1 被强制终止。</translation>
-    </message>
-    <message>
         <source>Consumers see nothing new on the stalled partitions.</source>
         <translation>消费者在停滞的分区看不到新消息。</translation>
     </message>
@@ -3081,8 +3081,8 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>确认后丢失</translation>
     </message>
     <message>
-        <source>acked, not committed</source>
-        <translation>已确认，未提交</translation>
+        <source>acked, above the HW</source>
+        <translation>已确认，高于高水位</translation>
     </message>
     <message>
         <source>acknowledged</source>
@@ -5384,6 +5384,14 @@ writes</source>
         <translation>中止事务</translation>
     </message>
     <message>
+        <source>Above the HW</source>
+        <translation>高于高水位</translation>
+    </message>
+    <message>
+        <source>Above the high watermark (HW): %1. Consumers cannot read them now.</source>
+        <translation>高于高水位（HW）：%1。消费者目前无法读取。</translation>
+    </message>
+    <message>
         <source>Above the mark (%1, replica.lag.time.max.ms), its followers leave the ISR. They can from half of that, because catching up takes two fetches.</source>
         <translation>超过标记（%1，replica.lag.time.max.ms）时，它的 Follower 会离开 ISR。追上需要两次拉取，因此达到一半就可能离开。</translation>
     </message>
@@ -5410,6 +5418,10 @@ writes</source>
     <message>
         <source>Acked by the leader</source>
         <translation>Leader 已确认</translation>
+    </message>
+    <message>
+        <source>Acked, above the HW</source>
+        <translation>已确认，高于高水位</translation>
     </message>
     <message>
         <source>Acked, not committed</source>
@@ -5938,10 +5950,6 @@ writes</source>
         <translation>注入的故障：%1</translation>
     </message>
     <message>
-        <source>Internal topics only</source>
-        <translation>仅内部主题</translation>
-    </message>
-    <message>
         <source>Isolate</source>
         <translation>断网</translation>
     </message>
@@ -6248,8 +6256,8 @@ writes</source>
         <translation>未提交</translation>
     </message>
     <message>
-        <source>Not committed: %1. They are above the high watermark, so consumers cannot read them.</source>
-        <translation>未提交：%1 条。它们在高水位之上，因此消费者无法读取。</translation>
+        <source>Not for your topics</source>
+        <translation>不影响你的主题</translation>
     </message>
     <message>
         <source>Not known to be committed</source>
@@ -7876,6 +7884,10 @@ writes</source>
     <message>
         <source>not reported</source>
         <translation>集群未提供</translation>
+    </message>
+    <message>
+        <source>not running</source>
+        <translation>未运行</translation>
     </message>
     <message>
         <source>not the leader</source>

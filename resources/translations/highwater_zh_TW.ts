@@ -857,6 +857,10 @@
         <translation>已讀取加入後所有已確認的訊息</translation>
     </message>
     <message>
+        <source>Has read its share of the acked records</source>
+        <translation>已讀完分給它的已確認訊息</translation>
+    </message>
+    <message>
         <source>Mostly stopped for %1</source>
         <translation>大部分中斷 %1</translation>
     </message>
@@ -2153,10 +2157,6 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>消費者 %1 已停滯，因為%2。</translation>
     </message>
     <message>
-        <source>Consumer %1 killed.</source>
-        <translation>消費者 %1 被強制終止。</translation>
-    </message>
-    <message>
         <source>Consumers see nothing new on the stalled partitions.</source>
         <translation>消費者在停滯的分割區看不到新訊息。</translation>
     </message>
@@ -3081,8 +3081,8 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>確認後遺失</translation>
     </message>
     <message>
-        <source>acked, not committed</source>
-        <translation>已確認，未提交</translation>
+        <source>acked, above the HW</source>
+        <translation>已確認，高於高水位</translation>
     </message>
     <message>
         <source>acknowledged</source>
@@ -5384,6 +5384,14 @@ writes</source>
         <translation>中止交易</translation>
     </message>
     <message>
+        <source>Above the HW</source>
+        <translation>高於高水位</translation>
+    </message>
+    <message>
+        <source>Above the high watermark (HW): %1. Consumers cannot read them now.</source>
+        <translation>高於高水位（HW）：%1。消費者目前無法讀取。</translation>
+    </message>
+    <message>
         <source>Above the mark (%1, replica.lag.time.max.ms), its followers leave the ISR. They can from half of that, because catching up takes two fetches.</source>
         <translation>超過標記（%1，replica.lag.time.max.ms）時，它的 Follower 會離開 ISR。追上需要兩次抓取，因此達到一半就可能離開。</translation>
     </message>
@@ -5410,6 +5418,10 @@ writes</source>
     <message>
         <source>Acked by the leader</source>
         <translation>Leader 已確認</translation>
+    </message>
+    <message>
+        <source>Acked, above the HW</source>
+        <translation>已確認，高於高水位</translation>
     </message>
     <message>
         <source>Acked, not committed</source>
@@ -5938,10 +5950,6 @@ writes</source>
         <translation>注入的故障：%1</translation>
     </message>
     <message>
-        <source>Internal topics only</source>
-        <translation>僅內部主題</translation>
-    </message>
-    <message>
         <source>Isolate</source>
         <translation>斷網</translation>
     </message>
@@ -6248,8 +6256,8 @@ writes</source>
         <translation>未提交</translation>
     </message>
     <message>
-        <source>Not committed: %1. They are above the high watermark, so consumers cannot read them.</source>
-        <translation>未提交：%1 則。它們在高水位之上，因此消費者無法讀取。</translation>
+        <source>Not for your topics</source>
+        <translation>不影響你的主題</translation>
     </message>
     <message>
         <source>Not known to be committed</source>
@@ -7876,6 +7884,10 @@ writes</source>
     <message>
         <source>not reported</source>
         <translation>叢集未提供</translation>
+    </message>
+    <message>
+        <source>not running</source>
+        <translation>未執行</translation>
     </message>
     <message>
         <source>not the leader</source>

@@ -106,8 +106,6 @@ QString electionPattern(explain::ElectionRule rule) {
 
 /// An action that has run its course is described by how it ended.
 QString actionSentence(const Event& action, const explain::RecentEvents& recent, const api::Snapshot& snapshot) {
-  if (action.kind == EventKind::client_stopped && action.reason == EventReason::killed && action.client.consumer.v >= 0)
-    return CaptionWords::tr("Consumer %1 killed.").arg(text::qs(action.args.front().english()));
   if (!explain::has_finished_sending(action, snapshot)) return titleSentence(explain::outcome_of(action, recent), snapshot);
   const api::ProducerView* producer = api::producer_in(snapshot, action.client.producer);
   const QString name = text::qs(action.args.front().english());

@@ -149,7 +149,11 @@ class Narrator {
   QStringList chainExplanation() const {
     QStringList sentences{incidentExplanation(), lossCause(), lossBreakdown(), blockedConsumer(),
                           staleHighWatermarkSentence(now_.waits)};
-    const QStringList session{sessionSentence(now_.chain, snapshot_)};
+    // Once an outage has made records fail, that matters more than how it began.
+    const explain::DeliveryTotals totals = explain::delivery_totals_of(snapshot_);
+    const bool has_failures = now_.outage.partitions > 0 && totals.failed > 0 && totals.is_complete;
+    const QStringList session{has_failures ? CostWords::totals({totals.lost, totals.duplicated, totals.failed}) : QString(),
+                              sessionSentence(now_.chain, snapshot_)};
     const QStringList outage = QStringList{registrationSentence(snapshot_)} + outageExplanation(now_, snapshot_);
     // What an offline partition waits for matters more than how its leader was fenced.
     sentences << (now_.outage.status == explain::PartitionStatus::offline ? outage + session : session + outage);

@@ -161,6 +161,8 @@ QString CostWords::readProgress(const explain::ReadProgress& progress, const api
       return tr("Up to date, but %n record(s) lost on its partitions", nullptr, records);
     case skipped:
       return tr("Up to date, but its group skipped %n record(s)", nullptr, records);
+    case complete_while_assigned:
+      return tr("Has read its share of the acked records");
     case complete_since_joining:
       return tr("Has read every acked record since it joined");
     case complete:

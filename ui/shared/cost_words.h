@@ -29,10 +29,10 @@ class CostWords {
   static QString readProgress(const explain::ReadProgress& progress, const api::ConsumerView& consumer, Time now);
   /// One sentence on how two runs differ for the application.
   static QString verdict(const api::Snapshot& left, const api::Snapshot& right);
+  static QString totals(const explain::DeliveryTotals& totals);
 
  private:
   static QString stalls(const explain::Aftermath& aftermath);
-  static QString totals(const explain::DeliveryTotals& totals);
 };
 
 }  // namespace hw::ui

@@ -238,6 +238,14 @@ void add_consumer(const World& world, const Consumer& consumer, WaitList& waits)
   }
 }
 
+bool continues_last_stall(const ClientRecord& record, const PartitionWait& wait) {
+  if (record.stalls.empty() || record.stalls.back().end < wait.gap.start) return false;
+  const ClientStall& stall = record.stalls.back();
+  // A consumer also records the wait of a killed member's partitions, while it goes on reading its own.
+  return std::ranges::count(stall.reasons, StallReason::unowned, &Obstacle::detail) == 0 ||
+         record.progress_of({}) <= stall.start + kBlockedLimit;
+}
+
 bool is_at_work(const World& world, ClientIndex client) {
   if (client.producer.v < 0) return world.consumers[static_cast<std::size_t>(client.consumer.v)].running;
   const Producer& producer = world.producers[static_cast<std::size_t>(client.producer.v)];
@@ -296,7 +304,8 @@ std::vector<PartitionWait> of(const World& world, ClientIndex client) {
 std::optional<api::ClientWait> longest(const World& world, ClientIndex client, const std::vector<PartitionWait>& waits) {
   const auto rank = [&world](const PartitionWait& wait) {
     return std::tuple(world.now() - wait.since < kHealthyWait, !wait.gap.is_stall(), !wait.obstacle.blocks,
-                      wait.obstacle.reason == StallReason::earlier_request, wait.since);
+                      wait.obstacle.reason == StallReason::earlier_request, wait.obstacle.detail == StallReason::stale_leader,
+                      wait.since);
   };
   const auto first = std::ranges::min_element(waits, {}, rank);
   if (first == waits.end() || world.now() - first->since < kHealthyWait) return std::nullopt;
@@ -304,7 +313,7 @@ std::optional<api::ClientWait> longest(const World& world, ClientIndex client, c
   for (const PartitionWait& wait : waits)
     if (wait.obstacle.detail == first->obstacle.detail) brokers.insert(wait.obstacle.brokers.begin(), wait.obstacle.brokers.end());
   const std::vector<ClientStall>& stalls = client_records::of(world, client).stalls;
-  const bool extends_stall = !stalls.empty() && stalls.back().end >= first->gap.start;
+  const bool extends_stall = continues_last_stall(client_records::of(world, client), *first);
   const auto is_other = [&](const Obstacle& reason) {
     // One broker can be a dead leader and a dead follower at once, but a leader change comes after both.
     if (brokers.empty() || reason.brokers.empty() || first->obstacle.detail == StallReason::stale_leader)

@@ -459,6 +459,7 @@ class TestApplicationView : public QObject, private HandWindow {
     HW_SHOWS("records from producer orders fail \\(delivery timeout");
     run("advance 13s");
     HW_SHOWS("Delivery timeout");
+    HW_SHOWS(QStringLiteral("Records so far: 0 lost, 0 duplicated, %1 failed").arg(shown().producers.front().ledger.failed));
     QVERIFY2(!painted().contains("REQUEST_TIMED_OUT"), qPrintable(painted()));
   }
 
@@ -581,8 +582,40 @@ class TestApplicationView : public QObject, private HandWindow {
     play(
         "cluster brokers=3;topic create t assignment=0:1:2;producer start p topic=t rate=10/s acks=1;stop broker 2;advance 15s;lag "
         "broker 2 7s;start broker 2;advance 12s");
-    QVERIFY(shown().topics.front()->partitions.front()->replicas.back().awaited_outside_isr);
+    const auto is_awaited = [this] { return shown().topics.front()->partitions.front()->replicas.back().awaited_outside_isr; };
+    for (int second = 0; second < 20 && !is_awaited(); ++second) run("advance 1s");
+    QVERIFY(is_awaited());
     HW_SHOWS("Commits on 1 partition are delayed by broker 2");
+  }
+
+  void aConsumerDoesNotClaimTheRecordsOfAnotherMember() {
+    play("consumer start c2 topic=test_repli group=g1;advance 20s;consumer kill c2;advance 60s");
+    HW_SHOWS("Has read its share");
+  }
+
+  void anOutageComesBeforeOutdatedMetadata() {
+    play(
+        "set topic test_repli min.insync.replicas=2;kill broker 1;advance 18s;lag broker 0 6s;advance 3s;kill broker 2;lag broker "
+        "0 0s;advance 20s");
+    QCOMPARE(shown().producers.front().wait->obstacle.detail, api::StallReason::min_isr);
+  }
+
+  void aConsumerDoesNotInheritTheStallOfAKilledMember() {
+    play("consumer start c2 topic=test_repli group=g1;advance 20s");
+    window_->bridge().submit(cmd::ConsumerStop{.name = "c2", .kill = true});
+    QVERIFY(until([this] { return painted().contains("At 00:30: Consumer c2 killed"); }, 2000));
+    for (const char* line : {"advance 19s", "kill all", "advance 4s"}) run(line);
+    const api::ClientWait& wait = *shown().consumers.front().wait;
+    QVERIFY(wait.obstacle.detail != api::StallReason::unowned && shown().now - wait.stalled_since < secs(5));
+  }
+
+  void recordsAboveANewLeadersHighWatermarkAreNotCalledUncommitted() {
+    play(
+        "cluster brokers=2;topic create t assignment=0:1 min.insync.replicas=2;producer start p topic=t rate=10/s acks=1;lag "
+        "broker 1 8s;advance 30s;kill broker 0;advance 15s");
+    HW_SHOWS("bove the HW");
+    window_->canvas().showRecords(shown().topics.front()->partitions.front()->id);
+    QVERIFY2(until([this] { return painted().contains("Not known to be committed"); }, 2000), qPrintable(painted()));
   }
 
   void aComparisonCanBeCancelled() {

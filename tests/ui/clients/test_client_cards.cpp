@@ -106,7 +106,7 @@ class TestClientCards : public QObject, private HandWindow {
     HW_CARD_SAYS(cards.producers.at(0), "Waiting 22 s for broker 2");
     HW_CARD_SAYS(cards.producers.at(0), "23 Waiting");
     QCOMPARE(cards.producers.at(1).verdict_tone, Tone::notice);
-    HW_CARD_SAYS(cards.producers.at(1), "45 Acked, not committed");
+    HW_CARD_SAYS(cards.producers.at(1), "45 Acked, above the HW");
     HW_CARD_SAYS(cards.consumers.at(0), "Stalled for 21 s: waiting for broker 2");
   }
 

@@ -60,8 +60,7 @@ Html pendingRecordsTip(const api::ProducerView& producer) {
   const auto add = [&tip](std::int64_t count, const QString& sentence) {
     if (count > 0) tip += lineBreak() + sentence.arg(countText(count));
   };
-  add(producer.pending->acked_uncommitted,
-      CanvasText::tr("Not committed: %1. They are above the high watermark, so consumers cannot read them."));
+  add(producer.pending->acked_uncommitted, CanvasText::tr("Above the high watermark (HW): %1. Consumers cannot read them now."));
   add(producer.pending->acked_on_one_broker,
       CanvasText::tr("On one broker only: %1. They are lost if another replica becomes the leader."));
   add(producer.pending->in_log,

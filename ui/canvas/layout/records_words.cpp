@@ -163,8 +163,8 @@ QStringList highWatermarkNames(const api::PartitionView& p, const api::LogLandma
 UncommittedWords uncommittedWords(const api::Snapshot& s, const api::PartitionView& p, const api::LogLandmarks& marks) {
   const std::int64_t n = marks.leader_end - marks.high_watermark;
   if (n <= 0) return {};
-  // A dead leader may have committed more than it wrote to its checkpoint or told its followers.
-  if (!marks.leader_runs) return {{CanvasText::tr("Not known to be committed")}};
+  // A dead or former leader may have committed more than it wrote to its checkpoint or told its followers.
+  if (!marks.leader_runs || knowsItsHighWatermarkLate(p.replicas[marks.reference])) return {{CanvasText::tr("Not known to be committed")}};
   UncommittedWords out{{CanvasText::tr("Uncommitted: %1 record(s)", nullptr, pluralOf(n)).arg(countText(n)), CanvasText::tr("Uncommitted")}};
   std::vector<BrokerId> awaited;
   for (const api::ReplicaView& r : p.replicas) {

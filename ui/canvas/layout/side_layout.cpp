@@ -49,8 +49,9 @@ std::vector<LedgerLine> ledgerLines(const api::Snapshot& s, const api::ProducerV
   const std::int64_t uncommitted = full || (on_one_broker == 0 && pending.acked_uncommitted == pending.acked_at_risk) ? pending.acked_uncommitted : 0;
   // A healthy producer has a record under way for a few milliseconds, and the count would only flicker.
   const bool waits = waitsTooLong(s, p) || p.wait || p.draining > 0 || p.ack_latency > millis(100);
-  QStringList uncommitted_labels{CanvasText::tr("Not committed")};
-  if (p.acks != api::Acks::none) uncommitted_labels.prepend(CanvasText::tr("Acked, not committed"));
+  // A new leader's high watermark can be below records that were committed.
+  QStringList uncommitted_labels{CanvasText::tr("Above the HW")};
+  if (p.acks != api::Acks::none) uncommitted_labels.prepend(CanvasText::tr("Acked, above the HW"));
   std::vector<LedgerLine> all{
       {{CanvasText::tr("Sent")}, shows_sent ? l.sent : 0, Tone::text, shows_sent && !fewest},
       {{CanvasText::tr("Acked")}, l.acked, Tone::text, p.acks != api::Acks::none && !fewest},
@@ -210,7 +211,7 @@ bool showsTotalLag(const api::Snapshot& s, const api::GroupView& g) {
 std::pair<QString, Tone> consumerState(const api::Snapshot& s, const api::ConsumerView& v) {
   if (v.real) return {v.running ? realText(v.software) : CanvasText::tr("disconnected"), Tone::text_dim};
   if (!v.running && v.lingering && v.lingering->killed) return {CanvasText::tr("killed"), Tone::loss};
-  if (!v.running) return {CanvasText::tr("stopped"), Tone::text_dim};
+  if (!v.running) return {CanvasText::tr("not running"), Tone::text_dim};
   if (isConnecting(s, v)) return {CanvasText::tr("connecting"), Tone::text_dim};
   const bool calm = v.standing == api::ConsumerState::stable || v.standing == api::ConsumerState::idle;
   return {calm ? QString() : coreSaid(v.state), Tone::notice};

@@ -67,7 +67,7 @@ class ProducerPage : public ClientPage {
     const auto loud = [this](const QString& key, std::int64_t n, Tone tone) { form_->set(key, text::number(n), n > 0 ? tone : Tone::text_dim); };
     const api::PendingRecordsView pending = p->pending ? *p->pending : api::PendingRecordsView{};
     const auto ifAny = [this](const QString& key, std::int64_t n) { form_->setOrHide(key, n > 0 ? text::number(n) : QString(), Tone::notice); };
-    ifAny(tr("acked, not committed"), pending.acked_uncommitted);
+    ifAny(tr("acked, above the HW"), pending.acked_uncommitted);
     ifAny(tr("on one broker only"), pending.acked_on_one_broker);
     ifAny(tr("in the log, waiting"), pending.in_log);
     loud(tr("failed"), l.failed, Tone::trouble);
