@@ -100,6 +100,21 @@ void add_clients(const World& world, std::vector<Command>& commands) {
   }
 }
 
+/// An automatic placement draws random numbers. Repeating it keeps later placements, and so the coordinators, as they were.
+bool repeat_placement(Session& session, const cmd::TopicCreate& wanted) {
+  Session trial = session;
+  const cmd::TopicCreate automatic{.name = wanted.name,
+                                   .partitions = std::ssize(wanted.assignment),
+                                   .replication = std::ssize(wanted.assignment.front()),
+                                   .settings = wanted.settings};
+  if (!trial.execute(automatic).ok) return false;
+  const World& world = trial.cluster().world();
+  const Topic* topic = world.meta.find(wanted.name);
+  if (topic == nullptr || creation_of(world, *topic).assignment != wanted.assignment) return false;
+  session = std::move(trial);
+  return true;
+}
+
 }  // namespace
 
 Result<Session> fresh_start(const World& world, const history::Timeline& timeline, const cmd::CreateCluster& made_by) {
@@ -111,6 +126,9 @@ Result<Session> fresh_start(const World& world, const history::Timeline& timelin
   add_dynamic_settings(world, session.cluster().world(), commands);
   add_clients(world, commands);
   add_distances(world, commands);
+  // Each attempt copies the cluster, so only the first topic has one.
+  const auto* first = commands.empty() ? nullptr : get_if<cmd::TopicCreate>(&commands.front());
+  if (first != nullptr && repeat_placement(session, *first)) commands.erase(commands.begin());
   for (const Command& command : commands) {
     // A rack whose last node was removed has no links any more.
     if (const Answer done = session.execute(command); !done.ok && !holds_alternative<cmd::RackLink>(command)) return done.error;
