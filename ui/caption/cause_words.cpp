@@ -6,6 +6,7 @@
 #include "core/api/client_views.h"
 #include "core/api/source.h"
 #include "core/explain/elections.h"
+#include "ui/language/core_text.h"
 #include "ui/shared/coming.h"
 #include "ui/shared/text.h"
 #include "ui/shared/words.h"
@@ -104,8 +105,13 @@ QString electionPattern(explain::ElectionRule rule) {
   return {};
 }
 
+bool killsConsumer(const Event& action) {
+  return action.kind == EventKind::client_stopped && action.reason == EventReason::killed && action.client.consumer.v >= 0;
+}
+
 /// An action that has run its course is described by how it ended.
 QString actionSentence(const Event& action, const explain::RecentEvents& recent, const api::Snapshot& snapshot) {
+  if (killsConsumer(action)) return CaptionWords::tr("%1.").arg(actionTitle(action));
   if (!explain::has_finished_sending(action, snapshot)) return titleSentence(explain::outcome_of(action, recent), snapshot);
   const api::ProducerView* producer = api::producer_in(snapshot, action.client.producer);
   const QString name = text::qs(action.args.front().english());
@@ -116,6 +122,10 @@ QString actionSentence(const Event& action, const explain::RecentEvents& recent,
 }
 
 }  // namespace
+
+QString actionTitle(const Event& action) {
+  return killsConsumer(action) ? coreFilled("timeline.label.consumer_killed"_msg, action.args) : text::title(action);
+}
 
 QString brokersInCaption(const std::set<BrokerId>& ids) {
   constexpr std::size_t kBrokersNamed = 6;

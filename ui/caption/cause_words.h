@@ -32,5 +32,7 @@ QString sessionSentence(const explain::CausalChain& chain, const api::Snapshot& 
 QString registrationSentence(const api::Snapshot& snapshot);
 /// Explains the choice of the new leader by the replica list. It is empty if what is known does not explain it.
 QString electionSentence(const Event& event, const api::Snapshot& snapshot);
+/// The event's title, except that a killed consumer is not called stopped, which is another action in the window.
+QString actionTitle(const Event& action);
 
 }  // namespace hw::ui

@@ -71,11 +71,7 @@ QStringList qsList(const std::vector<std::string>& all) {
   return out;
 }
 
-QString title(const Event& event) {
-  // The released title of this event says "stopped", which is another action in the window.
-  const bool kills_consumer = event.kind == EventKind::client_stopped && event.reason == EventReason::killed && event.client.consumer.v >= 0;
-  return coreFilled(kills_consumer ? "timeline.label.consumer_killed"_msg : event.title, event.args);
-}
+QString title(const Event& event) { return coreFilled(event.title, event.args); }
 QString because(const Event& event) { return coreFilled(event.because, event.args); }
 
 QString kindLabel(EventKind kind) { return coreSaid(row_of(kind).label); }

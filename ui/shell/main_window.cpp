@@ -20,6 +20,7 @@
 #include "core/api/source.h"
 #include "core/explain/client_cost.h"
 #include "core/scenario/run/host_words.h"
+#include "ui/caption/cause_words.h"
 #include "ui/demos/demos.h"
 #include "ui/dialogs/dialogs.h"
 #include "ui/docks/compare_panel.h"
@@ -410,7 +411,7 @@ void MainWindow::wordLastCommand() {
   const explain::EventLog log = panels_->eventModel().log();
   std::size_t at = log.position_of(EventSeq{last_events_ + 1});
   while (at < log.size && !log.at(at).outside) ++at;
-  if (at < log.size) last_command_->setText(fontMetrics().elidedText(tr("At %1: %2").arg(canvas::wholeSeconds(log.at(at).time), text::title(log.at(at))), Qt::ElideRight, width() / 2));
+  if (at < log.size) last_command_->setText(fontMetrics().elidedText(tr("At %1: %2").arg(canvas::wholeSeconds(log.at(at).time), actionTitle(log.at(at))), Qt::ElideRight, width() / 2));
   last_command_->setToolTip(last_tool_.isEmpty() ? last_line_ : last_line_ + QLatin1Char('\n') + tr("On a real cluster: %1").arg(last_tool_));
 }
 

@@ -253,6 +253,7 @@ class TestApplicationView : public QObject, private HandWindow {
   void aConsumerDoesNotCountFromTheCheckpointOfADeadLeader() {
     play("producer set orders acks=1;advance 3s;kill broker 1;advance 4900ms");
     HW_SHOWS(QStringLiteral("\u2265 %1 records above").arg(shown().producers.front().pending->acked_uncommitted));
+    QCOMPARE(painted().count(QChar(0x2265)), 2);
   }
 
   void theChartCountsAStallUpToThePresent() {
@@ -580,10 +581,10 @@ class TestApplicationView : public QObject, private HandWindow {
 
   void committedRecordsAreNotSaidToWaitForAFollower() {
     play(
-        "cluster brokers=3;topic create t assignment=0:1:2;producer start p topic=t rate=10/s acks=1;stop broker 2;advance 15s;lag "
-        "broker 2 7s;start broker 2;advance 12s");
+        "cluster brokers=3;topic create t assignment=0:1:2;producer start p topic=t rate=10/s acks=1;lag broker 2 1s;advance "
+        "12s;lag broker 2 22s;advance 41s");
     const auto is_awaited = [this] { return shown().topics.front()->partitions.front()->replicas.back().awaited_outside_isr; };
-    for (int second = 0; second < 20 && !is_awaited(); ++second) run("advance 1s");
+    for (int second = 0; second < 60 && !is_awaited(); ++second) run("advance 1s");
     QVERIFY(is_awaited());
     HW_SHOWS("Commits on 1 partition are delayed by broker 2");
   }
@@ -616,6 +617,15 @@ class TestApplicationView : public QObject, private HandWindow {
     HW_SHOWS("bove the HW");
     window_->canvas().showRecords(shown().topics.front()->partitions.front()->id);
     QVERIFY2(until([this] { return painted().contains("Not known to be committed"); }, 2000), qPrintable(painted()));
+  }
+
+  void startOverKeepsTheCoordinator() {
+    play("advance 1s");
+    const BrokerId coordinator = shown().groups.front().coordinator;
+    core_->start_over();
+    run("advance 5s");
+    QVERIFY(shown().now < Time{} + secs(10));
+    QCOMPARE(shown().groups.front().coordinator, coordinator);
   }
 
   void aComparisonCanBeCancelled() {

@@ -1,4 +1,5 @@
 #include "ui/canvas/layout/side_layout.h"
+#include "core/explain/client_targets.h"
 #include "core/explain/stall.h"
 #include "ui/canvas/layout/rerun_table.h"
 #include "ui/canvas/layout/verdict.h"
@@ -30,6 +31,7 @@ struct LedgerLine {
   std::int64_t value;
   Tone tone;
   bool always;
+  bool is_lower_bound = false;
 };
 
 /// How many counters a producer's card shows.
@@ -55,7 +57,8 @@ std::vector<LedgerLine> ledgerLines(const api::Snapshot& s, const api::ProducerV
   std::vector<LedgerLine> all{
       {{CanvasText::tr("Sent")}, shows_sent ? l.sent : 0, Tone::text, shows_sent && !fewest},
       {{CanvasText::tr("Acked")}, l.acked, Tone::text, p.acks != api::Acks::none && !fewest},
-      {uncommitted_labels, uncommitted, Tone::notice, false},
+      // A partition without a running leader has no high watermark to count from.
+      {uncommitted_labels, uncommitted, Tone::notice, false, uncommitted > 0 && explain::unavailable_partitions(s, p) > 0},
       {{CanvasText::tr("On one broker only"), CanvasText::tr("One replica")}, on_one_broker, Tone::notice, false},
       {{CanvasText::tr("Waiting")}, waits || s.paused ? p.unanswered : 0, waits ? Tone::notice : Tone::text, !p.real && p.running && !fewest},
       {{CanvasText::tr("Failed but written")}, l.kept_unacked, l.kept_unacked > 0 ? Tone::notice : Tone::text, full},
@@ -145,7 +148,7 @@ ProducerCard layoutProducer(const api::Snapshot& s, int index, double x, double 
     y += line;
   };
   if ((p.running && p.acks != api::Acks::none) || counters != Counters::fewest) addLine({CanvasText::tr("Latency")}, latencyText(s, p), FontRole::mono, waitsTooLong(s, p) ? Tone::notice : Tone::text);
-  for (const LedgerLine& l : ledgerLines(s, p, counters)) addLine(l.labels, countText(l.value), FontRole::mono, l.tone);
+  for (const LedgerLine& l : ledgerLines(s, p, counters)) addLine(l.labels, (l.is_lower_bound ? QStringLiteral("\u2265") : QString()) + countText(l.value), FontRole::mono, l.tone);
   if (!p.rack.empty()) addLine({CanvasText::tr("Rack")}, QString::fromStdString(p.rack), FontRole::small, Tone::text);
   // What a stall has cost stays on the card when it is over.
   if (counters != Counters::fewest && hasStalled(p))
