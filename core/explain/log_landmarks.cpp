@@ -39,7 +39,7 @@ LogLandmarks landmarks_of(const PartitionView& partition, std::vector<GroupOffse
   if (partition.replicas.empty()) return out;
   // Without a running leader, only the longest log that has not diverged is sure to reach the high watermark.
   const auto rank = [](const ReplicaView& r) {
-    return std::tuple(r.leader && r.online, r.divergent_from.v >= 0 ? r.divergent_from : r.leo, r.leader, r.hw);
+    return std::tuple(r.leader && r.online, r.divergent_from.v >= 0 ? r.divergent_from : r.leo, r.leader, r.last_epoch, r.hw);
   };
   for (std::size_t i = 0; i < partition.replicas.size(); ++i) {
     const ReplicaView& replica = partition.replicas[i];

@@ -857,8 +857,8 @@
         <translation>已读取加入后所有已确认的消息</translation>
     </message>
     <message>
-        <source>Has read its share of the acked records</source>
-        <translation>已读完分给它的已确认消息</translation>
+        <source>Has read its share of the acked records since it joined</source>
+        <translation>已读完加入后分给它的已确认消息</translation>
     </message>
     <message>
         <source>Mostly stopped for %1</source>
@@ -5592,6 +5592,10 @@ writes</source>
         <translation>消费者</translation>
     </message>
     <message>
+        <source>Consumers cannot read the record now. A new leader starts from the high watermark that it last fetched, so the former leader may have committed the record.</source>
+        <translation>消费者目前无法读取这条消息。新 Leader 从它最后拉取到的高水位开始，因此前任 Leader 可能已经提交了这条消息。</translation>
+    </message>
+    <message>
         <source>Controller</source>
         <translation>控制器</translation>
     </message>
@@ -7198,6 +7202,10 @@ writes</source>
     <message>
         <source>a producer</source>
         <translation>某个生产者</translation>
+    </message>
+    <message>
+        <source>above the HW</source>
+        <translation>高于高水位</translation>
     </message>
     <message>
         <source>ack</source>

@@ -857,8 +857,8 @@
         <translation>已讀取加入後所有已確認的訊息</translation>
     </message>
     <message>
-        <source>Has read its share of the acked records</source>
-        <translation>已讀完分給它的已確認訊息</translation>
+        <source>Has read its share of the acked records since it joined</source>
+        <translation>已讀完加入後分給它的已確認訊息</translation>
     </message>
     <message>
         <source>Mostly stopped for %1</source>
@@ -5592,6 +5592,10 @@ writes</source>
         <translation>消費者</translation>
     </message>
     <message>
+        <source>Consumers cannot read the record now. A new leader starts from the high watermark that it last fetched, so the former leader may have committed the record.</source>
+        <translation>消費者目前無法讀取這則訊息。新 Leader 從它最後抓取到的高水位開始，因此前任 Leader 可能已經提交了這則訊息。</translation>
+    </message>
+    <message>
         <source>Controller</source>
         <translation>控制器</translation>
     </message>
@@ -7198,6 +7202,10 @@ writes</source>
     <message>
         <source>a producer</source>
         <translation>某個生產者</translation>
+    </message>
+    <message>
+        <source>above the HW</source>
+        <translation>高於高水位</translation>
     </message>
     <message>
         <source>ack</source>

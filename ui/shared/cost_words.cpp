@@ -162,7 +162,7 @@ QString CostWords::readProgress(const explain::ReadProgress& progress, const api
     case skipped:
       return tr("Up to date, but its group skipped %n record(s)", nullptr, records);
     case complete_while_assigned:
-      return tr("Has read its share of the acked records");
+      return tr("Has read its share of the acked records since it joined");
     case complete_since_joining:
       return tr("Has read every acked record since it joined");
     case complete:

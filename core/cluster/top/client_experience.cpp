@@ -59,7 +59,9 @@ std::vector<api::Obstacle> main_reasons(const std::vector<api::Obstacle>& all, c
   std::vector<api::Obstacle> kept;
   std::set<std::pair<api::StallReason, bool>> seen;
   for (const api::Obstacle& reason : all) {
-    const bool matters = reason.detail == follower ? !lagging.empty() : rank_of(reason) == best || present.contains(reason.detail);
+    // A group's first rebalance blocks nothing, but its time is part of the stall.
+    const bool is_main = rank_of(reason) == best || reason.detail == rebalance || present.contains(reason.detail);
+    const bool matters = reason.detail == follower ? !lagging.empty() : is_main;
     const bool lacks_coordinator =
         (reason.reason == coordinator || reason.reason == offsets_topic) && present.contains(reason.reason);
     if (!matters || !seen.emplace(reason.detail, lacks_coordinator).second) continue;

@@ -6,6 +6,7 @@
 #include <QPushButton>
 #include <QStatusBar>
 
+#include "core/explain/log_landmarks.h"
 #include "core/explain/outlook.h"
 #include "painted_texts.h"
 #include "tests/ui/window_program.h"
@@ -612,9 +613,10 @@ class TestApplicationView : public QObject, private HandWindow {
 
   void recordsAboveANewLeadersHighWatermarkAreNotCalledUncommitted() {
     play(
-        "cluster brokers=2;topic create t assignment=0:1 min.insync.replicas=2;producer start p topic=t rate=10/s acks=1;lag "
+        "cluster brokers=2;topic create t assignment=0:1,0:1 min.insync.replicas=2;producer start p topic=t rate=10/s acks=1;lag "
         "broker 1 8s;advance 30s;kill broker 0;advance 15s");
-    HW_SHOWS("bove the HW");
+    HW_SHOWS("committed above the HW high watermark");
+    QVERIFY2(!painted().contains(QRegularExpression("(un|not )committed")), qPrintable(painted()));
     window_->canvas().showRecords(shown().topics.front()->partitions.front()->id);
     QVERIFY2(until([this] { return painted().contains("Not known to be committed"); }, 2000), qPrintable(painted()));
   }
@@ -626,6 +628,23 @@ class TestApplicationView : public QObject, private HandWindow {
     run("advance 5s");
     QVERIFY(shown().now < Time{} + secs(10));
     QCOMPARE(shown().groups.front().coordinator, coordinator);
+  }
+
+  void anOfflinePartitionHasItsHighWatermarkOnTheLastLeader() {
+    play(
+        "cluster brokers=2;topic create t assignment=0:1;producer start p topic=t count=3;advance 10s;kill broker 0;advance "
+        "15s;kill broker "
+        "1;advance 15s");
+    QCOMPARE(api::landmarks_of(*shown().topics.front()->partitions.front()).reference, 1U);
+  }
+
+  void aStallNamesTheFirstRebalance() {
+    play(
+        "cluster brokers=3;topic create t partitions=6 replication=3;producer start p topic=t;consumer start a group=g "
+        "topic=t;consumer start b "
+        "group=g topic=t;advance 2s;kill broker 1;advance 25s");
+    QVERIFY2(chart().accessibleDescription().contains("rebalance; "), qPrintable(chart().accessibleDescription()));
+    HW_SHOWS("acked records since it joined");
   }
 
   void aComparisonCanBeCancelled() {

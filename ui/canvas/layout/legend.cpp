@@ -17,6 +17,7 @@ QString termText(Term term) {
     case Term::offline: return CanvasText::tr("offline");
     case Term::high_watermark: return CanvasText::tr("high watermark (HW)");
     case Term::uncommitted: return CanvasText::tr("uncommitted");
+    case Term::above_high_watermark: return CanvasText::tr("above the HW");
     case Term::divergent: return CanvasText::tr("divergent");
     case Term::epoch: return CanvasText::tr("records, by leader epoch");
     case Term::request: return CanvasText::tr("request");
@@ -58,6 +59,8 @@ QString termMeaning(Term term) {
       return CanvasText::tr("Records below the high watermark are committed: every in-sync replica has them. Consumers read only these records.");
     case Term::uncommitted:
       return CanvasText::tr("The record is on the leader, but not yet on every in-sync replica. Consumers cannot read it, and it can still be lost.");
+    case Term::above_high_watermark:
+      return CanvasText::tr("Consumers cannot read the record now. A new leader starts from the high watermark that it last fetched, so the former leader may have committed the record.");
     case Term::divergent:
       return CanvasText::tr("Records that are not in the leader's log. They are truncated when this replica follows the leader again.");
     case Term::epoch: return CanvasText::tr("Each new leader starts a new epoch. A record's colour shows the epoch in which it was written.");
@@ -143,6 +146,7 @@ void addTermsInUse(const api::PartitionView& p, const api::LogLandmarks& marks, 
     if (r.leo.v >= 0 && !keeps_up) out.insert(Term::missing);
     if (r.divergent_from.v >= 0) out.insert(Term::divergent);
     if (!r.epochs.empty()) out.insert(Term::epoch);
+    if (knowsItsHighWatermarkLate(r) || (p.leader == kNoBroker && marks.high_watermark < r.leo.v)) out.insert(Term::above_high_watermark);
     healthy += keeps_up;
   }
   if (healthy <= 1 && p.replicas.size() > 1 && marks.end > 0) out.insert(Term::alone);
@@ -150,6 +154,8 @@ void addTermsInUse(const api::PartitionView& p, const api::LogLandmarks& marks, 
 
 void addUsed(std::vector<Term>& terms, const std::set<Term>& used, std::initializer_list<Term> candidates) {
   std::ranges::copy_if(candidates, std::back_inserter(terms), [&used](Term term) { return used.contains(term); });
+  // The same box then also stands for records that a former leader committed.
+  if (used.contains(Term::above_high_watermark)) std::ranges::replace(terms, Term::uncommitted, Term::above_high_watermark);
 }
 
 }  // namespace

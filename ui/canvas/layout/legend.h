@@ -15,7 +15,7 @@ namespace hw::ui::canvas {
 enum class Term : std::uint8_t {
   leader, in_sync, out_of_sync, offline, high_watermark, request, answer, ack, error, new_leader, lagging, position, group_offset,
   list_in_isr, differs,                              // list_*: in the replica list
-  committed, uncommitted, alone, divergent, missing, folded, deleted, compacted, epoch,  // in a log
+  committed, uncommitted, above_high_watermark, alone, divergent, missing, folded, deleted, compacted, epoch,  // in a log
   shared_available, shared_held, shared_done, shared_archiving, shared_archived,   // in the row of a share group
   isr, min_isr, elr, log_end                                     // words without a mark
 };

@@ -166,7 +166,7 @@ void paintRecordTerm(QPainter& p, const Fonts& f, const LegendEntry& e) {
   box.rect = e.term == Term::folded ? sign : sign.adjusted(4, 0, -3, 0);
   box.count = e.term == Term::folded ? 2 : 1;
   for (const auto& [term, look] : {std::pair(Term::uncommitted, Look::uncommitted), std::pair(Term::alone, Look::alone), std::pair(Term::divergent, Look::divergent),
-                                   std::pair(Term::deleted, Look::deleted), std::pair(Term::compacted, Look::compacted)})
+                                   std::pair(Term::deleted, Look::deleted), std::pair(Term::compacted, Look::compacted), std::pair(Term::above_high_watermark, Look::uncommitted)})
     if (term == e.term) box.look = look;
   if (e.term == Term::epoch) box.rect = QRectF(sign.topLeft(), QSizeF(8, sign.height()));
   paintRecordBox(p, f, box, e.term == Term::epoch || e.term == Term::folded ? LogColors::by_epoch : LogColors::by_state, false);
