@@ -240,6 +240,9 @@ void add_further_repairs(const World& world, const Producer& producer, FixScope 
   if (scope == FixScope::none || slot.v < 0) return;
   const Partition& partition = world.meta.partition(slot);
   const PartitionState& state = partition.now();
+  // A change of min ISR can leave a partition without an eligible replica to restore.
+  if (scope == FixScope::eligible_replica && state.isr.empty() && state.elr.empty() && state.last_known_elr.empty())
+    return steps.pop_back();
   FixPlan plan = plan_of(world, state, steps.back(), scope);
   if (producer.settings != nullptr && producer.settings->acks != -1) plan.needs_isr = plan.needs_min_isr = false;
   const std::vector<BrokerId> needed = needed_brokers(world, partition, plan, scope);

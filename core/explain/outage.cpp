@@ -43,6 +43,8 @@ void describe_offline(Outage& outage, const PartitionList& partitions, const api
     outage.unclean_brokers.insert(awaited.unclean.begin(), awaited.unclean.end());
     outage.unclean_only += awaited.unclean.empty() ? 0 : 1;
     outage.unclean_enabled = outage.unclean_enabled || api::topic_in(snapshot, partition->id.topic)->unclean_enabled;
+    if (partition->isr.empty() && partition->elr.empty() && partition->last_known_elr.empty())
+      outage.none_eligible = snapshot.elr && api::has(snapshot, api::Capability::internals);
     if (!partition->elr.empty() && !api::has(snapshot, api::Capability::internals)) outage.shutdowns_unknown = true;
   }
   outage.election_pending = api::has(snapshot, api::Capability::incident) &&

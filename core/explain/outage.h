@@ -20,6 +20,8 @@ struct Outage {
   /// The offline partitions that can only get an unclean election, and the brokers that this waits for.
   int unclean_only = 0;
   std::set<BrokerId> unclean_brokers;
+  /// An offline partition has no ISR, ELR or last known leader, so no returning broker is elected.
+  bool none_eligible = false;
   /// An offline partition elects whichever replica returns first.
   bool unclean_enabled = false;
   /// A real cluster does not tell whether the members of an ELR shut down cleanly.

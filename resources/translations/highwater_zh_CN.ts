@@ -2140,6 +2140,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <source>Cause: %1.</source>
         <translation>原因：%1。</translation>
     </message>
+    <message>
+        <source>Changing min ISR makes Kafka forget the eligible replicas.</source>
+        <translation>更改 min ISR 会让 Kafka 清除合格副本的名单。</translation>
+    </message>
     <message numerus="yes">
         <source>Commits on %n other partition(s) wait for %1, still in the ISR.</source>
         <translation>
@@ -2237,6 +2241,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>没有任何分区能提交 acks=all 的写入。</translation>
     </message>
     <message>
+        <source>No replica is eligible, so only an unclean election helps.</source>
+        <translation>没有合格的副本，因此只能进行 Unclean 选举。</translation>
+    </message>
+    <message>
         <source>No side has the controller quorum.</source>
         <translation>没有任何一方拥有过半的控制器。</translation>
     </message>
@@ -2286,7 +2294,7 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     </message>
     <message>
         <source>Produce requests queue, so their delays add up.</source>
-        <translation>Produce 请求依次排队，因此延迟会累加。</translation>
+        <translation>写入请求依次排队，因此延迟会累加。</translation>
     </message>
     <message>
         <source>Producer %1 got %2.</source>

@@ -38,6 +38,9 @@ QStringList offlineExplanation(const explain::Situation& now, const api::Snapsho
   if (outage.unclean_enabled) {
     if (pending.isEmpty())
       sentences << CaptionWords::tr("Unclean election is enabled, so any replica that returns first is elected.");
+  } else if (outage.none_eligible && outage.brokers.empty() && outage.unclean_only == 0) {
+    sentences = {CaptionWords::tr("No replica is eligible, so only an unclean election helps."),
+                 CaptionWords::tr("Changing min ISR makes Kafka forget the eligible replicas.")};
   } else if (outage.unclean_only > 0) {
     sentences << CaptionWords::tr(
                      "After an unclean shutdown, Kafka waits for %1, and then elects the last known leader of %n partition(s).",

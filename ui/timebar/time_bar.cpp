@@ -145,7 +145,7 @@ void TimeBar::apply(const std::shared_ptr<const api::Snapshot>& snapshot) {
   redo_->setEnabled(!time.redo.empty());
   live_->setEnabled(!time.live && api::has(*snapshot, api::Capability::live));
   reverse_->setVisible(!time.live || !api::has(*snapshot, api::Capability::live));
-  undo_->setVisible(time.acts > 0 || !time.live || time.branches.size() > 1);
+  undo_->setVisible(time.acts > 0 || !time.undo.empty() || !time.live || time.branches.size() > 1);
   back_->setVisible(!undo_->isHidden() || snapshot->paused || snapshot->source != nullptr);
   redo_->setVisible(redo_->isEnabled());
   live_->setVisible(live_->isEnabled());

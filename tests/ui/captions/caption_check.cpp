@@ -418,6 +418,9 @@ class CaptionChecker {
     rule("any replica", "Unclean election is enabled, so any replica that returns first is elected", [this](const Words&) {
       return std::ranges::any_of(now_.topics, [](const auto& topic) { return topic->unclean_enabled; });
     });
+    rule("general fact",
+         "No replica is eligible, so only an unclean election helps|Changing min ISR makes Kafka forget the eligible replicas",
+         [this](const Words&) { return count([](const api::PartitionView& p) { return p.isr.empty() && p.elr.empty(); }) > 0; });
     const auto leads_unreachably = [this](const Words& w) {
       return std::ranges::includes(replicasWhere(isUnreachable, [](const api::ReplicaView& replica) { return replica.leader; }),
                                    idSetOf(w[0]));

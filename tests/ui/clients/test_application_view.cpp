@@ -647,6 +647,13 @@ class TestApplicationView : public QObject, private HandWindow {
     HW_SHOWS("acked records since it joined");
   }
 
+  void aPartitionWithoutAnEligibleReplicaNamesItsFix() {
+    play("kill all;advance 15s;set topic test_repli min.insync.replicas=2;start all;advance 15s");
+    HW_SHOWS("only an unclean election helps");
+    for (const char* line : {"elect unclean test_repli", "advance 5s"}) run(line);
+    for (const auto& partition : shown().topics.front()->partitions) QVERIFY(partition->leader != kNoBroker);
+  }
+
   void aComparisonCanBeCancelled() {
     play("advance 5s");
     window_->canvas().activate("reruns");
