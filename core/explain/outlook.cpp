@@ -4,6 +4,7 @@
 #include <map>
 #include <set>
 
+#include "core/api/client_wait.h"
 #include "core/api/snapshot_lookup.h"
 #include "core/explain/replica_status.h"
 #include "core/explain/replication_factor.h"
@@ -90,7 +91,7 @@ bool is_failing_already(const api::Coming& event, const api::Snapshot& snapshot)
   if (event.kind != EventKind::produce_error) return false;
   const auto producer = std::ranges::find(snapshot.producers, event.client.producer, &api::ProducerView::index);
   return producer != snapshot.producers.end() && producer->wait && producer->ledger.failed > 0 &&
-         producer->acked_at < producer->last_error_at;
+         (producer->acked_at < producer->last_error_at || producer->wait->stalled_since <= producer->last_error_at);
 }
 
 /// The end of a stall that has not begun would read as a stall in the present.

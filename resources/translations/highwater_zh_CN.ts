@@ -925,10 +925,6 @@
         <translation>已停滞 %1</translation>
     </message>
     <message>
-        <source>Stalled on and off for %1</source>
-        <translation>断续停滞 %1</translation>
-    </message>
-    <message>
         <source>Stopped for %1</source>
         <translation>中断 %1</translation>
     </message>
@@ -3489,14 +3485,6 @@ Type its name to continue: %1</source>
         <translation>有操作被拒绝</translation>
     </message>
     <message>
-        <source>At least one partition took no writes for %1, and that continues.</source>
-        <translation>至少一个分区有 %1 无法写入，而且尚未恢复。</translation>
-    </message>
-    <message>
-        <source>At least one partition took no writes for %1.</source>
-        <translation>至少一个分区有 %1 无法写入。</translation>
-    </message>
-    <message>
         <source>Cancel</source>
         <translation>取消</translation>
     </message>
@@ -3549,6 +3537,14 @@ records</source>
 reads</source>
         <translation>读取
 停滞</translation>
+    </message>
+    <message>
+        <source>Stalls of one or more partitions cover %1, and the last one continues.</source>
+        <translation>一个或多个分区的停滞共计 %1，且最后一次仍在持续。</translation>
+    </message>
+    <message>
+        <source>Stalls of one or more partitions cover %1.</source>
+        <translation>一个或多个分区的停滞共计 %1。</translation>
     </message>
     <message>
         <source>Takes two actions in your cluster: delays the followers, and kills a leader. Then compares again.</source>

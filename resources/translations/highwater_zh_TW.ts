@@ -925,10 +925,6 @@
         <translation>已停滯 %1</translation>
     </message>
     <message>
-        <source>Stalled on and off for %1</source>
-        <translation>斷續停滯 %1</translation>
-    </message>
-    <message>
         <source>Stopped for %1</source>
         <translation>中斷 %1</translation>
     </message>
@@ -3489,14 +3485,6 @@ Type its name to continue: %1</source>
         <translation>有操作被拒絕</translation>
     </message>
     <message>
-        <source>At least one partition took no writes for %1, and that continues.</source>
-        <translation>至少一個分割區有 %1 無法寫入，而且尚未恢復。</translation>
-    </message>
-    <message>
-        <source>At least one partition took no writes for %1.</source>
-        <translation>至少一個分割區有 %1 無法寫入。</translation>
-    </message>
-    <message>
         <source>Cancel</source>
         <translation>取消</translation>
     </message>
@@ -3549,6 +3537,14 @@ records</source>
 reads</source>
         <translation>讀取
 停滯</translation>
+    </message>
+    <message>
+        <source>Stalls of one or more partitions cover %1, and the last one continues.</source>
+        <translation>一個或多個分割區的停滯共計 %1，且最後一次仍在持續。</translation>
+    </message>
+    <message>
+        <source>Stalls of one or more partitions cover %1.</source>
+        <translation>一個或多個分割區的停滯共計 %1。</translation>
     </message>
     <message>
         <source>Takes two actions in your cluster: delays the followers, and kills a leader. Then compares again.</source>

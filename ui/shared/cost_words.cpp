@@ -14,7 +14,8 @@ QString withCommas(const QStringList& parts) { return parts.join(CostWords::tr("
 QString stallOfConsumer(const api::ClientWait& wait, Time now) {
   QString stall = wait.is_partial ? CostWords::tr("Some partitions stalled for %1") : CostWords::tr("Stalled for %1");
   // No single partition has waited for the whole time.
-  if (wait.is_partial && wait.since > wait.stalled_since + api::kUsualWait) stall = CostWords::tr("Stalled on and off for %1");
+  if (wait.is_partial && wait.since > wait.stalled_since + api::kUsualWait)
+    stall = CostWords::tr("Some partitions stalled on and off for %1");
   stall = stall.arg(CostWords::seconds(secs((now - wait.stalled_since).ms() / 1000)));
   return (wait.had_other_reason ? CostWords::tr("%1. Now: %2") : CostWords::tr("%1: %2"))
       .arg(stall, CostWords::reason(wait.obstacle));

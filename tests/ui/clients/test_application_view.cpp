@@ -447,7 +447,7 @@ class TestApplicationView : public QObject, private HandWindow {
     play(
         "producer set orders acks=1;freeze replica test_repli-0 1;advance 8s;freeze replica test_repli-1 1;advance 4s;thaw replica "
         "test_repli-0 1;advance 3s");
-    HW_SHOWS(R"(Stalled on and off for 1\d s)");
+    HW_SHOWS(R"(Lag: 0 records Some partitions stalled on and off for 1\d s)");
   }
 
   void aRejectedReplicationFactorNamesBothConditions() {
@@ -652,6 +652,12 @@ class TestApplicationView : public QObject, private HandWindow {
     HW_SHOWS("only an unclean election helps");
     for (const char* line : {"elect unclean test_repli", "advance 5s"}) run(line);
     for (const auto& partition : shown().topics.front()->partitions) QVERIFY(partition->leader != kNoBroker);
+  }
+
+  void aProducerThatFailsOnSomePartitionsIsNotExpectedToFailLater() {
+    play("topic alter test_repli replication=1;advance 5s;kill broker 1;advance 127s");
+    QVERIFY(shown().producers.front().ledger.failed > 0);
+    QVERIFY2(!painted().contains("records from producer orders fail"), qPrintable(painted()));
   }
 
   void aComparisonCanBeCancelled() {

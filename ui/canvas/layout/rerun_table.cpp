@@ -163,7 +163,7 @@ class RerunTableLayout {
         both, tight,
         QString(tight).replace(QLatin1String(" ms/"), QLatin1String(tight.endsWith(QLatin1String(" ms")) ? "/" : " ms/")),
         QStringLiteral("p50 ") + median, median};
-    const bool has_median = result.waiting + result.refused < result.acked;
+    const bool has_median = (result.waiting + result.refused) * 10 < result.acked;
     const QString other = result.acked > 0 ? QStringLiteral("\u2013 / \u2013") : CanvasText::tr("no acks");
     addCell(kLatency, kLatency, has_median ? latency : QStringList{other}, FontRole::small, Tone::text);
     addStall(kWrites, result.no_writes_s, result.ends_stalled, result.stalls_are_partial);
@@ -186,8 +186,8 @@ class RerunTableLayout {
     const QString counts = tr("%1 acked but lost, %2 sent with acks=0 but lost, %3 failed, %4 duplicated, %5 waiting.")
                                .arg(count(result.lost), count(result.lost_unconfirmed), count(result.refused), count(result.twice),
                                     count(result.waiting));
-    const QString stall = result.ends_stalled ? tr("At least one partition took no writes for %1, and that continues.")
-                                              : tr("At least one partition took no writes for %1.");
+    const QString stall = result.ends_stalled ? tr("Stalls of one or more partitions cover %1, and the last one continues.")
+                                              : tr("Stalls of one or more partitions cover %1.");
     return result.no_writes_s > 0 ? counts + QLatin1Char(' ') + stall.arg(CostWords::seconds(ofMillis(result.no_writes_s * 1000)))
                                   : counts;
   }
