@@ -1564,7 +1564,7 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     </message>
     <message>
         <source>Failed but written</source>
-        <translation>未确认却留存</translation>
+        <translation>失败但已写入</translation>
     </message>
     <message>
         <source>In flight</source>
@@ -3106,7 +3106,7 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     </message>
     <message>
         <source>failed but written</source>
-        <translation>未确认却留存</translation>
+        <translation>失败但已写入</translation>
     </message>
     <message>
         <source>idempotent</source>
@@ -5819,7 +5819,7 @@ writes</source>
     </message>
     <message>
         <source>Failed but written</source>
-        <translation>未确认却留存</translation>
+        <translation>失败但已写入</translation>
     </message>
     <message>
         <source>Fenced</source>
@@ -7500,6 +7500,10 @@ writes</source>
         <translation>故障</translation>
     </message>
     <message>
+        <source>failed but written: %1, duplicated: %2</source>
+        <translation>失败但已写入：%1，重复：%2</translation>
+    </message>
+    <message>
         <source>fenced</source>
         <translation>已隔离</translation>
     </message>
@@ -8204,10 +8208,6 @@ writes</source>
     <message>
         <source>was leader</source>
         <translation>原 Leader</translation>
-    </message>
-    <message>
-        <source>written but not acked: %1, duplicated: %2</source>
-        <translation>未确认却留存：%1，重复：%2</translation>
     </message>
 </context>
 <context>
@@ -11615,7 +11615,7 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     </message>
     <message>
         <source>Failed but written</source>
-        <translation>未确认却留存</translation>
+        <translation>失败但已写入</translation>
     </message>
     <message>
         <source>High watermark</source>

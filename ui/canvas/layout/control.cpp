@@ -86,7 +86,7 @@ Html ledgerTip(const api::ProducerView& p) {
       + CanvasText::tr("sent %1, in flight %2, acknowledged %3, failed %4").arg(l.sent).arg(l.in_flight).arg(l.acked).arg(l.failed);
   out += lineBreak() + CanvasText::tr("acked but lost: %1").arg(l.acked_then_lost);
   out += lineBreak()
-      + CanvasText::tr("written but not acked: %1, duplicated: %2").arg(l.kept_unacked).arg(lagText(QString::number(l.duplicated), l.duplicated, p.duplicates_known));
+      + CanvasText::tr("failed but written: %1, duplicated: %2").arg(l.kept_unacked).arg(lagText(QString::number(l.duplicated), l.duplicated, p.duplicates_known));
   if (l.out_of_order > 0) out += lineBreak() + CanvasText::tr("out of order: %1").arg(l.out_of_order);
   if (l.unconfirmed > 0)
     out += lineBreak() + CanvasText::tr("sent with acks=0 (never acknowledged): %1, lost: %2").arg(l.unconfirmed).arg(l.unconfirmed_lost);
