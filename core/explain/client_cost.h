@@ -60,6 +60,8 @@ struct ReadProgress {
   Kind kind = Kind::unknown;
   /// The records that were lost or skipped.
   std::int64_t records = 0;
+
+  bool is_up_to_date() const { return kind >= Kind::missed_lost; }
 };
 /// Whether a simulated consumer has read every acknowledged record of its partitions. A healthy fetch under way does not count.
 ReadProgress read_progress_of(const api::Snapshot& snapshot, const api::ConsumerView& consumer);

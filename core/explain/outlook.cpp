@@ -49,7 +49,7 @@ bool commits_resume(const api::PartitionView& partition, const std::set<BrokerId
   bool waits_now = false;
   for (const api::ReplicaView& replica : partition.replicas) {
     const bool holds_up = holds_up_commits(replica.status());
-    if (replica.in_isr && !leaving.contains(replica.broker) && (holds_up || !replica.online)) return false;
+    if (replica.in_isr && !leaving.contains(replica.broker) && holds_up) return false;
     waits_now = waits_now || (holds_up && replica.behind_since);
   }
   // A broker that is cut off from the controller does not learn of the new ISR.
@@ -76,6 +76,11 @@ RemainingIsrs remaining_isrs(const Remaining& isrs, const api::Snapshot& snapsho
       ++remaining.fall_under_min_isr;
       continue;
     }
+    // A member that is down but not fenced yet will leave too.
+    const auto is_doomed = [&leaving = isr.leaving](const api::ReplicaView& replica) {
+      return replica.in_isr && !replica.online && !leaving.contains(replica.broker);
+    };
+    if (std::ranges::any_of(partition->replicas, is_doomed)) continue;
     sizes_and_minimums.emplace(isr.size, min_isr);
     ++enough;
     if (commits_resume(*partition, isr.leaving, snapshot)) ++unblocked;

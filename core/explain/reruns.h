@@ -40,6 +40,10 @@ struct RerunRow {
   bool is_own_run = false;
 };
 
+/// Records that failed or still wait have no latency, so too many of them make a percentile misleading.
+inline bool has_median(const api::Fared& result) { return (result.waiting + result.refused) * 10 < result.acked; }
+inline bool has_p99(const api::Fared& result) { return !result.ends_stalled && result.refused * 100 < result.acked; }
+
 std::vector<RerunRow> rerun_rows_of(const api::CompareTable& table, const RerunSettings& current);
 /// Whether acks=1 lost nothing, although acks=all protects against a failure that it does not.
 bool was_lucky(const std::vector<RerunRow>& rows, const RerunSettings& current);

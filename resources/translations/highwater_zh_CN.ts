@@ -3477,10 +3477,6 @@ Type its name to continue: %1</source>
         </translation>
     </message>
     <message>
-        <source>0 + errors</source>
-        <translation>0，有错误</translation>
-    </message>
-    <message>
         <source>An action was rejected</source>
         <translation>有操作被拒绝</translation>
     </message>
@@ -3589,8 +3585,8 @@ writes</source>
         <translation>acks=1 目前只是运气好。若 Leader 在 Follower 落后时故障，就会丢失消息。</translation>
     </message>
     <message>
-        <source>errors</source>
-        <translation>错误</translation>
+        <source>† Some sends failed with an error.</source>
+        <translation>† 部分发送因错误而失败。</translation>
     </message>
     <message>
         <source>• current settings   &gt; still stalled   – not comparable</source>
@@ -5210,8 +5206,8 @@ writes</source>
         <translation>%1：本次运行为 %2，另一次运行为 %3</translation>
     </message>
     <message>
-        <source>%1: ISR limit</source>
-        <translation>%1：ISR 上限</translation>
+        <source>%1: ISR risk</source>
+        <translation>%1：ISR 风险</translation>
     </message>
     <message>
         <source>%1: from broker %2 to broker %3</source>
@@ -6062,6 +6058,10 @@ writes</source>
     <message>
         <source>Lag: %1</source>
         <translation>滞后：%1</translation>
+    </message>
+    <message>
+        <source>Lag: fetching %1 new</source>
+        <translation>滞后：正在拉取 %1 条</translation>
     </message>
     <message>
         <source>Lagging</source>

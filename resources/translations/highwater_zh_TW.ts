@@ -3477,10 +3477,6 @@ Type its name to continue: %1</source>
         </translation>
     </message>
     <message>
-        <source>0 + errors</source>
-        <translation>0，有錯誤</translation>
-    </message>
-    <message>
         <source>An action was rejected</source>
         <translation>有操作被拒絕</translation>
     </message>
@@ -3589,8 +3585,8 @@ writes</source>
         <translation>acks=1 目前只是運氣好。若 Leader 在 Follower 落後時故障，就會遺失訊息。</translation>
     </message>
     <message>
-        <source>errors</source>
-        <translation>錯誤</translation>
+        <source>† Some sends failed with an error.</source>
+        <translation>† 部分傳送因錯誤而失敗。</translation>
     </message>
     <message>
         <source>• current settings   &gt; still stalled   – not comparable</source>
@@ -5210,8 +5206,8 @@ writes</source>
         <translation>%1：這次執行為 %2，另一次執行為 %3</translation>
     </message>
     <message>
-        <source>%1: ISR limit</source>
-        <translation>%1：ISR 上限</translation>
+        <source>%1: ISR risk</source>
+        <translation>%1：ISR 風險</translation>
     </message>
     <message>
         <source>%1: from broker %2 to broker %3</source>
@@ -6062,6 +6058,10 @@ writes</source>
     <message>
         <source>Lag: %1</source>
         <translation>落後：%1</translation>
+    </message>
+    <message>
+        <source>Lag: fetching %1 new</source>
+        <translation>落後：正在抓取 %1 則</translation>
     </message>
     <message>
         <source>Lagging</source>

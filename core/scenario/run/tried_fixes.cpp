@@ -45,6 +45,10 @@ void add_commands(WhyStep step, const std::string& commands, history::WhySteps& 
     step.text = "why.fix.then_run"_msg;
     step.commands.clear();
   }
+  if (commands.find("elect unclean") == std::string::npos) return;
+  step.text = "why.fix.unclean_risk"_msg;
+  step.args.clear();
+  steps.push_back(step);
 }
 
 class Trials {

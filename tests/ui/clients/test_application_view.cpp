@@ -660,6 +660,12 @@ class TestApplicationView : public QObject, private HandWindow {
     QVERIFY2(!painted().contains("records from producer orders fail"), qPrintable(painted()));
   }
 
+  void aKilledBrokerIsNoReplicaThatTheIsrKeeps() {
+    play("kill broker 0;advance 4s;kill broker 1;advance 1s");
+    QVERIFY(until([this] { return explain::outlook_of(shown()).next != nullptr; }, 20000));
+    QVERIFY(!explain::outlook_of(shown()).isrs.size);
+  }
+
   void aComparisonCanBeCancelled() {
     play("advance 5s");
     window_->canvas().activate("reruns");

@@ -178,9 +178,9 @@ void addLagScale(std::vector<TextBox>& texts, const QRectF& slider, double right
     return;
   }
   const Duration least = explain::least_delay_to_leave_isr(limit);
-  const QString mark = QStringLiteral("%1\u2013%2").arg(QString::number(least.seconds()), CostWords::seconds(limit));
+  const QString mark = CostWords::tr("%1 s").arg(QStringLiteral("%1+").arg(least.seconds()));
   if (limit.us > 0 && limit < lagAt(1))
-    line.place({{CanvasText::tr("%1: may leave ISR").arg(mark), CanvasText::tr("%1: ISR limit").arg(mark), mark}, FontRole::tiny, Tone::text_dim, lagX(slider, least) - 6, 0, 6});
+    line.place({{CanvasText::tr("%1: may leave ISR").arg(mark), CanvasText::tr("%1: ISR risk").arg(mark), mark}, FontRole::tiny, Tone::text_dim, lagX(slider, least) - 6, 0, 6});
   for (const Duration tick : kLagTicks)
     line.place({{tick.us > 0 ? durationText(tick) : QStringLiteral("0")}, FontRole::tiny, Tone::text_dim, lagX(slider, tick), 0.5, 2});
 }

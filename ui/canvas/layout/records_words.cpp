@@ -287,7 +287,7 @@ Html foldTip(const RecordBox& b, bool opens) {
   const QString first = offsetText(b.offset);
   const QString title = b.count == 1 ? CanvasText::tr("offset %1").arg(first) : CanvasText::tr("Offsets %1 to %2").arg(first, offsetText(b.offset + b.count - 1));
   QString state;
-  for (const auto& [look, term] : {std::pair(Look::committed, Term::committed), std::pair(Look::uncommitted, Term::uncommitted), std::pair(Look::alone, Term::alone),
+  for (const auto& [look, term] : {std::pair(Look::committed, Term::committed), std::pair(Look::uncommitted, Term::above_high_watermark), std::pair(Look::alone, Term::alone),
                                    std::pair(Look::divergent, Term::divergent), std::pair(Look::deleted, Term::deleted)})
     if (look == b.look) state = termText(term);
   return tipOf(title, {state, opens && b.count > 1 && b.look != Look::deleted ? CanvasText::tr("Click to show these records.") : QString()});

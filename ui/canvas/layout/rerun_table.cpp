@@ -86,6 +86,8 @@ class RerunTableLayout {
     return table_.has_consumers && (result.reads_end_stalled || !result.ends_stalled);
   }
 
+  static bool onlyFails(const api::Fared& result) { return result.lost + result.lost_unconfirmed == 0 && result.refused > 0; }
+
   void addRows() {
     if (table_.has_several_producers) addText(tr("Rows apply to all producers together."), FontRole::small_bold, Tone::text);
     const QStringList headings{QStringLiteral("\nacks"), QStringLiteral("min\nISR"), tr("Latency\np50 / p99"),
@@ -98,6 +100,8 @@ class RerunTableLayout {
     y_ = std::ceil(y_) + 2;
     for (int index = 0; const explain::RerunRow& row : table_.rows) addRow(row, index++);
     addText(tr("• current settings   > still stalled   – not comparable"), FontRole::tiny, Tone::text_dim);
+    if (std::ranges::any_of(table_.rows, [](const auto& row) { return row.refused.empty() && onlyFails(row.result); }))
+      addText(tr("† Some sends failed with an error."), FontRole::tiny, Tone::notice);
     if (table_.has_several_stalls)
       addText(tr("Each time is the sum of all stalls, partial ones too."), FontRole::tiny, Tone::text_dim);
     std::set<std::size_t> stalled;
@@ -154,27 +158,22 @@ class RerunTableLayout {
 
   void addResult(const api::Fared& result) {
     const QString median = CostWords::latency(ofMillis(result.p50_ms));
-    // The slowest records of such a run have no latency.
-    const bool has_p99 = !result.ends_stalled && result.refused * 100 < result.acked;
-    const QString both =
-        median + QStringLiteral(" / ") + (has_p99 ? CostWords::latency(ofMillis(result.p99_ms)) : QStringLiteral("\u2013"));
+    const QString both = median + QStringLiteral(" / ") +
+                         (explain::has_p99(result) ? CostWords::latency(ofMillis(result.p99_ms)) : QStringLiteral("\u2013"));
     const QString tight = QString(both).replace(QLatin1String(" / "), QLatin1String("/"));
     const QStringList latency{
         both, tight,
         QString(tight).replace(QLatin1String(" ms/"), QLatin1String(tight.endsWith(QLatin1String(" ms")) ? "/" : " ms/")),
         QStringLiteral("p50 ") + median, median};
-    const bool has_median = (result.waiting + result.refused) * 10 < result.acked;
     const QString other = result.acked > 0 ? QStringLiteral("\u2013 / \u2013") : CanvasText::tr("no acks");
-    addCell(kLatency, kLatency, has_median ? latency : QStringList{other}, FontRole::small, Tone::text);
+    addCell(kLatency, kLatency, explain::has_median(result) ? latency : QStringList{other}, FontRole::small, Tone::text);
     addStall(kWrites, result.no_writes_s, result.ends_stalled, result.stalls_are_partial);
     if (showsReads(result))
       addStall(kReads, result.no_reads_s, result.reads_end_stalled, result.read_stalls_are_partial);
     else
       addCell(kReads, kReads, {QStringLiteral("\u2013")}, FontRole::small, Tone::text);
     const QString lost = count(result.lost + result.lost_unconfirmed);
-    if (result.lost + result.lost_unconfirmed == 0 && result.refused > 0)
-      return addCell(kLost, kLost, {CostWords::tr("%1 failed").arg(count(result.refused)), tr("0 + errors"), tr("errors")},
-                     FontRole::small, Tone::notice);
+    if (onlyFails(result)) return addCell(kLost, kLost, {QStringLiteral("0\u2020")}, FontRole::small, Tone::notice);
     if (result.lost + result.lost_unconfirmed == 0) return addCell(kLost, kLost, {lost}, FontRole::small, Tone::text);
     const QString named = result.lost == 0               ? tr("%1 sent").arg(lost)
                           : result.lost_unconfirmed == 0 ? tr("%1 acked").arg(lost)

@@ -269,7 +269,9 @@ ConsumerCard layoutConsumer(const api::Snapshot& s, int index, double x, double 
     // Its positions may belong to a log that an election has replaced.
     if (behind.records == 0 && explain::lacks_coordinator(v)) behind = {0, false};
     const bool large = behind.records > 100;
-    addLine(large ? FontRole::small_bold : FontRole::small, large ? Tone::notice : Tone::text_dim, {CanvasText::tr("Lag: %1").arg(lagRecordsText(behind))});
+    const bool is_fetching = behind.records > 0 && explain::read_progress_of(s, v).is_up_to_date();
+    addLine(large ? FontRole::small_bold : FontRole::small, large ? Tone::notice : Tone::text_dim,
+            {is_fetching ? CanvasText::tr("Lag: fetching %1 new").arg(countText(behind.records)) : CanvasText::tr("Lag: %1").arg(lagRecordsText(behind))});
     const QRectF lag = c.texts.back().rect;
     // An open transaction holds it back before the high watermark.
     const bool held = std::any_of(v.assigned.begin(), v.assigned.end(), [](const api::AssignedPartition& a) { return a.last_stable.v >= 0; });
