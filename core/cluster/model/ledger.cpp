@@ -329,6 +329,14 @@ void Ledger::note_left_out(TopicPartition tp, const std::vector<Lineage::Entry>&
 void Ledger::note_odd(OddRun run) {
   const auto same = [&](const OddRun& x) { return x.kind == run.kind && x.batch == run.batch && x.first == run.first; };
   if (std::any_of(odd_.rbegin(), odd_.rend(), same)) return;
+  // A batch knows only its latest copy, which may be a duplicate itself.
+  const auto has_that_copy = [&](const OddRun& x) {
+    return x.kind == OddRun::Kind::twice && x.tp == run.tp && x.producer == run.producer && x.first <= run.other && run.other < x.first + x.count;
+  };
+  if (run.kind == OddRun::Kind::twice && find(run.batch)->copies > 1) {
+    const auto earlier = std::find_if(odd_.rbegin(), odd_.rend(), has_that_copy);
+    if (earlier != odd_.rend()) run.other = earlier->other + (run.other.v - earlier->first.v);
+  }
   if (!odd_.empty()) {
     OddRun& last = odd_.back();
     const bool next = last.kind == run.kind && last.producer == run.producer && last.tp == run.tp && last.first + last.count == run.first &&
