@@ -248,8 +248,17 @@ void ConsolePanel::showToolOutput(const api::Snapshot& s) {
     prompt_->setText(sign);
     edit_->setAtPrompt(at_prompt);
   }
-  if (std::exchange(cluster_, s.cluster) != s.cluster && !std::exchange(printed_, {}).empty()) releaseToolOutput(0, false);
   const auto& texts = s.tool_output.texts;
+  if (std::exchange(cluster_, s.cluster) != s.cluster) {
+    if (!printed_.empty()) {
+      releaseToolOutput(0, false);
+      last_of_other_clusters_.push_back(*std::exchange(printed_, {}).back());
+    }
+    // A cluster that returns after a demo or a lesson has printed its output already.
+    const auto seen = std::find_first_of(texts.rbegin(), texts.rend(), last_of_other_clusters_.begin(), last_of_other_clusters_.end(),
+                                         [](const auto& text, const api::PrintedText& last) { return *text == last; });
+    printed_.assign(texts.begin(), seen.base());
+  }
   const std::int64_t first = texts.empty() ? 0 : texts.front()->number;
   const auto has_happened = [&](const api::PrintedText& shown) {
     return shown.number < first || (shown.number < s.tool_output.next_number() && shown == *texts[static_cast<std::size_t>(shown.number - first)]);

@@ -94,6 +94,7 @@ class ConsolePanel : public LivePanel {
   int interrupts_ = 0;
   std::uint64_t cluster_ = 0;
   std::deque<std::shared_ptr<const api::PrintedText>> printed_;  // The newest that the view has.
+  std::vector<api::PrintedText> last_of_other_clusters_;
 };
 
 }  // namespace hw::ui

@@ -3,10 +3,13 @@
 #include "tests/ui/hand_window.h"
 
 #include <QCheckBox>
+#include <QPushButton>
 #include <QSpinBox>
 
 #include "painted_texts.h"
 #include "tests/ui/window_program.h"
+#include "ui/caption/caption_strip.h"
+#include "ui/demos/demos.h"
 #include "ui/dialogs/dialogs.h"
 #include "ui/docks/console_panel.h"
 #include "ui/language/language.h"
@@ -184,6 +187,25 @@ class TestConsoleLab : public QObject, private HandWindow {
     for (QCheckBox* box : dialog.findChildren<QCheckBox*>())
       if (box->text().startsWith("Include")) box->click();
     QVERIFY(scenario::command_text(*core_, dialog.commands().front()).ends_with(" default.replication.factor=3"));
+  }
+
+  void aClusterThatReturnsDoesNotPrintAgain() {
+    typeToAConsumer();
+    tests::CoreByHand* sandbox = nullptr;
+    window_->demos().setSandboxFactory([&sandbox] {
+      auto host = std::make_unique<tests::CoreByHand>(scenario::Session{}, tests::CoreByHand::Options{.paused = true});
+      sandbox = host.get();
+      return host;
+    });
+    window_->demos().start(Demo::leader_failover, false);
+    QVERIFY(until([&] {
+      sandbox->pass(std::chrono::milliseconds{100});
+      return shown().tool_output.texts.empty();
+    }));
+    window_->captionStrip().button(CaptionStrip::Button::back)->click();
+    QVERIFY(until([this] { return !shown().tool_output.texts.empty(); }));
+    settle();
+    QCOMPARE(console().output().count("alpha"), 2);
   }
 };
 
