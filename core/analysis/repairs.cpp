@@ -56,11 +56,7 @@ FixPlan plan_of(const World& world, const PartitionState& state, const WhyStep& 
   }
 }
 
-bool is_isolated(const World& world, const Broker& broker) {
-  return std::ranges::any_of(world.rack_links.isolations(), [&broker](const api::Isolation& isolation) {
-    return isolation.end.node ? *isolation.end.node == node(broker.id) : isolation.end.rack == broker.rack;
-  });
-}
+bool is_isolated(const World& world, const Broker& broker) { return world.rack_links.isolates(node(broker.id), broker.rack); }
 
 std::vector<BrokerId> needed_brokers(const World& world, const Partition& partition, const FixPlan& plan, FixScope scope) {
   const PartitionState& state = partition.now();

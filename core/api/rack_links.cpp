@@ -145,6 +145,12 @@ std::vector<Isolation> RackLinks::isolations() const {
   return found;
 }
 
+bool RackLinks::isolates(NodeId id, const std::string& rack) const {
+  return std::ranges::any_of(rules, [&](const RackRule& rule) {
+    return rule.faults.cut && rule.to.is_outside() && (rule.from.node ? *rule.from.node == id : rule.from.rack == rack);
+  });
+}
+
 Status check_rack(const std::string& rack, const RackMembers& members) {
   std::set<std::string> racks;
   for (const auto& [id, name] : members)

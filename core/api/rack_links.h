@@ -59,6 +59,7 @@ struct RackLinks {
   /// Drops every rule but the distances, and returns what these give links that have no other fault.
   std::vector<Edit> keep_distances();
   std::vector<Isolation> isolations() const;
+  bool isolates(NodeId id, const std::string& rack) const;
 };
 
 /// The error lists the racks.

@@ -52,11 +52,7 @@ api::Replication replication_in(const World& world, const Broker& follower, cons
   conditions.leader_slowed = leader->faults.any() && is_slowed(leader->faults, Slows::leader_and_follower);
   if (world.links.may_have_fault(node(follower.id))) add_link(world, node(follower.id), node(leader->id), conditions);
   if (world.links.may_have_fault(node(leader->id))) add_link(world, node(leader->id), node(follower.id), conditions);
-  if (conditions.link_cut) {
-    for (const api::Isolation& isolation : world.rack_links.isolations())
-      if (isolation.end.node ? isolation.end.node == node(leader->id) : isolation.end.rack == leader->rack)
-        conditions.leader_isolated = true;
-  }
+  conditions.leader_isolated = conditions.link_cut && world.rack_links.isolates(node(leader->id), leader->rack);
   if (leader->working() && leader_replica != nullptr)
     conditions.time_behind = world.now() - oldest_lacked_record(follower.id, replica, *leader_replica).value_or(world.now());
   return explain::replication_of(conditions);
