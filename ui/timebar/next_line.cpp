@@ -55,6 +55,11 @@ void NextLine::resizeEvent(QResizeEvent* event) {
   fit();
 }
 
+// The blank rest of the line reaches up to the caption's buttons, and a click that misses one must not move the clock.
+bool NextLine::hitButton(const QPoint& position) const {
+  return QPushButton::hitButton(position) && position.x() <= fontMetrics().horizontalAdvance(text()) + scaled(12);
+}
+
 void NextLine::fit() {
   const int room = width() - scaled(12);
   QString form = words_;

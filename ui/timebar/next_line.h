@@ -25,6 +25,7 @@ class NextLine : public QPushButton {
 
  protected:
   void resizeEvent(QResizeEvent* event) override;
+  bool hitButton(const QPoint& position) const override;
 
  private:
   void fit();

@@ -63,7 +63,7 @@ class TestFuture : public QObject, private TimeWindow {
     open(true);
     run("kill broker 0");
     const Time fenced = firstComes();
-    QTest::mouseClick(bar().nextLine(), Qt::LeftButton);
+    QTest::mouseClick(bar().nextLine(), Qt::LeftButton, {}, QPoint(20, 8));
     QVERIFY(becomes([&](const Snapshot& s) { return s.paused && s.now == fenced - micros(1); }));
   }
 
@@ -79,7 +79,7 @@ class TestFuture : public QObject, private TimeWindow {
     QVERIFY(becomes([](const Snapshot& s) { return !s.time.live && s.now == Time{1000000}; }));
     QVERIFY2(bar().nextLine()->words().startsWith(QStringLiteral("Without further actions, in ")), qPrintable(bar().nextLine()->words()));
     const Time fenced = firstComes();
-    QTest::mouseClick(bar().nextLine(), Qt::LeftButton);
+    QTest::mouseClick(bar().nextLine(), Qt::LeftButton, {}, QPoint(20, 8));
     QVERIFY(becomes([&](const Snapshot& s) { return s.time.live && s.now == fenced - micros(1); }));
     QCOMPARE(shown().brokers[2]->state, api::BrokerState::killed);
     QCOMPARE(shown().time.branches.size(), std::size_t{2});
