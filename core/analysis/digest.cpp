@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "core/base/words.h"
-#include "core/cluster/model/group_state.h"
 #include "core/cluster/world/topic_rules.h"
 
 namespace hw::history {
@@ -24,19 +23,11 @@ bool is_election(EventKind kind) {
   return kind == EventKind::leader_changed || kind == EventKind::leader_unclean || kind == EventKind::leader_none;
 }
 
-/// A broker that is cut off evicts the members of its own copy of a group, which has moved on.
-bool is_former_coordinator(const World& world, const Event& e) {
-  const Topic* offsets = world.meta.find(coordinator::kOffsetsTopic);
-  if (offsets == nullptr || e.args.empty() || e.broker.v < 0) return false;
-  const auto number = coordinator::partition_for(e.args[0].english(), static_cast<std::int32_t>(offsets->slots.size()));
-  return world.meta.partition(offsets->slots[static_cast<std::size_t>(number)]).now().leader != e.broker;
-}
-
 /// What clients get over by themselves is none of it.
 bool matters(const World& world, const Event& e) {
   if (!row_of(e.kind).foretold || e.outside || is_internal(world, e.partition)) return false;
   if (e.kind == EventKind::produce_error) return too_few_in_sync(e) || (e.tone >= EventTone::trouble && e.knows<fact::Refusal>() != nullptr);
-  if (e.kind == EventKind::group_member && is_former_coordinator(world, e)) return false;
+  if (e.reason == EventReason::former_coordinator) return false;
   if (e.kind == EventKind::group_member || e.kind == EventKind::share_delivery) return e.tone >= EventTone::trouble;
   if (e.kind == EventKind::log_dir) return e.tone >= EventTone::trouble;
   if (e.kind == EventKind::broker_state) {

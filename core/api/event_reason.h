@@ -41,7 +41,9 @@ enum class EventReason : std::uint8_t {
   deposed_leader,
   min_isr_changed,
   /// A producer was asked to send a fixed number of records.
-  records_requested
+  records_requested,
+  /// A broker that is cut off changed its own copy of a group, which has moved on.
+  former_coordinator
 };
 
 /// A reason together with the message that words it.

@@ -222,6 +222,7 @@ struct PartitionView {
   std::int64_t acked_on_leader_only = 0;  // Acknowledged records that no other replica has. Only a simulation counts them.
   std::vector<ToldOtherwise> told_otherwise;  // by broker
   Offset last_stable{-1};             // read_committed ends there while a transaction is open; -1: none is
+  BrokerId last_leader{-1};           // It is set together with last_high_watermark.
   Offset last_high_watermark{-1};     // That of the last leader when its process ended. -1 while it runs, or if it is not known.
   std::int64_t compacted = 0;         // offsets of the leader's log whose records compaction took
   bool high_watermark_is_stale = false;  // The leader could commit more, but checks that only at an append, a follower's progress or an ISR change.

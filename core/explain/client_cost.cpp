@@ -26,6 +26,18 @@ NextFailure next_failure_of(const api::Snapshot& snapshot, Time changed) {
   return worst;
 }
 
+BrokerId awaited_follower(const api::StallPeriod* writes, const api::Snapshot& snapshot, const RecentEvents& recent) {
+  const BrokerId id = recent.actions.back()->broker;
+  const auto fences = [id](const Event& event) { return event.kind == EventKind::broker_fenced && event.broker == id; };
+  const auto shrinks = [](const Event& event) {
+    return event.kind == EventKind::isr_shrunk && event.reason == EventReason::broker_fenced;
+  };
+  if (writes == nullptr || writes->extent != api::StallPeriod::Extent::total || !recent.latest(fences) || !recent.latest(shrinks))
+    return kNoBroker;
+  const api::BrokerView* broker = api::broker_in(snapshot, id);
+  return broker != nullptr && broker->state == api::BrokerState::killed ? broker->id : kNoBroker;
+}
+
 }  // namespace
 
 DeliveryTotals delivery_totals_of(const api::Snapshot& snapshot) {
@@ -65,6 +77,7 @@ std::optional<Aftermath> aftermath_of(const api::Snapshot& snapshot, const Recen
            event.kind == EventKind::isr_expanded;
   });
   aftermath.next_failure = next_failure_of(snapshot, change == nullptr ? Time{} : change->time);
+  aftermath.awaited_follower = awaited_follower(aftermath.writes, snapshot, recent);
   return aftermath;
 }
 

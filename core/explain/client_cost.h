@@ -31,6 +31,8 @@ struct Aftermath {
   const api::StallPeriod* reads = nullptr;
   DeliveryTotals totals;
   NextFailure next_failure = NextFailure::unknown;
+  /// A killed broker that stopped all writes, also where it only followed.
+  BrokerId awaited_follower = kNoBroker;
 };
 /// Returns nothing while a client waits, or if the last action neither ended a stall nor moved a leader.
 std::optional<Aftermath> aftermath_of(const api::Snapshot& snapshot, const RecentEvents& recent);

@@ -16,8 +16,9 @@ constexpr std::int64_t kLagThatMatters = 50;
 int rebalance_storm_in(const RecentEvents& recent) {
   const auto trouble = std::ranges::find_if(
       recent.all, [](const Event* event) { return event->kind == EventKind::processing && event->tone >= EventTone::notice; });
-  const auto rebalances =
-      std::count_if(trouble, recent.all.end(), [](const Event* event) { return event->kind == EventKind::group_rebalance; });
+  const auto rebalances = std::count_if(trouble, recent.all.end(), [](const Event* event) {
+    return event->kind == EventKind::group_rebalance && event->reason != EventReason::former_coordinator;
+  });
   return rebalances >= kRebalancesOfStorm ? static_cast<int>(rebalances) : 0;
 }
 

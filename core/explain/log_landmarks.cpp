@@ -37,9 +37,11 @@ LogLandmarks landmarks_of(const PartitionView& partition, std::vector<GroupOffse
   LogLandmarks out;
   out.groups = std::move(groups);
   if (partition.replicas.empty()) return out;
-  // Without a running leader, only the longest log that has not diverged is sure to reach the high watermark.
-  const auto rank = [](const ReplicaView& r) {
-    return std::tuple(r.leader && r.online, r.divergent_from.v >= 0 ? r.divergent_from : r.leo, r.leader, r.last_epoch, r.hw);
+  // The high watermark is the last leader's. If that has lost its tail, the longest log that has not diverged shows it.
+  const auto rank = [&partition](const ReplicaView& r) {
+    const bool owns_it = r.broker == partition.last_leader && r.leo >= partition.last_high_watermark;
+    return std::tuple(r.leader && r.online, owns_it, r.divergent_from.v >= 0 ? r.divergent_from : r.leo, r.leader, r.last_epoch,
+                      r.hw);
   };
   for (std::size_t i = 0; i < partition.replicas.size(); ++i) {
     const ReplicaView& replica = partition.replicas[i];

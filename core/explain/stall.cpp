@@ -236,6 +236,10 @@ Slowness slowness_of(const api::Snapshot& snapshot) {
   for (const Follower& follower : followers_where(snapshot, is_slow)) slowness.slow_members.insert(follower.replica->broker);
   for (const api::ProducerView& producer : snapshot.producers)
     if (slowness.failing_producer == nullptr && has_recent_error(producer, snapshot.now)) slowness.failing_producer = &producer;
+  const auto lacks_replicas = [](const auto& partition) { return status_of(*partition) >= PartitionStatus::under_replicated; };
+  slowness.internal_topic_lacks_replicas = std::ranges::any_of(snapshot.topics, [&](const auto& topic) {
+    return topic->internal && std::ranges::any_of(topic->partitions, lacks_replicas);
+  });
   return slowness;
 }
 

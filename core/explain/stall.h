@@ -74,6 +74,7 @@ struct Slowness {
   /// ISR members that are offline or that a fault delays, even if they have every record at this moment.
   std::set<BrokerId> slow_members;
   const api::ProducerView* failing_producer = nullptr;
+  bool internal_topic_lacks_replicas = false;
 };
 
 Slowness slowness_of(const api::Snapshot& snapshot);

@@ -22,6 +22,7 @@ bool is_counted_kind(EventKind kind) {
 }
 
 bool deserves_note(const Event& event) {
+  if (event.kind == EventKind::group_rebalance && event.reason == EventReason::former_coordinator) return false;
   // Real clients connect and join all the time.
   if (event.kind == EventKind::connection || event.kind == EventKind::group_member) return event.tone >= EventTone::trouble;
   if (event.kind == EventKind::broker_fenced || event.kind == EventKind::operation) return true;

@@ -321,8 +321,12 @@ PartitionPicture picture_of(const World& world, const std::vector<Standing>& sta
   if (const Replica* r = world.replica(s.leader, slot); r != nullptr && r->log.last_stable_offset() < r->log.high_watermark()) view.last_stable = r->log.last_stable_offset();
   view.recovering = s.recovering;
   // Where nobody leads, who led last has what the others lack.
-  const Replica* leader = world.replica(s.leader.v < 0 ? p.last_leader : s.leader, slot);
-  if (leader != nullptr && leader->role == Replica::Role::none) view.last_high_watermark = leader->hw_at_exit;
+  const BrokerId last_leader = s.leader.v < 0 ? p.last_leader : s.leader;
+  const Replica* leader = world.replica(last_leader, slot);
+  if (leader != nullptr && leader->role == Replica::Role::none) {
+    view.last_leader = last_leader;
+    view.last_high_watermark = leader->hw_at_exit;
+  }
   if (leader != nullptr) view.compacted = leader->log.compacted();
   view.replicas.reserve(s.replicas.size());
   for (BrokerId id : s.replicas) {

@@ -48,6 +48,13 @@
 <context>
     <name>CostWords</name>
     <message numerus="yes">
+        <source>%1 duplicate(s)</source>
+        <translation>
+            <numerusform>%1 duplicate</numerusform>
+            <numerusform>%1 duplicates</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>%n partition(s) stopped for up to %1</source>
         <translation>
             <numerusform>%n partition stopped for %1</numerusform>

@@ -742,13 +742,15 @@
         <source>%1 acked but lost</source>
         <translation>%1 条已确认但丢失</translation>
     </message>
+    <message numerus="yes">
+        <source>%1 duplicate(s)</source>
+        <translation>
+            <numerusform>%1 条重复</numerusform>
+        </translation>
+    </message>
     <message>
         <source>%1 duplicated</source>
         <translation>%1 条重复</translation>
-    </message>
-    <message>
-        <source>%1 duplicated by retries</source>
-        <translation>%1 条因重试而重复</translation>
     </message>
     <message>
         <source>%1 failed</source>
@@ -2077,6 +2079,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>所有副本都已同步。</translation>
     </message>
     <message>
+        <source>All replicas of your topics are in sync.</source>
+        <translation>你的主题的所有副本均已同步。</translation>
+    </message>
+    <message>
         <source>An election waits for %1.</source>
         <translation>选举正在等待 %1。</translation>
     </message>
@@ -2129,6 +2135,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>Broker %1 的拉取延迟 %2。</translation>
     </message>
     <message>
+        <source>Catching up takes two fetches, more than %1.</source>
+        <translation>追上需要两次拉取，超过 %1。</translation>
+    </message>
+    <message>
         <source>Catching up takes two fetches, so %1 each uses up the %2 limit.</source>
         <translation>追上需要两次拉取，每次 %1 就会用完 %2 的上限。</translation>
     </message>
@@ -2175,6 +2185,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message>
         <source>Each leader on %1 is replaced only when its session times out.</source>
         <translation>%1 上的每个 Leader 要等到各自的会话超时才会被替换。</translation>
+    </message>
+    <message>
+        <source>Every ISR with broker %1 waited until its session timed out.</source>
+        <translation>包含 broker %1 的每个 ISR 都等到它的会话超时。</translation>
     </message>
     <message>
         <source>Every controller still reaches a majority.</source>
@@ -3892,6 +3906,10 @@ writes</source>
 <context>
     <name>Text</name>
     <message>
+        <source>%1 (only on the former coordinator)</source>
+        <translation>%1（仅发生在前任协调器上）</translation>
+    </message>
+    <message>
         <source>fenced</source>
         <translation>已隔离</translation>
     </message>
@@ -4974,6 +4992,14 @@ writes</source>
         </translation>
     </message>
     <message>
+        <source>%1 &gt; HW</source>
+        <translation>%1 &gt; HW</translation>
+    </message>
+    <message>
+        <source>%1 above HW</source>
+        <translation>%1 条高于 HW</translation>
+    </message>
+    <message>
         <source>%1 acked but lost</source>
         <translation>丢失 %1 条已确认</translation>
     </message>
@@ -5842,10 +5868,6 @@ writes</source>
         <translation>拉取响应（消费者）</translation>
     </message>
     <message>
-        <source>Follows none of your topics</source>
-        <translation>未跟随你的任何主题</translation>
-    </message>
-    <message>
         <source>Freeze the fetcher</source>
         <translation>冻结拉取</translation>
     </message>
@@ -6050,6 +6072,10 @@ writes</source>
         <translation>
             <numerusform>滞后 %1 条消息</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Lag delays only followers</source>
+        <translation>延迟只影响 Follower</translation>
     </message>
     <message>
         <source>Lag is the high watermark minus the position, which is the next record to process. kafka-consumer-groups.sh measures from the group offset, which changes only with a commit.</source>
@@ -6264,10 +6290,6 @@ writes</source>
         <translation>未提交</translation>
     </message>
     <message>
-        <source>Not for your topics</source>
-        <translation>不影响你的主题</translation>
-    </message>
-    <message>
         <source>Not known to be committed</source>
         <translation>无法确定是否已提交</translation>
     </message>
@@ -6314,6 +6336,10 @@ writes</source>
     <message>
         <source>One share group member is processing the record. No other member receives it until that member responds or the acquisition lock expires.</source>
         <translation>共享组的一个成员正在处理这条消息。在该成员响应或锁到期之前，不会投递给其他成员。</translation>
+    </message>
+    <message>
+        <source>Only for followers</source>
+        <translation>仅限 Follower</translation>
     </message>
     <message>
         <source>Out of order</source>
@@ -7742,6 +7768,10 @@ writes</source>
         <translation>日志末端位移</translation>
     </message>
     <message>
+        <source>log end offset %1, checkpointed high watermark %2, leader epoch %3</source>
+        <translation>日志末端位移 %1，检查点中的高水位 %2，Leader epoch %3</translation>
+    </message>
+    <message>
         <source>log end offset %1, high watermark %2</source>
         <translation>日志末端位移 %1，高水位 %2</translation>
     </message>
@@ -8128,6 +8158,10 @@ writes</source>
     <message>
         <source>the controller</source>
         <translation>控制器</translation>
+    </message>
+    <message>
+        <source>the leader was elected from outside the ISR.</source>
+        <translation>Leader 是从 ISR 之外选出的。</translation>
     </message>
     <message>
         <source>the preferred leader is broker %1</source>

@@ -742,13 +742,15 @@
         <source>%1 acked but lost</source>
         <translation>%1 則已確認但遺失</translation>
     </message>
+    <message numerus="yes">
+        <source>%1 duplicate(s)</source>
+        <translation>
+            <numerusform>%1 則重複</numerusform>
+        </translation>
+    </message>
     <message>
         <source>%1 duplicated</source>
         <translation>%1 則重複</translation>
-    </message>
-    <message>
-        <source>%1 duplicated by retries</source>
-        <translation>%1 則因重試而重複</translation>
     </message>
     <message>
         <source>%1 failed</source>
@@ -2077,6 +2079,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>所有副本都已同步。</translation>
     </message>
     <message>
+        <source>All replicas of your topics are in sync.</source>
+        <translation>你的主題的所有副本皆已同步。</translation>
+    </message>
+    <message>
         <source>An election waits for %1.</source>
         <translation>選舉正在等待 %1。</translation>
     </message>
@@ -2129,6 +2135,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>Broker %1 的抓取延遲 %2。</translation>
     </message>
     <message>
+        <source>Catching up takes two fetches, more than %1.</source>
+        <translation>追上需要兩次抓取，超過 %1。</translation>
+    </message>
+    <message>
         <source>Catching up takes two fetches, so %1 each uses up the %2 limit.</source>
         <translation>追上需要兩次抓取，每次 %1 就會用完 %2 的上限。</translation>
     </message>
@@ -2175,6 +2185,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message>
         <source>Each leader on %1 is replaced only when its session times out.</source>
         <translation>%1 上的每個 Leader 要等到各自的工作階段逾時才會被取代。</translation>
+    </message>
+    <message>
+        <source>Every ISR with broker %1 waited until its session timed out.</source>
+        <translation>包含 broker %1 的每個 ISR 都等到它的工作階段逾時。</translation>
     </message>
     <message>
         <source>Every controller still reaches a majority.</source>
@@ -3892,6 +3906,10 @@ writes</source>
 <context>
     <name>Text</name>
     <message>
+        <source>%1 (only on the former coordinator)</source>
+        <translation>%1（僅發生在前任協調器上）</translation>
+    </message>
+    <message>
         <source>fenced</source>
         <translation>已隔離</translation>
     </message>
@@ -4974,6 +4992,14 @@ writes</source>
         </translation>
     </message>
     <message>
+        <source>%1 &gt; HW</source>
+        <translation>%1 &gt; HW</translation>
+    </message>
+    <message>
+        <source>%1 above HW</source>
+        <translation>%1 則高於 HW</translation>
+    </message>
+    <message>
         <source>%1 acked but lost</source>
         <translation>遺失 %1 則已確認</translation>
     </message>
@@ -5842,10 +5868,6 @@ writes</source>
         <translation>抓取回應（消費者）</translation>
     </message>
     <message>
-        <source>Follows none of your topics</source>
-        <translation>未跟隨你的任何主題</translation>
-    </message>
-    <message>
         <source>Freeze the fetcher</source>
         <translation>停住抓取</translation>
     </message>
@@ -6050,6 +6072,10 @@ writes</source>
         <translation>
             <numerusform>落後 %1 則訊息</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Lag delays only followers</source>
+        <translation>延遲只影響 Follower</translation>
     </message>
     <message>
         <source>Lag is the high watermark minus the position, which is the next record to process. kafka-consumer-groups.sh measures from the group offset, which changes only with a commit.</source>
@@ -6264,10 +6290,6 @@ writes</source>
         <translation>未提交</translation>
     </message>
     <message>
-        <source>Not for your topics</source>
-        <translation>不影響你的主題</translation>
-    </message>
-    <message>
         <source>Not known to be committed</source>
         <translation>無法確定是否已提交</translation>
     </message>
@@ -6314,6 +6336,10 @@ writes</source>
     <message>
         <source>One share group member is processing the record. No other member receives it until that member responds or the acquisition lock expires.</source>
         <translation>共享群組的一個成員正在處理這則訊息。在該成員回應或鎖定到期之前，不會交付給其他成員。</translation>
+    </message>
+    <message>
+        <source>Only for followers</source>
+        <translation>僅限 Follower</translation>
     </message>
     <message>
         <source>Out of order</source>
@@ -7742,6 +7768,10 @@ writes</source>
         <translation>日誌末端位移</translation>
     </message>
     <message>
+        <source>log end offset %1, checkpointed high watermark %2, leader epoch %3</source>
+        <translation>日誌末端位移 %1，檢查點中的高水位 %2，Leader epoch %3</translation>
+    </message>
+    <message>
         <source>log end offset %1, high watermark %2</source>
         <translation>日誌末端位移 %1，高水位 %2</translation>
     </message>
@@ -8128,6 +8158,10 @@ writes</source>
     <message>
         <source>the controller</source>
         <translation>控制器</translation>
+    </message>
+    <message>
+        <source>the leader was elected from outside the ISR.</source>
+        <translation>Leader 是從 ISR 之外選出的。</translation>
     </message>
     <message>
         <source>the preferred leader is broker %1</source>

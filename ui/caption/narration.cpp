@@ -95,9 +95,11 @@ class Narrator {
     CaptionText out{.mood = std::max(mood(), CaptionText::Mood::notice), .subject = now_.subject};
     if (now_.split.committing < now_.split.partitions) out.mood = CaptionText::Mood::alarm;
     out.headline = shortenedForms(QStringList{splitSentence(now_.split), causes, lossHeadline()} + rest);
-    out.explanation = shortenedForms(splitConsequences(now_.split) +
-                                     QStringList{now_.stall.producer != nullptr ? stallHeadline(now_.stall, snapshot_) : QString(),
-                                                 soleCopySentence(snapshot_), earlierLoss(), operationSentence(snapshot_)});
+    QStringList sentences = splitConsequences(now_.split);
+    const QString stall = now_.stall.producer != nullptr ? stallHeadline(now_.stall, snapshot_) : QString();
+    // That every partition can commit would hide a producer that has not found the new leaders.
+    sentences.insert(now_.split.committing == now_.split.partitions ? 0 : sentences.size(), stall);
+    out.explanation = shortenedForms(sentences << soleCopySentence(snapshot_) << earlierLoss() << operationSentence(snapshot_));
     return out;
   }
 
@@ -182,6 +184,8 @@ class Narrator {
     summary.insert(1, two_fetches);
     if (has_stalled && now_.loss.lost == 0 && electsLastKnownLeader())
       summary.insert(3, tr("Kafka elects the last known leader regardless of the unclean setting."));
+    if (const BrokerId dead = now_.aftermath->awaited_follower; dead != kNoBroker)
+      summary << tr("Every ISR with broker %1 waited until its session timed out.").arg(dead.v);
     return waits + QStringList{lossCause(), has_stalled ? QString() : reason()} + summary + sentences;
   }
 

@@ -1,6 +1,8 @@
 #include "ui/caption/next_event.h"
 
+#include "core/api/snapshot_lookup.h"
 #include "core/explain/outlook.h"
+#include "core/explain/replica_status.h"
 #include "ui/caption/cause_words.h"
 #include "ui/shared/coming.h"
 #include "ui/shared/words.h"
@@ -24,6 +26,10 @@ QString remainingIsrSentence(const explain::RemainingIsrs& isrs) {
 /// The countdown is longer than the limit suggests, because it ends at the first check after the limit.
 QString lagLimitSentence(const api::Coming& next, const api::Snapshot& snapshot) {
   if (next.reason != EventReason::lag_time_exceeded || snapshot.isr_check_interval.us == 0) return {};
+  if (const api::BrokerView* broker = api::broker_in(snapshot, next.broker);
+      broker != nullptr && broker->lag < snapshot.lag_time_max &&
+      broker->lag > explain::least_delay_to_leave_isr(snapshot.lag_time_max))
+    return CaptionWords::tr("Catching up takes two fetches, more than %1.").arg(canvas::durationText(snapshot.lag_time_max));
   return CaptionWords::tr("The %1 lag limit is checked every %2.")
       .arg(canvas::durationText(snapshot.lag_time_max), canvas::durationText(snapshot.isr_check_interval));
 }

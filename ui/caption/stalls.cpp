@@ -128,7 +128,8 @@ QString syncSentence(const api::Snapshot& snapshot) {
   if (!slowness.slow_members.empty())
     return CaptionWords::tr("Each commit waits for %1, which the ISR still includes.").arg(brokersInCaption(slowness.slow_members));
   if (slowness.failing_producer != nullptr) return errorSentence(*slowness.failing_producer);
-  return CaptionWords::tr("All replicas are in sync.");
+  return slowness.internal_topic_lacks_replicas ? CaptionWords::tr("All replicas of your topics are in sync.")
+                                                : CaptionWords::tr("All replicas are in sync.");
 }
 
 }  // namespace hw::ui

@@ -136,7 +136,9 @@ QString CostWords::outcome(const api::ProducerView& producer, bool is_brief) {
   add(tr("%1 acked but lost"), ledger.acked_then_lost);
   add(tr("%1 sent but lost"), ledger.unconfirmed_lost);
   add(tr("%1 failed"), ledger.failed);
-  add(tr("%1 duplicated by retries"), ledger.duplicated);
+  // A record that is retried twice can have two duplicates.
+  if (ledger.duplicated > 0)
+    parts << tr("%1 duplicate(s)", nullptr, canvas::pluralOf(ledger.duplicated)).arg(canvas::countText(ledger.duplicated));
   add(tr("%1 retried"), producer.retried);
   if (parts.isEmpty() && !producer.real) return tr("No errors, retries, losses or duplicates");
   if (ledger.acked_then_lost + ledger.unconfirmed_lost == 0)

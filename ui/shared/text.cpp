@@ -71,7 +71,10 @@ QStringList qsList(const std::vector<std::string>& all) {
   return out;
 }
 
-QString title(const Event& event) { return coreFilled(event.title, event.args); }
+QString title(const Event& event) {
+  const QString words = coreFilled(event.title, event.args);
+  return event.reason == EventReason::former_coordinator ? Text::tr("%1 (only on the former coordinator)").arg(words) : words;
+}
 QString because(const Event& event) { return coreFilled(event.because, event.args); }
 
 QString kindLabel(EventKind kind) { return coreSaid(row_of(kind).label); }

@@ -25,6 +25,13 @@ std::int32_t home_of(const Topic& topic, const std::string& group) {
   return partition_for(group, static_cast<std::int32_t>(topic.slots.size()));
 }
 
+EventReason reason_of_group_event(const World& world, const Broker& broker, const Group& group) {
+  const Topic* offsets = world.meta.find(kOffsetsTopic);
+  const bool has_moved =
+      offsets != nullptr && world.meta.partition(offsets->slots[static_cast<std::size_t>(home_of(*offsets, group.id))]).now().leader != broker.id;
+  return has_moved ? EventReason::former_coordinator : EventReason::unspecified;
+}
+
 void create_offsets_topic(World& world, Broker& broker) {
   State& s = broker.groups;
   if (world.now() - s.asked_topic < kAskTopicAgain) return;
@@ -169,6 +176,7 @@ EventSeq report_silent(World& world, const Broker& broker, const Group& group, c
   e.kind = EventKind::group_member;
   e.tone = EventTone::trouble;
   e.broker = broker.id;
+  e.reason = reason_of_group_event(world, broker, group);
   e.title = "group.member.evicted"_msg;
   e.because = because;
   e.args = {group.id, member.client, std::move(detail)};
@@ -184,6 +192,7 @@ void report_generation(World& world, const Broker& broker, Group& group) {
   e.broker = broker.id;
   e.count = static_cast<std::int64_t>(group.members.size());
   e.cause = group.cause;
+  e.reason = reason_of_group_event(world, broker, group);
   e.title = "group.new_generation"_msg;
   e.because = "{3}"_msg;
   e.args = {group.id, std::to_string(group.generation), std::to_string(group.members.size()), group.because};

@@ -66,7 +66,7 @@ bool uses_poll_loop(const World& world) {
 void add_group_outcomes(const World& world, Duration stopped, api::Fared& out) {
   out.stopped_s = stopped.seconds();
   out.rebalances = static_cast<double>(std::count_if(world.events.begin(), world.events.end(), [&](const auto& e) {
-    return e->kind == EventKind::group_rebalance && !e->args.empty() &&
+    return e->kind == EventKind::group_rebalance && e->reason != EventReason::former_coordinator && !e->args.empty() &&
            consumer::find_progress(world, e->args.front().english()) != nullptr;
   }));
   for (const Consumer& keeper : world.consumers) {

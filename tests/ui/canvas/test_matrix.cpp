@@ -213,7 +213,7 @@ class TestMatrix : public QObject, private HandWindow {
     open({"cluster brokers=3", "topic create t assignment=0:1,0:2"});
     expectText("broker/1", "15+ s: may leave ISR");
     expectText("broker/1", "10 s");
-    expectText("broker/0", "Follows none of your topics");
+    expectText("broker/0", "Lag delays only followers");
   }
 
   void aSolePartitionOpensInTheRecordsView() {

@@ -206,6 +206,10 @@ class CaptionChecker {
              if (event.kind == EventKind::broker_fenced && inChain(event)) fenced.insert(event.broker);
            return fenced == idSetOf(w[0]) && secs(w[1].toInt()) == now_.brokers.front()->session_timeout;
          });
+    rule("session", "Every ISR with broker # waited until its session timed out", [this](const Words& w) {
+      return newest([&](const Event& event) { return event.kind == EventKind::broker_fenced && event.broker.v == w[0].toInt(); }) !=
+             nullptr;
+    });
     rule("new controller", R"((Broker \d+ elected controller, epoch \d+))", [this](const Words& w) {
       return newest([&](const Event& event) { return inChain(event) && ui::text::title(event) == w[0]; }) != nullptr;
     });
@@ -567,7 +571,7 @@ class CaptionChecker {
     rule("general fact", "Some acks=all writes have timed out", [this](const Words&) {
       return std::ranges::any_of(now_.producers, [](const auto& each) { return each.retried + each.ledger.failed > 0; });
     });
-    rule("reassurance", "All replicas are in sync", [this](const Words&) { return !somethingIsStuck(); });
+    rule("reassurance", "All replicas (?:of your topics )?are in sync", [this](const Words&) { return !somethingIsStuck(); });
     rule("general fact",
          "(?:The high watermark waits for every ISR member|acks=all (?:is blocked(?: on the stalled partitions)?|is delayed|gets "
          "REQUEST_TIMED_OUT)|acks=1 continues|A broker can fetch before it registers|"

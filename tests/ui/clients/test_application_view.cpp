@@ -666,6 +666,36 @@ class TestApplicationView : public QObject, private HandWindow {
     QVERIFY(!explain::outlook_of(shown()).isrs.size);
   }
 
+  void theSummarySaysWhyAKillStoppedEveryPartition() {
+    play("kill broker 1;advance 15s");
+    HW_SHOWS("Every ISR with broker 1 waited until its session timed out");
+  }
+
+  void aLongerLogDoesNotShowTheHighWatermarkOfTheLastLeader() {
+    play(
+        "cluster brokers=2;topic create t assignment=0:1;lag broker 1 10s;advance 1s;producer start p topic=t acks=1 "
+        "count=20;advance 3s;"
+        "kill broker 0;advance 15s;kill broker 1;advance 15s");
+    const api::PartitionView& partition = *shown().topics.front()->partitions.front();
+    QVERIFY(partition.replicas[0].leo > partition.replicas[1].leo);
+    QCOMPARE(api::landmarks_of(partition).reference, 1U);
+  }
+
+  void aFormerCoordinatorsRebalanceIsNotForecast() {
+    play("advance 1s");
+    run("isolate broker " + std::to_string(shown().groups.front().coordinator.v));
+    run("advance 38s");
+    QVERIFY(until([this] { return shown().future != nullptr; }, 20000));
+    for (const api::Coming* event : explain::expected_events(shown()))
+      QVERIFY(event->kind != EventKind::group_rebalance || event->at > shown().now + secs(10));
+  }
+
+  void internalTopicsAreNotCalledInSync() {
+    play(
+        "cluster brokers=3;topic create t assignment=0:1,1:0;consumer start c group=g topic=t;advance 5s;stop broker 2;advance 5s");
+    HW_SHOWS("All replicas of your topics are in sync");
+  }
+
   void aComparisonCanBeCancelled() {
     play("advance 5s");
     window_->canvas().activate("reruns");

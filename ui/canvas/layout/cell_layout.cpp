@@ -315,7 +315,8 @@ CellLayout layoutCell(const api::PartitionView& p, const api::ReplicaView& r, co
   if (const std::int64_t n = r.leo.v - note.alone_from; note.alone_from >= 0) {
     counts = {CanvasText::tr("%1 record(s) only here", nullptr, pluralOf(n)).arg(countText(n)), CanvasText::tr("%1 only here").arg(countText(n))};
   } else if (const std::int64_t waiting = r.leo.v - marks.high_watermark; r.leader && marks.high_watermark >= 0 && note.commits_wait && waiting > 0) {
-    counts = {(cell.width() >= 250 * f.scale() && !knowsItsHighWatermarkLate(r) ? CanvasText::tr("%1 uncommitted") : CanvasText::tr("%1 waiting")).arg(countText(waiting))};
+    counts = {(cell.width() >= 250 * f.scale() && !knowsItsHighWatermarkLate(r) ? CanvasText::tr("%1 uncommitted") : CanvasText::tr("%1 above HW")).arg(countText(waiting)),
+              CanvasText::tr("%1 > HW").arg(countText(waiting))};
   }
   if (const double from = has_state ? out.texts.front().rect.right() + std::max(6.0, hw_width + 4) : free_end; from < free_end) {
     const Tone tone = on_solid ? Tone::text_on_accent : note.alone_from >= 0 ? Tone::loss : Tone::trouble;

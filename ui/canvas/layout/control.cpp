@@ -1,5 +1,6 @@
 #include "ui/canvas/layout/control.h"
 
+#include "core/api/snapshot_lookup.h"
 #include "ui/canvas/layout/controllers_layout.h"
 #include "ui/canvas/layout/incident_tips.h"
 #include "ui/canvas/layout/layout.h"
@@ -39,7 +40,9 @@ Html cellTip(const api::Snapshot& s, const Control& c) {
   const auto* r = p ? findReplica(*p, c.target.broker) : nullptr;
   if (!r) return {};
   Html out = element("b", replicaSentence(*p, *r)) + lineBreak();
-  out += CanvasText::tr("log end offset %1, high watermark %2, leader epoch %3").arg(r->leo.v).arg(r->hw.v).arg(r->last_epoch.v);
+  const api::BrokerView* host = api::broker_in(s, r->broker);
+  out += (host != nullptr && host->state == api::BrokerState::killed ? CanvasText::tr("log end offset %1, checkpointed high watermark %2, leader epoch %3")
+                                                                     : CanvasText::tr("log end offset %1, high watermark %2, leader epoch %3")).arg(r->leo.v).arg(r->hw.v).arg(r->last_epoch.v);
   std::vector<BrokerId> ids;
   for (const auto& x : p->replicas) ids.push_back(x.broker);
   out += lineBreak() + CanvasText::tr("Replicas: %1").arg(brokersPhrase(ids)) + lineBreak() + isrPhrase(*p);
@@ -68,6 +71,7 @@ QString partitionTip(const api::Snapshot& s, const Control& c) {
   out += p->leader.v < 0 ? CanvasText::tr("no leader") : CanvasText::tr("led by broker %1, epoch %2").arg(p->leader.v).arg(p->leader_epoch.v);
   out += QStringLiteral(". %1. min.insync.replicas=%2").arg(isrPhrase(*p), p->min_isr < 0 ? QStringLiteral("?") : QString::number(p->min_isr));
   if (t != explain::PartitionStatus::none) out += QStringLiteral(". ") + rowTroubleWord(t);
+  if (t == explain::PartitionStatus::unclean) out += QStringLiteral(": ") + CanvasText::tr("the leader was elected from outside the ISR.");
   if (t == explain::PartitionStatus::not_preferred) out += QStringLiteral(": ") + CanvasText::tr("the preferred leader is broker %1").arg(p->preferred.v);
   return out;
 }

@@ -173,7 +173,7 @@ void addLagScale(std::vector<TextBox>& texts, const QRectF& slider, double right
   if (with_name && (brokerIsDown(b) || b.replicas > b.leads)) line.place({{CanvasText::tr("Lag")}, FontRole::tiny, Tone::text_dim, slider.left() + 2});
   if (brokerIsDown(b)) return;
   if (b.replicas == b.leads) {
-    const QStringList forms{CanvasText::tr("Follows none of your topics"), CanvasText::tr("Not for your topics")};
+    const QStringList forms{CanvasText::tr("Lag delays only followers"), CanvasText::tr("Only for followers")};
     line.place({forms, FontRole::tiny, b.lag.us > 0 ? Tone::notice : Tone::text_dim, slider.left()});
     return;
   }

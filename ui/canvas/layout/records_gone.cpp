@@ -52,6 +52,10 @@ void layoutGoneBoxes(const RecordsInput& input, const QRectF& lane, RecordsLayou
         box.acks = record->acks;
         box.look = is_safe(*record) ? RecordBox::Look::again : RecordBox::Look::lost;
       }
+      const auto is_lost_in_box = [&](const api::GoneRecord& gone) {
+        return gone.offset.v >= first && gone.offset.v < first + box.count && !is_safe(gone);
+      };
+      if (std::ranges::count_if(left_out.seen, is_lost_in_box) == box.count) box.look = RecordBox::Look::lost;
       out.gone_boxes.push_back(std::move(box));
     }
   }

@@ -86,8 +86,6 @@ class RerunTableLayout {
     return table_.has_consumers && (result.reads_end_stalled || !result.ends_stalled);
   }
 
-  static bool onlyFails(const api::Fared& result) { return result.lost + result.lost_unconfirmed == 0 && result.refused > 0; }
-
   void addRows() {
     if (table_.has_several_producers) addText(tr("Rows apply to all producers together."), FontRole::small_bold, Tone::text);
     const QStringList headings{QStringLiteral("\nacks"), QStringLiteral("min\nISR"), tr("Latency\np50 / p99"),
@@ -100,7 +98,7 @@ class RerunTableLayout {
     y_ = std::ceil(y_) + 2;
     for (int index = 0; const explain::RerunRow& row : table_.rows) addRow(row, index++);
     addText(tr("• current settings   > still stalled   – not comparable"), FontRole::tiny, Tone::text_dim);
-    if (std::ranges::any_of(table_.rows, [](const auto& row) { return row.refused.empty() && onlyFails(row.result); }))
+    if (std::ranges::any_of(table_.rows, [](const auto& row) { return row.refused.empty() && row.result.refused > 0; }))
       addText(tr("† Some sends failed with an error."), FontRole::tiny, Tone::notice);
     if (table_.has_several_stalls)
       addText(tr("Each time is the sum of all stalls, partial ones too."), FontRole::tiny, Tone::text_dim);
@@ -173,12 +171,13 @@ class RerunTableLayout {
     else
       addCell(kReads, kReads, {QStringLiteral("\u2013")}, FontRole::small, Tone::text);
     const QString lost = count(result.lost + result.lost_unconfirmed);
-    if (onlyFails(result)) return addCell(kLost, kLost, {QStringLiteral("0\u2020")}, FontRole::small, Tone::notice);
-    if (result.lost + result.lost_unconfirmed == 0) return addCell(kLost, kLost, {lost}, FontRole::small, Tone::text);
+    const QString mark = result.refused > 0 ? QStringLiteral("\u2020") : QString();
+    if (result.lost + result.lost_unconfirmed == 0)
+      return addCell(kLost, kLost, {lost + mark}, FontRole::small, mark.isEmpty() ? Tone::text : Tone::notice);
     const QString named = result.lost == 0               ? tr("%1 sent").arg(lost)
                           : result.lost_unconfirmed == 0 ? tr("%1 acked").arg(lost)
                                                          : lost;
-    addCell(kLost, kLost, {named, lost}, FontRole::small_bold, Tone::loss);
+    addCell(kLost, kLost, {named + mark, lost + mark}, FontRole::small_bold, Tone::loss);
   }
 
   static QString details(const api::Fared& result) {
