@@ -72,6 +72,15 @@ struct Desk {
   int turn_ = 0;
 };
 
+TEST(HostCoreThread, OpeningThePortsDoesNotExpireCommittedOffsets) {
+  CoreThread core(tests::session({"cluster brokers=3", "topic create t", "produce t count=3", "consumer start c group=g topic=t", "advance 20s", "consumer stop c", "advance 1s"}),
+                  {.paused = true});
+  ASSERT_TRUE(core.listen({.port = 0, .expects_clients = false}).ok());
+  Desk desk(core);
+  EXPECT_TRUE(desk.wait(core.submit_line("advance 11m")).ok);
+  EXPECT_THAT(desk.wait(core.submit_line("groups")).output, HasSubstr("Empty"));
+}
+
 TEST(HostCoreThread, AFaultOfTheProgramSavesTheSessionAndSaysSo) {
   const std::string path = testing::TempDir() + "hw-fault.hwsession";
   CoreThread core(small());
