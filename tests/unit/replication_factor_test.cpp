@@ -69,6 +69,11 @@ TEST(ReplicationFactor, RemovesTheReplicaThatIsOutOfSync) {
   EXPECT_THAT(cluster.run("describe t"), HasSubstr("Replicas: 0,2\t"));
 }
 
+TEST(ReplicationFactor, ADeadReplicaIsNoAvailableBroker) {
+  LiveCluster cluster({"cluster brokers=3", "topic create t assignment=0", "stop broker 0,1", "advance 15s"});
+  EXPECT_THAT(cluster.refusal("topic alter t replication=3"), HasSubstr("available brokers is 1"));
+}
+
 TEST(ReplicationFactor, ARefusalChangesNoPartition) {
   LiveCluster cluster({"cluster brokers=3", "topic create t assignment=0,1", "kill broker 1", "advance 15s"});
   const std::string before = cluster.run("describe t");

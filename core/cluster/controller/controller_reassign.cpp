@@ -159,7 +159,8 @@ Result<std::size_t> set_replication_factor(World& world, const cmd::TopicReplica
     added += std::max<std::int64_t>(0, std::min<std::int64_t>(how.replication, std::ssize(world.meta.brokers)) - std::ssize(world.meta.partition(slot).now().replicas));
   if (Status fine = check_room_for_replicas(world, added); !fine) return fine.error();
   api::ReplicaPlanner planner;
-  for (const BrokerRegistration& b : world.meta.brokers) planner.add_broker(b.id, b.rack, b.registered && b.active() && !is_cordoned(world, b.id));
+  const auto is_available = [&world](const BrokerRegistration& b) { return b.registered && b.active() && !is_cordoned(world, b.id); };
+  for (const BrokerRegistration& b : world.meta.brokers) planner.add_broker(b.id, b.rack, is_available(b));
   for (const Partition& p : world.meta.partitions())
     if (!p.deleted) planner.add_partition(p.now().replicas);
   std::vector<cmd::Reassign> plan;
@@ -171,7 +172,8 @@ Result<std::size_t> set_replication_factor(World& world, const cmd::TopicReplica
     std::vector<BrokerId> replicas = s.replicas;
     if (!planner.resize(replicas, static_cast<std::size_t>(how.replication), [&](BrokerId id) { return !contains(s.isr, id) && !contains(s.elr, id); }))
       return Error{ErrorCode::INVALID_REPLICATION_FACTOR,
-                   Text::of("topic.replication.error.too_few_brokers"_msg, world.meta.name_of(p.tp), replicas.size(), how.replication)};
+                   Text::of("topic.replication.error.too_few_brokers"_msg, world.meta.name_of(p.tp),
+                            std::count_if(world.meta.brokers.begin(), world.meta.brokers.end(), is_available), how.replication)};
     if (replicas == s.replicas) continue;
     if (s.leader == kNoBroker) return Error{ErrorCode::LEADER_NOT_AVAILABLE, Text::of("partition.error.no_leader"_msg, how.name, p.tp.partition.v)};
     if (Status fine = check_manual_assignment(world, replicas, std::nullopt); !fine) return fine.error();
