@@ -39,6 +39,7 @@ struct Fared {
   bool read_stalls_are_partial = false;
   bool reads_end_stalled = false;   // A consumer is still stalled at the end.
   std::size_t stalled_partitions = 0;  // The most in one stall. It is 0 if a producer stalled on all that it uses.
+  double undelivered = 0;       // Records of `waiting` that were sent with acks=0, and have reached no broker.
 };
 
 /// Fared's fields, a row each: for sums, tables and JSON.

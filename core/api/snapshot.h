@@ -278,6 +278,7 @@ struct ProducerView {
   Duration longest_ack_wait;                          // Of a simulated producer, from send(). A record that still waits counts.
   Duration ack_latency;                               // The recent mean of that time. Zero if it is not known.
   std::string rack;                                   // client.rack
+  std::int64_t undelivered = 0;                       // Records of `unanswered` that were sent with acks=0, and have reached no broker.
   std::int64_t draining = 0;                          // Records of `unanswered` that are in flight with its previous acks. `waits_since` ignores them.
   std::shared_ptr<const ClientWait> wait;             // Set while it is slow or stalled.
   std::int64_t retried = 0;                           // Records that a simulated producer has queued for a retry.

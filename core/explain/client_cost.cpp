@@ -45,6 +45,7 @@ DeliveryTotals delivery_totals_of(const api::Snapshot& snapshot) {
   for (const api::ProducerView& producer : snapshot.producers) {
     totals.lost += producer.ledger.acked_then_lost + producer.ledger.unconfirmed_lost;
     totals.duplicated += producer.ledger.duplicated;
+    totals.undelivered += producer.undelivered;
     totals.failed += producer.ledger.failed;
     totals.is_complete = totals.is_complete && producer.duplicates_known;
   }

@@ -16,6 +16,8 @@ struct DeliveryTotals {
   std::int64_t failed = 0;
   std::int64_t processed_twice = 0;
   std::int64_t skipped = 0;
+  /// Sent with acks=0, and still held by the network.
+  std::int64_t undelivered = 0;
   /// False if a real client's duplicates cannot all be recognized.
   bool is_complete = true;
 };

@@ -19,7 +19,7 @@ const api::TopicView* topic_to_rerun(const api::Snapshot& snapshot) {
 auto outcome_of(const api::Fared& result) {
   return std::tuple(result.p50_ms, result.p99_ms, std::round(result.no_writes_s * 10), result.ends_stalled, result.lost,
                     result.lost_unconfirmed, result.refused, result.twice, std::round(result.no_reads_s), result.reads_end_stalled,
-                    result.read_stalls_are_partial);
+                    result.read_stalls_are_partial, result.undelivered);
 }
 
 }  // namespace

@@ -22,7 +22,7 @@ bool is_counted_kind(EventKind kind) {
 }
 
 bool deserves_note(const Event& event) {
-  if (event.kind == EventKind::group_rebalance && event.reason == EventReason::former_coordinator) return false;
+  if (event.reason == EventReason::former_coordinator) return false;
   // Real clients connect and join all the time.
   if (event.kind == EventKind::connection || event.kind == EventKind::group_member) return event.tone >= EventTone::trouble;
   if (event.kind == EventKind::broker_fenced || event.kind == EventKind::operation) return true;
@@ -46,7 +46,6 @@ Text short_label(const Event& event) {
   }};
   if (event.kind == EventKind::client_stopped && event.reason == EventReason::killed)
     return {"timeline.label.consumer_killed"_msg, event.args};
-  // A coordinator that is cut off evicts members that its successor still has.
   if (event.title == "group.member.evicted"_msg)
     return Text::of("timeline.label.member_evicted"_msg, event.args[1], std::to_string(event.broker.v));
   if (event.kind == EventKind::config_changed && event.title == "{0}: {1} = {2}"_msg)

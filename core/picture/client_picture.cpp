@@ -30,7 +30,8 @@ void show_record(const World& world, const Producer& p, ProducerView& v) {
   if (p.real) return;
   const client_waits::Backlog backlog = client_waits::backlog_of(world, p);
   // With acks=0, a record in a socket counts as sent although no broker has it.
-  v.unanswered = backlog.records + client_waits::stuck_in_sockets(world, p);
+  v.undelivered = client_waits::stuck_in_sockets(world, p);
+  v.unanswered = backlog.records + v.undelivered;
   v.draining = backlog.draining;
   v.waits_since = backlog.since;
   v.longest_ack_wait = backlog.longest_wait;

@@ -145,6 +145,13 @@
         </translation>
     </message>
     <message numerus="yes">
+        <source>%1, %2 other(s) recovered</source>
+        <translation>
+            <numerusform>%1, %2 other recovered</numerusform>
+            <numerusform>%1, %2 others recovered</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>%n acknowledged record(s) exist on one broker only.</source>
         <translation>
             <numerusform>%n acknowledged record exists on one broker only.</numerusform>
@@ -463,10 +470,10 @@
 <context>
     <name>PartitionPage</name>
     <message numerus="yes">
-        <source>%1 acknowledged record(s)</source>
+        <source>%1 record(s)</source>
         <translation>
-            <numerusform>%1 acknowledged record</numerusform>
-            <numerusform>%1 acknowledged records</numerusform>
+            <numerusform>%1 record</numerusform>
+            <numerusform>%1 records</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -676,13 +683,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%1 acked record(s) exist nowhere else</source>
-        <translation>
-            <numerusform>%1 acked record exists nowhere else</numerusform>
-            <numerusform>%1 acked records exist nowhere else</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%1 acked record(s) exist only on broker %2</source>
         <translation>
             <numerusform>%1 acked record exists only on broker %2</numerusform>
@@ -701,6 +701,27 @@
         <translation>
             <numerusform>%1 record</numerusform>
             <numerusform>%1 records</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 record(s) at risk</source>
+        <translation>
+            <numerusform>%1 record at risk</numerusform>
+            <numerusform>%1 records at risk</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 record(s) exist nowhere else</source>
+        <translation>
+            <numerusform>%1 record exists nowhere else</numerusform>
+            <numerusform>%1 records exist nowhere else</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 record(s) lost</source>
+        <translation>
+            <numerusform>%1 record lost</numerusform>
+            <numerusform>%1 records lost</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -837,10 +858,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>If this leader died now, %n acknowledged record(s) would be lost.</source>
+        <source>If this leader died now, %n record(s) would be lost.</source>
         <translation>
-            <numerusform>If this leader died now, %n acknowledged record would be lost.</numerusform>
-            <numerusform>If this leader died now, %n acknowledged records would be lost.</numerusform>
+            <numerusform>If this leader died now, %n record would be lost.</numerusform>
+            <numerusform>If this leader died now, %n records would be lost.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -886,10 +907,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>Up to %1 acked record(s) lost if another replica is elected</source>
+        <source>Up to %1 record(s) lost if another replica is elected</source>
         <translation>
-            <numerusform>Up to %1 acked record lost if another replica is elected</numerusform>
-            <numerusform>Up to %1 acked records lost if another replica is elected</numerusform>
+            <numerusform>Up to %1 record lost if another replica is elected</numerusform>
+            <numerusform>Up to %1 records lost if another replica is elected</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -910,10 +931,10 @@
 <context>
     <name>hw::ui::CausesPanel</name>
     <message numerus="yes">
-        <source>%1 acknowledged record(s) lost</source>
+        <source>%1 record(s) lost</source>
         <translation>
-            <numerusform>%1 acknowledged record lost</numerusform>
-            <numerusform>%1 acknowledged records lost</numerusform>
+            <numerusform>%1 record lost</numerusform>
+            <numerusform>%1 records lost</numerusform>
         </translation>
     </message>
     <message numerus="yes">

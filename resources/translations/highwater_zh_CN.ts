@@ -777,6 +777,10 @@
         <translation>%1 条已发送但丢失</translation>
     </message>
     <message>
+        <source>%1 sent but not delivered</source>
+        <translation>%1 条已发送但未送达</translation>
+    </message>
+    <message>
         <source>%1 skipped</source>
         <translation>%1 条被跳过</translation>
     </message>
@@ -895,6 +899,10 @@
         <translation>还能承受一个 broker 故障。</translation>
     </message>
     <message>
+        <source>Overlapping stalls for %1</source>
+        <translation>重叠的停滞持续 %1</translation>
+    </message>
+    <message>
         <source>Partly stopped for %1</source>
         <translation>部分中断 %1</translation>
     </message>
@@ -911,16 +919,8 @@
         <translation>部分分区已停滞 %1</translation>
     </message>
     <message>
-        <source>Some partitions stalled on and off for %1</source>
-        <translation>部分分区断续停滞 %1</translation>
-    </message>
-    <message>
         <source>Some writes stopped for %1 (%2).</source>
         <translation>部分写入中断了 %1（%2）。</translation>
-    </message>
-    <message>
-        <source>Some writes stopped on and off for %1 (%2).</source>
-        <translation>部分写入断续停止了 %1（%2）。</translation>
     </message>
     <message>
         <source>Stalled for %1</source>
@@ -949,6 +949,10 @@
     <message>
         <source>Writes did not stop.</source>
         <translation>写入没有中断。</translation>
+    </message>
+    <message>
+        <source>Writes had overlapping stalls for %1 (%2).</source>
+        <translation>写入出现重叠的停滞，持续 %1（%2）。</translation>
     </message>
     <message>
         <source>Writes mostly stopped for %1 (%2).</source>
@@ -1476,8 +1480,8 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
 <context>
     <name>IfDiedPartitionModel</name>
     <message>
-        <source>%1 acked but lost</source>
-        <translation>丢失 %1 条已确认消息</translation>
+        <source>%1 lost</source>
+        <translation>丢失 %1 条</translation>
     </message>
     <message>
         <source>Partition</source>
@@ -1939,6 +1943,12 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message>
         <source>%1, %2</source>
         <translation>%1，%2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, %2 other(s) recovered</source>
+        <translation>
+            <numerusform>%1，另有 %2 条已恢复</numerusform>
+        </translation>
     </message>
     <message>
         <source>%1, %2 recovered</source>
@@ -2836,9 +2846,9 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
 <context>
     <name>PartitionPage</name>
     <message numerus="yes">
-        <source>%1 acknowledged record(s)</source>
+        <source>%1 record(s)</source>
         <translation>
-            <numerusform>%1 条已确认消息</numerusform>
+            <numerusform>%1 条消息</numerusform>
         </translation>
     </message>
     <message>
@@ -3603,6 +3613,10 @@ writes</source>
         <translation>† 部分发送因错误而失败。</translation>
     </message>
     <message>
+        <source>‡ Includes sent records that no broker has yet.</source>
+        <translation>‡ 包含已发送但尚未送达 broker 的消息。</translation>
+    </message>
+    <message>
         <source>• current settings   &gt; still stalled   – not comparable</source>
         <translation>• 当前设置   &gt; 仍停滞   – 无法比较</translation>
     </message>
@@ -4127,12 +4141,8 @@ writes</source>
         <translation>%1 秒前</translation>
     </message>
     <message>
-        <source>Acked but lost</source>
-        <translation>确认后丢失</translation>
-    </message>
-    <message>
-        <source>Acknowledged records that the new leaders would not have, with unclean leader election disabled</source>
-        <translation>禁用 Unclean 选举时，新 Leader 会缺少的已确认消息</translation>
+        <source>Acknowledged or acks=0 records that the new leaders would not have, with unclean leader election disabled</source>
+        <translation>禁用 Unclean 选举时，新 Leader 会缺少的已确认消息或 acks=0 消息</translation>
     </message>
     <message>
         <source>Additional partitions that would have a leader but fall below min.insync.replicas</source>
@@ -4149,6 +4159,10 @@ writes</source>
     <message>
         <source>Failure of</source>
         <translation>故障对象</translation>
+    </message>
+    <message>
+        <source>Lost</source>
+        <translation>丢失</translation>
     </message>
     <message>
         <source>No broker process is running here, so a failure would change nothing.</source>
@@ -5010,12 +5024,6 @@ writes</source>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%1 acked record(s) exist nowhere else</source>
-        <translation>
-            <numerusform>%1 条已确认的消息没有其他副本</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%1 acked record(s) exist only on broker %2</source>
         <translation>
             <numerusform>%1 条已确认的消息只存在于 broker %2</numerusform>
@@ -5084,6 +5092,10 @@ writes</source>
         <translation>另有 %1 个刚好等于最小 ISR</translation>
     </message>
     <message>
+        <source>%1 more lost</source>
+        <translation>再丢失 %1 条</translation>
+    </message>
+    <message>
         <source>%1 more offline</source>
         <translation>另有 %1 个离线</translation>
     </message>
@@ -5112,6 +5124,10 @@ writes</source>
         <translation>%1 条仅在此</translation>
     </message>
     <message>
+        <source>%1 only on broker %2</source>
+        <translation>%1 条仅在 broker %2 上</translation>
+    </message>
+    <message>
         <source>%1 processed twice</source>
         <translation>%1 条重复处理</translation>
     </message>
@@ -5119,6 +5135,24 @@ writes</source>
         <source>%1 record(s)</source>
         <translation>
             <numerusform>%1 条消息</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 record(s) at risk</source>
+        <translation>
+            <numerusform>%1 条消息有丢失风险</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 record(s) exist nowhere else</source>
+        <translation>
+            <numerusform>%1 条消息没有其他副本</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 record(s) lost</source>
+        <translation>
+            <numerusform>丢失 %1 条消息</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -5944,9 +5978,9 @@ writes</source>
         <translation>假设操作停止</translation>
     </message>
     <message numerus="yes">
-        <source>If this leader died now, %n acknowledged record(s) would be lost.</source>
+        <source>If this leader died now, %n record(s) would be lost.</source>
         <translation>
-            <numerusform>这个 Leader 若现在挂掉，会丢失 %n 条已确认的消息。</numerusform>
+            <numerusform>若此 Leader 现在故障，将丢失 %n 条消息。</numerusform>
         </translation>
     </message>
     <message>
@@ -7122,9 +7156,9 @@ writes</source>
         <translation>运行中</translation>
     </message>
     <message numerus="yes">
-        <source>Up to %1 acked record(s) lost if another replica is elected</source>
+        <source>Up to %1 record(s) lost if another replica is elected</source>
         <translation>
-            <numerusform>若选出其他副本，最多丢失 %1 条已确认的消息</numerusform>
+            <numerusform>若选出其他副本，最多丢失 %1 条消息</numerusform>
         </translation>
     </message>
     <message>
@@ -7248,10 +7282,6 @@ writes</source>
     <message>
         <source>acked but lost: %1</source>
         <translation>确认后丢失：%1</translation>
-    </message>
-    <message>
-        <source>acked records lost</source>
-        <translation>丢失的已确认消息数</translation>
     </message>
     <message>
         <source>acknowledged</source>
@@ -8048,6 +8078,10 @@ writes</source>
         <translation>真实客户端</translation>
     </message>
     <message>
+        <source>records lost</source>
+        <translation>丢失的消息</translation>
+    </message>
+    <message>
         <source>records, by leader epoch</source>
         <translation>消息（按 Leader epoch）</translation>
     </message>
@@ -8336,15 +8370,15 @@ writes</source>
 </context>
 <context>
     <name>hw::ui::CausesPanel</name>
-    <message numerus="yes">
-        <source>%1 acknowledged record(s) lost</source>
-        <translation>
-            <numerusform>丢失 %1 条已确认消息</numerusform>
-        </translation>
-    </message>
     <message>
         <source>%1 is offline</source>
         <translation>%1 离线</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 record(s) lost</source>
+        <translation>
+            <numerusform>丢失 %1 条消息</numerusform>
+        </translation>
     </message>
     <message numerus="yes">
         <source>%n failure(s) not simulated yet.</source>

@@ -777,6 +777,10 @@
         <translation>%1 則已送出但遺失</translation>
     </message>
     <message>
+        <source>%1 sent but not delivered</source>
+        <translation>%1 則已傳送但未送達</translation>
+    </message>
+    <message>
         <source>%1 skipped</source>
         <translation>%1 則被略過</translation>
     </message>
@@ -895,6 +899,10 @@
         <translation>還能承受一個 broker 故障。</translation>
     </message>
     <message>
+        <source>Overlapping stalls for %1</source>
+        <translation>重疊的停滯持續 %1</translation>
+    </message>
+    <message>
         <source>Partly stopped for %1</source>
         <translation>部分中斷 %1</translation>
     </message>
@@ -911,16 +919,8 @@
         <translation>部分分割區已停滯 %1</translation>
     </message>
     <message>
-        <source>Some partitions stalled on and off for %1</source>
-        <translation>部分分割區斷續停滯 %1</translation>
-    </message>
-    <message>
         <source>Some writes stopped for %1 (%2).</source>
         <translation>部分寫入中斷了 %1（%2）。</translation>
-    </message>
-    <message>
-        <source>Some writes stopped on and off for %1 (%2).</source>
-        <translation>部分寫入斷續停止了 %1（%2）。</translation>
     </message>
     <message>
         <source>Stalled for %1</source>
@@ -949,6 +949,10 @@
     <message>
         <source>Writes did not stop.</source>
         <translation>寫入沒有中斷。</translation>
+    </message>
+    <message>
+        <source>Writes had overlapping stalls for %1 (%2).</source>
+        <translation>寫入出現重疊的停滯，持續 %1（%2）。</translation>
     </message>
     <message>
         <source>Writes mostly stopped for %1 (%2).</source>
@@ -1476,8 +1480,8 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
 <context>
     <name>IfDiedPartitionModel</name>
     <message>
-        <source>%1 acked but lost</source>
-        <translation>遺失 %1 則已確認訊息</translation>
+        <source>%1 lost</source>
+        <translation>遺失 %1 則</translation>
     </message>
     <message>
         <source>Partition</source>
@@ -1939,6 +1943,12 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message>
         <source>%1, %2</source>
         <translation>%1，%2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, %2 other(s) recovered</source>
+        <translation>
+            <numerusform>%1，另有 %2 則已復原</numerusform>
+        </translation>
     </message>
     <message>
         <source>%1, %2 recovered</source>
@@ -2836,9 +2846,9 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
 <context>
     <name>PartitionPage</name>
     <message numerus="yes">
-        <source>%1 acknowledged record(s)</source>
+        <source>%1 record(s)</source>
         <translation>
-            <numerusform>%1 則已確認訊息</numerusform>
+            <numerusform>%1 則訊息</numerusform>
         </translation>
     </message>
     <message>
@@ -3603,6 +3613,10 @@ writes</source>
         <translation>† 部分傳送因錯誤而失敗。</translation>
     </message>
     <message>
+        <source>‡ Includes sent records that no broker has yet.</source>
+        <translation>‡ 包含已傳送但尚未送達 broker 的訊息。</translation>
+    </message>
+    <message>
         <source>• current settings   &gt; still stalled   – not comparable</source>
         <translation>• 目前設定   &gt; 仍停滯   – 無法比較</translation>
     </message>
@@ -4127,12 +4141,8 @@ writes</source>
         <translation>%1 秒前</translation>
     </message>
     <message>
-        <source>Acked but lost</source>
-        <translation>確認後遺失</translation>
-    </message>
-    <message>
-        <source>Acknowledged records that the new leaders would not have, with unclean leader election disabled</source>
-        <translation>停用 Unclean 選舉時，新 Leader 會缺少的已確認訊息</translation>
+        <source>Acknowledged or acks=0 records that the new leaders would not have, with unclean leader election disabled</source>
+        <translation>停用 Unclean 選舉時，新 Leader 會缺少的已確認訊息或 acks=0 訊息</translation>
     </message>
     <message>
         <source>Additional partitions that would have a leader but fall below min.insync.replicas</source>
@@ -4149,6 +4159,10 @@ writes</source>
     <message>
         <source>Failure of</source>
         <translation>故障對象</translation>
+    </message>
+    <message>
+        <source>Lost</source>
+        <translation>遺失</translation>
     </message>
     <message>
         <source>No broker process is running here, so a failure would change nothing.</source>
@@ -5010,12 +5024,6 @@ writes</source>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%1 acked record(s) exist nowhere else</source>
-        <translation>
-            <numerusform>%1 則已確認的訊息沒有其他副本</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%1 acked record(s) exist only on broker %2</source>
         <translation>
             <numerusform>%1 則已確認的訊息只存在於 broker %2</numerusform>
@@ -5084,6 +5092,10 @@ writes</source>
         <translation>另有 %1 個剛好等於最小 ISR</translation>
     </message>
     <message>
+        <source>%1 more lost</source>
+        <translation>再遺失 %1 則</translation>
+    </message>
+    <message>
         <source>%1 more offline</source>
         <translation>另有 %1 個離線</translation>
     </message>
@@ -5112,6 +5124,10 @@ writes</source>
         <translation>%1 則僅在此</translation>
     </message>
     <message>
+        <source>%1 only on broker %2</source>
+        <translation>%1 則僅在 broker %2 上</translation>
+    </message>
+    <message>
         <source>%1 processed twice</source>
         <translation>%1 則重複處理</translation>
     </message>
@@ -5119,6 +5135,24 @@ writes</source>
         <source>%1 record(s)</source>
         <translation>
             <numerusform>%1 則訊息</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 record(s) at risk</source>
+        <translation>
+            <numerusform>%1 則訊息有遺失風險</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 record(s) exist nowhere else</source>
+        <translation>
+            <numerusform>%1 則訊息沒有其他副本</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 record(s) lost</source>
+        <translation>
+            <numerusform>遺失 %1 則訊息</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -5944,9 +5978,9 @@ writes</source>
         <translation>假設操作停止</translation>
     </message>
     <message numerus="yes">
-        <source>If this leader died now, %n acknowledged record(s) would be lost.</source>
+        <source>If this leader died now, %n record(s) would be lost.</source>
         <translation>
-            <numerusform>這個 Leader 若現在掛掉，會遺失 %n 則已確認的訊息。</numerusform>
+            <numerusform>若此 Leader 現在故障，將遺失 %n 則訊息。</numerusform>
         </translation>
     </message>
     <message>
@@ -7122,9 +7156,9 @@ writes</source>
         <translation>運作中</translation>
     </message>
     <message numerus="yes">
-        <source>Up to %1 acked record(s) lost if another replica is elected</source>
+        <source>Up to %1 record(s) lost if another replica is elected</source>
         <translation>
-            <numerusform>若選出其他副本，最多遺失 %1 則已確認的訊息</numerusform>
+            <numerusform>若選出其他副本，最多遺失 %1 則訊息</numerusform>
         </translation>
     </message>
     <message>
@@ -7248,10 +7282,6 @@ writes</source>
     <message>
         <source>acked but lost: %1</source>
         <translation>確認後遺失：%1</translation>
-    </message>
-    <message>
-        <source>acked records lost</source>
-        <translation>遺失的已確認訊息數</translation>
     </message>
     <message>
         <source>acknowledged</source>
@@ -8048,6 +8078,10 @@ writes</source>
         <translation>真實用戶端</translation>
     </message>
     <message>
+        <source>records lost</source>
+        <translation>遺失的訊息</translation>
+    </message>
+    <message>
         <source>records, by leader epoch</source>
         <translation>訊息（依 Leader epoch）</translation>
     </message>
@@ -8336,15 +8370,15 @@ writes</source>
 </context>
 <context>
     <name>hw::ui::CausesPanel</name>
-    <message numerus="yes">
-        <source>%1 acknowledged record(s) lost</source>
-        <translation>
-            <numerusform>遺失 %1 則已確認訊息</numerusform>
-        </translation>
-    </message>
     <message>
         <source>%1 is offline</source>
         <translation>%1 離線</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 record(s) lost</source>
+        <translation>
+            <numerusform>遺失 %1 則訊息</numerusform>
+        </translation>
     </message>
     <message numerus="yes">
         <source>%n failure(s) not simulated yet.</source>

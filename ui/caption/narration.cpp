@@ -79,7 +79,9 @@ class Narrator {
     // The timeline shows the loss and the recovery apart.
     QString words = tr("%n record(s) lost", nullptr, text::plural(loss.lost + loss.recovered));
     if (const std::int64_t back = loss.recovered + loss.recovered_earlier; back > 0)
-      words = tr("%1, %2 recovered").arg(words).arg(back);
+      words = (loss.recovered == 0 ? tr("%1, %2 other(s) recovered", nullptr, text::plural(back)) : tr("%1, %2 recovered"))
+                  .arg(words)
+                  .arg(back);
     // The cards also count earlier losses, and acks=0 records that reached no log.
     const std::int64_t total = explain::records_lost_in_run(snapshot_);
     return total > loss.lost ? tr("%1 (%2 lost in this run).").arg(words).arg(total) : CaptionWords::tr("%1.").arg(words);
@@ -98,8 +100,9 @@ class Narrator {
     QStringList sentences = splitConsequences(now_.split);
     const QString stall = now_.stall.producer != nullptr ? stallHeadline(now_.stall, snapshot_) : QString();
     // That every partition can commit would hide a producer that has not found the new leaders.
-    sentences.insert(now_.split.committing == now_.split.partitions ? 0 : sentences.size(), stall);
-    out.explanation = shortenedForms(sentences << soleCopySentence(snapshot_) << earlierLoss() << operationSentence(snapshot_));
+    if (now_.split.committing == now_.split.partitions && !stall.isEmpty()) sentences.front() = stall;
+    out.explanation =
+        shortenedForms(sentences << stall << soleCopySentence(snapshot_) << earlierLoss() << operationSentence(snapshot_));
     return out;
   }
 

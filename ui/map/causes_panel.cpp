@@ -159,7 +159,7 @@ bool CausesPanel::fillNext(Card& c, const api::Snapshot& s) {
     if (r.as_set.partitions_offline > 0) out << tr("%n more partition(s) offline", nullptr, r.as_set.partitions_offline);
     if (r.as_set.partitions_under_min_isr > 0) out << tr("%n more partition(s) under min ISR", nullptr, r.as_set.partitions_under_min_isr);
     if (r.as_set.acked_records_lost > 0)
-      out << tr("%1 acknowledged record(s) lost", nullptr, canvas::pluralOf(r.as_set.acked_records_lost)).arg(canvas::countText(r.as_set.acked_records_lost));
+      out << tr("%1 record(s) lost", nullptr, canvas::pluralOf(r.as_set.acked_records_lost)).arg(canvas::countText(r.as_set.acked_records_lost));
     out += otherFailures(r.as_set);
     return out.isEmpty() ? tr("no more partitions offline or under min ISR") : out.join(QStringLiteral(", "));
   };

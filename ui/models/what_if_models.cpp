@@ -41,7 +41,7 @@ WhatIfModel::WhatIfModel(QObject* parent) : KeyedModel(parent) {
     return {{tr("Failure of"), tr("The broker or rack whose failure is simulated, starting from the current state"), false, 152},
             {tr("Offline"), tr("Partitions that would have no leader, with unclean leader election disabled"), true, 60},
             {tr("Under min ISR"), tr("Additional partitions that would have a leader but fall below min.insync.replicas"), true, 90},
-            {tr("Acked but lost"), tr("Acknowledged records that the new leaders would not have, with unclean leader election disabled"), true, 90},
+            {tr("Lost"), tr("Acknowledged or acks=0 records that the new leaders would not have, with unclean leader election disabled"), true, 90},
             {tr("Unclean: offline"), tr("The result with unclean.leader.election.enable=true for every topic"), true, 90},
             {tr("Unclean: lost"), tr("The result with unclean.leader.election.enable=true for every topic"), true, 90},
             {tr("As of"), tr("Age of the snapshot that the simulation started from"), true, 70}};
@@ -139,7 +139,7 @@ QVariant IfDiedPartitionModel::cell(int at, int column, int role) const {
   if (p.offline) what << tr("offline");
   if (p.under_min_isr) what << tr("under min ISR");
   if (p.at_min_isr) what << tr("at min ISR: one more failure blocks acks=all");
-  if (p.lost > 0) what << tr("%1 acked but lost").arg(text::number(p.lost));
+  if (p.lost > 0) what << tr("%1 lost").arg(text::number(p.lost));
   if (p.at_risk > 0) what << recordsAtRiskText(p.only_there, p.at_risk);
   return what.isEmpty() ? QStringLiteral("–") : what.join(QStringLiteral(", "));
 }

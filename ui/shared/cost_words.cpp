@@ -14,8 +14,7 @@ QString withCommas(const QStringList& parts) { return parts.join(CostWords::tr("
 QString stallOfConsumer(const api::ClientWait& wait, Time now) {
   QString stall = wait.is_partial ? CostWords::tr("Some partitions stalled for %1") : CostWords::tr("Stalled for %1");
   // No single partition has waited for the whole time.
-  if (wait.is_partial && wait.since > wait.stalled_since + api::kUsualWait)
-    stall = CostWords::tr("Some partitions stalled on and off for %1");
+  if (wait.is_partial && wait.since > wait.stalled_since + api::kUsualWait) stall = CostWords::tr("Overlapping stalls for %1");
   stall = stall.arg(CostWords::seconds(secs((now - wait.stalled_since).ms() / 1000)));
   return (wait.had_other_reason ? CostWords::tr("%1. Now: %2") : CostWords::tr("%1: %2"))
       .arg(stall, CostWords::reason(wait.obstacle));
@@ -75,7 +74,7 @@ QStringList CostWords::stallLabels(const api::StallPeriod& stall) {
     label = stall.extent == Extent::partial ? tr("Consumers partly stalled for %1")
             : stall.extent == Extent::most  ? tr("Consumers mostly stalled for %1")
                                             : tr("Consumers stalled for %1");
-  if (stall.is_intermittent()) label = tr("Some partitions stalled on and off for %1");
+  if (stall.is_intermittent()) label = tr("Overlapping stalls for %1");
   label = label.arg(stall.continues ? tr("%1 so far").arg(length) : length);
   return {tr("%1: %2").arg(label, reasons(stall)), label, length};
 }
@@ -92,17 +91,19 @@ QString CostWords::stalls(const explain::Aftermath& aftermath) {
   if (writes.extent == Extent::partial && writes.partitions > 0)
     sentence = tr("Writes to %n partition(s) stopped for up to %1 (%2).", nullptr, static_cast<int>(writes.partitions));
   if (writes.extent == Extent::most) sentence = tr("Writes mostly stopped for %1 (%2).");
-  if (writes.is_intermittent()) sentence = tr("Some writes stopped on and off for %1 (%2).");
+  if (writes.is_intermittent()) sentence = tr("Writes had overlapping stalls for %1 (%2).");
   return sentence.arg(length(writes), reasons(writes));
 }
 
 QString CostWords::totals(const explain::DeliveryTotals& totals) {
   QStringList parts{tr("%1 lost").arg(canvas::countText(totals.lost))};
   if (totals.duplicated > 0 || totals.is_complete) parts << tr("%1 duplicated").arg(canvas::countText(totals.duplicated));
+  if (totals.undelivered > 0) parts << tr("%1 sent but not delivered").arg(canvas::countText(totals.undelivered));
   if (totals.failed > 0) parts << tr("%1 failed").arg(canvas::countText(totals.failed));
   if (totals.processed_twice > 0) parts << tr("%1 processed twice").arg(canvas::countText(totals.processed_twice));
   if (totals.skipped > 0) parts << tr("%1 skipped").arg(canvas::countText(totals.skipped));
-  if (totals.lost + totals.duplicated + totals.failed + totals.processed_twice + totals.skipped == 0 && totals.is_complete)
+  if (totals.lost + totals.duplicated + totals.failed + totals.processed_twice + totals.skipped + totals.undelivered == 0 &&
+      totals.is_complete)
     return tr("Nothing was lost or duplicated.");
   return tr("Records so far: %1.").arg(withCommas(parts));
 }
@@ -135,13 +136,14 @@ QString CostWords::outcome(const api::ProducerView& producer, bool is_brief) {
   };
   add(tr("%1 acked but lost"), ledger.acked_then_lost);
   add(tr("%1 sent but lost"), ledger.unconfirmed_lost);
+  add(tr("%1 sent but not delivered"), producer.undelivered);
   add(tr("%1 failed"), ledger.failed);
   // A record that is retried twice can have two duplicates.
   if (ledger.duplicated > 0)
     parts << tr("%1 duplicate(s)", nullptr, canvas::pluralOf(ledger.duplicated)).arg(canvas::countText(ledger.duplicated));
   add(tr("%1 retried"), producer.retried);
   if (parts.isEmpty() && !producer.real) return tr("No errors, retries, losses or duplicates");
-  if (ledger.acked_then_lost + ledger.unconfirmed_lost == 0)
+  if (ledger.acked_then_lost + ledger.unconfirmed_lost + producer.undelivered == 0)
     parts << (ledger.duplicated == 0 && producer.duplicates_known ? tr("none lost or duplicated") : tr("none lost"));
   else if (!is_brief && ledger.duplicated == 0 && producer.duplicates_known)
     parts << tr("none duplicated");

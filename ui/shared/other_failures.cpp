@@ -12,10 +12,10 @@ QStringList otherFailures(const api::IfDiedNow& died) {
 
 QString recordsAtRiskText(std::int64_t only_there, std::int64_t at_risk) {
   if (only_there > 0)
-    return canvas::CanvasText::tr("%1 acked record(s) exist nowhere else", nullptr, canvas::pluralOf(only_there))
+    return canvas::CanvasText::tr("%1 record(s) exist nowhere else", nullptr, canvas::pluralOf(only_there))
         .arg(canvas::countText(only_there));
   if (at_risk == 0) return {};
-  return canvas::CanvasText::tr("%1 acked record(s) at risk", nullptr, canvas::pluralOf(at_risk)).arg(canvas::countText(at_risk));
+  return canvas::CanvasText::tr("%1 record(s) at risk", nullptr, canvas::pluralOf(at_risk)).arg(canvas::countText(at_risk));
 }
 
 QString recordsAtRiskText(const api::Snapshot& snapshot, const api::PartitionView& partition) {

@@ -135,14 +135,17 @@ Obstacle obstacle_of_call(const World& world, const Producer& producer) {
 
 void add_unread_requests(const World& world, const Producer& producer, WaitList& waits) {
   for (const ClientConnection& connection : producer.net.connections) {
-    if (connection.socket.unread.empty() || !waits.is_overdue(connection.socket.unread.front().sent)) continue;
-    const SocketBuffer::Request& oldest = connection.socket.unread.front();
-    const TopicPartition partition = producer::tp_of(producer, oldest.partition);
-    const Slot slot = world.meta.live_slot_of(partition);
-    const Obstacle obstacle =
-        slot.v < 0 ? Obstacle{} : obstacles::to_writes(world, {producer.net.self, slot, connection.broker}, false);
-    // A write to the socket ends the gap under the producer's usual key, so this one has the topic.
-    if (obstacle.blocks) waits.add(partition, partition, oldest.sent, obstacle);
+    std::set<std::int32_t> seen;
+    for (const SocketBuffer::Request& oldest : connection.socket.unread) {
+      if (!waits.is_overdue(oldest.sent)) break;
+      if (!seen.insert(oldest.partition).second) continue;
+      const TopicPartition partition = producer::tp_of(producer, oldest.partition);
+      const Slot slot = world.meta.live_slot_of(partition);
+      const Obstacle obstacle =
+          slot.v < 0 ? Obstacle{} : obstacles::to_writes(world, {producer.net.self, slot, connection.broker}, false);
+      // A write to the socket ends the gap under the producer's usual key, so this one has the topic.
+      if (obstacle.blocks) waits.add(partition, partition, oldest.sent, obstacle);
+    }
   }
 }
 

@@ -45,9 +45,10 @@ Fared fared(const World& world) {
   for (const Producer& p : world.producers) {
     if (p.real) continue;
     const LedgerSums sums = world.ledger.sums(p.index);
+    const std::int64_t undelivered = client_waits::stuck_in_sockets(world, p);
     add(out.sent, sums.sent), add(out.acked, sums.acked), add(out.lost, sums.acked_then_lost);
-    add(out.lost_unconfirmed, sums.unconfirmed_lost), add(out.refused, sums.failed), add(out.waiting, client_waits::backlog_of(world, p).records + client_waits::stuck_in_sockets(world, p));
-    add(out.twice, sums.duplicated), add(out.out_of_order, sums.out_of_order);
+    add(out.lost_unconfirmed, sums.unconfirmed_lost), add(out.refused, sums.failed), add(out.waiting, client_waits::backlog_of(world, p).records + undelivered);
+    add(out.undelivered, undelivered), add(out.twice, sums.duplicated), add(out.out_of_order, sums.out_of_order);
     const ClientRecord& record = producers.emplace_back(client_waits::record_now(world, p.index));
     latency.add(record.latency);
     delivered += record.delivered.total;
@@ -334,6 +335,7 @@ bool Comparison::step() {
   row_->worst.reads_end_stalled = row_->worst.reads_end_stalled || ran.fared.reads_end_stalled;
   row_->worst.stalled_partitions = std::max(row_->worst.stalled_partitions, ran.fared.stalled_partitions);
   row_->worst.ends_stalled = row_->worst.ends_stalled || ran.fared.ends_stalled;
+  row_->worst.undelivered = std::max(row_->worst.undelivered, ran.fared.undelivered);
   row_->worst.read_stalls_are_partial = (seed_ == 0 || row_->worst.read_stalls_are_partial) && ran.fared.read_stalls_are_partial;
   row_->worst.stalls_are_partial = (seed_ == 0 || row_->worst.stalls_are_partial) && ran.fared.stalls_are_partial;
   for (const api::FaredColumn& c : api::kFaredColumns) {

@@ -224,11 +224,13 @@ class CaptionChecker {
       for (const api::ProducerView& producer : now_.producers) records += producer.ledger.*field;
       return records;
     };
-    rule("totals", "Nothing was lost or duplicated|Records so far: # lost, # duplicated(?:, # failed)?", [sum](const Words& w) {
-      using Ledger = api::LedgerView;
-      return w.value(0).toInt() == sum(&Ledger::acked_then_lost) + sum(&Ledger::unconfirmed_lost) &&
-             w.value(1).toInt() == sum(&Ledger::duplicated) && w.value(2).toInt() == sum(&Ledger::failed);
-    });
+    rule("totals",
+         "Nothing was lost or duplicated|Records so far: # lost, # duplicated(?:, [0-9,]+ sent but not delivered)?(?:, # failed)?",
+         [sum](const Words& w) {
+           using Ledger = api::LedgerView;
+           return w.value(0).toInt() == sum(&Ledger::acked_then_lost) + sum(&Ledger::unconfirmed_lost) &&
+                  w.value(1).toInt() == sum(&Ledger::duplicated) && w.value(2).toInt() == sum(&Ledger::failed);
+         });
     rule("loss by acks", "Without acks=all, those writes did not wait for followers", [this](const Words&) {
       return std::ranges::any_of(now_.producers,
                                  [](const auto& each) { return each.acks != api::Acks::all && !each.lost.empty(); });
@@ -245,12 +247,13 @@ class CaptionChecker {
                     return e.kind == EventKind::leader_unclean && e.knows<fact::Election>()->last_known_leader && inChain(e);
                   }) != nullptr;
          });
-    rule("past stall",
-         R"((?:Some writes|Writes|Writes mostly|Writes to \d+ partitions?) stopped (?:on and off )?for (?:up to )?[\d.]+ s \(.*\))",
-         [this](const Words&) {
-           return std::ranges::any_of(now_.producers,
-                                      [](const auto& each) { return each.longest_ack_wait > secs(1) || each.ledger.failed > 0; });
-         });
+    rule(
+        "past stall",
+        R"((?:Some writes|Writes|Writes mostly|Writes to \d+ partitions?) (?:stopped|had overlapping stalls) for (?:up to )?[\d.]+ s \(.*\))",
+        [this](const Words&) {
+          return std::ranges::any_of(now_.producers,
+                                     [](const auto& each) { return each.longest_ack_wait > secs(1) || each.ledger.failed > 0; });
+        });
     rule("no stall", R"(Writes did not stop|Consumers were (?:partly )?stalled for [\d.]+ s \(.*\))", [this](const Words&) {
       return std::ranges::none_of(now_.producers,
                                   [this](const auto& each) { return now_.now - each.waits_since.value_or(now_.now) > secs(2); });
@@ -313,7 +316,7 @@ class CaptionChecker {
       return lost;
     };
     rule("earlier loss", "In total, # records? lost", [total](const Words& w) { return w[0].toInt() == total(); });
-    rule("loss", R"(# records? lost(?:, \d+ recovered)?(?: \(# lost in this run\))?)", [this, total](const Words& w) {
+    rule("loss", R"(# records? lost(?:, \d+ (?:others? )?recovered)?(?: \(# lost in this run\))?)", [this, total](const Words& w) {
       names_effects_ = tells_loss_ = true;
       if (w.size() > 1 ? w[1].toInt() != total() : w[0].toInt() < total()) return false;
       std::int64_t lost = 0;

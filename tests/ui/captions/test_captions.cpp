@@ -198,7 +198,7 @@ class TestCaptions : public QObject, private HandWindow {
     NarratedRun run({"cluster brokers=2", "topic create t assignment=0:1", "advance 2s", "freeze replica t-0 1",
                      "produce t count=3 acks=1", "kill broker 0", "advance 12s", "thaw replica t-0 1", "produce t count=5 acks=1",
                      "kill broker 1", "advance 12s", "start broker 0", "advance 12s", "elect unclean t-0", "advance 1s"});
-    QVERIFY2(run.headline().contains("5 records lost, 3 recovered."), qPrintable(run.headline()));
+    QVERIFY2(run.headline().contains("5 records lost, 3 others recovered."), qPrintable(run.headline()));
   }
 
   void aSlowShutdownIsDatedByItsBeginning() {

@@ -447,7 +447,7 @@ class TestApplicationView : public QObject, private HandWindow {
     play(
         "producer set orders acks=1;freeze replica test_repli-0 1;advance 8s;freeze replica test_repli-1 1;advance 4s;thaw replica "
         "test_repli-0 1;advance 3s");
-    HW_SHOWS(R"(Lag: 0 records Some partitions stalled on and off for 1\d s)");
+    HW_SHOWS(R"(Lag: 0 records Overlapping stalls for 1\d s)");
   }
 
   void aRejectedReplicationFactorNamesBothConditions() {
@@ -549,7 +549,7 @@ class TestApplicationView : public QObject, private HandWindow {
     play(
         "freeze replica test_repli-0 1;advance 8s;freeze replica test_repli-1 1;advance 4s;thaw replica test_repli-0 1;advance "
         "6s;thaw replica test_repli-1 1;advance 3s");
-    QVERIFY2(chart().marks().at(0).tip.contains("stalled on and off for"), qPrintable(chart().marks().at(0).tip));
+    QVERIFY2(chart().marks().at(0).tip.contains("Overlapping stalls for"), qPrintable(chart().marks().at(0).tip));
   }
 
   void theCaptionSaysWhyAKillStopsEveryPartition() {
@@ -694,6 +694,16 @@ class TestApplicationView : public QObject, private HandWindow {
     play(
         "cluster brokers=3;topic create t assignment=0:1,1:0;consumer start c group=g topic=t;advance 5s;stop broker 2;advance 5s");
     HW_SHOWS("All replicas of your topics are in sync");
+  }
+
+  void recordsThatACutLinkHoldsAreNotCalledSafe() {
+    play("producer set orders acks=0;advance 1s;isolate broker 1;advance 6s");
+    QCOMPARE(shown().experience->writes.stalls.at(0).partitions, 2U);
+    run("advance 54s");
+    HW_SHOWS(R"(\d{3} sent but not delivered)");
+    click("reruns");
+    QVERIFY(until([this] { return has("reruns/all/3"); }, 20000));
+    HW_SHOWS("Includes sent records that no broker has yet");
   }
 
   void aComparisonCanBeCancelled() {

@@ -91,7 +91,7 @@ class TestClientCards : public QObject, private HandWindow {
     QCOMPARE(partitions.index(0, PartitionModel::would_lose).data().toString(), "goes offline");
     const canvas::Control leader{
         {}, canvas::ControlKind::cell, {}, Selection::ofReplica(snapshot->topics[0]->partitions[0]->id, BrokerId{0})};
-    QVERIFY(canvas::controlTip(*snapshot, leader).words().contains("16 acked records exist nowhere else"));
+    QVERIFY(canvas::controlTip(*snapshot, leader).words().contains("16 records exist nowhere else"));
   }
 
   void aProducerIsNotGreenWhileItsRecordsAreOnOneBroker() {
@@ -145,8 +145,8 @@ class TestClientCards : public QObject, private HandWindow {
         cardsOf(snapshotAfter("topic create t assignment=0:1,0:2;producer start p topic=t acks=1 key=sequence rate=20/s;consumer "
                               "start c group=g topic=t;consumer start d group=h topic=t;advance 10s;"
                               "lag broker 1 60s;advance 10s;lag broker 2 60s;advance 5s;lag broker 1 0s;advance 5800ms"));
-    HW_CARD_SAYS(cards.consumers.at(0), "Some partitions stalled on and off for 20 s. Now: waiting for broker 2");
-    HW_CARD_SAYS(cards.consumers.at(1), "Some partitions stalled on and off for 20 s. Now: waiting for broker 2");
+    HW_CARD_SAYS(cards.consumers.at(0), "Overlapping stalls for 20 s. Now: waiting for broker 2");
+    HW_CARD_SAYS(cards.consumers.at(1), "Overlapping stalls for 20 s. Now: waiting for broker 2");
   }
 
   void aKilledConsumerOwnsItsPartitionsWithACountdown() {

@@ -106,7 +106,7 @@ void ClientNotes::addProcessing(const api::GroupView& group) {
 void ClientNotes::addOutcome(const api::Snapshot& snapshot, const api::ProducerView& producer, bool always) {
   const api::LedgerView& ledger = producer.ledger;
   const bool has_harm = ledger.acked_then_lost + ledger.unconfirmed_lost + ledger.failed > 0;
-  if (has_harm || ledger.duplicated > 0)
+  if (has_harm || ledger.duplicated + producer.undelivered > 0)
     return addNotice({CostWords::outcome(producer, !always)}, has_harm ? Tone::loss : Tone::notice);
   if (always && api::has(snapshot, api::Capability::internals))
     addWrapped(CostWords::outcome(producer), FontRole::small, Tone::text_dim);

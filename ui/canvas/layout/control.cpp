@@ -56,7 +56,7 @@ Html cellTip(const api::Snapshot& s, const Control& c) {
   if (knowsItsHighWatermarkLate(*r)) out += lineBreak()
     + CanvasText::tr("This new leader still has the high watermark that it received as a follower. The high watermark advances after the followers fetch.");
   if (r->leader && p->would_lose > 0) out += lineBreak()
-    + CanvasText::tr("If this leader died now, %n acknowledged record(s) would be lost.", nullptr, pluralOf(p->would_lose));
+    + CanvasText::tr("If this leader died now, %n record(s) would be lost.", nullptr, pluralOf(p->would_lose));
   if (const QString at_risk = r->leader ? recordsAtRiskText(s, *p) : QString(); !at_risk.isEmpty())
     out += lineBreak() + CanvasText::tr("If this leader died now, the partition would go offline: %1.").arg(at_risk);
   return out + lineBreak() + CanvasText::tr("Drag to another broker to reassign this replica. Right-click for more options.");

@@ -40,9 +40,13 @@ void addPartitionLines(std::vector<DiedLine>& lines, const api::IfDiedNow& died,
   lines.push_back({fonts.first(FontRole::small_bold, under_forms, room), under > 0});
 }
 
-/// `more` says that other records are lost already, or will be.
-void addRecordLines(std::vector<DiedLine>& lines, const api::IfDiedNow& died, BrokerId broker, bool more, double room,
-                    const Fonts& fonts) {
+void addRecordLines(std::vector<DiedLine>& lines, const api::IfDiedNow& died, BrokerId broker, const api::Snapshot& snapshot,
+                    double room, const Fonts& fonts) {
+  // Other records are lost already, or will be.
+  const bool more = explain::outlook_of(snapshot).loss != nullptr || !snapshot.lost.empty();
+  // The counts include records that were sent with acks=0.
+  const bool all_acked =
+      std::ranges::all_of(snapshot.producers, [](const auto& producer) { return producer.ledger.unconfirmed == 0; });
   // A zero would reassure, although the records of an offline partition are lost as soon as a replica without them is elected.
   if (died.acked_records_lost > 0 || died.acked_at_risk == 0) {
     const QString count = countText(died.acked_records_lost);
@@ -50,19 +54,23 @@ void addRecordLines(std::vector<DiedLine>& lines, const api::IfDiedNow& died, Br
         more ? CanvasText::tr("%1 more acked but lost").arg(count)
              : CanvasText::tr("%1 acknowledged record(s) lost", nullptr, pluralOf(died.acked_records_lost)).arg(count),
         CanvasText::tr("%1 acked but lost").arg(count), CanvasText::tr("%1 lost").arg(count)};
-    lines.push_back({fonts.first(FontRole::small_bold, forms, room), died.acked_records_lost > 0});
+    const QString plain =
+        (more ? CanvasText::tr("%1 more lost") : CanvasText::tr("%1 record(s) lost", nullptr, pluralOf(died.acked_records_lost)))
+            .arg(count);
+    lines.push_back({all_acked ? fonts.first(FontRole::small_bold, forms, room) : plain, died.acked_records_lost > 0});
   }
   if (died.acked_only_there > 0) {
-    lines.push_back({CanvasText::tr("%1 acked record(s) exist only on broker %2", nullptr, pluralOf(died.acked_only_there))
-                         .arg(countText(died.acked_only_there))
-                         .arg(broker.v),
-                     true});
+    lines.push_back(
+        {(all_acked ? CanvasText::tr("%1 acked record(s) exist only on broker %2", nullptr, pluralOf(died.acked_only_there))
+                    : CanvasText::tr("%1 only on broker %2"))
+             .arg(countText(died.acked_only_there))
+             .arg(broker.v),
+         true});
   }
   if (died.acked_at_risk > died.acked_only_there) {
-    lines.push_back(
-        {CanvasText::tr("Up to %1 acked record(s) lost if another replica is elected", nullptr, pluralOf(died.acked_at_risk))
-             .arg(countText(died.acked_at_risk)),
-         died.acked_only_there == 0});
+    lines.push_back({CanvasText::tr("Up to %1 record(s) lost if another replica is elected", nullptr, pluralOf(died.acked_at_risk))
+                         .arg(countText(died.acked_at_risk)),
+                     died.acked_only_there == 0});
   } else if (died.acked_at_risk > 0) {
     lines.push_back({CanvasText::tr("Lost with its disk, or with a new leader")});
   }
@@ -117,9 +125,7 @@ DiedCard layoutDied(const api::Snapshot& snapshot, const ViewState& view, const 
     const double room = column.width() - 2 * kDiedPadding;
     addPartitionLines(lines, died, card.already_bad, room, fonts);
     // A real cluster does not report which records were acknowledged.
-    if (api::has(snapshot, api::Capability::internals))
-      addRecordLines(lines, died, card.broker, explain::outlook_of(snapshot).loss != nullptr || !snapshot.lost.empty(), room,
-                     fonts);
+    if (api::has(snapshot, api::Capability::internals)) addRecordLines(lines, died, card.broker, snapshot, room, fonts);
     if (snapshot.rolling_restart || snapshot.balancing) lines.push_back({CanvasText::tr("If the operation stops")});
   } else {
     lines.push_back({CanvasText::tr("calculating…")});

@@ -33,7 +33,7 @@ QStringList differenceSentences(const PartitionDifference& d, std::uint8_t what,
   const std::size_t me = at(side), you = at(other(side));
   QStringList out;
   if (what & differs::lost)
-    out << twoSides(CanvasText::tr("acked records lost"), countText(d.lost[me]), countText(d.lost[you]));
+    out << twoSides(CanvasText::tr("records lost"), countText(d.lost[me]), countText(d.lost[you]));
   if (what & differs::leader) out << twoSides(CanvasText::tr("leader"), brokerWord(d.leader[me]), brokerWord(d.leader[you]));
   if (what & differs::isr) out << twoSides(CanvasText::tr("ISR"), isrWord(d.isr[me]), isrWord(d.isr[you]));
   return out;

@@ -100,6 +100,8 @@ class RerunTableLayout {
     addText(tr("• current settings   > still stalled   – not comparable"), FontRole::tiny, Tone::text_dim);
     if (std::ranges::any_of(table_.rows, [](const auto& row) { return row.refused.empty() && row.result.refused > 0; }))
       addText(tr("† Some sends failed with an error."), FontRole::tiny, Tone::notice);
+    if (std::ranges::any_of(table_.rows, [](const auto& row) { return row.refused.empty() && row.result.undelivered > 0; }))
+      addText(tr("‡ Includes sent records that no broker has yet."), FontRole::tiny, Tone::notice);
     if (table_.has_several_stalls)
       addText(tr("Each time is the sum of all stalls, partial ones too."), FontRole::tiny, Tone::text_dim);
     std::set<std::size_t> stalled;
@@ -172,6 +174,10 @@ class RerunTableLayout {
       addCell(kReads, kReads, {QStringLiteral("\u2013")}, FontRole::small, Tone::text);
     const QString lost = count(result.lost + result.lost_unconfirmed);
     const QString mark = result.refused > 0 ? QStringLiteral("\u2020") : QString();
+    if (result.undelivered > 0) {
+      const QString missing = count(result.lost + result.lost_unconfirmed + result.undelivered);
+      return addCell(kLost, kLost, {missing + mark + QStringLiteral("\u2021")}, FontRole::small_bold, Tone::notice);
+    }
     if (result.lost + result.lost_unconfirmed == 0)
       return addCell(kLost, kLost, {lost + mark}, FontRole::small, mark.isEmpty() ? Tone::text : Tone::notice);
     const QString named = result.lost == 0               ? tr("%1 sent").arg(lost)

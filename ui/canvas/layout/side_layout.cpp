@@ -50,7 +50,7 @@ std::vector<LedgerLine> ledgerLines(const api::Snapshot& s, const api::ProducerV
   const std::int64_t on_one_broker = full || pending.acked_on_one_broker == pending.acked_at_risk ? pending.acked_on_one_broker : 0;
   const std::int64_t uncommitted = full || (on_one_broker == 0 && pending.acked_uncommitted == pending.acked_at_risk) ? pending.acked_uncommitted : 0;
   // A healthy producer has a record under way for a few milliseconds, and the count would only flicker.
-  const bool waits = waitsTooLong(s, p) || p.wait || p.draining > 0 || p.ack_latency > millis(100);
+  const bool waits = waitsTooLong(s, p) || p.wait || p.draining > 0 || p.undelivered > 0 || p.ack_latency > millis(100);
   // A new leader's high watermark can be below records that were committed.
   QStringList uncommitted_labels{CanvasText::tr("Above the HW")};
   if (p.acks != api::Acks::none) uncommitted_labels.prepend(CanvasText::tr("Acked, above the HW"));

@@ -69,7 +69,8 @@ Verdict verdictOf(const api::Snapshot& s, const api::ProducerView& p) {
     return {{CanvasText::tr("%n partition(s) unavailable", nullptr, unavailable)}, Icon::warning, Tone::trouble, true};
   if (p.ledger.acked == 0) return {{CanvasText::tr("No ack yet")}, Icon::ring, Tone::text_dim};
   if (const std::int64_t at_risk = p.pending ? p.pending->acked_at_risk : 0; at_risk > 0)
-    return {{CanvasText::tr("%1 acked record(s) at risk", nullptr, pluralOf(at_risk)).arg(countText(at_risk))}, Icon::warning, Tone::notice, true};
+    return {{(p.ledger.unconfirmed > 0 ? CanvasText::tr("%1 record(s) at risk", nullptr, pluralOf(at_risk))
+                                       : CanvasText::tr("%1 acked record(s) at risk", nullptr, pluralOf(at_risk))).arg(countText(at_risk))}, Icon::warning, Tone::notice, true};
   // Written, and worth nothing yet to who reads committed records.
   if (p.transaction_since && s.now - *p.transaction_since > kLongTransaction)
     return {{CanvasText::tr("Acked, not committed"), CanvasText::tr("Not committed")}, Icon::hourglass, Tone::notice};

@@ -197,7 +197,7 @@ class PartitionPage : public InspectorPage {
       otherwise << tr("broker %1 reports: led by %2, ISR: %3").arg(o.by.v).arg(text::broker(o.leader), o.isr.empty() ? tr("empty") : brokersPhrase(o.isr));
     form_->setOrHide(tr("other views"), otherwise.join(QLatin1Char('\n')), Tone::notice);
     form_->setOrHide(tr("recovery"), p->recovering ? tr("unclean election") : QString(), Tone::loss);
-    form_->setOrHide(tr("lost if the leader fails now"), p->would_lose > 0 ? tr("%1 acknowledged record(s)", nullptr, text::plural(p->would_lose)).arg(text::number(p->would_lose)) : QString(),
+    form_->setOrHide(tr("lost if the leader fails now"), p->would_lose > 0 ? tr("%1 record(s)", nullptr, text::plural(p->would_lose)).arg(text::number(p->would_lose)) : QString(),
                      Tone::loss);
     form_->setOrHide(tr("if the leader fails now"), recordsAtRiskText(s, *p), Tone::loss);
     preferred_->setWhy(p->can_elect_preferred);
