@@ -40,7 +40,8 @@ std::vector<ProducerIndex> StalledProducers::resumed(const World& world) {
     if (stalled_.size() == kProducersWatched) break;
     if (producer.real || stalled_.contains(producer.index)) continue;
     const std::optional<api::ClientWait> wait = client_waits::present(world, producer.index);
-    if (wait && world.now() - wait->since >= kBlockedLimit)
+    // Requests that only queue behind a short delay are no stall.
+    if (wait && (wait->is_stall || wait->obstacle.is_known()) && world.now() - wait->since >= kBlockedLimit)
       stalled_.emplace(producer.index, client_records::of(world, producer.index).progressed_at);
   }
   return resumed;

@@ -102,7 +102,7 @@ bool is_failing_already(const api::Coming& event, const api::Snapshot& snapshot)
 /// The end of a stall that has not begun would read as a stall in the present.
 bool ends_future_stall(const api::Coming& event, const api::Snapshot& snapshot) {
   const api::ProducerView* producer = event.recovers ? api::producer_in(snapshot, event.client.producer) : nullptr;
-  return producer != nullptr && !producer->wait;
+  return producer != nullptr && (!producer->wait || !(producer->wait->is_stall || producer->wait->obstacle.blocks));
 }
 
 }  // namespace

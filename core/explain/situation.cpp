@@ -89,6 +89,12 @@ const Event* subject_of(const Situation& now, const api::Snapshot& snapshot, con
   return now.incident.event;
 }
 
+/// Under the headline of a later event, such as a leader rebalance, a stall would read as its effect.
+bool ended_before(const Aftermath& aftermath, const CausalChain& chain) {
+  const api::StallPeriod* stall = aftermath.writes != nullptr ? aftermath.writes : aftermath.reads;
+  return stall != nullptr && !chain.roots.empty() && stall->end + api::kUsualWait < chain.roots.front()->time;
+}
+
 }  // namespace
 
 Situation situation_of(const api::Snapshot& snapshot, const RecentEvents& recent) {
@@ -113,6 +119,7 @@ Situation situation_of(const api::Snapshot& snapshot, const RecentEvents& recent
     now.waits.election.reset();
   now.under_replication = under_replication_of(snapshot, now.stall_comes_first ? CausalChain{} : now.chain);
   if (!is_blocked && !now.incident.exists()) now.aftermath = aftermath_of(snapshot, recent);
+  if (now.aftermath && ended_before(*now.aftermath, now.chain)) now.aftermath.reset();
   if (now.outage.partitions == 0 && !is_new(now.chain, snapshot.now)) now.blocked_consumer = consumer_without_coordinator(snapshot);
   // Electing the preferred leaders would not help that consumer.
   if (now.blocked_consumer != nullptr) now.waits.election.reset();

@@ -1005,6 +1005,10 @@
         <translation>再均衡</translation>
     </message>
     <message>
+        <source>request error</source>
+        <translation>请求错误</translation>
+    </message>
+    <message>
         <source>under min ISR</source>
         <translation>低于 min ISR</translation>
     </message>
@@ -2339,8 +2343,8 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         </translation>
     </message>
     <message>
-        <source>Producer %1 is slow: an acknowledgement takes %2.</source>
-        <translation>生产者 %1 变慢：每次确认需要 %2。</translation>
+        <source>Producer %1 is slow: an acknowledgement takes %2 on average.</source>
+        <translation>生产者 %1 很慢：确认平均需要 %2。</translation>
     </message>
     <message numerus="yes">
         <source>Producer %1 is stalled: %n record(s) waiting, for up to %2.</source>
@@ -5198,8 +5202,8 @@ writes</source>
         <translation>%1 条等待中</translation>
     </message>
     <message>
-        <source>%1 waiting for %2 s</source>
-        <translation>%1 条已等待 %2 秒</translation>
+        <source>%1 waiting, oldest %2 s</source>
+        <translation>%1 条等待中，最久 %2 秒</translation>
     </message>
     <message>
         <source>%1 with %2 acked but lost</source>

@@ -53,7 +53,7 @@ QString newReplicaSentence(const explain::Slowness& slowness) {
 QString stallHeadline(const explain::Stall& stall, const api::Snapshot& snapshot) {
   if (const api::ProducerView* producer = stall.producer) {
     if (stall.producer_is_slow && explain::is_acknowledged_steadily(*producer, snapshot.now))
-      return CaptionWords::tr("Producer %1 is slow: an acknowledgement takes %2.")
+      return CaptionWords::tr("Producer %1 is slow: an acknowledgement takes %2 on average.")
           .arg(text::qs(producer->name), durationText(millis(producer->ack_latency.ms() / 100 * 100)));
     const Duration wait = explain::time_overdue(*producer, snapshot.now);
     const int waiting = text::plural(producer->unanswered);

@@ -48,6 +48,8 @@ QString CostWords::reason(const api::Obstacle& obstacle) {
       return tr("under min ISR");
     case rebalance:
       return tr("rebalance");
+    case rejected:
+      return tr("request error");
     case unowned:
       return tr("no running owner");
     default:

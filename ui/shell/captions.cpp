@@ -39,7 +39,7 @@ Captions::Captions(CaptionStrip& strip, HostBridge& bridge, const EventModel& ev
   const auto on_click = [this](Button button, auto action) { connect(strip_.button(button), &QPushButton::clicked, this, action); };
   on_click(Button::proceed, [this] {
     if (demos_.proceed()) return;
-    demos_.stop();
+    if (!demos_.demo() || demos_.state() != Demos::State::taken_over) demos_.stop();
     bridge_.setPaused(false);
   });
   on_click(Button::why, [this] { emit whyRequested(narration_.subject); });
@@ -131,6 +131,8 @@ void Captions::refresh() {
   const State state = demos_.state();
   if (demo) buttons.insert(Button::back);
   if (state == State::paused || (state == State::finished && !demo)) buttons.insert(Button::proceed);
+  // The demo paused the clock, so the user's own action would seem to hang.
+  if (demo && state == State::taken_over && snapshot->paused) buttons.insert(Button::proceed);
   if (demo && (state == State::finished || state == State::taken_over)) {
     buttons.insert({Button::replay, Button::other_setting});
     strip_.nameOtherSetting(demoVariantLabel(*demo, !demos_.variant()));

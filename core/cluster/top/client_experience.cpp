@@ -62,8 +62,8 @@ std::vector<api::Obstacle> main_reasons(const std::vector<api::Obstacle>& all, c
     // A group's first rebalance blocks nothing, but its time is part of the stall.
     const bool is_main = rank_of(reason) == best || reason.detail == rebalance || present.contains(reason.detail);
     const bool matters = reason.detail == follower ? !lagging.empty() : is_main;
-    const bool lacks_coordinator =
-        (reason.reason == coordinator || reason.reason == offsets_topic) && present.contains(reason.reason);
+    const bool lacks_coordinator = (reason.reason == coordinator || reason.reason == offsets_topic) &&
+                                   (reason.detail == no_leader || present.contains(reason.reason));
     if (!matters || !seen.emplace(reason.detail, lacks_coordinator).second) continue;
     kept.push_back(reason);
     if (reason.detail == follower) kept.back().brokers.assign(lagging.begin(), lagging.end());

@@ -122,7 +122,7 @@ class TestLayout : public QObject {
     p.waits_since = s.now - millis(3400);
     QCOMPARE(said(), QStringLiteral("No ack for 3 s"));
     p.unanswered = 68;
-    QCOMPARE(said(), QStringLiteral("68 waiting for 3 s"));
+    QCOMPARE(said(), QStringLiteral("68 waiting, oldest 3 s"));
     p.last_error = "NOT_ENOUGH_REPLICAS";
     p.last_error_at = s.now - secs(1);
     QCOMPARE(said(), QStringLiteral("not enough replicas"));

@@ -706,6 +706,29 @@ class TestApplicationView : public QObject, private HandWindow {
     HW_SHOWS("Includes sent records that no broker has yet");
   }
 
+  void aSlowProducerIsNotExpectedToEndAStall() {
+    play("lag broker 2 450ms;advance 10s");
+    for (int second = 0; second < 20; ++second) {
+      run("advance 1s");
+      pass(100);
+      QVERIFY2(std::ranges::none_of(explain::expected_events(shown()), &api::Coming::recovers), qPrintable(painted()));
+    }
+  }
+
+  void aPastStallKeepsItsMissingCoordinator() {
+    play(
+        "set topic test_repli min.insync.replicas=3;stop broker 0;advance 12s;kill broker 2;advance 15s;stop broker 1;advance 24s;"
+        "start broker 0;advance 16s;start broker 1,2;advance 15s");
+    QVERIFY2(chart().accessibleDescription().contains("no leader; coordinator unavailable"),
+             qPrintable(chart().accessibleDescription()));
+  }
+
+  void aLeaderRebalanceDoesNotInheritAnOldStall() {
+    play("kill broker 0;advance 2s;start broker 0;advance 295s");
+    HW_SHOWS("Automatic leader rebalance");
+    QVERIFY2(!painted().contains("rites stopped for"), qPrintable(painted()));
+  }
+
   void aComparisonCanBeCancelled() {
     play("advance 5s");
     window_->canvas().activate("reruns");

@@ -339,6 +339,10 @@ class TestDemos : public QObject, private HandWindow {
     show();
     QCOMPARE(demos().state(), DemoState::taken_over);
     QVERIFY2(headline().contains("killed"), qPrintable(headline()));
+    click(strip().button(Button::proceed));
+    sandbox_->pass(std::chrono::milliseconds{100});
+    show();
+    QVERIFY(window_->bridge().inSandbox() && !shown().paused);
     QVERIFY(core_->asked.empty());
     click(strip().button(Button::replay));
     playToTheEnd();

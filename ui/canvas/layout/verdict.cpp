@@ -63,7 +63,7 @@ Verdict verdictOf(const api::Snapshot& s, const api::ProducerView& p) {
   if (waitsTooLong(s, p)) {
     const QString seconds = QString::number(explain::time_overdue(p, s.now).us / 1000000), count = countText(p.unanswered);
     if (p.unanswered == 0) return {{CanvasText::tr("No ack for %1 s").arg(seconds), CanvasText::tr("No ack yet")}, Icon::hourglass, Tone::notice};
-    return {{CanvasText::tr("%1 waiting for %2 s").arg(count, seconds), CanvasText::tr("%1 waiting").arg(count), CanvasText::tr("No ack yet")}, Icon::hourglass, Tone::notice};
+    return {{CanvasText::tr("%1 waiting, oldest %2 s").arg(count, seconds), CanvasText::tr("%1 waiting").arg(count), CanvasText::tr("No ack yet")}, Icon::hourglass, Tone::notice};
   }
   if (const int unavailable = explain::unavailable_partitions(s, p); unavailable > 0)
     return {{CanvasText::tr("%n partition(s) unavailable", nullptr, unavailable)}, Icon::warning, Tone::trouble, true};
