@@ -49,13 +49,18 @@ bool commits_resume(const api::PartitionView& partition, const std::set<BrokerId
   bool waits_now = false;
   for (const api::ReplicaView& replica : partition.replicas) {
     const bool holds_up = holds_up_commits(replica.status());
-    if (replica.in_isr && !leaving.contains(replica.broker) && holds_up) return false;
+    if (replica.in_isr && !leaving.contains(replica.broker) && (holds_up || !replica.online)) return false;
     waits_now = waits_now || (holds_up && replica.behind_since);
   }
   // A broker that is cut off from the controller does not learn of the new ISR.
   return waits_now && std::ranges::none_of(snapshot.links, [](const api::LinkView& link) {
            return link.cut && link.to.kind == NodeKind::broker && link.from.kind == NodeKind::controller;
          });
+}
+
+bool sends_no_heartbeats(const api::Snapshot& snapshot, BrokerId id) {
+  const api::BrokerView* broker = api::broker_in(snapshot, id);
+  return broker != nullptr && (broker->state == api::BrokerState::killed || broker->state == api::BrokerState::paused);
 }
 
 RemainingIsrs remaining_isrs(const Remaining& isrs, const api::Snapshot& snapshot) {
@@ -77,8 +82,8 @@ RemainingIsrs remaining_isrs(const Remaining& isrs, const api::Snapshot& snapsho
       continue;
     }
     // A member that is down but not fenced yet will leave too.
-    const auto is_doomed = [&leaving = isr.leaving](const api::ReplicaView& replica) {
-      return replica.in_isr && !replica.online && !leaving.contains(replica.broker);
+    const auto is_doomed = [&snapshot, &leaving = isr.leaving](const api::ReplicaView& replica) {
+      return replica.in_isr && sends_no_heartbeats(snapshot, replica.broker) && !leaving.contains(replica.broker);
     };
     if (std::ranges::any_of(partition->replicas, is_doomed)) continue;
     sizes_and_minimums.emplace(isr.size, min_isr);
@@ -132,10 +137,7 @@ Outlook outlook_of(const api::Snapshot& snapshot) {
     if (outlook.recovery == nullptr && event->recovers) outlook.recovery = event;
   }
   for (const auto& [partition, id] : outlook.next->elected) {
-    const api::BrokerView* broker = api::broker_in(snapshot, id);
-    if (broker != nullptr && outlook.next->kind == EventKind::broker_fenced &&
-        (broker->state == api::BrokerState::killed || broker->state == api::BrokerState::paused))
-      outlook.dead_successors.insert(id);
+    if (outlook.next->kind == EventKind::broker_fenced && sends_no_heartbeats(snapshot, id)) outlook.dead_successors.insert(id);
   }
   return outlook;
 }
