@@ -23,6 +23,9 @@ struct DeliveryTotals {
 };
 DeliveryTotals delivery_totals_of(const api::Snapshot& snapshot);
 
+/// Each partition counts as stalled only after its own next record has waited, so a new stall looks smaller than it is.
+inline bool has_known_extent(const api::StallPeriod& stall) { return !stall.continues || stall.end - stall.start >= secs(4); }
+
 /// The worst that the death of one more broker would do, in rising order.
 enum class NextFailure : std::uint8_t { unknown, survived, stops_acks_all, loses_quorum, takes_offline, loses_records };
 

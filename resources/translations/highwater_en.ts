@@ -425,6 +425,13 @@
         </translation>
     </message>
     <message numerus="yes">
+        <source>The ISR of %n partition(s) lacks replicas on %1.</source>
+        <translation>
+            <numerusform>The ISR of %n partition lacks replicas on %1.</numerusform>
+            <numerusform>The ISRs of %n partitions lack replicas on %1.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>The logs do not have the state of %n partition(s).</source>
         <translation>
             <numerusform>The logs do not have the state of %n partition.</numerusform>

@@ -827,6 +827,10 @@
         </translation>
     </message>
     <message>
+        <source>A stall of %1</source>
+        <translation>停滯 %1</translation>
+    </message>
+    <message>
         <source>Both runs have %1.</source>
         <translation>兩次執行都%1。</translation>
     </message>
@@ -2466,6 +2470,12 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <source>The ISR of %n partition(s) lacks %1.</source>
         <translation>
             <numerusform>%n 個分割區的 ISR 中少了 %1。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The ISR of %n partition(s) lacks replicas on %1.</source>
+        <translation>
+            <numerusform>%n 個分割區的 ISR 缺少 %1 上的副本。</numerusform>
         </translation>
     </message>
     <message>

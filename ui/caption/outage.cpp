@@ -114,7 +114,9 @@ QString underReplicationSentence(const explain::Situation& now, const api::Snaps
   if (under.missing.empty() || under.from_chain)
     return CaptionWords::tr("%n partition(s) under-replicated.", nullptr, under.partitions);
   const QString sentence =
-      CaptionWords::tr("The ISR of %n partition(s) lacks %1.", nullptr, under.partitions).arg(brokersInCaption(under.missing));
+      (under.missing.size() > 1 ? CaptionWords::tr("The ISR of %n partition(s) lacks replicas on %1.", nullptr, under.partitions)
+                                : CaptionWords::tr("The ISR of %n partition(s) lacks %1.", nullptr, under.partitions))
+          .arg(brokersInCaption(under.missing));
   return QStringLiteral("%1 %2").arg(sentence, otherBrokerDown(under.missing, now, snapshot)).trimmed();
 }
 

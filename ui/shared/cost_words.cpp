@@ -77,6 +77,7 @@ QStringList CostWords::stallLabels(const api::StallPeriod& stall) {
             : stall.extent == Extent::most  ? tr("Consumers mostly stalled for %1")
                                             : tr("Consumers stalled for %1");
   if (stall.is_intermittent()) label = tr("Overlapping stalls for %1");
+  if (!explain::has_known_extent(stall)) label = tr("A stall of %1");
   label = label.arg(stall.continues ? tr("%1 so far").arg(length) : length);
   return {tr("%1: %2").arg(label, reasons(stall)), label, length};
 }

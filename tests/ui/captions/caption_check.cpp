@@ -452,7 +452,7 @@ class CaptionChecker {
                                                        return lacksReplicas(p) && chainHas(EventKind::isr_shrunk, p);
                                                      });
     });
-    rule("incomplete ISR", "The ISRs? of # partitions? lacks? IDS", [this, is_out](const Words& w) {
+    rule("incomplete ISR", "The ISRs? of # partitions? lacks? (?:replicas on )?IDS", [this, is_out](const Words& w) {
       return w[0].toInt() == count(lacksReplicas) && idSetOf(w[1]) == replicasWhere(lacksReplicas, is_out);
     });
   }

@@ -327,7 +327,7 @@ class TestApplicationView : public QObject, private HandWindow {
     core_->undo();
     pass(100);
     settle();
-    HW_SHOWS(R"(Waiting \d s for broker 1.*topped for \d s so far)");
+    HW_SHOWS(R"(Waiting \d s for broker 1.*A stall of \d s so far)");
     QVERIFY2(chart().accessibleDescription().contains("to the present"), qPrintable(chart().accessibleDescription()));
   }
 
@@ -727,6 +727,14 @@ class TestApplicationView : public QObject, private HandWindow {
     play("kill broker 0;advance 2s;start broker 0;advance 295s");
     HW_SHOWS("Automatic leader rebalance");
     QVERIFY2(!painted().contains("rites stopped for"), qPrintable(painted()));
+  }
+
+  void aNewStallDoesNotClaimItsExtent() {
+    play("kill broker 1;advance 1550ms");
+    HW_SHOWS("A stall of 1 s so far: broker 1 unavailable");
+    QVERIFY2(!painted().contains(QRegularExpression("partitions? stopped|partly stalled")), qPrintable(painted()));
+    run("advance 4s");
+    HW_SHOWS("Stopped for 5 s so far");
   }
 
   void aComparisonCanBeCancelled() {
