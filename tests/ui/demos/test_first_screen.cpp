@@ -219,7 +219,7 @@ class TestFirstScreen : public QObject, private HandWindow {
     QTest::addColumn<QString>("reason");
     QTest::newRow("kill") << QStringList{"kill broker 2"} << "0"
                           << "from broker 2"
-                          << "Broker 2's session timed out 9 s after its last heartbeat";
+                          << "Every ISR with broker 2 waited until its session timed out";
     QTest::newRow("preferred") << QStringList{"stop broker 2", "start broker 2", "elect preferred all"} << "2"
                                << "from broker 0"
                                << "Broker 2 is the preferred leader";
