@@ -31,6 +31,13 @@ std::set<CaptionStrip::Button> waitButtons(const api::Snapshot& snapshot, const 
   return buttons;
 }
 
+bool offersContinue(const Demos& demos, const api::Snapshot& snapshot) {
+  using State = Demos::State;
+  if (demos.state() == State::paused) return true;
+  // After a demo has paused the clock, the user's own action would seem to hang.
+  return demos.demo() ? demos.state() == State::taken_over && snapshot.paused : demos.state() == State::finished;
+}
+
 }  // namespace
 
 Captions::Captions(CaptionStrip& strip, HostBridge& bridge, const EventModel& events, Demos& demos, QObject* parent)
@@ -130,9 +137,7 @@ void Captions::refresh() {
   const std::optional<Demo> demo = demos_.demo();
   const State state = demos_.state();
   if (demo) buttons.insert(Button::back);
-  if (state == State::paused || (state == State::finished && !demo)) buttons.insert(Button::proceed);
-  // The demo paused the clock, so the user's own action would seem to hang.
-  if (demo && state == State::taken_over && snapshot->paused) buttons.insert(Button::proceed);
+  if (offersContinue(demos_, *snapshot)) buttons.insert(Button::proceed);
   if (demo && (state == State::finished || state == State::taken_over)) {
     buttons.insert({Button::replay, Button::other_setting});
     strip_.nameOtherSetting(demoVariantLabel(*demo, !demos_.variant()));
