@@ -116,10 +116,12 @@ class Command(VerifyTest):
         self.assertEqual((baseline["counts"]["fed"], baseline["counts"]["processed"], baseline["findings"]), (4, 4, []))
 
     def test_several_copies_of_a_record_are_not_called_several_records(self):
-        text = self.verify("--only lost-response", f"seq 5 | {PRODUCE} -X linger.ms=200", status=0)
-        # kcat can send its first record alone, so the number of copies follows from the last offset of the log.
-        stored = int(text.split("); at-least-once")[0].split("..")[-1]) + 1
-        self.assertIn(f"{stored - 5} extra copies of 5 records in orders-0", text)
+        # The count needs all five records in one batch, and kcat sometimes sends the first alone.
+        for _ in range(3):
+            text = self.verify("--only lost-response", f"seq 5 | {PRODUCE} -X linger.ms=200", status=0)
+            if "(offsets 5.." in text:
+                break
+        self.assertIn("15 extra copies of 5 records in orders-0", text)
 
     def test_a_fed_line_may_end_in_a_blank(self):
         (self.folder / "lines").write_text("first order \nsecond order\t\n third order\n")
