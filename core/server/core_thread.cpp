@@ -16,7 +16,6 @@
 
 #include "core/base/checks_throw.h"
 #include "core/base/words.h"
-#include "core/cluster/model/group_state.h"
 #include "core/engine/engine.h"
 #include "core/engine/mailbox.h"
 #include "core/scenario/words/command_text.h"
@@ -46,7 +45,6 @@ struct CoreThread::Impl {
                         request_work();
                       }};
   std::uint64_t listened_cluster = 0, listened_course = 0;
-  bool keeps_date = false;
   std::optional<ListenOptions> listened, rested;  // how ports were opened last; and how those are to be that are closed for a while
   TurnTimer turns;
   bool work_posted = false;
@@ -253,21 +251,15 @@ struct CoreThread::Impl {
     }
     if (listeners.follow(*world)) engine.outside(external::Ports{listeners.endpoints(), world->external.epoch_ms});
     engine.set_precise(listeners.has_connections());
-    engine.set_paced(has_or_expects_clients());
-    if (keeps_date && has_or_expects_clients()) tell_ports();
+    engine.set_paced(listeners.has_connections() || (listened && listened->expects_clients));
     if (auto pictures = listeners.new_pictures()) engine.set_listeners(std::move(*pictures));
   }
-
-  bool has_or_expects_clients() const { return listeners.has_connections() || (listened && listened->expects_clients); }
 
   // Records of real clients carry wall-clock times; virtual ones are told on the same scale.
   void tell_ports() {
     const auto now = std::chrono::system_clock::now().time_since_epoch();
     const std::int64_t now_ms = std::chrono::duration_cast<std::chrono::milliseconds>(now).count();
-    const World& world = *engine.cluster_world();
-    // A rerun or an older session has another date, and a jump would expire its committed offsets. Only real clients need that jump.
-    keeps_date = world.meta.find(coordinator::kOffsetsTopic) != nullptr && !has_or_expects_clients();
-    engine.outside(external::Ports{listeners.endpoints(), keeps_date ? world.external.epoch_ms : now_ms - world.now().us / 1000});
+    engine.outside(external::Ports{listeners.endpoints(), now_ms - engine.cluster_world()->now().us / 1000});
   }
 
   void forget_connections(const World& world) {
@@ -298,8 +290,8 @@ struct CoreThread::Impl {
     World* world = engine.cluster_world();
     if (world == nullptr) return Error{ErrorCode::INVALID_REQUEST, "server.error.no_cluster"_msg};
     if (Status opened = listeners.open(*world, options); !opened) return opened.error();
-    listened = options;
     tell_ports();
+    listened = options;
     rested.reset();
     listened_cluster = engine.cluster_number();
     listened_course = engine.course_number();

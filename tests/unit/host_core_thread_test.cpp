@@ -73,12 +73,14 @@ struct Desk {
 };
 
 TEST(HostCoreThread, OpeningThePortsDoesNotExpireCommittedOffsets) {
-  CoreThread core(tests::session({"cluster brokers=3", "topic create t", "produce t count=3", "consumer start c group=g topic=t", "advance 20s", "consumer stop c", "advance 1s"}),
+  CoreThread core(tests::session({"cluster brokers=3 offsets.retention.minutes=15", "topic create t", "produce t count=3", "consumer start c group=g topic=t", "advance 20s", "consumer stop c", "advance 1s"}),
                   {.paused = true});
-  ASSERT_TRUE(core.listen({.port = 0, .expects_clients = false}).ok());
+  ASSERT_TRUE(core.listen({.port = 0, .expects_clients = true}).ok());
   Desk desk(core);
   EXPECT_TRUE(desk.wait(core.submit_line("advance 11m")).ok);
   EXPECT_THAT(desk.wait(core.submit_line("groups")).output, HasSubstr("Empty"));
+  EXPECT_TRUE(desk.wait(core.submit_line("advance 10m")).ok);
+  EXPECT_THAT(desk.wait(core.submit_line("groups")).output, testing::Not(HasSubstr("Empty")));
 }
 
 TEST(HostCoreThread, AFaultOfTheProgramSavesTheSessionAndSaysSo) {

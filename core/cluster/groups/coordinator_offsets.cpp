@@ -64,14 +64,21 @@ ErrorCode check_commit(World& world, Broker& broker, const CommitRequest& r, Gro
   return (*group)->type == GroupType::classic ? check_classic(**group, r, transactional) : check_by_epoch(world, **group, r, transactional);
 }
 
+// The date as it would be without its jumps after `since_ms`, during which no time passed in the cluster.
+std::int64_t unskipped_now_ms(const World& world, std::int64_t since_ms) {
+  std::int64_t now = wall_ms(world);
+  for (const auto& [from, length] : world.external.skipped_ms)
+    if (from >= since_ms) now -= length;
+  return now;
+}
+
 bool expired(const World& world, const Broker& broker, const Group& group, const CommittedOffset& offset) {
-  const std::int64_t now = wall_ms(world);
-  if (offset.expires_ms >= 0) return now >= offset.expires_ms;
+  if (offset.expires_ms >= 0) return unskipped_now_ms(world, offset.committed_ms) >= offset.expires_ms;
   // A group that nobody is in keeps its offsets for a while after the last one left; one that never had members, or that has them,
   // after the last commit.
   const bool by_state = group.type == GroupType::classic && !group.protocol_type.empty() && is_empty(group) && group.state_since_ms >= 0;
   const std::int64_t since = by_state ? group.state_since_ms : offset.committed_ms;
-  return now - since >= broker.config.offsets_retention.ms();
+  return unskipped_now_ms(world, since) - since >= broker.config.offsets_retention.ms();
 }
 
 // ClassicGroup.offsetExpirationCondition: while members join nobody knows what they will use.

@@ -89,6 +89,7 @@ struct External {
   std::map<BrokerId, Endpoint> endpoints;              // empty while nobody listens
   std::string cluster_id;                              // 22 characters of base64, from the seed
   std::int64_t epoch_ms = 1767225600000;               // what virtual time 0 stands for, ms since 1970 (2026-01-01)
+  std::map<std::int64_t, std::int64_t> skipped_ms;     // How far the date jumped ahead for real clients, by the date before the jump.
   std::map<std::int32_t, ExternalConnection> connections;
   std::map<std::int32_t, EventSeq> gone;               // events of the connections that ended last: causes of what they left behind
   std::map<std::int64_t, ExternalWait> waits;          // by corr

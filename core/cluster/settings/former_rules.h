@@ -56,6 +56,7 @@ enum class FormerRule : std::uint8_t {
   no_flush,
   close_discards_requests,
   metadata_at_resume,
+  date_expires_offsets,
   count
 };
 
@@ -154,6 +155,7 @@ inline constexpr auto kFormerRules = std::to_array<FormerRuleRow>({
     {FormerRule::close_discards_requests, "close-discards-requests", "0.5",
      "A broker reads no further request from a connection that a simulated producer has closed"},
     {FormerRule::metadata_at_resume, "metadata-at-resume", "0.5", "A resumed KRaft broker learns at once that it no longer leads"},
+    {FormerRule::date_expires_offsets, "date-expires-offsets", "0.5", "Committed offsets expire when the cluster's date jumps to today"},
 });
 
 static_assert(

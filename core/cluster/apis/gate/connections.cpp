@@ -12,6 +12,8 @@
 #include "core/base/sole.h"
 #include "core/cluster/apis/gate/external_input.h"
 #include "core/cluster/apis/records/data.h"
+#include "core/cluster/settings/former_rules.h"
+#include "core/cluster/world/views.h"
 #include "core/cluster/apis/records/produce_attempts.h"
 #include "core/cluster/apis/shared/clients.h"
 #include "core/cluster/replica/replica.h"
@@ -222,6 +224,8 @@ struct Apply {
   World& world;
   void operator()(const Ports& ports) const {
     world.external.endpoints = ports.endpoints;
+    if (ports.epoch_ms > world.external.epoch_ms && !world.preset.has(FormerRule::date_expires_offsets))
+      world.external.skipped_ms[wall_ms(world)] = ports.epoch_ms - world.external.epoch_ms;
     world.external.epoch_ms = ports.epoch_ms;
   }
   void operator()(const Opened& in) const { opened(world, in.connection, in.broker, in.peer); }
