@@ -106,6 +106,14 @@ broker 2    off or on         0        0              0           0             
   EXPECT_TRUE(scenario::FormerOutput(file.value()).matches(5, output));
 }
 
+TEST_F(ClientViews, ALedgerThatRelease04RecordedStillMatchesWithUndeliveredRecords) {
+  play({"topic create t assignment=0:1:2", "producer start p topic=t acks=0", "advance 2s", "isolate broker 0", "advance 8s"});
+  const std::string output = lab_.say("ledger");
+  ASSERT_THAT(output, HasSubstr("not delivered"));
+  const auto file = scenario::parse_scenario("recorded", "ledger\n----\n" + output.substr(0, output.find('\n') + 1));
+  EXPECT_TRUE(scenario::FormerOutput(file.value()).matches(0, output));
+}
+
 TEST_F(ClientViews, AHealthyClusterNeverShowsPendingRecordsOrStalledReads) {
   play({"topic create t partitions=3 replication=3", "consumer start c group=g topic=t", "advance 5s",
         "producer start one topic=t rate=500/s acks=1 key=sequence", "producer start all topic=t rate=500/s key=sequence"});

@@ -9,7 +9,6 @@
 #include "core/base/printable.h"
 #include "core/base/words.h"
 #include "core/cluster/model/resends.h"
-#include "core/cluster/settings/former_rules.h"
 #include "core/cluster/top/client_waits.h"
 #include "core/cluster/world/bookkeeping.h"
 #include "core/cluster/world/controllers.h"
@@ -231,8 +230,7 @@ Result<std::string> show_ledger(const World& world, const cmd::Ledger& what) {
     const Resends* resends = world.ledger.resends();
     const bool is_certain = resends == nullptr || !resends->is_uncertain(producer.index);
     out += api::ledger_text(printable(producer.name), world.ledger.sums(producer.index), producer.order_known(), is_certain) + '\n';
-    // The scenarios of earlier releases do not expect this line.
-    if (const std::int64_t stuck = client_waits::stuck_in_sockets(world, producer); stuck > 0 && !world.preset.has(FormerRule::unlimited_socket_buffer))
+    if (const std::int64_t stuck = client_waits::stuck_in_sockets(world, producer); stuck > 0)
       out += fmt::format("  not delivered ({} records): sent with acks=0, and no broker has received them yet\n", stuck);
     if (!is_certain) out += "  unknown: records that equal failed ones may be retries or new records. They are counted as new.\n";
     for (const LostRun& run : world.ledger.lost_runs())

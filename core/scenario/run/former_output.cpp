@@ -40,15 +40,17 @@ void erase_lines_with(const std::string& words, std::string& text) {
   }
 }
 
-/// Removes what was added since 0.4.0: further causes and repairs, forecasts of recovery, and the remark of `produce` on acks=0.
+/// Removes what was added since 0.4.0: further causes and repairs, forecasts of recovery, and the remarks on acks=0.
 std::string without_further_lines(std::string output, const std::string& expected) {
   if (output.starts_with(api::kNeverAcknowledged)) output.erase(0, api::kNeverAcknowledged.size());
   erase_lines_with(english("why.fix.further_repairs"_msg, ""), output);
+  erase_lines_with("  not delivered (", output);
   erase_lines_with(wording_of("why.wait.outlook.ends"_msg), output);
   erase_lines_with(wording_of("why.wait.outlook.slow"_msg), output);
   erase_lines_with(english("console.whatif.operation_cancelled"_msg).substr(1), output);
-  for (const TextId added : {"why.wait.backlog"_msg, "why.consumer.fix.lower_offsets_replication"_msg,
-                             "why.leader.replica_order"_msg, "why.causes_omitted"_msg}) {
+  for (const TextId added :
+       {"why.wait.backlog"_msg, "why.consumer.fix.lower_offsets_replication"_msg, "why.leader.replica_order"_msg,
+        "why.causes_omitted"_msg, "why.fix.run"_msg, "why.fix.then_run"_msg, "why.fix.unclean_risk"_msg, "why.fix.untried"_msg}) {
     const std::string words = wording_of(added);
     erase_lines_with(words.substr(0, words.find('{')), output);
   }
