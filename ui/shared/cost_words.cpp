@@ -183,11 +183,14 @@ QString CostWords::verdict(const api::Snapshot& left, const api::Snapshot& right
   if (!left.experience || !right.experience || (left.producers.empty() && right.producers.empty())) return {};
   const auto cost = [](const api::Snapshot& run) {
     const api::RecordFlow& writes = run.experience->writes;
-    const int lost = canvas::pluralOf(explain::delivery_totals_of(run).lost);
+    const explain::DeliveryTotals records = explain::delivery_totals_of(run);
+    const int lost = canvas::pluralOf(records.lost);
     const bool is_total = std::ranges::count(writes.stalls, Extent::total, &api::StallPeriod::extent) == std::ssize(writes.stalls);
-    return (is_total ? tr("%n record(s) lost and %1 without writes", nullptr, lost)
-                     : tr("%n record(s) lost and some writes stopped for %1", nullptr, lost))
-        .arg(seconds(writes.stalled_time));
+    const QString words = (is_total ? tr("%n record(s) lost and %1 without writes", nullptr, lost)
+                                    : tr("%n record(s) lost and some writes stopped for %1", nullptr, lost))
+                              .arg(seconds(writes.stalled_time));
+    const QString undelivered = tr("%1 sent but not delivered").arg(canvas::countText(records.undelivered));
+    return records.undelivered > 0 ? withCommas({undelivered, words}) : words;
   };
   if (cost(left) == cost(right)) return tr("Both runs have %1.").arg(cost(left));
   return tr("The left run has %1, against %2 on the right.").arg(cost(left), cost(right));

@@ -13,6 +13,7 @@
 #include "ui/caption/caption_strip.h"
 #include "ui/docks/why_panel.h"
 #include "ui/language/language.h"
+#include "ui/shared/cost_words.h"
 #include "ui/timebar/side_by_side.h"
 #include "ui/timebar/time_bar.h"
 
@@ -701,6 +702,7 @@ class TestApplicationView : public QObject, private HandWindow {
     QCOMPARE(shown().experience->writes.stalls.at(0).partitions, 2U);
     run("advance 54s");
     HW_SHOWS(R"(\d{3} sent but not delivered)");
+    QVERIFY(CostWords::verdict(shown(), shown()).contains("sent but not delivered"));
     click("reruns");
     QVERIFY(until([this] { return has("reruns/all/3"); }, 20000));
     HW_SHOWS("Includes sent records that no broker has yet");
