@@ -7,6 +7,7 @@
 #include <QSpinBox>
 
 #include "core/api/settings.h"
+#include "core/base/search.h"
 #include "core/cluster/settings/setting_views.h"
 #include "core/explain/replication_factor.h"
 #include "ui/canvas/layout/menu.h"
@@ -279,18 +280,14 @@ ReassignDialog::ReassignDialog(TopicPartition partition, HostBridge& b, QWidget*
     : CommandDialog(tr("Reassign"), tr("Reassign"), b, parent), partition_(partition) {
   const auto& s = *b.current();
   if (const auto topic = findTopic(s, partition.topic)) name_ = {topic->name, partition.partition.v};
-  QStringList ids;
   if (const auto p = findPartition(s, partition)) {
     setWindowTitle(tr("Reassign %1").arg(text::qs(p->name)));
-    for (const auto& r : p->replicas) {
-      if (r.adding) continue;
-      now_.push_back(r.broker);
-      ids << QString::number(r.broker.v);
-    }
+    for (const auto& r : p->replicas)
+      if (!r.adding) now_.push_back(r.broker);
   }
   QStringList all;
   for (const auto& broker : s.brokers) all << QString::number(broker->id.v);
-  replicas_ = new QLineEdit(ids.join(QLatin1Char(',')), this);
+  replicas_ = new QLineEdit(canvas::brokerList(now_), this);
   addField(tr("&Replicas"), replicas_, tr("The first replica is the preferred leader. Brokers: %1").arg(all.join(QLatin1Char(','))));
   throttle_ = makeSpinBox(0, 2000000000, 0, this);
   throttle_->setSpecialValueText(tr("none"));
@@ -329,10 +326,9 @@ QString ReassignDialog::previewText() const { return preview_label_->text(); }
 
 void ReassignDialog::showPreview() {
   const auto next = wanted();
-  const auto without = [](const std::vector<BrokerId>& a, const std::vector<BrokerId>& b) {
-    std::vector<BrokerId> out;
-    std::copy_if(a.begin(), a.end(), std::back_inserter(out), [&](BrokerId id) { return std::find(b.begin(), b.end(), id) == b.end(); });
-    return out;
+  const auto without = [](std::vector<BrokerId> a, const std::vector<BrokerId>& b) {
+    std::erase_if(a, [&](BrokerId id) { return is_among(b, id); });
+    return a;
   };
   const auto adding = without(next, now_), removing = without(now_, next);
   QStringList lines{tr("Current replicas: %1").arg(brokersPhrase(now_))};

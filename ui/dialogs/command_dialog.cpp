@@ -76,14 +76,11 @@ void CommandDialog::preview() {
   QStringList lines;
   if (problem().isEmpty())
     for (const auto& c : commands()) lines << text::qs(scenario::command_text(bridge_.host(), c));
-  line_->setText(lines.join(QLatin1Char('\n')));
-  line_->setVisible(!lines.isEmpty());
+  showOrHide(line_, lines.join(QLatin1Char('\n')));
 }
 
 void CommandDialog::reservePreview(int lines) {
-  QSizePolicy policy = line_->sizePolicy();
-  policy.setRetainSizeWhenHidden(true);
-  line_->setSizePolicy(policy);
+  keepRoomWhenHidden(line_);
   line_->setMinimumHeight(lines * line_->fontMetrics().lineSpacing() + scaled(16));
 }
 

@@ -45,10 +45,7 @@ ComparePanel::ComparePanel(HostBridge& bridge, QWidget* parent) : LivePanel(150,
   table_ = makeTable(model_, [] { return tr("Results for each combination"); }, this);
   table_->findChild<TableColumns*>()->keepAll();
   chart_ = new CompareChart(this);
-  split_ = new QSplitter(Qt::Horizontal, this);
-  split_->addWidget(table_);
-  split_->addWidget(chart_);
-  split_->setChildrenCollapsible(false);
+  split_ = makeSplitter(Qt::Horizontal, {table_, chart_}, this);
   split_->setSizes({300, 170});  // in proportion
   said_ = wrappingLabel({}, "small", this);
   said_->hide();
@@ -65,11 +62,9 @@ ComparePanel::ComparePanel(HostBridge& bridge, QWidget* parent) : LivePanel(150,
   inEveryLanguage(this, [this] {
     fillAccidents();
     accident_->setAccessibleName(tr("Failure scenario"));
-    vary_->setAccessibleName(tr("Setting and values to compare"));
-    vary_->setToolTip(tr("A setting and the values to try: acks=0,1,all or replication=1,2,3"));
+    setNameAndTip(vary_, tr("Setting and values to compare"), tr("A setting and the values to try: acks=0,1,all or replication=1,2,3"));
     vary_->setPlaceholderText(tr("setting=value,value"));
-    seeds_->setAccessibleName(tr("Runs per combination"));
-    seeds_->setToolTip(tr("Runs per combination, each with a different seed"));
+    setNameAndTip(seeds_, tr("Runs per combination"), tr("Runs per combination, each with a different seed"));
     seeds_->setPrefix(tr("Runs: "));
     if (snapshot()) refresh(*snapshot());
   });

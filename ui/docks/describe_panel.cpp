@@ -70,8 +70,7 @@ DescribePanel::DescribePanel(HostBridge& bridge, QWidget* parent) : LivePanel(25
   inEveryLanguage(this, [this] {
     topics_->setAccessibleName(tr("Topic to describe"));
     view_->setAccessibleName(tr("Output of kafka-topics.sh --describe"));
-    copy_->setAccessibleName(tr("Copy output"));
-    copy_->setToolTip(tr("Copy the tool's exact output"));
+    setNameAndTip(copy_, tr("Copy output"), tr("Copy the tool's exact output"));
   });
   auto* head = new QHBoxLayout;
   head->addWidget(topics_);

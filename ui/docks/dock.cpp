@@ -7,6 +7,7 @@
 #include <QTimer>
 #include <QToolButton>
 
+#include "core/base/search.h"
 #include "ui/shared/signs.h"
 #include "ui/shared/style.h"
 #include "ui/widgets/controls.h"
@@ -68,9 +69,7 @@ void Dock::showTitle(const QString& title) {
 
 void Dock::fitTitle() {
   auto* window = qobject_cast<QMainWindow*>(parentWidget());
-  bool tabbed = false;
-  if (window && !isFloating())
-    for (auto* other : window->tabifiedDockWidgets(this)) tabbed = tabbed || !other->isHidden();
+  const bool tabbed = window && !isFloating() && any_of(window->tabifiedDockWidgets(this), [](const QDockWidget* other) { return !other->isHidden(); });
   QWidget* wanted = tabbed ? none_ : bar_;
   if (titleBarWidget() == wanted) return;
   setTitleBarWidget(wanted);

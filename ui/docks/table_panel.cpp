@@ -172,10 +172,7 @@ GroupsPanel::GroupsPanel(QWidget* parent) : TablePanel(200, parent) {
   auto* members_table = addTable(members, [] { return tr("Consumers"); },
                                  [](const QVariant& id) { return Selection::ofConsumer(ConsumerIndex{id.toInt()}); },
                                  [members](const Selection& thing) { return thing.kind == Selection::Kind::consumer ? members->find(thing.client.consumer.v) : -1; });
-  auto* split = new QSplitter(Qt::Vertical, this);
-  split->addWidget(groups_table);
-  split->addWidget(members_table);
-  split->setChildrenCollapsible(false);
+  auto* split = makeSplitter(Qt::Vertical, {groups_table, members_table}, this);
   split->setStretchFactor(0, 2);
   split->setStretchFactor(1, 3);
   arrange(split, [] { return tr("Filter groups and consumers"); }, [] { return tr("Start consumer…"); });
@@ -197,11 +194,7 @@ LedgerPanel::LedgerPanel(QWidget* parent) : TablePanel(150, parent), lost_(new L
   inEveryLanguage(lostHead, [lostHead] { lostHead->setText(tr("Lost records: click a row to see the election that caused the loss")); });
   lostLayout->addWidget(lostHead);
   lostLayout->addWidget(lost_table, 1);
-  auto* split = new QSplitter(Qt::Vertical, this);
-  split->addWidget(ledger_table);
-  split->addWidget(lost_box_);
-  split->addWidget(processing_table_);
-  split->setChildrenCollapsible(false);
+  auto* split = makeSplitter(Qt::Vertical, {ledger_table, lost_box_, processing_table_}, this);
   split->setStretchFactor(0, 3);
   split->setStretchFactor(1, 2);
   arrange(split, [] { return tr("Filter the report"); }, [] { return tr("Start producer…"); });

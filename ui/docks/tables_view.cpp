@@ -13,8 +13,7 @@ namespace hw::ui {
 
 TablesView::TablesView(QWidget* parent) : QWidget(parent) {
   auto* box = flushColumn(this);
-  auto* split = new QSplitter(this);
-  split->setChildrenCollapsible(false);
+  auto* split = makeSplitter(Qt::Horizontal, {}, this);
   brokers_ = new BrokersPanel(split);
   auto* right = new QWidget(split);
   auto* column = flushColumn(right, 0);

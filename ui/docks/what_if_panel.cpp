@@ -22,10 +22,7 @@ WhatIfPanel::WhatIfPanel(QWidget* parent) : LivePanel(200, parent) {
   heading_ = wrappingLabel({}, "section", below);  // it must not hold the table beside it narrow
   belowLayout->addWidget(heading_);
   belowLayout->addWidget(partitions_table_, 1);
-  auto* split = new QSplitter(Qt::Horizontal, this);
-  split->addWidget(table_);
-  split->addWidget(below);
-  split->setChildrenCollapsible(false);
+  auto* split = makeSplitter(Qt::Horizontal, {table_, below}, this);
   split->setStretchFactor(0, 1);
   split->setStretchFactor(1, 1);
   split->setSizes({110, 100});  // in proportion

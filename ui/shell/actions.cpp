@@ -12,6 +12,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/search.h"
 #include "core/explain/below_min_isr.h"
 #include "ui/bridge/host_bridge.h"
 #include "ui/canvas/layout/legend.h"
@@ -220,10 +221,8 @@ QString Actions::whyNot(const Action& row) const {
 bool Actions::press(const QKeyEvent& key) {
   if (parts_.panels.lessons().takeLetter(key.key())) return true;  // before all else that a letter stands for
   const bool shifted_digit = key.key() >= Qt::Key_0 && key.key() <= Qt::Key_9 && (key.modifiers() & Qt::ShiftModifier);
-  const auto row = std::find_if(rows_.begin(), rows_.end(), [&](const Action& a) {
-    return std::find(a.plain.begin(), a.plain.end(), key.key()) != a.plain.end();
-  });
-  if (row == rows_.end() || shifted_digit) return false;
+  const Action* row = first_where(rows_, [&](const Action& a) { return is_among(a.plain, key.key()); });
+  if (row == nullptr || shifted_digit) return false;
   run(*row);
   return true;
 }

@@ -24,10 +24,6 @@ namespace {
 constexpr int kTicksPerDecade = 40;
 constexpr int kLastTick = 5 * kTicksPerDecade;
 
-void name(QWidget* widget, const QString& name, const QString& tip) {
-  widget->setAccessibleName(name);
-  widget->setToolTip(tip);
-}
 }  // namespace
 
 int TopBar::speedToTick(double factor) {
@@ -62,9 +58,7 @@ TopBar::TopBar(QWidget* parent) : QWidget(parent) {
   step_ = signButton(Sign::step, this);
   box->addWidget(play_);
   // It appears in a pause, and must not move its neighbors then.
-  QSizePolicy keeps_room = step_->sizePolicy();
-  keeps_room.setRetainSizeWhenHidden(true);
-  step_->setSizePolicy(keeps_room);
+  keepRoomWhenHidden(step_);
   box->addWidget(step_);
   speed_ = new QSlider(Qt::Horizontal, this);
   speed_->setRange(0, kLastTick);
@@ -97,9 +91,7 @@ TopBar::TopBar(QWidget* parent) : QWidget(parent) {
   listen->addWidget(listen_text_);
   listen->addWidget(copy_);
   // The listeners come and go with demos and lessons; the bar keeps its height.
-  QSizePolicy policy = listeners_->sizePolicy();
-  policy.setRetainSizeWhenHidden(true);
-  listeners_->setSizePolicy(policy);
+  keepRoomWhenHidden(listeners_);
   listeners_->hide();
   first->addWidget(listeners_);
   preset_ = roleLabel({}, "dim", this);
@@ -127,27 +119,27 @@ TopBar::TopBar(QWidget* parent) : QWidget(parent) {
 
 void TopBar::retranslate() {
   sayPlay();
-  name(step_, tr("Step"), tr("Step to the next notable event and pause (Right)"));
-  name(speed_, tr("Speed"), tr("Virtual seconds per second: [ slower, ] faster, \\ back to 1×"));
-  name(clock_, tr("Virtual time"), tr("Virtual time since the cluster started"));
+  setNameAndTip(step_, tr("Step"), tr("Step to the next notable event and pause (Right)"));
+  setNameAndTip(speed_, tr("Speed"), tr("Virtual seconds per second: [ slower, ] faster, \\ back to 1×"));
+  setNameAndTip(clock_, tr("Virtual time"), tr("Virtual time since the cluster started"));
   demos_label_->setText(tr("Demos"));
-  for (const Demo demo : kDemos) name(demoButton(demo), demoTitle(demo), demoSummary(demo));
+  for (const Demo demo : kDemos) setNameAndTip(demoButton(demo), demoTitle(demo), demoSummary(demo));
   start_over_->setText(tr("Start over"));
-  name(start_over_, start_over_->text(), tr("Start a healthy cluster with the same layout and settings. Undo restores this run."));
+  setNameAndTip(start_over_, start_over_->text(), tr("Start a healthy cluster with the same layout and settings. Undo restores this run."));
   lessons_->setText(tr("Lessons"));
-  name(lessons_, tr("Lessons"), tr("Show or hide the lessons (F2)"));
+  setNameAndTip(lessons_, tr("Lessons"), tr("Show or hide the lessons (F2)"));
   present_->setText(tr("Present"));
-  name(present_, tr("Present"), tr("Presentation mode: full screen with large text (F5)"));
-  name(copy_, tr("Copy the bootstrap servers"), tr("Copy the bootstrap servers"));
+  setNameAndTip(present_, tr("Present"), tr("Presentation mode: full screen with large text (F5)"));
+  setNameAndTip(copy_, tr("Copy the bootstrap servers"), tr("Copy the bootstrap servers"));
   preset_->setAccessibleName(tr("Preset"));
   rerun_->setText(tr("Rerun with today's rules"));
-  name(rerun_, rerun_->text(), tr("This run keeps the rules of the release that saved it. Later releases corrected some of them. The file stays as it is."));
+  setNameAndTip(rerun_, rerun_->text(), tr("This run keeps the rules of the release that saved it. Later releases corrected some of them. The file stays as it is."));
   if (auto* overflow = menu_bar_->findChild<QToolButton*>()) overflow->setAccessibleName(tr("Menu"));
   fitTexts();
 }
 
 void TopBar::sayPlay() {
-  name(play_, paused_ ? tr("Play") : tr("Pause"), paused_ ? tr("Play (Space)") : tr("Pause (Space)"));
+  setNameAndTip(play_, paused_ ? tr("Play") : tr("Pause"), paused_ ? tr("Play (Space)") : tr("Pause (Space)"));
 }
 
 QPushButton* TopBar::addButton() {
@@ -203,7 +195,7 @@ void TopBar::apply(const api::Snapshot& s) {
   if (const bool real = !api::has(s, api::Capability::virtual_time); real != real_) {
     real_ = real;
     replay_ = api::has(s, api::Capability::incident);
-    name(clock_, tr("Time"), real_ ? tr("Wall-clock time") : tr("Virtual time since the cluster started"));
+    setNameAndTip(clock_, tr("Time"), real_ ? tr("Wall-clock time") : tr("Virtual time since the cluster started"));
     fitTexts();
   }
   const QString time = text::clock(s.now);

@@ -2,6 +2,7 @@
 
 #include <QCoreApplication>
 
+#include "core/base/search.h"
 #include "ui/language/core_text.h"
 #include "ui/shared/text.h"
 
@@ -22,9 +23,7 @@ Duration timeStep(double us_per_unit, double apart) {
 }
 
 const api::BranchView* findBranch(const api::TimeView& time, BranchId id) {
-  for (const api::BranchView& b : time.branches)
-    if (b.id == id) return &b;
-  return nullptr;
+  return first_where(time.branches, [id](const api::BranchView& b) { return b.id == id; });
 }
 
 QString branchName(const api::BranchView& b) {

@@ -26,16 +26,11 @@ constexpr int kRowsShown = 3;       // of the list; it scrolls
 }  // namespace
 
 SideBySide::SideBySide(ClusterCanvas* canvas, HostBridge& bridge, QWidget* parent) : QWidget(parent), canvas_(canvas), bridge_(bridge) {
-  auto* rows = new QVBoxLayout(this);
-  rows->setContentsMargins(0, 0, 0, 0);
-  rows->setSpacing(0);
-  split_ = new QSplitter(Qt::Horizontal, this);
-  split_->setChildrenCollapsible(false);
+  auto* rows = flushColumn(this, 0);
+  split_ = makeSplitter(Qt::Horizontal, {}, this);
   rows->addWidget(split_, 1);
   auto* left = new QWidget(split_);
-  auto* box = new QVBoxLayout(left);
-  box->setContentsMargins(0, 0, 0, 0);
-  box->setSpacing(0);
+  auto* box = flushColumn(left, 0);
   left_name_ = roleLabel({}, "section", left);
   left_name_->setContentsMargins(scaled(10), scaled(2), 0, scaled(2));
   left_name_->hide();
@@ -46,9 +41,7 @@ SideBySide::SideBySide(ClusterCanvas* canvas, HostBridge& bridge, QWidget* paren
 
 void SideBySide::build() {
   right_ = new QWidget(split_);
-  auto* box = new QVBoxLayout(right_);
-  box->setContentsMargins(0, 0, 0, 0);
-  box->setSpacing(0);
+  auto* box = flushColumn(right_, 0);
   auto* head = new QHBoxLayout;
   right_name_ = roleLabel({}, "section", right_);
   right_name_->setContentsMargins(scaled(10), scaled(2), 0, scaled(2));
@@ -65,8 +58,7 @@ void SideBySide::build() {
   other_->setFrameMs(canvas_->frameMs());
   box->addWidget(other_, 1);
   split_->addWidget(right_);
-  what_ = roleLabel({}, "notice", this);
-  what_->setWordWrap(true);
+  what_ = wrappingLabel({}, "notice", this);
   what_->setContentsMargins(scaled(10), scaled(2), scaled(10), scaled(2));
   layout()->addWidget(what_);
   verdict_ = wrappingLabel({}, "headline", this);

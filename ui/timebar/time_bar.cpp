@@ -15,6 +15,7 @@
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"
 #include "ui/timebar/bar_marks.h"
+#include "ui/widgets/builders.h"
 #include "ui/widgets/controls.h"
 
 namespace hw::ui {
@@ -23,10 +24,6 @@ namespace {
 // Speeds that "backwards" goes through when it is pressed again.
 constexpr double kFasterBack = 2, kFastestBack = 1000;
 
-void name(QToolButton* button, const QString& what, const QString& tip) {
-  button->setAccessibleName(what);
-  button->setToolTip(tip);
-}
 }  // namespace
 
 TimeBar::TimeBar(HostBridge& bridge, QWidget* parent) : QWidget(parent), bridge_(bridge), snapshot_(bridge.current()) {
@@ -39,9 +36,7 @@ TimeBar::TimeBar(HostBridge& bridge, QWidget* parent) : QWidget(parent), bridge_
   sentence_->hide();
   next_ = new NextLine(this);
   outlook_ = new QWidget(this);
-  auto* said = new QHBoxLayout(outlook_);
-  said->setContentsMargins(0, 0, 0, 0);
-  said->setSpacing(scaled(12));
+  auto* said = flushRow(outlook_, scaled(12));
   said->addWidget(next_, 1);
   said->addWidget(sentence_);
   auto* row = new QHBoxLayout;
@@ -71,11 +66,8 @@ TimeBar::TimeBar(HostBridge& bridge, QWidget* parent) : QWidget(parent), bridge_
   row->addLayout(on_axis, 1);
   row->addWidget(live_, 0, Qt::AlignTop);
   // These two come and go. They keep their space, so that the track does not move.
-  for (QWidget* button : std::initializer_list<QWidget*>{redo_, live_}) {
-    QSizePolicy policy = button->sizePolicy();
-    policy.setRetainSizeWhenHidden(true);
-    button->setSizePolicy(policy);
-  }
+  keepRoomWhenHidden(redo_);
+  keepRoomWhenHidden(live_);
   connect(back_, &QToolButton::clicked, this, &TimeBar::stepBack);
   connect(reverse_, &QToolButton::clicked, this, &TimeBar::playBackwards);
   connect(track_, &TimeTrack::seekRequested, this, [this](Time when) { bridge_.host().seek(when); });
@@ -98,14 +90,13 @@ TimeBar::TimeBar(HostBridge& bridge, QWidget* parent) : QWidget(parent), bridge_
 
 void TimeBar::retranslate() {
   setAccessibleName(tr("Time"));
-  name(back_, tr("Step back"), tr("Step back to just before the previous notable event (Left)"));
-  name(reverse_, tr("Play backwards"), tr("Play backwards. Click again to speed up."));
+  setNameAndTip(back_, tr("Step back"), tr("Step back to just before the previous notable event (Left)"));
+  setNameAndTip(reverse_, tr("Play backwards"), tr("Play backwards. Click again to speed up."));
   live_->setText(tr("Live"));
-  live_->setAccessibleName(tr("Live"));
-  live_->setToolTip(tr("Go to the latest state of this branch (End)"));
+  setNameAndTip(live_, tr("Live"), tr("Go to the latest state of this branch (End)"));
   sentence_->setAccessibleName(tr("Timeline status"));
-  name(undo_, tr("Undo"), {});
-  name(redo_, tr("Redo"), {});
+  setNameAndTip(undo_, tr("Undo"), {});
+  setNameAndTip(redo_, tr("Redo"), {});
   apply(snapshot_);
 }
 
@@ -150,8 +141,8 @@ void TimeBar::apply(const std::shared_ptr<const api::Snapshot>& snapshot) {
   redo_->setVisible(redo_->isEnabled());
   live_->setVisible(live_->isEnabled());
   const auto named = [](const std::string& action) { return action == api::kStartOver ? tr("Start over") : text::qs(action); };
-  name(undo_, tr("Undo"), time.undo.empty() ? tr("There is no command to undo") : tr("Undo: %1").arg(named(time.undo)));
-  name(redo_, tr("Redo"), time.redo.empty() ? tr("There is no command to redo") : tr("Redo: %1").arg(named(time.redo)));
+  setNameAndTip(undo_, tr("Undo"), time.undo.empty() ? tr("There is no command to undo") : tr("Undo: %1").arg(named(time.undo)));
+  setNameAndTip(redo_, tr("Redo"), time.redo.empty() ? tr("There is no command to redo") : tr("Redo: %1").arg(named(time.redo)));
   say();
 }
 
@@ -165,8 +156,7 @@ void TimeBar::say() {
   if (!time.live && !time.seeking && snapshot_->now <= time.begin)
     words = tr("Start of the recording.") + QLatin1Char(' ') + words;
   if (!api::has(*snapshot_, api::Capability::live)) words.clear();
-  if (words != sentence_->text()) sentence_->setText(words);
-  sentence_->setVisible(!words.isEmpty());
+  showOrHide(sentence_, words);
 }
 
 void TimeBar::stepBack() { bridge_.host().step_back(); }

@@ -28,6 +28,19 @@ QScrollArea* makeScrollArea(QWidget* parent) {
   return area;
 }
 
+QSplitter* makeSplitter(Qt::Orientation orientation, std::initializer_list<QWidget*> parts, QWidget* parent) {
+  auto* splitter = new QSplitter(orientation, parent);
+  for (QWidget* part : parts) splitter->addWidget(part);
+  splitter->setChildrenCollapsible(false);
+  return splitter;
+}
+
+void keepRoomWhenHidden(QWidget* widget) {
+  QSizePolicy policy = widget->sizePolicy();
+  policy.setRetainSizeWhenHidden(true);
+  widget->setSizePolicy(policy);
+}
+
 QLabel* wrappingLabel(const QString& text, QWidget* parent) {
   auto* label = new QLabel(text, parent);
   label->setWordWrap(true);
@@ -54,6 +67,11 @@ void showOrHide(QLabel* label, const QString& text) {
 QFont boldFont(QFont font) {
   font.setBold(true);
   return font;
+}
+
+void setNameAndTip(QWidget* widget, const QString& name, const QString& tip) {
+  widget->setAccessibleName(name);
+  widget->setToolTip(tip);
 }
 
 void setButtonText(QAbstractButton* button, const QString& text) {

@@ -8,6 +8,7 @@
 #include <QPushButton>
 #include <QScrollArea>
 #include <QSpinBox>
+#include <QSplitter>
 
 #include "ui/language/language.h"
 
@@ -18,6 +19,9 @@ QVBoxLayout* flushColumn(QWidget* parent, int spacing = -1);
 QHBoxLayout* flushRow(QWidget* parent, int spacing = -1);
 /// Its content is as wide as the area, and scrolls only up and down.
 QScrollArea* makeScrollArea(QWidget* parent);
+/// Its parts cannot be collapsed.
+QSplitter* makeSplitter(Qt::Orientation orientation, std::initializer_list<QWidget*> parts, QWidget* parent);
+void keepRoomWhenHidden(QWidget* widget);
 
 QLabel* wrappingLabel(const QString& text, QWidget* parent);
 /// `role` is one of the style sheet, as for roleLabel().
@@ -28,6 +32,8 @@ QLabel* labelFor(QWidget* field, const QString& text, QWidget* parent);
 void showOrHide(QLabel* label, const QString& text);
 QFont boldFont(QFont font);
 
+/// Sets the accessible name and the tooltip.
+void setNameAndTip(QWidget* widget, const QString& name, const QString& tip);
 /// Sets the text and the accessible name.
 void setButtonText(QAbstractButton* button, const QString& text);
 /// Its text and accessible name follow the language.

@@ -25,8 +25,7 @@ ProducerForm::ProducerForm(QWidget* parent) : QWidget(parent) {
   const auto add = [&](const QString& name, QWidget* field, const QString& tip) {
     auto* label = labelFor(field, name, this);
     label->setProperty("role", "dim");
-    field->setAccessibleName(name);
-    field->setToolTip(tip);
+    setNameAndTip(field, name, tip);
     field->setMinimumWidth(scaled(70));
     form->addRow(label, field);
   };

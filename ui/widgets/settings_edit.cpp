@@ -9,6 +9,7 @@
 #include <algorithm>
 
 #include "core/api/command.h"
+#include "core/base/search.h"
 #include "core/cluster/settings/setting_views.h"
 #include "ui/language/language.h"
 #include "ui/shared/style.h"
@@ -68,8 +69,7 @@ void SettingsEdit::setPreset(const std::string& preset) {
 QString SettingsEdit::about() const { return about_->text(); }
 
 const api::SettingView* SettingsEdit::find(const QString& name) const {
-  const auto found = std::find_if(all_.begin(), all_.end(), [&](const api::SettingView& s) { return QString::fromStdString(s.name) == name; });
-  return found == all_.end() ? nullptr : &*found;
+  return first_where(all_, [&](const api::SettingView& s) { return QString::fromStdString(s.name) == name; });
 }
 
 void SettingsEdit::add(const QString& name) {

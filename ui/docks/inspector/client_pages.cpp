@@ -2,6 +2,7 @@
 
 #include "core/api/client_views.h"
 #include "core/api/source.h"
+#include "core/base/search.h"
 #include "ui/dialogs/transcript_dialog.h"
 #include "ui/docks/inspector/page.h"
 #include "ui/language/core_text.h"
@@ -236,9 +237,7 @@ class GroupPage : public InspectorPage {
     go_ = button(tr("Go to the &coordinator"), [this] { emit selectRequested(Selection::ofBroker(coordinator_)); });
   }
   void refresh(const api::Snapshot& s) override {
-    const api::GroupView* g = nullptr;
-    for (const auto& each : s.groups)
-      if (text::qs(each.id) == id_) g = &each;
+    const api::GroupView* g = first_where(s.groups, [this](const api::GroupView& each) { return text::qs(each.id) == id_; });
     if (!present(g != nullptr, tr("The group does not exist."))) return;
     coordinator_ = g->coordinator;
     form_->set(tr("state"), g->starting ? tr("Finding its coordinator") : g->state.empty() ? tr("No coordinator") : text::qs(g->state), g->standing == api::GroupState::stable ? Tone::good : Tone::notice);

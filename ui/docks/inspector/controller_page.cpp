@@ -1,3 +1,4 @@
+#include "core/base/search.h"
 #include "ui/docks/inspector/page.h"
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"
@@ -28,9 +29,7 @@ class ControllerPage : public InspectorPage {
   }
 
   void refresh(const api::Snapshot& s) override {
-    const api::ControllerView* c = nullptr;
-    for (const api::ControllerView& one : s.controllers)
-      if (one.id == id_) c = &one;
+    const api::ControllerView* c = first_where(s.controllers, [this](const api::ControllerView& one) { return one.id == id_; });
     if (!present(c != nullptr, tr("Controller %1 is not in the cluster.").arg(id_))) return;
     form_->set(tr("role"), !c->voter ? tr("observer") : c->role == api::ControllerRole::leader ? tr("voter, leader") : tr("voter"));
     form_->set(tr("epoch"), QString::number(c->epoch));

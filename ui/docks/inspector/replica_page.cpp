@@ -1,4 +1,5 @@
 #include "core/api/source.h"
+#include "core/base/search.h"
 #include "core/scenario/run/host_words.h"
 #include "ui/docks/inspector/page.h"
 #include "ui/shared/style.h"
@@ -145,9 +146,7 @@ class RecordPage : public InspectorPage {
     return false;
   }
   const api::RecordCell* find(const api::ReplicaView& r) const {
-    for (const auto& cell : r.tail)
-      if (cell.offset == offset_) return &cell;
-    return nullptr;
+    return first_where(r.tail, [this](const api::RecordCell& cell) { return cell.offset == offset_; });
   }
   TopicPartition partition_;
   BrokerId broker_;
