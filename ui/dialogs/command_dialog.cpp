@@ -72,7 +72,7 @@ void CommandDialog::addBeside(QWidget* widget) {
 void CommandDialog::showField(QWidget* field, bool shown) { form_->setRowVisible(field, shown); }
 
 void CommandDialog::preview() {
-  showError({});
+  showOrHide(error_, {});
   QStringList lines;
   if (problem().isEmpty())
     for (const auto& c : commands()) lines << text::qs(scenario::command_text(bridge_.host(), c));
@@ -84,16 +84,12 @@ void CommandDialog::reservePreview(int lines) {
   line_->setMinimumHeight(lines * line_->fontMetrics().lineSpacing() + scaled(16));
 }
 
-void CommandDialog::showError(const QString& text) {
-  showOrHide(error_, text);
-}
-
 void CommandDialog::send() {
   if (const QString wrong = problem(); !wrong.isEmpty()) {
-    showError(wrong);
+    showOrHide(error_, wrong);
     return;
   }
-  showError({});
+  showOrHide(error_, {});
   // The gate can answer after the dialog has been closed.
   const auto go = [this, open = QPointer(this)] {
     if (!open) return;
@@ -117,7 +113,7 @@ void CommandDialog::sendFrom(std::size_t index, const std::vector<Command>& all)
     if (result.ok)
       sendFrom(index + 1, all);
     else
-      showError(coreSaid(result.error));
+      showOrHide(error_, coreSaid(result.error));
   };
   const bool ends_setup = index > 0 && index + 1 == all.size() && holds_alternative<cmd::CreateCluster>(all.front());
   if (!ends_setup) {

@@ -58,7 +58,6 @@ class CommandDialog : public QDialog {
 
  private:
   void sendFrom(std::size_t index, const std::vector<Command>& all);
-  void showError(const QString& text);
   HostBridge& bridge_;
   QFormLayout* form_;
   QHBoxLayout* columns_;

@@ -50,8 +50,6 @@ void CopyLine::setText(const QString& text) {
   copy_->setEnabled(!text.isEmpty());
 }
 
-QString CopyLine::text() const { return line_->text(); }
-
 DescribePanel::DescribePanel(HostBridge& bridge, QWidget* parent) : LivePanel(250, parent), bridge_(bridge) {
   auto* box = new QVBoxLayout(this);
   box->setContentsMargins(scaled(10), scaled(6), scaled(8), scaled(8));

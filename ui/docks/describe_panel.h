@@ -19,7 +19,6 @@ class CopyLine : public QWidget {
  public:
   CopyLine(const Words& label, const Words& name, QWidget* parent = nullptr);
   void setText(const QString& text);
-  QString text() const;
 
  private:
   QLineEdit* line_;

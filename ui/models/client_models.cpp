@@ -147,7 +147,6 @@ QVariant LedgerModel::cell(int at, int column, int role) const {
   if (role == SubjectRole) return p.index;
   switch (column) {
     case name:
-      if (role == ToneRole) return {};
       if (role == BoldRole) return p.running;
       if (role == DimRole) return !p.running;
       if (role == Qt::ToolTipRole && !p.running) return tr("The producer is stopped. Its delivery report is kept.");

@@ -414,21 +414,18 @@ void Actions::addFiles() {
 /// Runs come and go while the menu is closed.
 void Actions::fillRecent() {
   QMenu* menu = menuOf(InMenu::recent);
-  for (QAction* entry : menu->actions())
-    if (entry->data().isValid()) delete entry;
+  menu->clear();
   const SessionKeeper* keeper = parts_.work.keeper();
   const std::vector<SessionKeeper::Run> runs = keeper ? keeper->runs() : std::vector<SessionKeeper::Run>();
   const QLocale locale(Language::instance().name());
   if (runs.empty()) {
     QAction* none = menu->addAction(tr("No recent runs. A run that you changed is listed here after you open another one."));
-    none->setData(QString());
     none->setEnabled(false);
   }
   for (const SessionKeeper::Run& run : runs) {
     const QString when = locale.toString(run.left, QLocale::ShortFormat);
     const QString what = run.brokers > 0 ? tr("%1: %n broker(s), %2", nullptr, run.brokers).arg(when, canvas::durationText(run.length)) : when;
     QAction* entry = menu->addAction(what);
-    entry->setData(run.path);
     connect(entry, &QAction::triggered, this, [this, path = run.path] { parts_.files.openRun(path); });
   }
 }

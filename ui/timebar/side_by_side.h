@@ -25,7 +25,6 @@ class SideBySide : public QWidget {
   /// Null until two are shown.
   ClusterCanvas* other() const { return other_; }
   QLabel* differenceLabel() const { return what_; }
-  QLabel* verdict() const { return verdict_; }
   QListView* differenceList() const { return list_; }
   DifferenceModel* differenceModel() const { return model_; }
 

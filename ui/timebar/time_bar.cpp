@@ -190,7 +190,6 @@ QMenu* TimeBar::makeBranchMenu(BranchId id) {
     QAction* action = menu->addAction(words, this, fn);
     action->setEnabled(whyNot.isEmpty());
     action->setToolTip(whyNot);
-    return action;
   };
   const QString here = tr("This is the current branch.");
   const bool shown = id == time.branch;

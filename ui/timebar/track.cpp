@@ -274,9 +274,8 @@ QString TimeTrack::tipAt(QPointF at) const {
   const api::BranchView* b = findBranch(time(), laneAt(at.y()));
   if (b == nullptr || b->id == time().branch || !b->marks) return text::clock(timeAt(at.x()));
   const api::Mark* best = nullptr;
-  const auto loud = [](const api::Mark& m) { return static_cast<int>(m.tone); };
   for (const api::Mark& m : *b->marks)
-    if (std::abs(xOf(m.at) - at.x()) <= kNear && (best == nullptr || loud(m) >= loud(*best))) best = &m;
+    if (std::abs(xOf(m.at) - at.x()) <= kNear && (best == nullptr || m.tone >= best->tone)) best = &m;
   if (best == nullptr) return text::clock(timeAt(at.x()));
   return text::clock(best->at) + QLatin1Char('\n') + text::kindLabel(best->kind);
 }

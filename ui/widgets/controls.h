@@ -33,7 +33,6 @@ class ReasonButton : public QWidget {
   void setWhy(api::WhyNot why);
   /// A small button beside it copies the line that `line` gives: what does the same on a real cluster. Not there while that is empty.
   void setCopy(std::function<QString()> line);
-  QToolButton* copyButton() const { return copy_; }
   QString reason() const { return reason_; }
   /// Of neighbours that are off for the same reason only the last shows it.
   static void foldReasons(std::initializer_list<ReasonButton*> neighbours);
