@@ -105,9 +105,8 @@ void NewClusterDialog::showLayout() {
 
 QString NewClusterDialog::problem() const {
   cmd::Settings settings;
-  QString error = racks_->problem();
-  if (error.isEmpty()) parseSettings(settings_->toPlainText(), &settings, &error);
-  return error;
+  const QString error = racks_->problem();
+  return error.isEmpty() ? parseSettings(settings_->toPlainText(), &settings) : error;
 }
 
 std::vector<Command> NewClusterDialog::commands() const { return commands(article_->isChecked()); }
@@ -118,8 +117,7 @@ std::vector<Command> NewClusterDialog::commands(bool with_topic) const {
   cmd::CreateCluster c;
   c.preset = preset_->currentData().toString().toStdString();
   c.seed = static_cast<std::uint64_t>(seed_->value());
-  QString ignored;
-  parseSettings(settings_->toPlainText(), &c.settings, &ignored);
+  parseSettings(settings_->toPlainText(), &c.settings);
   if (!with_topic) {
     // Without a topic to apply them to, the form's values are the defaults for later topics.
     if (const int replicas = std::min(layout.replication_factor, racks_->brokerCount()); replicas > 1)
@@ -179,8 +177,7 @@ QString CreateTopicDialog::problem() const {
       return tr("Assignment: '%1' is not a list of broker ids like 1:2:3.").arg(part);
   }
   cmd::Settings settings;
-  QString error;
-  return parseSettings(settings_->toPlainText(), &settings, &error) ? QString() : error;
+  return parseSettings(settings_->toPlainText(), &settings);
 }
 
 std::vector<Command> CreateTopicDialog::commands() const {
@@ -195,8 +192,7 @@ std::vector<Command> CreateTopicDialog::commands() const {
     t.partitions = partitions_->value();
     t.replication = replication_->value();
   }
-  QString ignored;
-  parseSettings(settings_->toPlainText(), &t.settings, &ignored);
+  parseSettings(settings_->toPlainText(), &t.settings);
   if (min_isr_->value() != 1) t.settings.emplace(setting::kMinIsr, std::to_string(min_isr_->value()));
   return {t};
 }

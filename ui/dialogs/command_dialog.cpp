@@ -126,7 +126,7 @@ void CommandDialog::sendFrom(std::size_t index, const std::vector<Command>& all)
   if (!was_paused) bridge_.setPaused(false);
 }
 
-bool parseSettings(const QString& text, cmd::Settings* out, QString* error) {
+QString parseSettings(const QString& text, cmd::Settings* out) {
   int number = 0;
   for (const QString& raw : text.split(QLatin1Char('\n'))) {
     ++number;
@@ -134,12 +134,11 @@ bool parseSettings(const QString& text, cmd::Settings* out, QString* error) {
     if (line.isEmpty() || line.startsWith(QLatin1Char('#'))) continue;
     const auto eq = line.indexOf(QLatin1Char('='));
     if (eq <= 0) {
-      *error = QCoreApplication::translate("hw::ui::CommandDialog", "Settings, line %1: '%2' is not of the form key=value.").arg(number).arg(line);
-      return false;
+      return QCoreApplication::translate("hw::ui::CommandDialog", "Settings, line %1: '%2' is not of the form key=value.").arg(number).arg(line);
     }
     (*out)[line.left(eq).trimmed().toStdString()] = line.mid(eq + 1).trimmed().toStdString();
   }
-  return true;
+  return {};
 }
 
 bool parseIds(const QString& text, std::vector<BrokerId>* out) {

@@ -152,8 +152,8 @@ class ReassignDialog : public CommandDialog {
   QLabel* preview_label_;
 };
 
-/// "key=value" lines; false with a sentence naming the line when one has no "=".
-bool parseSettings(const QString& text, cmd::Settings* out, QString* error);
+/// Reads "key=value" lines. Returns an error that names the first malformed line, or an empty string.
+QString parseSettings(const QString& text, cmd::Settings* out);
 /// "1,2,3"; false when a word is not a number.
 bool parseIds(const QString& text, std::vector<BrokerId>* out);
 

@@ -116,7 +116,6 @@ void EventsPanel::buildKinds(QToolButton* button) {
   quiet->setCheckable(true);
   connect(quiet, &QAction::toggled, proxy_, &EventProxy::setHideQuiet);
   menu->addSeparator();
-  QList<QAction*> actions;
   auto* all = add([] { return tr("Select all"); });
   auto* none = add([] { return tr("Select none"); });
   menu->addSeparator();
@@ -126,13 +125,9 @@ void EventsPanel::buildKinds(QToolButton* button) {
     action->setCheckable(true);
     action->setChecked(true);
     connect(action, &QAction::toggled, proxy_, [this, kind](bool on) { proxy_->setHidden(kind, !on); });
-    actions << action;
+    connect(all, &QAction::triggered, action, [action] { action->setChecked(true); });
+    connect(none, &QAction::triggered, action, [action] { action->setChecked(false); });
   }
-  const auto setAll = [actions](bool on) {
-    for (auto* a : actions) a->setChecked(on);
-  };
-  connect(all, &QAction::triggered, this, [setAll] { setAll(true); });
-  connect(none, &QAction::triggered, this, [setAll] { setAll(false); });
   button->setMenu(menu);
 }
 

@@ -259,22 +259,17 @@ QString Actions::changeKeys(const std::string& id, const QKeySequence& keys) {
   return {};
 }
 
-std::vector<BrokerId> Actions::toStop() const {
-  const auto& s = *parts_.bridge.current();
-  const auto partition = findPartition(s, parts_.focus.targetPartition());
-  if (!partition) return {};
-  return api::stopped_for_min_isr(partition->isr, partition->leader, partition->min_isr, [&](BrokerId id) {
-    const auto broker = findBroker(s, id);
-    return broker && !canvas::brokerIsDown(*broker);
-  });
-}
-
 /// What a click would do, before it is made.
 void Actions::preview(bool drop, bool kill) {
+  const auto& s = *parts_.bridge.current();
+  const auto partition = findPartition(s, parts_.focus.targetPartition());
+  const auto runs = [&s](BrokerId id) {
+    const auto broker = findBroker(s, id);
+    return broker && !canvas::brokerIsDown(*broker);
+  };
   std::vector<Selection> things;
-  if (drop)
-    for (const BrokerId id : toStop()) things.push_back(Selection::ofBroker(id));
-  const auto partition = findPartition(*parts_.bridge.current(), parts_.focus.targetPartition());
+  if (drop && partition)
+    for (const BrokerId id : api::stopped_for_min_isr(partition->isr, partition->leader, partition->min_isr, runs)) things.push_back(Selection::ofBroker(id));
   if (kill && partition && partition->leader.v >= 0) things.push_back(Selection::ofBroker(partition->leader));
   if (things.empty() && !previewed_) return;
   if (!previewed_) before_preview_ = parts_.canvas.marked();

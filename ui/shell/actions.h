@@ -134,8 +134,6 @@ class Actions : public QObject {
   QString whyNot(cmd::BrokerVerb verb) const;
   void toggleRecords();
   void openPalette();
-  /// Whom drop below min ISR would stop.
-  std::vector<BrokerId> toStop() const;
   void preview(bool drop, bool kill);
   void bindButtons();
   void openFind();

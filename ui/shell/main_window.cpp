@@ -292,15 +292,13 @@ void MainWindow::connectCaptions() {
   // The table and the panel together would leave too little room for the replicas.
   connect(canvas_, &ClusterCanvas::rerunClicked, this, [this] { panels_->closeWhy(); });
   connect(strip_->button(CaptionStrip::Button::exit_presentation), &QPushButton::clicked, stage_, &Stage::leave);
-  const auto present = [this](bool on) {
+  connect(stage_, &Stage::presentingChanged, this, [this](bool on) {
     panels_->setPresenting(on);
     captions_->setPresenting(on);
     time_->track()->setLanesHidden(on);
     panels_->makeRoom();
     restyle();
-  };
-  connect(stage_, &Stage::entered, this, [present] { present(true); });
-  connect(stage_, &Stage::left, this, [present] { present(false); });
+  });
   connect(demos_, &Demos::recordsRequested, views_, &Views::showRecords);
   connect(demos_, &Demos::ran, panels_, &Panels::echo);
   connect(&panels_->lessons(), &LessonsPanel::aboutToOpen, demos_, [this] { demos_->stop(); });

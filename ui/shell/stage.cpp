@@ -32,7 +32,7 @@ void Stage::followActions(const api::Snapshot& snapshot) {
 void Stage::enter() {
   if (on()) return;
   before_ = Before{window_.saveState(), window_.windowState(), !window_.statusBar()->isHidden()};
-  emit entered();
+  emit presentingChanged(true);
   // A lesson cannot be followed without its text.
   for (auto* dock : window_.findChildren<QDockWidget*>())
     if (dock->widget() != &lessons_) dock->hide();
@@ -61,7 +61,7 @@ void Stage::leave() {
   const bool lessons_hidden = lessons_dock->isHidden();
   window_.restoreState(before.layout);
   lessons_dock->setHidden(lessons_hidden);
-  emit left();
+  emit presentingChanged(false);
 }
 
 }  // namespace hw::ui

@@ -28,10 +28,8 @@ class Stage : public QObject {
   void leave();
 
  signals:
-  /// The panels are about to be hidden.
-  void entered();
-  /// All is as before.
-  void left();
+  /// Emitted before the panels are hidden, and after they are restored.
+  void presentingChanged(bool on);
 
  private:
   struct Before {

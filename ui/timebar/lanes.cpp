@@ -2,28 +2,23 @@
 
 #include <algorithm>
 
+#include "core/base/search.h"
+#include "ui/timebar/bar_marks.h"
+
 namespace hw::ui {
 
 void Lanes::apply(const api::TimeView& time) {
   all_.clear();
   for (const api::BranchView& b : time.branches) all_.push_back(b.id);
-  const auto place = [this](BranchId id) { return std::find(all_.begin(), all_.end(), id) - all_.begin(); };
-  const auto known = [this](std::ptrdiff_t i) { return i < static_cast<std::ptrdiff_t>(all_.size()); };
-  pinned_.assign(all_.size(), false);
+  scrolling_ = all_;
   int pinned = 0;
   const auto pin = [&](BranchId id) {
-    const auto i = place(id);
-    if (!known(i) || pinned_[static_cast<std::size_t>(i)] || pinned >= kMost - kScrolling) return;
-    pinned_[static_cast<std::size_t>(i)] = true;
-    ++pinned;
+    if (pinned < kMost - kScrolling && std::erase(scrolling_, id) > 0) ++pinned;
   };
   pin(time.branch);
   pin(time.beside);
   // The nearest ancestors first: of a very long line the oldest ones scroll, too.
-  for (auto i = place(time.branch); known(i); i = place(time.branches[static_cast<std::size_t>(i)].parent)) pin(all_[static_cast<std::size_t>(i)]);
-  scrolling_.clear();
-  for (std::size_t i = 0; i < all_.size(); ++i)
-    if (!pinned_[i]) scrolling_.push_back(all_[i]);
+  for (const auto* b = findBranch(time, time.branch); b != nullptr; b = findBranch(time, b->parent)) pin(b->id);
   room_ = std::min(static_cast<int>(scrolling_.size()), std::max(kUsual - pinned, kScrolling));
   first_ = std::clamp(first_, 0, hidden());
   arrange();
@@ -32,8 +27,8 @@ void Lanes::apply(const api::TimeView& time) {
 void Lanes::arrange() {
   const auto from = scrolling_.begin() + first_, to = from + room_;
   shown_.clear();
-  for (std::size_t i = 0; i < all_.size(); ++i)
-    if (pinned_[i] || std::find(from, to, all_[i]) != to) shown_.push_back(all_[i]);
+  for (const BranchId id : all_)
+    if (!is_among(scrolling_, id) || std::find(from, to, id) != to) shown_.push_back(id);
 }
 
 int Lanes::rowOf(BranchId branch) const {

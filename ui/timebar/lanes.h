@@ -30,7 +30,6 @@ class Lanes {
  private:
   void arrange();
   std::vector<BranchId> all_, scrolling_, shown_;
-  std::vector<bool> pinned_;  // by place in all_
   int room_ = 0, first_ = 0;
 };
 

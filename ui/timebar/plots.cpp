@@ -43,9 +43,8 @@ Plots::Plots(TimeTrack& track, QSettings* settings, QWidget* parent) : QWidget(p
   if (settings_) {
     on_ = settings_->value(kShown).toBool();
     row_height_ = settings_->value(kHeight).toInt();
-    for (const QString& name : settings_->value(kCurves).toStringList())
-      for (const Curve& c : Curves::all())
-        if (name == QLatin1String(c.name)) metrics.push_back(c.metric);
+    for (const Curve& c : Curves::all())
+      if (settings_->value(kCurves).toStringList().contains(QLatin1String(c.name))) metrics.push_back(c.metric);
   }
   if (metrics.empty())
     for (const Curve& c : Curves::all())

@@ -42,16 +42,15 @@ void TimeTrack::paintLane(QPainter& painter, const api::BranchView& b) const {
     painter.setPen(QPen(toned(Tone::quiet), 1.5));
     painter.drawLine(QPointF(from, laneY(b.parent) > 0 ? laneY(b.parent) : y - laneHeight() * 0.5), QPointF(from, y));
   }
+  painter.setPen(line);
   // What is still to come from the moment shown is paler.
   if (shown && !time().live) {
     const double now = std::clamp(xOf(this->now()), std::min(from, to), std::max(from, to));
-    painter.setPen(line);
     painter.drawLine(QPointF(from, y), QPointF(now, y));
     line.setColor(toned(Tone::accent, 0.35));
     painter.setPen(line);
     painter.drawLine(QPointF(now, y), QPointF(to, y));
   } else {
-    painter.setPen(line);
     painter.drawLine(QPointF(from, y), QPointF(to, y));
   }
   if (!shown) paintMarks(painter, b, y);

@@ -76,19 +76,15 @@ void SettingsEdit::add(const QString& name) {
   const api::SettingView* setting = find(name);
   if (!setting) return;
   QTextCursor cursor = lines_->textCursor();
-  for (QTextBlock block = lines_->document()->begin(); block.isValid(); block = block.next())
-    if (block.text().section(QLatin1Char('='), 0, 0).trimmed() == name) {
-      cursor.setPosition(block.position() + static_cast<int>(block.text().indexOf(QLatin1Char('='))) + 1);
-      cursor.movePosition(QTextCursor::EndOfBlock, QTextCursor::KeepAnchor);
-      lines_->setTextCursor(cursor);
-      return lines_->setFocus();
-    }
-  cursor.movePosition(QTextCursor::End);
-  if (!lines_->document()->lastBlock().text().isEmpty()) cursor.insertBlock();
-  cursor.insertText(name + QLatin1Char('='));
-  const int value = cursor.position();
-  cursor.insertText(QString::fromStdString(setting->standard));
-  cursor.setPosition(value);
+  QTextBlock block = lines_->document()->begin();
+  while (block.isValid() && block.text().section(QLatin1Char('='), 0, 0).trimmed() != name) block = block.next();
+  if (!block.isValid()) {
+    cursor.movePosition(QTextCursor::End);
+    if (!lines_->document()->lastBlock().text().isEmpty()) cursor.insertBlock();
+    cursor.insertText(name + QLatin1Char('=') + QString::fromStdString(setting->standard));
+    block = cursor.block();
+  }
+  cursor.setPosition(block.position() + static_cast<int>(block.text().indexOf(QLatin1Char('='))) + 1);
   cursor.movePosition(QTextCursor::EndOfBlock, QTextCursor::KeepAnchor);
   lines_->setTextCursor(cursor);
   lines_->setFocus();

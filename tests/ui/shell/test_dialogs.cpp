@@ -301,11 +301,9 @@ class TestDialogs : public QObject {
 
   void settingsText() {
     cmd::Settings out;
-    QString error;
-    QVERIFY(parseSettings("a=1\n\n# x\n b = c=d ", &out, &error));
+    QVERIFY(parseSettings("a=1\n\n# x\n b = c=d ", &out).isEmpty());
     QCOMPARE(out, (cmd::Settings{{"a", "1"}, {"b", "c=d"}}));
-    QVERIFY(!parseSettings("a=1\nb", &out, &error));
-    QVERIFY(error.contains("line 2"));
+    QVERIFY(parseSettings("a=1\nb", &out).contains("line 2"));
     std::vector<BrokerId> ids;
     QVERIFY(!parseIds("1,-2", &ids));
   }

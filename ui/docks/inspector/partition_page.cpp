@@ -204,8 +204,7 @@ class PartitionPage : public InspectorPage {
     unclean_->setWhy(p->can_elect_unclean);
     kill_->setWhy(p->can_kill_leader);
     drop_->setWhy(p->can_drop_below_min_isr);
-    const QString heading = tr("Topic %1").arg(text::qs(t->name));
-    if (topic_section_->text() != heading) topic_section_->setText(heading);
+    topic_section_->setText(tr("Topic %1").arg(text::qs(t->name)));
     settings_->refresh(s);
     // The events of a picture come behind it.
     const int kept = events() ? events()->rowCount() : 0;
