@@ -1,6 +1,7 @@
 // The summary of an incident that is replayed from its logs, as the window shows it. Plain data.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -52,27 +53,13 @@ struct Statement {
 };
 
 inline TextId heading_of(SummarySection section) {
-  switch (section) {
-    case SummarySection::damage:
-      return "replay.section.damage"_msg;
-    case SummarySection::story:
-      return "replay.section.story"_msg;
-    case SummarySection::incidents:
-      return "replay.section.incidents"_msg;
-    case SummarySection::first_failure:
-      return "replay.section.first_failure"_msg;
-    case SummarySection::availability:
-      return "replay.section.availability"_msg;
-    case SummarySection::unclean_elections:
-      return "replay.section.unclean_elections"_msg;
-    case SummarySection::truncations:
-      return "replay.section.truncations"_msg;
-    case SummarySection::brokers:
-      return "replay.section.brokers"_msg;
-    case SummarySection::inputs:
-      break;
-  }
-  return "replay.section.inputs"_msg;
+  // In the order of SummarySection.
+  constexpr std::array kHeadings{
+      "replay.section.damage"_msg,        "replay.section.story"_msg,        "replay.section.incidents"_msg,
+      "replay.section.first_failure"_msg, "replay.section.availability"_msg, "replay.section.unclean_elections"_msg,
+      "replay.section.truncations"_msg,   "replay.section.brokers"_msg,      "replay.section.inputs"_msg};
+  static_assert(kHeadings.size() == static_cast<std::size_t>(SummarySection::inputs) + 1);
+  return kHeadings.at(static_cast<std::size_t>(section));
 }
 
 /// One of several incidents in the same logs.

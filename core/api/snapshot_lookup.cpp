@@ -1,5 +1,7 @@
 #include "core/api/snapshot_lookup.h"
 
+#include "core/base/search.h"
+
 namespace hw::api {
 
 const BrokerView* broker_in(const Snapshot& snapshot, BrokerId id) {
@@ -30,21 +32,15 @@ const PartitionView* partition_named(const Snapshot& snapshot, std::string_view 
 }
 
 const ReplicaView* replica_in(const PartitionView& partition, BrokerId id) {
-  for (const ReplicaView& replica : partition.replicas)
-    if (replica.broker == id) return &replica;
-  return nullptr;
+  return first_where(partition.replicas, [id](const ReplicaView& replica) { return replica.broker == id; });
 }
 
 const ProducerView* producer_in(const Snapshot& snapshot, ProducerIndex index) {
-  for (const ProducerView& producer : snapshot.producers)
-    if (producer.index == index) return &producer;
-  return nullptr;
+  return first_where(snapshot.producers, [index](const ProducerView& producer) { return producer.index == index; });
 }
 
 const ConsumerView* consumer_in(const Snapshot& snapshot, ConsumerIndex index) {
-  for (const ConsumerView& consumer : snapshot.consumers)
-    if (consumer.index == index) return &consumer;
-  return nullptr;
+  return first_where(snapshot.consumers, [index](const ConsumerView& consumer) { return consumer.index == index; });
 }
 
 }  // namespace hw::api

@@ -10,7 +10,7 @@ std::string exception_class(ErrorCode code) {
     const char* name;
   };
   // Those whose class is not named after the code.
-  static constexpr std::array<Row, 13> kIrregular{{
+  static constexpr std::array<Row, 11> kIrregular{{
       {ErrorCode::NETWORK_EXCEPTION, "NetworkException"},
       {ErrorCode::UNKNOWN_SERVER_ERROR, "UnknownServerException"},
       {ErrorCode::REQUEST_TIMED_OUT, "TimeoutException"},
@@ -20,9 +20,7 @@ std::string exception_class(ErrorCode code) {
       {ErrorCode::MESSAGE_TOO_LARGE, "RecordTooLargeException"},
       {ErrorCode::RECORD_LIST_TOO_LARGE, "RecordBatchTooLargeException"},
       {ErrorCode::KAFKA_STORAGE_ERROR, "KafkaStorageException"},
-      {ErrorCode::GROUP_ID_NOT_FOUND, "GroupIdNotFoundException"},
       {ErrorCode::NON_EMPTY_GROUP, "GroupNotEmptyException"},
-      {ErrorCode::INVALID_COMMIT_OFFSET_SIZE, "InvalidCommitOffsetSizeException"},
       {ErrorCode::DUPLICATE_SEQUENCE_NUMBER, "DuplicateSequenceException"},
   }};
   for (const Row& row : kIrregular)

@@ -4,28 +4,16 @@
 #include <utility>
 
 #include "core/api/snapshot_lookup.h"
+#include "core/base/search.h"
+#include "core/explain/client_cost.h"
 
 namespace hw::explain {
 namespace {
-
-constexpr Offset kNoOffset{-1};
 
 std::int64_t lost_of(const api::Snapshot& s, TopicPartition id) {
   const auto it = std::lower_bound(s.lost.begin(), s.lost.end(), id,
                                    [](const api::LostCount& l, TopicPartition tp) { return l.partition < tp; });
   return it != s.lost.end() && it->partition == id ? it->records : 0;
-}
-
-std::int64_t all_lost(const api::Snapshot& s) {
-  std::int64_t n = 0;
-  for (const api::ProducerView& p : s.producers) n += p.ledger.acked_then_lost + p.ledger.unconfirmed_lost;
-  return n;
-}
-
-bool same_members(std::vector<BrokerId> a, std::vector<BrokerId> b) {
-  std::sort(a.begin(), a.end());
-  std::sort(b.begin(), b.end());
-  return a == b;
 }
 
 /// A difference of the whole partition belongs to its leaders, and to the replicas that are in only one ISR.
@@ -61,40 +49,24 @@ void compare_replicas(const api::PartitionView& a, const api::PartitionView& b, 
     if (!api::replica_in(a, r.broker)) look(r.broker, nullptr, &r);
 }
 
-PartitionDifference on_one_side(const api::PartitionView& p, Side side, std::int64_t lost) {
-  PartitionDifference d;
-  d.name = p.name;
-  d.what = differs::one_side;
-  d.id[at(side)] = p.id;
-  d.leader[at(side)] = p.leader;
-  d.isr[at(side)] = p.isr;
-  d.lost[at(side)] = lost;
-  for (const api::ReplicaView& r : p.replicas) {
-    ReplicaDifference x{r.broker, differs::one_side, {kNoOffset, kNoOffset}, {kNoOffset, kNoOffset}};
-    x.log_end[at(side)] = r.leo;
-    x.high_watermark[at(side)] = r.hw;
-    d.replicas.push_back(x);
-  }
-  return d;
-}
-
 /// Null where they are the same.
-std::shared_ptr<const PartitionDifference> compare_partition(const api::PartitionView* a, const api::PartitionView* b,
+std::shared_ptr<const PartitionDifference> compare_partition(const api::PartitionView* here, const api::PartitionView* beside,
                                                              const std::array<std::int64_t, 2>& lost) {
-  if (!a || !b)
-    return std::make_shared<const PartitionDifference>(a ? on_one_side(*a, Side::here, lost[0])
-                                                         : on_one_side(*b, Side::beside, lost[1]));
+  static const api::PartitionView absent{.leader = BrokerId{}};
+  const api::PartitionView& a = here ? *here : absent;
+  const api::PartitionView& b = beside ? *beside : absent;
   auto d = std::make_shared<PartitionDifference>();
-  d->id = {a->id, b->id};
-  d->leader = {a->leader, b->leader};
+  d->id = {a.id, b.id};
+  d->leader = {a.leader, b.leader};
   d->lost = lost;
-  if (a->leader != b->leader) d->what |= differs::leader;
-  if (!same_members(a->isr, b->isr)) d->what |= differs::isr;
+  if (a.leader != b.leader) d->what |= differs::leader;
+  if (!std::is_permutation(a.isr.begin(), a.isr.end(), b.isr.begin(), b.isr.end())) d->what |= differs::isr;
   if (lost[0] != lost[1]) d->what |= differs::lost;
-  compare_replicas(*a, *b, *d);
+  if (!here || !beside) d->what = differs::one_side;
+  compare_replicas(a, b, *d);
   if (d->what == 0) return nullptr;
-  d->name = a->name;
-  d->isr = {a->isr, b->isr};
+  d->name = here ? a.name : b.name;
+  d->isr = {a.isr, b.isr};
   return d;
 }
 
@@ -127,9 +99,7 @@ void compare_brokers(const api::Snapshot& here, const api::Snapshot& beside, Dif
 }  // namespace
 
 const ReplicaDifference* PartitionDifference::replica(BrokerId broker) const {
-  for (const ReplicaDifference& r : replicas)
-    if (r.broker == broker) return &r;
-  return nullptr;
+  return first_where(replicas, [broker](const ReplicaDifference& r) { return r.broker == broker; });
 }
 
 const PartitionDifference* Differences::of(Side side, TopicPartition id) const {
@@ -140,14 +110,11 @@ const PartitionDifference* Differences::of(Side side, TopicPartition id) const {
 }
 
 const BrokerDifference* Differences::of(BrokerId id) const {
-  for (const BrokerDifference& b : brokers)
-    if (b.id == id) return &b;
-  return nullptr;
+  return first_where(brokers, [id](const BrokerDifference& b) { return b.id == id; });
 }
 
 void Comparer::look(Pair& pair, const api::PartitionView* here, const api::PartitionView* beside) {
-  const std::array<std::int64_t, 2> lost{here && !here_->lost.empty() ? lost_of(*here_, here->id) : 0,
-                                         beside && !beside_->lost.empty() ? lost_of(*beside_, beside->id) : 0};
+  const std::array<std::int64_t, 2> lost{here ? lost_of(*here_, here->id) : 0, beside ? lost_of(*beside_, beside->id) : 0};
   if (pair.here == here && pair.beside == beside && pair.lost == lost) return;
   ++looked_;
   pair = {here, beside, lost, compare_partition(here, beside, lost)};
@@ -189,7 +156,7 @@ std::shared_ptr<const Differences> Comparer::compare(std::shared_ptr<const api::
   for (const auto& t : beside_->topics)
     if (!t->internal && there.contains(t->name)) one(nullptr, t.get());
   compare_brokers(*here_, *beside_, *out);
-  out->lost = {all_lost(*here_), all_lost(*beside_)};
+  out->lost = {delivery_totals_of(*here_).lost, delivery_totals_of(*beside_).lost};
   return out;
 }
 

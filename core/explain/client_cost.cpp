@@ -4,6 +4,7 @@
 
 #include "core/api/client_views.h"
 #include "core/api/snapshot_lookup.h"
+#include "core/base/search.h"
 
 namespace hw::explain {
 namespace {
@@ -89,8 +90,7 @@ bool lacks_coordinator(const api::ConsumerView& consumer) {
 }
 
 const api::ConsumerView* consumer_without_coordinator(const api::Snapshot& snapshot) {
-  const auto found = std::ranges::find_if(snapshot.consumers, lacks_coordinator);
-  return found == snapshot.consumers.end() ? nullptr : &*found;
+  return first_where(snapshot.consumers, lacks_coordinator);
 }
 
 std::set<TopicPartition> blocking_offsets_partitions(const api::Snapshot& snapshot) {
@@ -111,10 +111,9 @@ std::set<TopicPartition> blocking_offsets_partitions(const api::Snapshot& snapsh
 
 std::string stalled_client(const api::Snapshot& snapshot) {
   const auto is_stalled = [](const auto& client) { return client.wait && client.wait->is_stall; };
-  if (const auto found = std::ranges::find_if(snapshot.producers, is_stalled); found != snapshot.producers.end())
-    return found->name;
-  const auto found = std::ranges::find_if(snapshot.consumers, is_stalled);
-  return found == snapshot.consumers.end() ? std::string() : found->name;
+  if (const auto* producer = first_where(snapshot.producers, is_stalled)) return producer->name;
+  const auto* consumer = first_where(snapshot.consumers, is_stalled);
+  return consumer == nullptr ? std::string() : consumer->name;
 }
 
 ReadProgress read_progress_of(const api::Snapshot& snapshot, const api::ConsumerView& consumer) {

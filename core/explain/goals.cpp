@@ -5,6 +5,7 @@
 
 #include "core/api/client_views.h"
 #include "core/api/settings.h"
+#include "core/api/snapshot_lookup.h"
 #include "core/base/strings.h"
 #include "core/explain/replica_status.h"
 
@@ -94,8 +95,7 @@ class GoalJudge {
     const auto registers = [&](const Event* event) {
       return event->kind == EventKind::broker_registered && event->broker == broker.id;
     };
-    return broker.state == api::BrokerState::running && broker.registration == api::Registration::unfenced &&
-           std::ranges::any_of(newest_first_, registers);
+    return api::is_up(broker) && std::ranges::any_of(newest_first_, registers);
   }
 
   bool is_writing(const api::ProducerView& producer) const {
@@ -105,9 +105,7 @@ class GoalJudge {
   }
 
   bool is_retired(BrokerId id) const {
-    const auto uses = [id](const api::PartitionView* partition) {
-      return std::ranges::count(partition->replicas, id, &api::ReplicaView::broker) > 0;
-    };
+    const auto uses = [id](const api::PartitionView* partition) { return api::replica_in(*partition, id) != nullptr; };
     const auto runs = [id](const auto& broker) {
       return broker->id == id && broker->state != api::BrokerState::stopped && broker->state != api::BrokerState::killed;
     };
@@ -122,9 +120,7 @@ class GoalJudge {
       case GoalKind::restarted:
         return std::ranges::all_of(snapshot_.brokers, [this](const auto& broker) { return has_restarted(*broker); });
       case GoalKind::online:
-        return each_partition([](Partition p) {
-          return status_of(p) != PartitionStatus::offline && status_of(p) != PartitionStatus::unreachable_leader;
-        });
+        return each_partition([](Partition p) { return status_of(p) < PartitionStatus::unreachable_leader; });
       case GoalKind::in_sync:
         return each_partition([this](Partition p) { return running_isr_size(p) == std::ssize(p.replicas); });
       case GoalKind::writing:

@@ -99,8 +99,8 @@ RemainingIsrs remaining_isrs(const Remaining& isrs, const api::Snapshot& snapsho
 /// The forecast omits a failure that soon follows another, so the one that it lists need not be the next.
 bool is_failing_already(const api::Coming& event, const api::Snapshot& snapshot) {
   if (event.kind != EventKind::produce_error) return false;
-  const auto producer = std::ranges::find(snapshot.producers, event.client.producer, &api::ProducerView::index);
-  return producer != snapshot.producers.end() && producer->wait && producer->ledger.failed > 0 &&
+  const api::ProducerView* producer = api::producer_in(snapshot, event.client.producer);
+  return producer != nullptr && producer->wait && producer->ledger.failed > 0 &&
          (producer->acked_at < producer->last_error_at || producer->wait->stalled_since <= producer->last_error_at);
 }
 

@@ -5,6 +5,7 @@
 
 #include "core/api/snapshot_lookup.h"
 #include "core/api/source.h"
+#include "core/base/search.h"
 
 namespace hw::explain {
 namespace {
@@ -181,8 +182,7 @@ void add_partition_writes(const api::Snapshot& snapshot, const api::PartitionVie
 }  // namespace
 
 const Rack* Racks::find(const std::string& name) const {
-  const auto rack = std::ranges::find(all, name, &Rack::name);
-  return rack == all.end() ? nullptr : &*rack;
+  return first_where(all, [&name](const Rack& rack) { return rack.name == name; });
 }
 
 Racks racks_of(const api::Snapshot& snapshot) {
@@ -212,11 +212,10 @@ Split split_of(const api::Snapshot& snapshot) {
   }
   if (!split.exists()) return split;
   add_quorum(snapshot, split);
-  const auto producer = std::ranges::find_if(snapshot.producers, [&racks](const api::ProducerView& each) {
+  split.isolated_producer = first_where(snapshot.producers, [&racks](const api::ProducerView& each) {
     const Rack* rack = racks.find(each.rack);
     return each.running && rack != nullptr && rack->isolated_since;
   });
-  if (producer != snapshot.producers.end()) split.isolated_producer = &*producer;
   api::for_each_user_partition(snapshot, [&](const api::TopicView&, const api::PartitionView& partition) {
     add_partition_writes(snapshot, partition, split);
   });
@@ -227,7 +226,7 @@ BrokerId empty_broker_of(const api::Snapshot& snapshot) {
   BrokerId empty = kNoBroker;
   bool has_spare = false;
   for (const auto& broker : snapshot.brokers) {
-    if (broker->state != api::BrokerState::running || broker->registration != api::Registration::unfenced) return kNoBroker;
+    if (!api::is_up(*broker)) return kNoBroker;
     if (broker->replicas == 0) empty = broker->id;
     has_spare = has_spare || broker->replicas > 1;
   }

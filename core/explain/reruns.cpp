@@ -5,6 +5,7 @@
 #include <tuple>
 
 #include "core/api/settings.h"
+#include "core/base/search.h"
 
 namespace hw::explain {
 namespace {
@@ -25,9 +26,7 @@ auto outcome_of(const api::Fared& result) {
 }  // namespace
 
 const api::ProducerView* producer_to_rerun(const api::Snapshot& snapshot) {
-  const auto found =
-      std::ranges::find_if(snapshot.producers, [](const api::ProducerView& each) { return !each.real && !each.one_shot; });
-  return found == snapshot.producers.end() ? nullptr : &*found;
+  return first_where(snapshot.producers, [](const api::ProducerView& each) { return !each.real && !each.one_shot; });
 }
 
 std::optional<RerunSettings> rerun_settings_of(const api::Snapshot& snapshot) {
