@@ -47,7 +47,7 @@ bool is_named(EventKind kind) {
 std::vector<BrokerId> without(const std::vector<BrokerId>& a, const std::vector<BrokerId>& b) {
   std::vector<BrokerId> out;
   for (BrokerId id : a)
-    if (std::find(b.begin(), b.end(), id) == b.end()) out.push_back(id);
+    if (!contains(b, id)) out.push_back(id);
   return out;
 }
 
@@ -56,8 +56,6 @@ std::int32_t isr_size_of(const World& world, TopicPartition tp) {
   if (world.meta.slot_of(tp).v < 0 || world.meta.state(tp).leader.v < 0) return 0;
   return static_cast<std::int32_t>(world.meta.state(tp).isr.size());
 }
-
-std::string text_of(std::int64_t n) { return std::to_string(n); }
 
 /// Of more nobody takes note in a sentence.
 constexpr std::size_t kNamed = 3;
@@ -120,7 +118,7 @@ bool Digest::is_news(const Event& e) {
     about = e.args.at(0) + std::string(e.title.name());
   } else if (const auto* refusal = e.kind == EventKind::produce_error ? e.knows<fact::Refusal>() : nullptr) {
     again = kRefusedAgain;
-    if (!too_few_in_sync(e)) about = text_of(static_cast<std::int64_t>(refusal->error)) + ' ' + e.args.at(0);
+    if (!too_few_in_sync(e)) about = std::to_string(static_cast<std::int64_t>(refusal->error)) + ' ' + e.args.at(0);
   } else {
     return true;
   }
@@ -166,15 +164,9 @@ std::size_t Digest::item(const Event& e, BrokerId about, const std::string& name
 }
 
 void Digest::one(const World& world, const Event& e) {
-  switch (e.kind) {
-    case EventKind::leader_changed:
-    case EventKind::leader_unclean:
-    case EventKind::leader_none: return election(world, e);
-    case EventKind::isr_shrunk:
-    case EventKind::isr_expanded: return isr(world, e);
-    case EventKind::produce_error: return refusal(world, e);
-    default: break;
-  }
+  if (is_election(e.kind)) return election(world, e);
+  if (e.kind == EventKind::isr_shrunk || e.kind == EventKind::isr_expanded) return isr(world, e);
+  if (e.kind == EventKind::produce_error) return refusal(world, e);
   const std::string name = is_named(e.kind) ? e.args.at(0).english() : e.partition.topic.v >= 0 ? world.meta.name_of(e.partition) : std::string();
   const std::size_t at = item(e, e.broker, name);
   ++sums_[at].count;
@@ -235,30 +227,30 @@ void Digest::refusal(const World& world, const Event& e) {
   const auto& topic = world.meta.topic(e.partition.topic);
   const std::int32_t required = effective_min_isr(world, topic, state.replicas.size());
   // Kafka's own text gives the members of the ISR, as a set; told to a room it reads as their number.
-  found_[at].because = {"forecast.writes_rejected.min_isr"_msg, {text_of(required)}};
+  found_[at].because = {"forecast.writes_rejected.min_isr"_msg, {std::to_string(required)}};
   found_[at].client_effect = Text::of("forecast.producer_gets"_msg, e.args.at(0), std::string(error_name(e.knows<fact::Refusal>()->error)));
   std::int64_t alike = 0;
   for (const Slot other : topic.slots) {
     const Partition& p = world.meta.partition(other);
     alike += !p.deleted && p.now().isr.size() == state.isr.size();
   }
-  const std::string in_sync = text_of(static_cast<std::int64_t>(state.isr.size()));
+  const std::string in_sync = std::to_string(state.isr.size());
   if (alike > 1)
-    found_[at].phrases = {{"forecast.writes_rejected_many"_msg, {text_of(alike), topic.name, in_sync, text_of(required)}}};
+    found_[at].phrases = {{"forecast.writes_rejected_many"_msg, {std::to_string(alike), topic.name, in_sync, std::to_string(required)}}};
   else
-    found_[at].phrases = {{"forecast.writes_rejected"_msg, {world.meta.name_of(e.partition), in_sync, text_of(required)}}};
+    found_[at].phrases = {{"forecast.writes_rejected"_msg, {world.meta.name_of(e.partition), in_sync, std::to_string(required)}}};
 }
 
 void Digest::say(std::size_t at) {
   Coming& c = found_[at];
   const Sum& sum = sums_[at];
   c.records = sum.records;
-  const std::string broker = text_of(c.broker.v);
+  const std::string broker = std::to_string(c.broker.v);
   std::vector<Coming::Phrase> out;
   const auto add = [&](TextId text, Texts args) { out.push_back({text, std::move(args)}); };
   const auto count = [&](std::int64_t n, TextId one, TextId many, Texts of_one) {
     if (n == 1) add(one, std::move(of_one));
-    if (n > 1) add(many, {text_of(n), broker});
+    if (n > 1) add(many, {std::to_string(n), broker});
   };
   switch (c.kind) {
     case EventKind::broker_state: add("forecast.broker_stops"_msg, {broker}); break;
@@ -280,9 +272,9 @@ void Digest::say(std::size_t at) {
       break;
     case EventKind::records_lost:
       if (sum.acked == sum.records)
-        add(sum.records == 1 ? "forecast.acknowledged_record_lost"_msg : "forecast.acknowledged_records_lost"_msg, {text_of(sum.records), sum.name});
+        add(sum.records == 1 ? "forecast.acknowledged_record_lost"_msg : "forecast.acknowledged_records_lost"_msg, {std::to_string(sum.records), sum.name});
       else
-        add(sum.records == 1 ? "forecast.record_lost"_msg : "forecast.records_lost"_msg, {text_of(sum.records), sum.name});
+        add(sum.records == 1 ? "forecast.record_lost"_msg : "forecast.records_lost"_msg, {std::to_string(sum.records), sum.name});
       break;
     case EventKind::records_back:
       count(sum.records, "forecast.record_recovered"_msg, "forecast.records_recovered"_msg, {});
@@ -297,9 +289,9 @@ void Digest::say(std::size_t at) {
   if (sum.moved == 1) {
     add("forecast.leader_moves"_msg, {sum.elected, list_of(sum.leaders)});
   } else if (sum.moved > 1 && sum.leaders.size() <= kNamed) {
-    add("forecast.leaders_move_to"_msg, {text_of(sum.moved), list_of(sum.leaders)});
+    add("forecast.leaders_move_to"_msg, {std::to_string(sum.moved), list_of(sum.leaders)});
   } else if (sum.moved > 1) {
-    add("forecast.leaders_move"_msg, {text_of(sum.moved)});
+    add("forecast.leaders_move"_msg, {std::to_string(sum.moved)});
   }
   count(sum.unclean, "forecast.unclean_election"_msg, "forecast.unclean_elections"_msg, {sum.elected});
   count(sum.offline, "forecast.partition_offline"_msg, "forecast.partitions_offline"_msg, {sum.elected});

@@ -24,8 +24,7 @@ bool controller_agrees_with(const World& world, const Broker& broker) {
   const bool cut = !controllers::is_heard(world, broker.id);
   if (broker.state == ProcessState::starting || broker.state == ProcessState::shutting_down) return cut;
   // With ZooKeeper, a broker may be heard there and still hear nothing from the controller.
-  const NodeId self = node(broker.id);
-  const bool heard = world.zookeeper.exists ? !is_cut(world, self, kZookeeperNode) && !is_cut(world, kZookeeperNode, self) : !cut;
+  const bool heard = world.zookeeper.exists ? are_linked(world, node(broker.id), kZookeeperNode) : !cut;
   const BrokerRegistration& registration = *world.meta.broker(broker.id);
   if (!broker.working() || !heard) return !registration.registered || registration.fenced;
   return !registration.fenced && (cut || broker.applied >= controllers::told(world));
@@ -106,8 +105,7 @@ PartitionOutcome outcome_in(const World& world, Slot slot) {
 std::int64_t records_lost_in(const World& copy, const World& base, Slot slot, std::int64_t& events) {
   const Partition& partition = copy.meta.partition(slot);
   if (!works(copy, partition.now().leader) || partition.last_leader == base.meta.partition(slot).last_leader) return 0;
-  const Broker* leader = copy.broker(partition.last_leader);
-  const Replica* replica = leader == nullptr ? nullptr : leader->replica(slot);
+  const Replica* replica = copy.replica(partition.last_leader, slot);
   const Offset end = newest_log_end(base, slot).value_or(Offset{std::numeric_limits<std::int64_t>::max()});
   return replica == nullptr ? 0 : base.ledger.missing_in(slot, replica->log, end, events);
 }
@@ -115,8 +113,7 @@ std::int64_t records_lost_in(const World& copy, const World& base, Slot slot, st
 }  // namespace
 
 std::optional<Offset> newest_log_end(const World& world, Slot slot) {
-  const Broker* leader = world.broker(world.meta.partition(slot).last_leader);
-  const Replica* replica = leader == nullptr ? nullptr : leader->replica(slot);
+  const Replica* replica = world.replica(world.meta.partition(slot).last_leader, slot);
   return replica != nullptr && replica->hosted ? std::optional(replica->log.end()) : std::nullopt;
 }
 

@@ -18,8 +18,7 @@ char small(char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + '
 const Replica* teller(const World& world, const Partition& partition, Slot slot, BrokerId& id) {
   const Replica* longest = nullptr;
   for (const BrokerId broker : partition.now().replicas) {
-    const Broker* b = world.broker(broker);
-    const Replica* r = b == nullptr ? nullptr : b->replica(slot);
+    const Replica* r = world.replica(broker, slot);
     if (r == nullptr) continue;
     const bool leads = broker == partition.now().leader;
     if (!leads && longest != nullptr && longest->log.end() >= r->log.end()) continue;

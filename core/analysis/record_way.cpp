@@ -77,10 +77,9 @@ class Steps {
     if (slot.v < 0) return;
     const PartitionState& state = world.meta.partition(slot).now();
     for (const BrokerId id : state.replicas) {
-      const Broker* b = world.broker(id);
-      const Replica* r = b == nullptr ? nullptr : b->replica(slot);
+      const Replica* r = world.replica(id, slot);
       if (r == nullptr) continue;
-      if (r->log.end() > fate.base && std::find(have_.begin(), have_.end(), id) == have_.end()) {
+      if (r->log.end() > fate.base && !contains(have_, id)) {
         have_.push_back(id);
         if (id == state.leader)
           add(world, "trace.leader_appended"_msg, {std::to_string(id.v), std::to_string(fate.base.v)}, id);

@@ -232,7 +232,7 @@ std::string repairs_of_partition(const World& world, ClientIndex client, TopicPa
 
 void add_further_repairs(const World& world, const Producer& producer, FixScope scope, WhySteps& steps) {
   const TopicPartition id = steps.back().partition;
-  const Slot slot = id.topic.v < 0 ? Slot{-1} : world.meta.slot_of(id);
+  const Slot slot = world.meta.slot_of(id);
   if (scope == FixScope::none || slot.v < 0) return;
   const Partition& partition = world.meta.partition(slot);
   const PartitionState& state = partition.now();

@@ -14,9 +14,6 @@
 namespace hw::history {
 namespace {
 
-// A copy costs about as much as so many events for each partition it has.
-constexpr std::int64_t kCopyPerPartition = 1;
-
 bool is_victim(const IfDiedRow& row, const Broker& b) { return row.broker.v >= 0 ? b.id == row.broker : b.rack == row.rack; }
 
 /// The dedicated controllers that run in the row's rack.
@@ -52,8 +49,7 @@ bool worse(const IfDiedPartition& a, const IfDiedPartition& b) {
 /// Counts the acknowledged records below `end` that the surviving replicas lack, whether or not their brokers run now.
 void count_unreplicated(const World& base, const IfDiedRow& row, Slot slot, Offset end, IfDiedPartition& out, std::int64_t& events) {
   const Partition& p = base.meta.partition(slot);
-  const Broker* newest = base.broker(p.now().leader.v >= 0 ? p.now().leader : p.last_leader);
-  const Replica* leader = newest == nullptr ? nullptr : newest->replica(slot);
+  const Replica* leader = base.replica(p.now().leader.v >= 0 ? p.now().leader : p.last_leader, slot);
   if (leader == nullptr) return;
   // Records that retention has deleted exist nowhere, so a log that ends before them counts as an empty one.
   PartitionLog empty;
@@ -97,21 +93,11 @@ void WhatIf::make_rows(const World& world) {
   std::sort(ids.begin(), ids.end());
   for (const ControllerNode& c : world.quorum.controllers)
     if (!c.rack.empty() && !c.left) ++racks[c.rack];
-  std::vector<IfDiedRow> rows;
-  for (BrokerId id : ids) {
-    IfDiedRow row;
-    row.broker = id;
-    row.rack = world.broker(id)->rack;
-    rows.push_back(std::move(row));
-  }
+  for (BrokerId id : ids) rows_.push_back({.broker = id, .rack = world.broker(id)->rack});
   for (const auto& [rack, brokers] : racks) {
-    if (brokers < 2) continue;
-    IfDiedRow row;
-    row.rack = rack;
-    rows.push_back(std::move(row));
+    if (brokers >= 2) rows_.push_back({.rack = rack});
   }
   members_ = member_count(world);
-  rows_ = std::move(rows);
   found_at_.assign(rows_.size(), Place{});
 }
 
@@ -135,13 +121,15 @@ bool WhatIf::work(Cluster& base, std::int64_t events) {
     if (!run_) {
       if (up_to_date(base)) return false;
       if (begin(base)) return true;
-      events -= 1 + kCopyPerPartition * static_cast<std::int64_t>(run_->failure.slots().size());
+      events -= 1 + Timeline::kCopyPerPartition * static_cast<std::int64_t>(run_->failure.slots().size());
       continue;
     }
-    if (!run_->done)
+    if (!run_->done) {
       run_->done = run_->failure.work(events);
-    else
-      count(base.world(), events);
+    } else {
+      count_partition(base.world(), run_->counted++, events);
+      --events;
+    }
     if (run_->done && run_->counted == run_->failure.slots().size() && finish(base)) return true;
   }
   return false;
@@ -195,15 +183,6 @@ bool WhatIf::start_run(Cluster& base, std::size_t row, Rule rule) {
   const std::optional<bool> unclean = rule == Rule::as_set ? std::nullopt : std::optional(rule == Rule::unclean);
   run_.emplace(Run{row, rule, FailureRun(base, {std::move(victims), controllers_in(found_, base.world())}, unclean)});
   return false;
-}
-
-void WhatIf::count(const World& base, std::int64_t& events) {
-  Run& r = *run_;
-  while (r.counted < r.failure.slots().size() && events > 0) {
-    count_partition(base, r.counted, events);
-    ++r.counted;
-    --events;
-  }
 }
 
 void WhatIf::count_partition(const World& base, std::size_t i, std::int64_t& events) {

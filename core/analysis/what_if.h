@@ -54,7 +54,6 @@ class WhatIf {
   std::size_t choose_row(const Cluster& base);
   bool begin(Cluster& base);
   bool start_run(Cluster& base, std::size_t row, Rule rule);
-  void count(const World& base, std::int64_t& events);
   void count_partition(const World& base, std::size_t i, std::int64_t& events);
   bool finish(Cluster& base);
   void complete_row(std::size_t row, const World& base);

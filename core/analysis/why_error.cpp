@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "core/base/printable.h"
+#include "core/base/search.h"
 #include "core/base/words.h"
 #include "core/cluster/clients/consumer.h"
 #include "core/cluster/clients/producer.h"
@@ -43,7 +44,7 @@ struct Explanation {
 };
 
 const PartitionState* state_of(const World& world, const ToldError& told) {
-  const Slot slot = told.partition.topic.v < 0 ? Slot{-1} : world.meta.slot_of(told.partition);
+  const Slot slot = world.meta.slot_of(told.partition);
   return slot.v < 0 ? nullptr : &world.meta.partition(slot).now();
 }
 bool has_too_few_replicas(const World& world, const ToldError& told) {
@@ -341,7 +342,7 @@ std::string special_value(const World& world, const ToldError& told, const Topic
 }
 
 Texts producer_values(const World& world, const ToldError& told) {
-  const Slot slot = told.partition.topic.v < 0 ? Slot{-1} : world.meta.slot_of(told.partition);
+  const Slot slot = world.meta.slot_of(told.partition);
   Texts v(10, "?");
   const Topic* topic = nullptr;
   v[0] = id_or(told.broker, "?");
@@ -358,7 +359,7 @@ Texts producer_values(const World& world, const ToldError& told) {
   v[9] = special_value(world, told, topic);
   if (told.producer == nullptr) return v;
   v[4] = told.producer->name;
-  if (told.producer->settings == nullptr || told.producer->real) {
+  if (settings_of(told) == nullptr) {
     v[6] = v[7] = "why.value.client_setting"_msg;
     return v;
   }
@@ -469,13 +470,9 @@ WhySteps explain(const World& world, const ToldError& told) {
       if (told.producer != nullptr) add_further_repairs(world, *told.producer, remedy.scope, out);
     }
   };
-  const auto add = [&](const Explanation& row) {
-    if (row.error != told.error || (row.applies != nullptr && !row.applies(world, told))) return false;
-    say(row);
-    return true;
-  };
-  const bool known = told.consumer != nullptr ? std::any_of(std::begin(kConsumer), std::end(kConsumer), add)
-                                              : std::any_of(std::begin(kProducer), std::end(kProducer), add);
+  const auto fits = [&](const Explanation& row) { return row.error == told.error && (row.applies == nullptr || row.applies(world, told)); };
+  const Explanation* known = told.consumer != nullptr ? first_where(kConsumer, fits) : first_where(kProducer, fits);
+  if (known != nullptr) say(*known);
   if (told.error == ErrorCode::REQUEST_TIMED_OUT && told.producer != nullptr && world.meta.slot_of(told.partition).v >= 0) {
     const bool led = world.meta.state(told.partition).leader.v >= 0;
     const bool is_held_up = led && obstacles::lagging_followers(world, obstacles::direct_route(world, world.meta.slot_of(told.partition))).blocks;

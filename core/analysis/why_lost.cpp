@@ -119,13 +119,11 @@ WhyStep chosen(const Loss& loss, const fact::Election& election) {
       because = "why.lost.unclean_shutdown"_msg;
     }
   }
-  const Time at = loss.cut == nullptr ? loss.run.acked_last : loss.cut->time;
-  return sentence(loss, WhyRole::rule, at, text, because, args);
+  return sentence(loss, WhyRole::rule, loss.cut->time, text, because, args);
 }
 
 bool still_has(const Loss& loss, BrokerId broker) {
-  const Broker* b = loss.world.broker(broker);
-  const Replica* r = b == nullptr ? nullptr : b->replica(loss.slot);
+  const Replica* r = loss.world.replica(broker, loss.slot);
   return r != nullptr && r->hosted && r->log.start() <= loss.run.first && r->log.epoch_at(loss.run.first) == loss.run.epoch;
 }
 
