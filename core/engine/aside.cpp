@@ -76,21 +76,15 @@ void Aside::follow_future(const Travel& travel, const Course& course) {
     return;
   }
   clients_ = false;
-  if (ahead_of_ == course && now >= ahead_from_) {
-    ahead_from_ = now;
-    const bool stale = now - ahead_copied_ > kCopyAgain;
-    if (stale) {
-      ahead_copied_ = now;
-      ahead_.begin(way_to(travel), Ahead::Before::stands);
-    }
-    if (ahead_.reached(now) || stale) background_.wake();
-    return;
-  }
-  ahead_copied_ = now;
+  const bool same = ahead_of_ == course && now >= ahead_from_;
+  const bool copies = !same || now - ahead_copied_ > kCopyAgain;
   ahead_of_ = course;
   ahead_from_ = now;
-  ahead_.begin(way_to(travel), Ahead::Before::is_void);
-  background_.wake();
+  if (copies) {
+    ahead_copied_ = now;
+    ahead_.begin(way_to(travel), same ? Ahead::Before::stands : Ahead::Before::is_void);
+  }
+  if (copies || ahead_.reached(now)) background_.wake();
 }
 
 /// Trouble that lasts is looked at again now and then: what helped may help no more.

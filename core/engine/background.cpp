@@ -9,8 +9,6 @@
 #include "core/system/system.h"
 
 namespace hw::engine {
-namespace {
-}
 
 Background::Background(std::vector<Errand*> errands, On on) : errands_(std::move(errands)) {
   if (on == On::its_thread) thread_ = std::thread([this] { run(); });

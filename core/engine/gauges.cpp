@@ -16,8 +16,7 @@ using api::Sample;
 constexpr std::int64_t kReplicasAtUsualPace = 4000;
 
 std::int64_t behind(const World& world, const Partition& p, const PartitionState& state) {
-  const Broker* leads = world.broker(state.leader);
-  const Replica* leader = leads != nullptr ? leads->replica(world.meta.slot_of(p.tp)) : nullptr;
+  const Replica* leader = world.replica(state.leader, world.meta.slot_of(p.tp));
   if (leader == nullptr) return 0;
   std::int64_t most = 0;
   for (const BrokerId id : state.replicas) {
@@ -128,7 +127,6 @@ std::optional<Clock::time_point> Surveyor::work() {
       meter_ = Meter(begun_->since);
       meter_.look(course_->cluster().world());
       lanes_ = {};
-      lanes_.look(course_->cluster().world());
     }
   }
   if (!course_) return std::nullopt;

@@ -33,9 +33,8 @@ Result<Rerun> rerun_with(const history::Timeline& timeline, BranchId branch, con
   if (wanted.empty()) return refused("timeline.error.setting_unused"_msg);
   const history::Place first = wanted.front().before;
   if (first < timeline.begin_of(branch)) return refused("timeline.error.first_change_not_in_history"_msg);
-  history::Replay replay = timeline.replay(branch, first);
-  replay.run_to(first, INT64_MAX);
-  return Rerun{branch, replay.cluster(), std::nullopt, history::Course(replay.cluster(), std::move(wanted), until)};
+  const Cluster start = timeline.cluster_at(branch, first);
+  return Rerun{branch, start, std::nullopt, history::Course(start, std::move(wanted), until)};
 }
 
 Result<Rerun> rerun_without(const history::Timeline& timeline, BranchId branch, const World& end, EventSeq action) {
@@ -44,7 +43,6 @@ Result<Rerun> rerun_without(const history::Timeline& timeline, BranchId branch, 
   if (first == nullptr || first->before < timeline.begin_of(branch)) return refused("timeline.error.action_not_in_history"_msg);
   // The journal does not say which events a command emitted, so the commands of that instant are repeated until it appears.
   history::Replay replay = timeline.replay(branch, first->before);
-  replay.run_to(first->before, INT64_MAX);
   history::UserAction omitted = history::action_from(timeline, branch, first->before);
   while (!omitted.empty() && omitted.front()->before.at == event->time) {
     replay.run_to(omitted.front()->before, INT64_MAX);

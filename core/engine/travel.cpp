@@ -67,16 +67,14 @@ void Travel::turned(Text because, EventSeq events_from, bool forgotten) {
 }
 
 /// Leaves the newest state, which stands still meanwhile unless real clients use it.
-bool Travel::enter_past(Time moment) {
-  if (past_) return true;
-  if (!timeline_ || !has_cluster()) return false;
+void Travel::enter_past(Time moment) {
+  if (past_) return;
   timeline_->moved(session_.cluster());
   pace_.stop_at.reset();
   Pace live = pace_;
   live.anchor(wall(), session_.cluster().now());
   past_.emplace(Past{timeline_->replay(timeline_->current(), moment), std::nullopt, wall(), false, std::nullopt, {}, live});
   show_anew();
-  return true;
 }
 
 /// The newest state is shown again, paced as the past was.
@@ -270,7 +268,7 @@ bool Travel::can_travel() {
 
 /// Shows a moment of the branch shown, paused.
 void Travel::go_to(Goal goal) {
-  if (!enter_past(place_of(goal).at)) return;
+  enter_past(place_of(goal).at);
   turned("timeline.cancelled.other_time_selected"_msg);
   pace_.stop_at.reset();
   pace_.pause();
@@ -333,9 +331,9 @@ void Travel::go_live() {
 
 bool Travel::turn_back() {
   if (past_) return true;
-  if (!has_cluster()) return false;
+  if (!timeline_ || !has_cluster()) return false;
   const Time now = session_.cluster().now();
-  if (!enter_past(now)) return false;
+  enter_past(now);
   move_to(now);
   return true;
 }

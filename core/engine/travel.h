@@ -83,7 +83,7 @@ class Travel {
   Clock::time_point real_time_of(Time moment, Clock::time_point now) const { return (past_ ? past_->live : pace_).real_time_of(moment, now); }
   bool live_paused() const { return past_ ? past_->live.paused() : pace_.paused(); }
   /// Runs what is shown; where the recorded past ends, the cluster that goes on takes over. False: `deadline` came first.
-  bool run_until(Time target, Clock::time_point deadline) { return run_until(target, deadline, false); }
+  bool run_until(Time target, Clock::time_point deadline, bool before_inputs = false);
   /// Runs the next moment of what is shown at which there is something.
   bool step();
   /// Time stands still after the first moment of the cluster that goes on with which this holds. None: it runs on.
@@ -150,9 +150,8 @@ class Travel {
 
   static history::Place place_of(const Goal& goal);
   bool run_live(Time target, Clock::time_point deadline);
-  bool run_until(Time target, Clock::time_point deadline, bool before_inputs);
   bool can_travel();
-  bool enter_past(Time moment);
+  void enter_past(Time moment);
   void leave_past();
   bool past_is_over() const;
   void leave_past_at_its_end();

@@ -13,12 +13,6 @@ namespace {
 // Each holds all the checkpoints of its run.
 constexpr std::size_t kReplacedRunsMax = 8;
 
-Cluster cluster_at(const history::Timeline& timeline, history::Place place) {
-  history::Replay replay = timeline.replay(timeline.current(), place);
-  replay.run_to(place, INT64_MAX);
-  return replay.cluster();
-}
-
 }  // namespace
 
 void Travel::forget_undo() {
@@ -43,7 +37,7 @@ bool Travel::undo() {
   UndoneAction& undone = undo_.undone.emplace_back(UndoneAction{before.at});
   for (const history::Entry* entry : action) undone.commands.push_back(get<Command>(entry->input));
   const bool is_last = timeline_->command_from(timeline_->current(), history::place_after(*action.back())) == nullptr;
-  const Cluster moment = cluster_at(*timeline_, before);
+  const Cluster moment = timeline_->cluster_at(timeline_->current(), before);
   return_to(moment, is_last && before >= undo_.scripted_until && timeline_->truncate(moment));
   count_act();
   return true;

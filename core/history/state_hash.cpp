@@ -102,7 +102,6 @@ class Hash : public ValueHash<Hash> {
     number(events.size());
     if (!events.empty()) add(*events.back());
   }
-  void struct_(const fact::Nothing&) {}
   void struct_(const LogDir& dir) {
     const auto& [path, replicas, used_at_most, offline, full, event] = dir;
     (void)used_at_most;  // It only saves work.
@@ -344,12 +343,6 @@ class Hash : public ValueHash<Hash> {
   HW_FIELDS(txn::WriteOwnMarkers, request, commit)
   HW_FIELDS(wire::Caller, self, from, corr, request)
   HW_FIELDS(wire::Answer, request, body, close, why)
-  void struct_(const msg::Disconnected&) {}
-  void struct_(const msg::ClaimController&) {}
-  void struct_(const msg::InitProducerId&) {}
-  void struct_(const txn::LookForSilence&) {}
-  void struct_(const txn::LookForTimeouts&) {}
-  void struct_(const txn::Nothing&) {}
   HW_FIELDS(ClientConnection, broker, state, failures, not_before, generation, requests, instance, socket, listed)
   HW_FIELDS(SocketBuffer, unread, written, deadline)
   HW_FIELDS(SocketBuffer::Request, corr, written_before, partition, sent)

@@ -151,9 +151,8 @@ BranchId Timeline::fork(BranchId from, const Cluster& at, const Cluster& tip) {
   b.steps_between = limits_.steps_between;
   b.checkpoints.push_back({b.fork, shared(at)});
   current_ = b.id;
-  const BranchId id = b.id;
-  branches_.emplace(id, std::move(b));
-  return id;
+  branches_.emplace(current_, std::move(b));
+  return current_;
 }
 
 BranchId Timeline::begin_again(const cmd::CreateCluster& made_by, const Cluster& start, const Cluster& tip) {
@@ -197,9 +196,7 @@ Cluster Timeline::switch_to(BranchId to, const Cluster& tip) {
   HW_CHECK(state != nullptr, "a parked branch has its newest state");
   // It may have run on since, beside another one.
   if (place_of(state->world()) == b.end) return *state;
-  Replay on = replay(to, b.end);
-  on.run_to(b.end, INT64_MAX);
-  return on.cluster();
+  return cluster_at(to, b.end);
 }
 
 Status Timeline::remove(BranchId id) {
@@ -231,14 +228,7 @@ std::vector<Timeline::Stretch> Timeline::line_of(BranchId id) const {
   return line;
 }
 
-Place Timeline::begin_of(BranchId id) const {
-  const Branch* b = &branches_.at(id);
-  for (auto parent = branches_.find(b->parent); parent != branches_.end(); parent = branches_.find(b->parent)) {
-    if (parent->second.checkpoints.front().place > b->fork) break;  // its part before the fork is forgotten
-    b = &parent->second;
-  }
-  return b->checkpoints.front().place;
-}
+Place Timeline::begin_of(BranchId id) const { return nearest(id, Place{Time{INT64_MIN}}); }
 
 const Checkpoint& Timeline::best(BranchId id, Place target) const {
   const Branch* b = &branches_.at(id);
@@ -256,6 +246,12 @@ const Checkpoint& Timeline::best(BranchId id, Place target) const {
 
 Replay Timeline::replay(BranchId id, Place target) const { return Replay(*this, id, *best(id, target).cluster); }
 Replay Timeline::replay(BranchId id, Time when) const { return replay(id, end_of_moment(when)); }
+
+Cluster Timeline::cluster_at(BranchId id, Place place) const {
+  Replay on = replay(id, place);
+  on.run_to(place, INT64_MAX);
+  return std::move(on.cluster_);
+}
 
 void Timeline::leave_mark(BranchId id, const Cluster& passed) {
   const Place place = place_of(passed.world());

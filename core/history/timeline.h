@@ -137,6 +137,8 @@ class Timeline {
   Replay replay(BranchId id, Time when) const;
   /// Where it would stand.
   Place nearest(BranchId id, Place target) const { return best(id, target).place; }
+  /// Replays `id` up to `place`.
+  Cluster cluster_at(BranchId id, Place place) const;
   /// The way to `to`, on the line of `id` and not past its end. `after`: a state on the same line that the asker has already; it is where
   /// the way begins unless a copied checkpoint is much nearer. Nothing where the past of `to` is forgotten.
   std::optional<Way> way(BranchId id, Place to, std::optional<Place> after) const;

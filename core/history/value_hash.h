@@ -55,7 +55,7 @@ class ValueHash {
       add(x.us);
     else if constexpr (requires { typename U::allocator_type; })  // the standard library's containers
       elements(x);
-    else
+    else if constexpr (!std::is_empty_v<U>)
       static_cast<Self*>(this)->struct_(x);
   }
   /// A session file keeps only the English of a text that came in.
