@@ -14,7 +14,6 @@ struct MapView {
   QSizeF size;           // of the widget
   double zoom = 1;       // 1: the whole cluster
   QPointF scroll;        // of what is larger than the widget
-  bool operator==(const MapView&) const = default;
 };
 
 /// What stands for a replica: a part of a band where there are more than pixels; a small square; a chip with its name; the matrix's cell with its

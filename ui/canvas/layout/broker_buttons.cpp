@@ -33,13 +33,12 @@ BrokerButtons placeBrokerButtons(const api::BrokerView& broker, const QRectF& ro
   BrokerButtons out;
   out.kill = QRectF(room.right() - kill_width, room.top(), kill_width, room.height());
   out.power = QRectF(out.kill.left() - kBrokerButtonGap - first_width, room.top(), first_width, room.height());
-  if (broker.state == api::BrokerState::paused) out.pause = out.power;
   return out;
 }
 
 std::vector<Control> brokerButtonControls(const api::BrokerView& broker, const BrokerButtons& buttons) {
   if (buttons.power.isEmpty()) return {};
-  const bool paused = !buttons.pause.isEmpty();
+  const bool paused = broker.state == api::BrokerState::paused;
   return {brokerButton(broker, paused ? ControlKind::pause : ControlKind::power, buttons.power),
           brokerButton(broker, ControlKind::kill, buttons.kill)};
 }

@@ -11,11 +11,9 @@
 namespace hw::ui::canvas {
 
 struct BrokerButtons {
-  /// Stop or Start. It keeps its place when Resume covers it.
+  /// Stop, Start or Resume.
   QRectF power;
   QRectF kill;
-  /// Resume. It is empty unless the broker is paused.
-  QRectF pause;
 };
 
 /// The width that the buttons need to show words.

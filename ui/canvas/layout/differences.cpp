@@ -5,12 +5,6 @@
 
 namespace hw::ui::canvas {
 
-std::uint8_t Compared::of(TopicPartition id, BrokerId broker) const {
-  const PartitionDifference* d = of(id);
-  const ReplicaDifference* r = d ? d->replica(broker) : nullptr;
-  return r ? r->what : 0;
-}
-
 Selection onOtherSide(const Selection& of, const api::Snapshot& side, const api::Snapshot& other) {
   using K = Selection::Kind;
   Selection out = of;

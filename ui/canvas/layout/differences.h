@@ -15,8 +15,6 @@ struct Compared {
   std::shared_ptr<const Differences> all;  // null: nothing is compared
   Side side = Side::here;                  // this canvas shows it
   const PartitionDifference* of(TopicPartition id) const { return all ? all->of(side, id) : nullptr; }
-  /// What a mark of this replica tells; 0: none.
-  std::uint8_t of(TopicPartition id, BrokerId broker) const;
 };
 
 /// The same thing on the other side; kind none where there is no such thing.

@@ -62,7 +62,7 @@ void layoutFull(HeaderLayout& h, const api::BrokerView& b, const Fonts& f, Durat
   const double end = buttons ? h.buttons.power.left() - 5 : right;
   const double name_room = end - left;
   const FontRole name_font = f.width(FontRole::title, name) + h.crown.width() <= name_room ? FontRole::title : FontRole::body_bold;
-  h.texts.push_back(textAt(f, name_font, h.down ? Tone::offline : Tone::text, name, left, y, name_room, row));
+  h.texts.push_back(textAt(f, name_font, brokerIsDown(b) ? Tone::offline : Tone::text, name, left, y, name_room, row));
   crownAfterName(h, end);
   const double after = std::max(h.texts.back().rect.right(), h.crown.right()) + 8;
   const QString rack = b.rack.empty() ? QString() : CanvasText::tr("rack %1").arg(QString::fromStdString(b.rack));
@@ -95,7 +95,7 @@ void layoutCompact(HeaderLayout& h, const api::BrokerView& b, const Fonts& f, Du
   const double line = f.height(FontRole::body_bold), small = f.height(FontRole::small);
   // Cut short, every column would have the same name: the number alone tells them apart.
   const QString name = f.first(FontRole::body_bold, {brokerTitle(b, f, room - h.crown.width() - 4), QString::number(b.id.v)}, room);
-  h.texts.push_back(textAt(f, FontRole::body_bold, h.down ? Tone::offline : Tone::text, name, left, y, room, line));
+  h.texts.push_back(textAt(f, FontRole::body_bold, brokerIsDown(b) ? Tone::offline : Tone::text, name, left, y, room, line));
   crownAfterName(h, right);
   if (!b.rack.empty()) {
     const QString rack = CanvasText::tr("rack %1").arg(QString::fromStdString(b.rack));
@@ -141,8 +141,6 @@ HeaderLayout layoutHeader(const api::BrokerView& b, const QRectF& rect, HeaderMo
     h.crown_tone = *crown;
   }
   h.rect = rect;
-  h.up = brokerIsUp(b);
-  h.down = brokerIsDown(b);
   if (mode == HeaderMode::full) layoutFull(h, b, f, lag, session_left, buttons && breakable(b));
   if (mode == HeaderMode::compact) layoutCompact(h, b, f, lag, session_left, buttons && breakable(b));
   if (mode == HeaderMode::tiny) {

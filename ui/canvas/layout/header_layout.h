@@ -20,7 +20,6 @@ struct HeaderLayout {
   QRectF leaders_glyph;       // A crown before the number of leaders, where there is no room for the word.
   BrokerButtons buttons;      // empty: not drawn (tiny header)
   QRectF lag;                 // the slider's place to grab; the track runs in its middle
-  bool up = false, down = false;
   Indicators indicators;
 };
 

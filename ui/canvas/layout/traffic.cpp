@@ -125,7 +125,7 @@ void Traffic::apply(const api::Snapshot& snapshot, double real_ms, bool show_con
   std::vector<Track> acknowledgements;
   each_new(writes, [&](Track track) {
     if (track.packet.kind == PacketKind::produce)
-      addRequest(std::move(track), snapshot, tempo_ <= kFastestFollowed);
+      addRequest(std::move(track), snapshot);
     else if (track.packet.kind == PacketKind::disconnect)
       addDisconnect(track);
     else if (track.part.error != 0)
@@ -202,7 +202,7 @@ Journey& Traffic::follow(const api::PacketView& request, const api::PacketPart& 
   return *journey;
 }
 
-void Traffic::addRequest(Track track, const api::Snapshot& snapshot, bool may_follow) {
+void Traffic::addRequest(Track track, const api::Snapshot& snapshot) {
   const std::int64_t batch = track.part.batch;
   if (batch < 0) return add(std::move(track));
   track.retry = first_requests_.try_emplace(batch, track.packet.id).first->second != track.packet.id || track.retry;
@@ -229,7 +229,7 @@ void Traffic::addRequest(Track track, const api::Snapshot& snapshot, bool may_fo
   const auto blocks = [&](const Journey& journey) { return moves(journey) && journey.producer == track.packet.from; };
   const Journey* own = journeyOf(batch);
   const bool free = std::ranges::none_of(journeys_, blocks) && std::ranges::count_if(journeys_, moves) < kMostMovingJourneys;
-  if (may_follow && (calm || free || (own != nullptr && moves(*own)))) {
+  if (tempo_ <= kFastestFollowed && (calm || free || (own != nullptr && moves(*own)))) {
     Journey& journey = follow(track.packet, track.part);
     journey.arrival_ms = landsAt(track);
     journey.holds = calm && !track.retry && snapshot.tempo <= 1;

@@ -78,7 +78,7 @@ class Traffic {
   std::vector<LogHold> holds() const;
 
  private:
-  void addRequest(Track track, const api::Snapshot& snapshot, bool may_follow);
+  void addRequest(Track track, const api::Snapshot& snapshot);
   void addCopy(Track track);
   void addResponse(Track track);
   void addDisconnect(const Track& track);

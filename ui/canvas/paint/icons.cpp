@@ -130,9 +130,9 @@ void drawIcon(QPainter& p, Icon icon, const QRectF& box, const QColor& color) {
   p.restore();
 }
 
-void drawHatch(QPainter& p, const QRectF& r, const QColor& color, double step, double width) {
+void drawHatch(QPainter& p, const QRectF& r, const QColor& color, double step) {
   if (r.isEmpty()) return;
-  p.setPen(QPen(color, width));
+  p.setPen(QPen(color, 1));
   // Lines run from the lower left to the upper right; each is cut to the rect by hand, since clipping costs a save and restore.
   for (double d = step / 2; d < r.width() + r.height(); d += step) {
     const double x0 = std::max(0.0, d - r.height()), x1 = std::min(d, r.width());

@@ -30,7 +30,7 @@ void paintStateGlyph(QPainter& p, const api::BrokerView& b, const QRectF& r) {
 void paintTiny(QPainter& p, const api::BrokerView& b, const HeaderLayout& h) {
   const QRectF r = h.state_glyph.adjusted(0, 0, h.rect.width() > 6 ? -1 : 0, 0);
   p.setRenderHint(QPainter::Antialiasing, false);
-  if (h.up) {
+  if (brokerIsUp(b)) {
     p.fillRect(r, toneColor(Tone::good));
     if (b.any()) p.fillRect(QRectF(r.left(), r.top(), r.width(), 3), toneColor(Tone::trouble));
     return;

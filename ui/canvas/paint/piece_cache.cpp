@@ -14,7 +14,6 @@ void PieceCache::draw(QPainter& p, Piece kind, int index, const QRectF& rect, co
   if (p.hasClipping() && !p.clipBoundingRect().intersects(rect)) return;
   const PieceLook whole(look.sum(), pixels.x(), pixels.y(), dpr);
   if (kept.look != whole.sum() || kept.image.size() != pixels.size()) {
-    ++painting_;
     if (kept.image.size() != pixels.size()) kept.image = QImage(pixels.size(), QImage::Format_ARGB32_Premultiplied);
     kept.image.setDevicePixelRatio(dpr);
     kept.image.fill(Qt::transparent);
@@ -31,7 +30,6 @@ void PieceCache::draw(QPainter& p, Piece kind, int index, const QRectF& rect, co
 void PieceCache::endFrame() {
   std::erase_if(pieces_, [](const auto& piece) { return !piece.second.needed; });
   for (auto& [of, kept] : pieces_) kept.needed = false;
-  painted_ = std::exchange(painting_, 0);
 }
 
 }  // namespace hw::ui::canvas

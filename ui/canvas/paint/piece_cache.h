@@ -58,8 +58,6 @@ class PieceCache {
   /// Those that the last frame did not need are forgotten.
   void endFrame();
   void clear() { pieces_.clear(); }
-  /// How many the last frame painted; for tests and the benchmark.
-  int painted() const { return painted_; }
 
  private:
   struct Kept {
@@ -69,7 +67,6 @@ class PieceCache {
     bool needed = false;
   };
   std::map<std::pair<Piece, int>, Kept> pieces_;
-  int painting_ = 0, painted_ = 0;
 };
 
 }  // namespace hw::ui::canvas

@@ -45,7 +45,6 @@ class RowCache {
     const api::PartitionView* part = nullptr;
     RowLook look;
     std::uint64_t differs = 0;  // what its marks of difference tell
-    bool operator==(const Key&) const = default;
   };
   struct Frame {
     double column_w = 0, column_x0 = 0, row_h = 0, scroll_y = 0, top = 0;

@@ -269,11 +269,7 @@ int CanvasAccessible::indexOfChild(const QAccessibleInterface* child) const {
 }
 
 void installCanvasAccessibility(QWidget* canvas) {
-  static const bool once = [] {
-    QAccessible::installFactory(make);
-    return true;
-  }();
-  static_cast<void>(once);
+  QAccessible::installFactory(make);  // Qt ignores a factory that it already has.
   // With a screen reader running, Qt has already cached the interface of a plain widget, which hides every painted control.
   if (QAccessibleInterface* cached = QAccessible::queryAccessibleInterface(canvas); cached && !dynamic_cast<CanvasAccessible*>(cached))
     QAccessible::deleteAccessibleInterface(QAccessible::uniqueId(cached));

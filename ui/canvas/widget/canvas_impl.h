@@ -138,8 +138,6 @@ struct CanvasImpl {
   QString nameOf(const canvas::Control& c) const;
   Html tipOf(const canvas::Control& c) const;
 
-  /// See ClusterCanvas::controlRect().
-  QRectF rectOf(const QString& id);
   const canvas::Control* control(const QString& id);
 
   void paint(QPainter& p, bool live);
@@ -176,7 +174,6 @@ struct CanvasImpl {
   void activateControl(const canvas::Control& c, QPointF at);
   void openRackMenu(const canvas::Control& control, QPoint global);
   void sendLag(BrokerId broker, Duration lag, bool final);
-  const canvas::Control* hit(QPointF at);
   /// A packet, record or link where no control is meant; kind none: nothing.
   Selection hitThing(QPointF at);
   Selection recordAt(const canvas::Control& cell, QPointF at);
@@ -184,7 +181,7 @@ struct CanvasImpl {
   void moveFocus(Qt::Key key);
   std::vector<QString> tabStops() const;
   bool tabTo(bool next);
-  BrokerId dropTarget() const;
+  BrokerId dropTarget(QPointF at) const;
 
   // One partition's records in the place of the table (canvas_records.cpp). Where they return a bool: whether it was theirs.
   void setRecords(TopicPartition partition);

@@ -95,7 +95,6 @@ void CanvasImpl::activateControl(const Control& c, QPointF at) {
       else emit q->messageRequested(CanvasText::tr("There is no topic to read from."));
       break;
     case ControlKind::cell: choose(recordAt(c, at)); break;
-    case ControlKind::lag: choose(c.target); break;
     case ControlKind::controller: {
       const Selection target = c.target;  // choosing it may lay the scene out anew
       const QPoint below = q->mapToGlobal(c.rect.bottomLeft().toPoint());
@@ -108,11 +107,6 @@ void CanvasImpl::activateControl(const Control& c, QPointF at) {
     case ControlKind::records_gone: askWhyGone(); break;
     default: choose(c.target);
   }
-}
-
-const Control* CanvasImpl::hit(QPointF at) {
-  ensure();
-  return scene.at(at);
 }
 
 Selection CanvasImpl::recordAt(const Control& cell, QPointF at) {
@@ -171,7 +165,7 @@ void ClusterCanvas::mousePressEvent(QMouseEvent* e) {
   d_->ensure();
   // A packet under the hand is meant, also where it lies over a cell.
   const Selection thing = d_->hitThing(at);
-  const Control* c = d_->hit(at);
+  const Control* c = d_->scene.at(at);
   if (thing.kind == Selection::Kind::packet && !(c && c->isButton())) return d_->choose(thing);
   if (!c && thing.kind == Selection::Kind::none && d_->scene.layout.legend.contains(at)) return emit wordsRequested();
   if (!c) {
@@ -236,9 +230,7 @@ void ClusterCanvas::mouseReleaseEvent(QMouseEvent* e) {
   unsetCursor();
   update();
   if (drag.active) {
-    d_->drag.at = at;
-    const BrokerId to = d_->dropTarget();
-    d_->drag = {};
+    const BrokerId to = d_->dropTarget(at);
     const api::PartitionView* p = findPartition(*d_->snapshot, drag.partition);
     if (!p || to.v < 0 || to == drag.from) return;
     if (findReplica(*p, to))
@@ -253,7 +245,8 @@ void ClusterCanvas::mouseReleaseEvent(QMouseEvent* e) {
 }
 
 void ClusterCanvas::mouseDoubleClickEvent(QMouseEvent* e) {
-  const Control* c = d_->hit(e->position());
+  d_->ensure();
+  const Control* c = d_->scene.at(e->position());
   if (e->button() != Qt::LeftButton || (c && (c->isButton() || c->kind == ControlKind::lag))) return mousePressEvent(e);
   Selection s = d_->hitThing(e->position());
   if (s.kind == Selection::Kind::none && c) s = c->target;

@@ -92,12 +92,6 @@ void ClusterCanvas::focusInEvent(QFocusEvent* e) {
     d_->focused.clear();
     d_->tabTo(e->reason() == Qt::TabFocusReason);
   }
-  update();
-}
-
-void ClusterCanvas::focusOutEvent(QFocusEvent* e) {
-  QWidget::focusOutEvent(e);
-  update();
 }
 
 void ClusterCanvas::keyPressEvent(QKeyEvent* e) {

@@ -24,7 +24,6 @@ bool isInClip(const QPainter& p, const QRectF& rect) { return !p.hasClipping() |
 
 void CanvasImpl::paint(QPainter& p, bool live) {
   ensure();
-  p.setRenderHint(QPainter::TextAntialiasing);
   paintUnderPackets(p, live);
   paintPacketsAndAbove(p, live);
 }
@@ -298,8 +297,8 @@ QRectF CanvasImpl::hintRect() const {
   return below(l.left, top + 14, s.left_clip.bottom() - 4);
 }
 
-BrokerId CanvasImpl::dropTarget() const {
-  const int col = scene.layout.columnAt(drag.at.x());
+BrokerId CanvasImpl::dropTarget(QPointF at) const {
+  const int col = scene.layout.columnAt(at.x());
   return col < 0 ? BrokerId{-1} : scene.layout.brokerAt(col).id;
 }
 
@@ -309,7 +308,7 @@ void CanvasImpl::paintDrag(QPainter& p) {
   const api::PartitionView* part = findPartition(*snapshot, drag.partition);
   if (row < 0 || from < 0 || !part) return;
   const QRectF cell = l.cellRect(row, from);
-  const BrokerId to = dropTarget();
+  const BrokerId to = dropTarget(drag.at);
   const bool taken = to.v >= 0 && findReplica(*part, to);
   if (to.v >= 0 && !taken)
     paintBox(p, l.cellRect(row, l.columnOf(to)), 7, QPen(toneColor(Tone::adding), 2, Qt::DashLine), withAlpha(toneColor(Tone::adding), 28));

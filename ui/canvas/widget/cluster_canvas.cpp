@@ -292,13 +292,11 @@ void ClusterCanvas::setRecentChanges(std::shared_ptr<const explain::RecentChange
   if (changes && !d_->reduced_motion) d_->crowns.start(d_->view.changes.get(), *changes, d_->now());
   d_->view.changes = std::move(changes);
   d_->invalidate(true);
-  d_->wake();
 }
 
 void ClusterCanvas::setReruns(std::shared_ptr<const RerunTable> table) {
   d_->view.reruns = std::move(table);
   d_->invalidate(true);
-  d_->wake();
 }
 
 void CanvasImpl::setOption(bool& option, bool on) {
@@ -338,7 +336,6 @@ bool ClusterCanvas::reducedMotion() const { return d_->reduced_motion; }
 QSize ClusterCanvas::sizeHint() const { return {1180, 640}; }
 QSize ClusterCanvas::minimumSizeHint() const { return {480, 180}; }
 
-QRectF ClusterCanvas::controlRect(const QString& id) const { return d_->rectOf(id); }
 void ClusterCanvas::announce(const QString& sentence) {
   setAccessibleDescription(sentence);
   QAccessibleEvent alert(this, QAccessible::Alert);
