@@ -8,8 +8,7 @@ namespace hw::ui {
 namespace {
 
 QString racksInCaption(const std::vector<std::string>& racks) {
-  QStringList names;
-  for (const std::string& rack : racks) names << text::qs(rack);
+  QStringList names = text::qsList(racks);
   const QString last = names.takeLast();
   if (names.isEmpty()) return CaptionWords::tr("rack %1").arg(last);
   return CaptionWords::tr("racks %1 and %2").arg(names.join(CaptionWords::tr("%1, %2").arg(QString(), QString())), last);

@@ -19,6 +19,7 @@
 #include "ui/shared/selected.h"
 #include "ui/shared/signs.h"
 #include "ui/shared/style.h"
+#include "ui/widgets/builders.h"
 #include "ui/widgets/controls.h"
 
 namespace hw::ui {
@@ -101,10 +102,8 @@ ClusterMap::ClusterMap(QWidget* parent) : QWidget(parent), picture_(new MapPictu
   column->addLayout(strip);
   auto* row = new QHBoxLayout;
   row->setSpacing(scaled(10));
-  auto* scroll = new QScrollArea(this);
+  QScrollArea* scroll = makeScrollArea(this);
   scroll->setWidget(causes_);
-  scroll->setWidgetResizable(true);
-  scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
   scroll->setFixedWidth(scaled(226));
   // What lies under all shows between the cards.
   scroll->viewport()->setAutoFillBackground(false);
@@ -112,9 +111,8 @@ ClusterMap::ClusterMap(QWidget* parent) : QWidget(parent), picture_(new MapPictu
   scroll->setProperty("role", "ground");
   auto* side = new QVBoxLayout;
   side->setSpacing(scaled(6));
-  partition_card_ = roleLabel({}, "card", this);
+  partition_card_ = wrappingLabel({}, "card", this);
   partition_card_->setObjectName(QStringLiteral("SelectedPartition"));
-  partition_card_->setWordWrap(true);
   partition_card_->setMargin(scaled(8));
   partition_card_->setFixedWidth(scaled(218));
   partition_card_->hide();

@@ -37,9 +37,8 @@ void RackTitle::paintEvent(QPaintEvent* /*event*/) {
   QPainter painter(this);
   painter.setRenderHint(QPainter::Antialiasing);
   if (underMouse() || hasFocus()) {
-    painter.setPen(hasFocus() ? QPen(canvas::toneColor(Tone::focus), 1) : QPen(Qt::NoPen));
-    painter.setBrush(canvas::toneColor(Tone::accent_soft));
-    painter.drawRoundedRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5), 4, 4);
+    const QPen pen = hasFocus() ? QPen(canvas::toneColor(Tone::focus), 1) : QPen(Qt::NoPen);
+    canvas::paintBox(painter, canvas::shrunk(rect(), 0.5), 4, pen, canvas::toneColor(Tone::accent_soft));
   }
   const double line = fonts_.height(canvas::FontRole::small);
   painter.setPen(QPen(canvas::toneColor(Tone::text), 1.6, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));

@@ -8,6 +8,14 @@
 
 namespace hw::ui {
 
+/// The brokers of its replicas, in their order.
+inline std::vector<BrokerId> replicaBrokers(const api::PartitionView& partition) {
+  std::vector<BrokerId> ids;
+  ids.reserve(partition.replicas.size());
+  for (const api::ReplicaView& replica : partition.replicas) ids.push_back(replica.broker);
+  return ids;
+}
+
 /// "broker 4" or "brokers 1, 2". It is empty for no brokers.
 inline QString brokersPhrase(const std::vector<BrokerId>& ids) {
   using canvas::CanvasText;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/search.h"
 #include "ui/language/core_text.h"
 #include "ui/shared/words.h"
 
@@ -93,9 +94,7 @@ QString partitionLagText(const api::GroupPartitionView& partition, Time now) {
 }
 
 const api::GroupView* findGroup(const api::Snapshot& snapshot, const std::string& id) {
-  const auto found =
-      std::find_if(snapshot.groups.begin(), snapshot.groups.end(), [&id](const api::GroupView& group) { return group.id == id; });
-  return found == snapshot.groups.end() ? nullptr : &*found;
+  return first_where(snapshot.groups, [&id](const api::GroupView& group) { return group.id == id; });
 }
 
 bool hasActiveInjection(const api::Snapshot& snapshot, const std::string& client) {

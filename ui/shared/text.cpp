@@ -117,12 +117,6 @@ std::shared_ptr<const api::PartitionView> findPartition(const api::Snapshot& sna
   return {};
 }
 
-std::vector<BrokerId> replicaBrokers(const api::PartitionView& partition) {
-  std::vector<BrokerId> ids;
-  for (const api::ReplicaView& replica : partition.replicas) ids.push_back(replica.broker);
-  return ids;
-}
-
 std::shared_ptr<const api::TopicView> firstUserTopic(const api::Snapshot& snapshot) {
   for (const auto& t : snapshot.topics)
     if (!t->internal && !t->partitions.empty()) return t;

@@ -8,6 +8,7 @@
 #include "core/api/event.h"
 #include "core/api/snapshot.h"
 #include "core/api/snapshot_lookup.h"
+#include "ui/shared/broker_words.h"
 #include "ui/theme/theme.h"
 
 namespace hw::ui::text {
@@ -50,8 +51,6 @@ std::shared_ptr<const api::BrokerView> findBroker(const api::Snapshot& snapshot,
 std::shared_ptr<const api::TopicView> findTopic(const api::Snapshot& snapshot, TopicIndex index);
 std::shared_ptr<const api::PartitionView> findPartition(const api::Snapshot& snapshot, TopicPartition id);
 std::shared_ptr<const api::TopicView> firstUserTopic(const api::Snapshot& snapshot);
-/// The brokers of its replicas, in their order.
-std::vector<BrokerId> replicaBrokers(const api::PartitionView& partition);
 inline const api::ReplicaView* findReplica(const api::PartitionView& partition, BrokerId broker) { return api::replica_in(partition, broker); }
 inline const api::ProducerView* findProducer(const api::Snapshot& snapshot, ProducerIndex index) { return api::producer_in(snapshot, index); }
 inline const api::ConsumerView* findConsumer(const api::Snapshot& snapshot, ConsumerIndex index) { return api::consumer_in(snapshot, index); }

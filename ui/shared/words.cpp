@@ -211,12 +211,10 @@ QString nodeWord(NodeId n, const api::Snapshot& s) {
     case NodeKind::broker: return CanvasText::tr("broker %1").arg(n.id);
     case NodeKind::controller: return n == kControllerNode ? CanvasText::tr("the controller") : CanvasText::tr("controller %1").arg(controller_id_of(n));
     case NodeKind::producer:
-      for (const auto& p : s.producers)
-        if (p.index.v == n.id) return QString::fromStdString(p.name);
+      if (const auto* p = api::producer_in(s, ProducerIndex{n.id})) return QString::fromStdString(p->name);
       return CanvasText::tr("a producer");
     case NodeKind::consumer:
-      for (const auto& c : s.consumers)
-        if (c.index.v == n.id) return QString::fromStdString(c.name);
+      if (const auto* c = api::consumer_in(s, ConsumerIndex{n.id})) return QString::fromStdString(c->name);
       return CanvasText::tr("a consumer");
     case NodeKind::external: return CanvasText::tr("a client");
     case NodeKind::zookeeper: return QStringLiteral("ZooKeeper");

@@ -43,9 +43,7 @@ Html cellTip(const api::Snapshot& s, const Control& c) {
   const api::BrokerView* host = api::broker_in(s, r->broker);
   out += (host != nullptr && host->state == api::BrokerState::killed ? CanvasText::tr("log end offset %1, checkpointed high watermark %2, leader epoch %3")
                                                                      : CanvasText::tr("log end offset %1, high watermark %2, leader epoch %3")).arg(r->leo.v).arg(r->hw.v).arg(r->last_epoch.v);
-  std::vector<BrokerId> ids;
-  for (const auto& x : p->replicas) ids.push_back(x.broker);
-  out += lineBreak() + CanvasText::tr("Replicas: %1").arg(brokersPhrase(ids)) + lineBreak() + isrPhrase(*p);
+  out += lineBreak() + CanvasText::tr("Replicas: %1").arg(brokersPhrase(replicaBrokers(*p))) + lineBreak() + isrPhrase(*p);
   if (!p->elr.empty()) out += lineBreak() + QStringLiteral("ELR: ") + brokersPhrase(p->elr);
   if (r->leader && p->last_stable.v >= 0) out += lineBreak()
     + CanvasText::tr("A transaction has been open since offset %1, the last stable offset (LSO). Consumers with isolation.level=read_committed read only below that offset.").arg(p->last_stable.v);

@@ -32,6 +32,10 @@ struct Control {
     return kind == ControlKind::power || kind == ControlKind::kill || kind == ControlKind::pause || kind == ControlKind::acks || kind == ControlKind::records_back ||
            (kind >= ControlKind::add_producer && kind <= ControlKind::open_records);
   }
+  /// A producer's card, or a control on it.
+  bool isOnProducerCard() const {
+    return kind == ControlKind::producer || kind == ControlKind::acks || kind == ControlKind::send_record || kind == ControlKind::rerun;
+  }
   /// One of several values of a setting.
   bool isSegment() const {
     return kind == ControlKind::acks || kind == ControlKind::min_isr || kind == ControlKind::replication;

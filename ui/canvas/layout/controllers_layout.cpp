@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "core/api/source.h"
+#include "core/base/search.h"
 #include "ui/shared/words.h"
 
 namespace hw::ui::canvas {
@@ -74,9 +75,7 @@ QString controllerSentence(const api::ControllerView& c) {
 const ControllerBox* ControllersLayout::find(NodeId node, const api::Snapshot& s) const {
   if (s.zookeeper) return boxes.empty() ? nullptr : &boxes.front();
   const std::int32_t id = node == kControllerNode ? s.controller : controller_id_of(node);
-  for (const ControllerBox& b : boxes)
-    if (b.id == id) return &b;
-  return nullptr;
+  return first_where(boxes, [id](const ControllerBox& b) { return b.id == id; });
 }
 
 std::optional<Tone> crownOf(const api::Snapshot& s, const api::BrokerView& b) {

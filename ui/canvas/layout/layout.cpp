@@ -1,4 +1,5 @@
 #include "ui/canvas/layout/layout.h"
+#include "core/base/search.h"
 #include "core/explain/client_cost.h"
 #include "ui/canvas/layout/broker_notes.h"
 #include "ui/canvas/layout/rack_band.h"
@@ -263,9 +264,7 @@ const api::PartitionView* partitionOf(const api::Snapshot& s, const Row& row) {
 }
 
 const api::PacketView* findPacket(const api::Snapshot& s, MessageId id) {
-  for (const auto& p : s.packets)
-    if (p.id == id) return &p;
-  return nullptr;
+  return first_where(s.packets, [id](const api::PacketView& p) { return p.id == id; });
 }
 
 }  // namespace hw::ui::canvas

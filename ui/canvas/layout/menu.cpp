@@ -186,25 +186,21 @@ Entries topicMenu(const api::Snapshot& s, const api::TopicView& t) {
   e.push_back(separator());
   e.push_back(entry(CanvasText::tr("Elect preferred leaders of all partitions"), cmd::Elect{cmd::ElectionKind::preferred, t.name, {}}));
   const auto more = static_cast<std::int64_t>(t.partitions.size()) + 1;
-  e.push_back(entryUnless(CanvasText::tr("Add a partition"), cmd::TopicAlter{t.name, more}, t.internal,
-      CanvasText::tr("This is an internal topic.")));
+  const QString internal = CanvasText::tr("This is an internal topic.");
+  e.push_back(entryUnless(CanvasText::tr("Add a partition"), cmd::TopicAlter{t.name, more}, t.internal, internal));
   e.push_back(separator());
   if (auto p = newProducer(s, tr8(t.name)))
-    e.push_back(entryUnless(CanvasText::tr("Start another producer"), *p, t.internal, CanvasText::tr("This is an internal topic.")));
+    e.push_back(entryUnless(CanvasText::tr("Start another producer"), *p, t.internal, internal));
   if (auto c = newConsumer(s, tr8(t.name)))
-    e.push_back(entryUnless(CanvasText::tr("Start another consumer"), *c, t.internal, CanvasText::tr("This is an internal topic.")));
+    e.push_back(entryUnless(CanvasText::tr("Start another consumer"), *c, t.internal, internal));
   e.push_back(separator());
-  e.push_back(entryUnless(CanvasText::tr("Delete the topic"), cmd::TopicDelete{t.name}, t.internal,
-      CanvasText::tr("This is an internal topic.")));
+  e.push_back(entryUnless(CanvasText::tr("Delete the topic"), cmd::TopicDelete{t.name}, t.internal, internal));
   return e;
 }
 
 // What could be done to a simulated client, greyed out with the reason.
-Entries realMenu(const QString& name) {
-  Entries e;
-  e.push_back(entryUnless(CanvasText::tr("%1 is a real client").arg(name), cmd::Help{}, true,
-                          CanvasText::tr("This is a real client. Configure it in its own application.")));
-  return e;
+MenuEntry realClientEntry(const std::string& name) {
+  return entry(CanvasText::tr("%1 is a real client").arg(tr8(name)), cmd::Help{}, api::WhyNot::real_client);
 }
 
 // What the Why dock can tell about a client.
@@ -230,7 +226,7 @@ Entries producerMenu(const api::Snapshot& s, const api::ProducerView& p) {
   e.push_back(separator());
   addRequestFaultEntries(e, s, p);
   if (p.real) {
-    for (MenuEntry& real : realMenu(QString::fromStdString(p.name))) e.push_back(std::move(real));
+    e.push_back(realClientEntry(p.name));
     return e;
   }
   if (!p.transactional_id.empty()) {
@@ -275,7 +271,7 @@ Entries consumerMenu(const api::Snapshot& s, const api::ConsumerView& c) {
   addPollLoopEntries(e, s, c);
   addRequestFaultEntries(e, s, c);
   if (c.real) {
-    for (MenuEntry& real : realMenu(QString::fromStdString(c.name))) e.push_back(std::move(real));
+    e.push_back(realClientEntry(c.name));
     return e;
   }
   const QString gone = CanvasText::tr("The consumer is not running.");

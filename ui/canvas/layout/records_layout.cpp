@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "core/base/search.h"
 #include "ui/canvas/layout/offset_motion.h"
 #include "ui/canvas/layout/records_parts.h"
 #include "ui/canvas/layout/records_words.h"
@@ -182,23 +183,13 @@ const api::PartitionView* closePartition(const api::Snapshot& s, const ViewState
 }
 
 const RecordsRow* RecordsLayout::row(BrokerId broker) const {
-  for (const RecordsRow& r : rows)
-    if (r.broker == broker) return &r;
-  return nullptr;
+  return first_where(rows, [broker](const RecordsRow& r) { return r.broker == broker; });
 }
 
 const RecordBox* RecordsLayout::boxAt(QPointF at, BrokerId* broker) const {
-  const auto in = [&](const std::vector<RecordBox>& boxes) -> const RecordBox* {
-    for (const RecordBox& b : boxes)
-      if (b.rect.contains(at)) return &b;
-    return nullptr;
-  };
-  for (const RecordsRow& r : rows) {
-    if (!r.rect.contains(at)) continue;
-    if (broker) *broker = r.broker;
-    return in(r.log.boxes);
-  }
-  return in(gone_boxes);
+  const RecordsRow* hit = first_where(rows, [at](const RecordsRow& r) { return r.rect.contains(at); });
+  if (hit && broker) *broker = hit->broker;
+  return first_where(hit ? hit->log.boxes : gone_boxes, [at](const RecordBox& b) { return b.rect.contains(at); });
 }
 
 RecordsLayout layoutRecords(const api::Snapshot& s, const api::PartitionView& p, const ViewState& view, const QRectF& area, const Fonts& f,

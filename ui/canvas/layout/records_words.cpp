@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "core/api/source.h"
+#include "core/base/search.h"
 #include "core/explain/elections.h"
 #include "core/explain/outlook.h"
 #include "ui/canvas/layout/countdown.h"
@@ -254,10 +255,7 @@ QString recordsControlName(const api::Snapshot& s, const Control& c) {
   }
   const api::ReplicaView* r = findReplica(*p, c.target.broker);
   if (!r) return {};
-  const api::CloseReplica* close = nullptr;
-  if (seen)
-    for (const api::CloseReplica& x : seen->replicas)
-      if (x.broker == r->broker) close = &x;
+  const api::CloseReplica* close = seen ? first_where(seen->replicas, [r](const auto& x) { return x.broker == r->broker; }) : nullptr;
   const ReplicaWords words = replicaWords(s, *p, *r, close, cellNoteOf(s, {}, *p, *r));
   QStringList parts{words.states.value(0)};
   if (!words.why.isEmpty()) parts << words.why;

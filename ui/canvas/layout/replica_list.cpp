@@ -67,9 +67,7 @@ std::vector<ReplicaChip> layoutReplicaList(const api::PartitionView& partition, 
 }
 
 QString replicaListSentence(const api::PartitionView& partition) {
-  std::vector<BrokerId> replicas;
-  replicas.reserve(partition.replicas.size());
-  for (const api::ReplicaView& replica : partition.replicas) replicas.push_back(replica.broker);
+  const std::vector<BrokerId> replicas = replicaBrokers(partition);
   if (replicas.empty()) return {};
   QString isr = CanvasText::tr("unknown");
   if (partition.isr_known) isr = partition.isr.empty() ? CanvasText::tr("no broker") : brokersPhrase(partition.isr);

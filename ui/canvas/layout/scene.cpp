@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "core/api/source.h"
+#include "core/base/search.h"
 #include "core/explain/replication_factor.h"
 #include "ui/canvas/layout/broker_notes.h"
 #include "ui/canvas/layout/cell_layout.h"
@@ -275,12 +276,11 @@ Selection Scene::placeAt(QPointF point) const {
 }
 
 const Control* Scene::find(const QString& id) const {
-  for (const Control& c : controls)
-    if (c.id == id) return &c;
-  return nullptr;
+  return first_where(controls, [&](const Control& c) { return c.id == id; });
 }
 
 QRectF Scene::visibleRect(const Control& c) const {
+  if (c.isOnProducerCard()) return c.rect.intersected(sides.left_clip);
   switch (c.kind) {
     case ControlKind::broker:
     case ControlKind::power:
@@ -296,10 +296,6 @@ QRectF Scene::visibleRect(const Control& c) const {
       [[fallthrough]];
     case ControlKind::open_records:
     case ControlKind::partition: return c.rect.intersected(layout.rows_area.united(layout.gutter));
-    case ControlKind::producer:
-    case ControlKind::send_record:
-    case ControlKind::rerun:
-    case ControlKind::acks: return c.rect.intersected(sides.left_clip);
     case ControlKind::consumer:
     case ControlKind::group: return c.rect.intersected(sides.right_clip);
     default: return c.rect;

@@ -9,8 +9,6 @@ namespace hw::ui::canvas {
 
 namespace {
 
-bool isOfProducers(const Control& c) { return c.kind == ControlKind::producer || c.kind == ControlKind::acks || c.kind == ControlKind::add_producer || c.kind == ControlKind::send_record || c.kind == ControlKind::rerun; }
-
 void addRecordsControls(Scene& s, const api::PartitionView& p) {
   const RecordsLayout& r = *s.records;
   std::vector<Control> own{{QStringLiteral("records/back"), ControlKind::records_back, r.back, Selection::ofPartition(p.id)},
@@ -36,7 +34,7 @@ void addRecordsControls(Scene& s, const api::PartitionView& p) {
     else own.push_back({QStringLiteral("group/") + t.group, ControlKind::group, row.rect, Selection::ofGroup(t.group)});
   }
   if (!r.gone.isEmpty()) own.push_back({QStringLiteral("records/gone"), ControlKind::records_gone, r.gone, Selection::ofPartition(p.id)});
-  std::erase_if(s.controls, [](const Control& c) { return !isOfProducers(c); });
+  std::erase_if(s.controls, [](const Control& c) { return !c.isOnProducerCard() && c.kind != ControlKind::add_producer; });
   s.controls.insert(s.controls.begin(), own.begin(), own.end());
 }
 

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/api/records.h"
+#include "core/base/search.h"
 #include "core/explain/racks.h"
 #include "ui/canvas/layout/layout.h"
 
@@ -21,11 +22,6 @@ constexpr std::size_t kRemembered = 4000;
 constexpr double kFastestFollowed = 5;
 // With this distance, a record is committed in the picture before the next one reaches a log. The margin allows for jitter.
 constexpr double kHoldDistanceMs = Traffic::kGlideMs + Traffic::kCrossMs - 50;
-
-bool isControlPacket(const api::PacketView& p) {
-  return p.kind == PacketKind::heartbeat || p.kind == PacketKind::control || p.kind == PacketKind::metadata ||
-         p.kind == PacketKind::group || p.kind == PacketKind::other;
-}
 
 /// An empty fetch belongs to no row. It is worth showing only on a faulty link, where it shows the delay.
 bool isShown(const api::PacketView& p, const api::Snapshot& snapshot, const std::vector<api::LinkView>& drawn_links, bool show_control) {
@@ -84,6 +80,11 @@ double virtualPlace(const api::PacketView& p, double now_us) {
 }
 
 }  // namespace
+
+bool isControlPacket(const api::PacketView& p) {
+  return p.kind == PacketKind::heartbeat || p.kind == PacketKind::control || p.kind == PacketKind::metadata ||
+         p.kind == PacketKind::group || p.kind == PacketKind::other;
+}
 
 bool isIdlePacket(const api::PacketView& p) {
   return p.records == 0 && p.error == 0 && p.kind != PacketKind::produce && p.kind != PacketKind::produce_answer &&
@@ -184,8 +185,7 @@ void Traffic::add(Track track) {
 }
 
 Journey* Traffic::journeyOf(std::int64_t batch) {
-  const auto found = std::ranges::find_if(journeys_, [&](const Journey& journey) { return journey.part.batch == batch; });
-  return found == journeys_.end() ? nullptr : &*found;
+  return first_where(journeys_, [&](const Journey& journey) { return journey.part.batch == batch; });
 }
 
 Journey& Traffic::follow(const api::PacketView& request, const api::PacketPart& part) {

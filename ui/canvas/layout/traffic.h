@@ -112,6 +112,7 @@ class Traffic {
   bool paused_ = false;
 };
 
+bool isControlPacket(const api::PacketView& packet);
 /// Whether it has neither records nor an error.
 bool isIdlePacket(const api::PacketView& packet);
 

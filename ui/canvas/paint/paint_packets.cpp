@@ -56,6 +56,7 @@ void paintTrafficDot(QPainter& painter, const TrafficMark& mark, const QRectF& b
     disc(Qt::NoPen, ground, -1);
     return mark.failed ? drawIcon(painter, Icon::cross, box, color) : paintRetrySign(painter, box, color);
   }
+  if (isControlPacket(packet)) return drawIcon(painter, Icon::diamond, box, color);
   switch (packet.kind) {
     case PacketKind::produce_answer:
       disc(Qt::NoPen, ground, 0);
@@ -63,12 +64,6 @@ void paintTrafficDot(QPainter& painter, const TrafficMark& mark, const QRectF& b
     case PacketKind::fetch_answer:
     case PacketKind::consume_answer:
       return disc(QPen(color, 1.5), ground, 0.8);
-    case PacketKind::heartbeat:
-    case PacketKind::control:
-    case PacketKind::metadata:
-    case PacketKind::group:
-    case PacketKind::other:
-      return drawIcon(painter, Icon::diamond, box, color);
     default:
       return disc(QPen(ground, 1), color, 0);
   }

@@ -129,27 +129,10 @@ class ControlAccessible : public QAccessibleInterface,
   QAccessible::Role role() const override {
     const Control* c = control();
     if (!c) return QAccessible::NoRole;
+    if (c->isSegment()) return QAccessible::RadioButton;
+    if (c->isButton()) return c->kind == ControlKind::unclean ? QAccessible::CheckBox : QAccessible::Button;
     switch (c->kind) {
       case ControlKind::broker: return QAccessible::ColumnHeader;
-      case ControlKind::power:
-      case ControlKind::kill:
-      case ControlKind::pause:
-      case ControlKind::add_broker:
-      case ControlKind::add_topic:
-      case ControlKind::open_records:
-      case ControlKind::add_producer:
-      case ControlKind::send_record:
-      case ControlKind::rerun:
-      case ControlKind::add_consumer:
-      case ControlKind::rack:
-      case ControlKind::rack_isolate:
-      case ControlKind::rack_kill:
-      case ControlKind::rack_link:
-      case ControlKind::records_back: return QAccessible::Button;
-      case ControlKind::replication:
-      case ControlKind::min_isr:
-      case ControlKind::acks: return QAccessible::RadioButton;
-      case ControlKind::unclean: return QAccessible::CheckBox;
       case ControlKind::lag: return QAccessible::Slider;
       case ControlKind::partition: return QAccessible::RowHeader;
       case ControlKind::cell: return QAccessible::Cell;

@@ -314,14 +314,10 @@ void CanvasImpl::paintDrag(QPainter& p) {
     paintBox(p, l.cellRect(row, l.columnOf(to)), 7, QPen(toneColor(Tone::adding), 2, Qt::DashLine), withAlpha(toneColor(Tone::adding), 28));
   const QRectF ghost = cell.translated(drag.at - drag.start);
   p.setOpacity(0.75);
-  for (const api::ReplicaView& r : part->replicas) {
-    if (r.broker != drag.from) continue;
-    paintCell(p, fonts, r, layoutCell(*part, r, ghost, l.level, offsetScale(*part, ghost, l.level, fonts, {}, view.details), fonts, 0, cellNoteOf(*snapshot, view, *part, r)), l.level);
-  }
+  if (const api::ReplicaView* r = findReplica(*part, drag.from))
+    paintCell(p, fonts, *r, layoutCell(*part, *r, ghost, l.level, offsetScale(*part, ghost, l.level, fonts, {}, view.details), fonts, 0, cellNoteOf(*snapshot, view, *part, *r)), l.level);
   p.setOpacity(1);
-  std::vector<BrokerId> now;
-  for (const auto& r : part->replicas) now.push_back(r.broker);
-  QString text = CanvasText::tr("Replicas: %1").arg(brokersPhrase(now));
+  QString text = CanvasText::tr("Replicas: %1").arg(brokersPhrase(replicaBrokers(*part)));
   if (taken && to != drag.from) text = CanvasText::tr("Broker %1 already has a replica").arg(to.v);
   else if (to.v >= 0 && !taken) text += QStringLiteral("  →  ") + brokersPhrase(movedReplicas(*part, drag.from, to));
   else text += QStringLiteral("  ·  ") + CanvasText::tr("drop it on another broker");
