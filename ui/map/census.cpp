@@ -16,6 +16,18 @@ class Look {
   std::uint64_t value_ = 0xcbf29ce484222325u;
 };
 
+/// All partitions by explain::PartitionStatus, each under its worst, in the order of the snapshot.
+using ByTrouble = std::array<std::vector<const api::PartitionView*>, 9>;
+
+ByTrouble byTrouble(const api::Snapshot& s, bool internal) {
+  ByTrouble out;
+  for (const auto& topic : s.topics) {
+    if (topic->internal && !internal) continue;
+    for (const auto& p : topic->partitions) out[static_cast<std::size_t>(explain::status_of(*p))].push_back(p.get());
+  }
+  return out;
+}
+
 void countBrokers(Census& out, const api::Snapshot& s, Look& look) {
   std::map<std::string, Rack> racks;
   for (std::size_t i = 0; i < s.brokers.size(); ++i) {
@@ -55,21 +67,6 @@ bool suits(const api::Snapshot& snapshot) {
   return snapshot.brokers.size() > (partitions > 24 ? 8 : 12);
 }
 
-const api::PartitionView& partitionOf(const api::Snapshot& s, Place at) {
-  return *s.topics[static_cast<std::size_t>(at.topic)]->partitions[static_cast<std::size_t>(at.partition)];
-}
-
-ByTrouble byTrouble(const api::Snapshot& s, bool internal) {
-  ByTrouble out;
-  for (std::size_t t = 0; t < s.topics.size(); ++t) {
-    if (s.topics[t]->internal && !internal) continue;
-    const auto& all = s.topics[t]->partitions;
-    for (std::size_t p = 0; p < all.size(); ++p)
-      out[static_cast<std::size_t>(explain::status_of(*all[p]))].push_back({static_cast<std::int32_t>(t), static_cast<std::int32_t>(p)});
-  }
-  return out;
-}
-
 Census census(const api::Snapshot& s, bool internal) {
   Census out;
   Look look;
@@ -84,21 +81,21 @@ Census census(const api::Snapshot& s, bool internal) {
   for (std::size_t trouble = all.size(); trouble-- > 0;) {
     out.partitions[trouble] = static_cast<std::int32_t>(all[trouble].size());
     for (const bool leaders : {true, false})
-      for (const Place& at : all[trouble]) {
-        const api::PartitionView& p = partitionOf(s, at);
+      for (const api::PartitionView* partition : all[trouble]) {
+        const api::PartitionView& p = *partition;
         const bool floor = p.at_min_isr && !p.under_min_isr && p.trouble != api::PartitionTrouble::offline;
         if (leaders) {
           out.at_floor += floor;
           if (p.name.size() > out.longest_name.size()) out.longest_name = p.name;
           out.not_preferred += p.leader.v >= 0 && p.preferred.v >= 0 && p.leader != p.preferred;
-          look.mix(static_cast<std::uint64_t>(at.topic) << 40 ^ static_cast<std::uint64_t>(at.partition) << 8 ^ trouble);
+          look.mix(static_cast<std::uint64_t>(p.id.topic.v) << 40 ^ static_cast<std::uint64_t>(p.id.partition.v) << 8 ^ trouble);
           look.mix(static_cast<std::uint64_t>(p.leader.v) << 8 ^ p.isr.size());
         }
         for (const api::ReplicaView& r : p.replicas) {
           if (leaders) look.mix(static_cast<std::uint64_t>(r.broker.v) << 1 | (r.in_isr ? 1u : 0u));
           const auto at_broker = r.leader == leaders ? place.find(r.broker.v) : place.end();
           if (at_broker == place.end()) continue;
-          out.tiles[at_broker->second].push_back({at, static_cast<explain::PartitionStatus>(trouble), r.leader, floor});
+          out.tiles[at_broker->second].push_back({partition, static_cast<explain::PartitionStatus>(trouble), r.leader, floor});
         }
       }
   }
@@ -111,7 +108,7 @@ std::vector<TopicPartition> troubled(const api::Snapshot& s, bool internal) {
   const ByTrouble all = byTrouble(s, internal);
   std::vector<TopicPartition> out;
   for (std::size_t trouble = all.size(); trouble-- > static_cast<std::size_t>(explain::PartitionStatus::at_min_isr);)
-    for (const Place& at : all[trouble]) out.push_back(partitionOf(s, at).id);
+    for (const api::PartitionView* partition : all[trouble]) out.push_back(partition->id);
   return out;
 }
 

@@ -11,14 +11,9 @@
 
 namespace hw::ui::map {
 
-/// A partition, by the places of its topic and of itself in the snapshot.
-struct Place {
-  std::int32_t topic = 0, partition = 0;
-};
-
 /// A replica.
 struct Mark {
-  Place at;
+  const api::PartitionView* partition = nullptr;  // It points into the snapshot.
   explain::PartitionStatus trouble = explain::PartitionStatus::none;  // of its partition
   bool leads = false;
   bool at_floor = false;                  // its partition takes writes, and would not after one loss more
@@ -54,12 +49,6 @@ Census census(const api::Snapshot& snapshot, bool internal_topics = false);
 
 /// Whether the matrix would be too wide, or long and mostly empty: a map says more then.
 bool suits(const api::Snapshot& snapshot);
-
-const api::PartitionView& partitionOf(const api::Snapshot& snapshot, Place at);
-
-/// All partitions by explain::PartitionStatus, each under its worst, in the order of the snapshot.
-using ByTrouble = std::array<std::vector<Place>, 9>;
-ByTrouble byTrouble(const api::Snapshot& snapshot, bool internal_topics = false);
 
 /// Partitions that are not well, worst first; what only waits for its preferred leader is not among them.
 std::vector<TopicPartition> troubled(const api::Snapshot& snapshot, bool internal_topics = false);

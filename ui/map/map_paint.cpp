@@ -121,7 +121,7 @@ void MapPicture::paintHead(QPainter& p, const TileBox& t) {
 
 /// Its name, what it is here, how far its log goes.
 void MapPicture::paintChip(QPainter& p, const QRectF& rect, const Mark& m, BrokerId broker) {
-  const api::PartitionView& part = map::partitionOf(*snapshot_, m.at);
+  const api::PartitionView& part = *m.partition;
   const api::ReplicaView* r = canvas::findReplica(part, broker);
   if (!r) return;
   const bool down = !r->online;
@@ -151,7 +151,7 @@ void MapPicture::paintChip(QPainter& p, const QRectF& rect, const Mark& m, Broke
 
 /// As in the matrix, under its name.
 void MapPicture::paintReplica(QPainter& p, const QRectF& rect, const Mark& m, BrokerId broker) {
-  const api::PartitionView& part = map::partitionOf(*snapshot_, m.at);
+  const api::PartitionView& part = *m.partition;
   const api::ReplicaView* r = canvas::findReplica(part, broker);
   if (!r) return;
   const double line = fonts_.height(FontRole::small);
@@ -194,7 +194,7 @@ void MapPicture::paintMarks(QPainter& p, const TileBox& t) {
   }
   if (!changes_ || changes_->leaders.empty()) return;
   for (std::size_t i = 0; i < marks.size(); ++i)
-    if (marks[i].leads && changes_->leaders.contains(map::partitionOf(*snapshot_, marks[i].at).id)) map::paintNewLeader(p, t.markRect(i).adjusted(1, 1, -1, -1), t.mark.height() >= 14);
+    if (marks[i].leads && changes_->leaders.contains(marks[i].partition->id)) map::paintNewLeader(p, t.markRect(i).adjusted(1, 1, -1, -1), t.mark.height() >= 14);
 }
 
 void MapPicture::paintTile(QPainter& p, const TileBox& t) {

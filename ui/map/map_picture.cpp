@@ -63,7 +63,7 @@ void MapPicture::tellDetail() {
   if (snapshot_)
     for (const TileBox& tile : places().tiles) {
       if (tile.look != MarkLook::cells || !tile.rect.intersects(QRectF(rect()))) continue;
-      for (const Mark& m : census_.tiles[static_cast<std::size_t>(tile.broker)]) want.push_back(map::partitionOf(*snapshot_, m.at).id);
+      for (const Mark& m : census_.tiles[static_cast<std::size_t>(tile.broker)]) want.push_back(m.partition->id);
     }
   std::sort(want.begin(), want.end());
   want.erase(std::unique(want.begin(), want.end()), want.end());
@@ -105,10 +105,7 @@ bool MapPicture::isMeant(const Mark& m) const {
     case Only::under_replicated: return m.trouble == explain::PartitionStatus::under_replicated;
     case Only::at_floor: return m.at_floor;
     case Only::unclean: return m.trouble == explain::PartitionStatus::unclean;
-    case Only::not_preferred: {
-      const api::PartitionView& p = map::partitionOf(*snapshot_, m.at);
-      return p.leader.v >= 0 && p.leader != p.preferred;
-    }
+    case Only::not_preferred: return m.partition->leader.v >= 0 && m.partition->leader != m.partition->preferred;
   }
   return true;
 }
@@ -149,7 +146,7 @@ QRectF MapPicture::markOf(TopicPartition partition, BrokerId broker) {
   const TileBox* tile = findTile(broker);
   if (!tile || tile->look == MarkLook::bands) return {};
   const std::vector<Mark>& marks = census_.tiles[static_cast<std::size_t>(tile->broker)];
-  const auto found = std::find_if(marks.begin(), marks.end(), [&](const Mark& m) { return map::partitionOf(*snapshot_, m.at).id == partition; });
+  const auto found = std::find_if(marks.begin(), marks.end(), [&](const Mark& m) { return m.partition->id == partition; });
   return found == marks.end() ? QRectF() : tile->markRect(static_cast<std::size_t>(found - marks.begin()));
 }
 
@@ -159,7 +156,7 @@ std::vector<QRectF> MapPicture::otherNamedMarks(BrokerId broker, const std::vect
   std::vector<QRectF> out;
   const std::vector<Mark>& marks = census_.tiles[static_cast<std::size_t>(tile->broker)];
   for (std::size_t i = 0; i < marks.size(); ++i)
-    if (std::find(partitions.begin(), partitions.end(), map::partitionOf(*snapshot_, marks[i].at).id) == partitions.end()) out.push_back(tile->markRect(i));
+    if (std::find(partitions.begin(), partitions.end(), marks[i].partition->id) == partitions.end()) out.push_back(tile->markRect(i));
   return out;
 }
 
@@ -171,7 +168,7 @@ Selection MapPicture::thingAt(QPointF at) {
   const BrokerId broker = snapshot_->brokers[static_cast<std::size_t>(tile->broker)]->id;
   const std::vector<Mark>& marks = census_.tiles[static_cast<std::size_t>(tile->broker)];
   const int mark = places().markAt(*tile, at, marks.size());
-  return mark < 0 ? Selection::ofBroker(broker) : Selection::ofReplica(map::partitionOf(*snapshot_, marks[static_cast<std::size_t>(mark)].at).id, broker);
+  return mark < 0 ? Selection::ofBroker(broker) : Selection::ofReplica(marks[static_cast<std::size_t>(mark)].partition->id, broker);
 }
 
 Html MapPicture::tipAt(QPointF at) {
