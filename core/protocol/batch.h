@@ -121,9 +121,6 @@ struct BatchRules {
   std::int64_t after_max_ms = 3600000;             // message.timestamp.after.max.ms
   std::string partition;                           // "orders-0": for sentences
 };
-/// UNSUPPORTED_COMPRESSION_TYPE and UNSUPPORTED_FOR_MESSAGE_FORMAT in Kafka's numbers.
-inline constexpr ErrorCode kUnsupportedCompressionType{76};
-inline constexpr ErrorCode kUnsupportedForMessageFormat{43};
 
 /// A record that makes its batch fail, as ProduceResponse.RecordErrors wants it.
 struct RecordFault {
@@ -142,7 +139,6 @@ struct BatchVerdict {
   std::vector<RecordFault> faults;
   BatchHeader header;
   std::int64_t max_timestamp_ms = -1;   // of the records themselves
-  std::int64_t max_timestamp_offset = -1;  // delta of the first record that has it
   std::size_t unpacked_bytes = 0;          // what came out, or most_unpacked_bytes where there was more; 0 where nothing was packed
 
   bool ok() const { return code == ErrorCode::NONE; }

@@ -36,13 +36,6 @@ void write_record(Writer& out, const NewRecord& record, std::int32_t index, std:
   out.raw(one.own());
 }
 
-std::string packed_records(Codec codec, std::span<const NewRecord> records) {
-  Writer all;
-  std::int32_t index = 0;
-  for (const NewRecord& record : records) write_record(all, record, index++, records.front().timestamp_ms);
-  return compress(codec, all.own());
-}
-
 /// What stands between a batch's checksum and its records.
 struct Inside {
   std::int32_t offsets = 0, records = 0;
@@ -73,9 +66,13 @@ std::string framed(const NewBatch& batch, std::int16_t attributes, const Inside&
 std::string build(const NewBatch& batch, std::int16_t attributes, std::span<const NewRecord> records) {
   HW_CHECK(!records.empty(), "a batch without records");
   std::int64_t most = records.front().timestamp_ms;
-  for (const NewRecord& record : records) most = std::max(most, record.timestamp_ms);
-  const auto count = static_cast<std::int32_t>(records.size());
-  return framed(batch, attributes, {count, count, records.front().timestamp_ms, most}, packed_records(batch.codec, records));
+  Writer all;
+  std::int32_t count = 0;
+  for (const NewRecord& record : records) {
+    most = std::max(most, record.timestamp_ms);
+    write_record(all, record, count++, records.front().timestamp_ms);
+  }
+  return framed(batch, attributes, {count, count, records.front().timestamp_ms, most}, compress(batch.codec, all.own()));
 }
 
 }  // namespace

@@ -78,10 +78,7 @@ struct TakeRecord {
   std::int64_t good_ms = -1;  // a time that is within the bounds: most records have that of the one before
 
   [[gnu::always_inline]] void operator()(const RecordView& record) {
-    if (record.timestamp_ms > verdict.max_timestamp_ms) {
-      verdict.max_timestamp_ms = record.timestamp_ms;
-      verdict.max_timestamp_offset = index;
-    }
+    if (record.timestamp_ms > verdict.max_timestamp_ms) verdict.max_timestamp_ms = record.timestamp_ms;
     if (record.timestamp_ms != good_ms && in_time(record.timestamp_ms, rules)) good_ms = record.timestamp_ms;
     if (record.offset_delta != index || (!record.key && rules.keys_required) || record.timestamp_ms != good_ms) [[unlikely]]
       note_fault(record.offset_delta, record.key.has_value(), record.timestamp_ms, index, rules, verdict);
@@ -169,7 +166,7 @@ Result<BatchHeader> read_produced(std::string_view bytes, std::int16_t produce_v
   Result<BatchHeader> header = read_batch_header(only.value());
   if (!header) return header;
   if (header.value().codec() == Codec::zstd && produce_version < 7)
-    return Error{kUnsupportedCompressionType, english("console.protocol.produce.zstd_needs_v7"_msg, produce_version)};
+    return Error{ErrorCode::UNSUPPORTED_COMPRESSION_TYPE, english("console.protocol.produce.zstd_needs_v7"_msg, produce_version)};
   return header;
 }
 

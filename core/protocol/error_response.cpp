@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/search.h"
 #include "core/base/strings.h"
 #include "core/protocol/struct_view.h"
 
@@ -30,12 +31,6 @@ ViewedStruct copy_of_response(ApiKey api, const void* response) {
   const MessageType& message = messages_of(api).response;
   const std::shared_ptr<void> body = response == nullptr ? message.make() : message.copy(response);
   return {body, StructView::of(*message.type, body.get())};
-}
-
-template <class Test>
-const ViewScalar* first_scalar(const StructView& view, Test test) {
-  const auto found = std::find_if(view.scalars.begin(), view.scalars.end(), test);
-  return found == view.scalars.end() ? nullptr : &*found;
 }
 
 bool is_error_code_field(const ViewScalar& field) {
@@ -67,7 +62,7 @@ void collect_topic(const StructView& item, RequestSubject& subject) {
   for (const ViewList& list : item.lists) {
     for (std::size_t i = 0; i < list.size && has_substring(list.spec.name, "Partition"); ++i) {
       const StructView partition = list.at(i);
-      if (const ViewScalar* index = first_scalar(partition, is_partition_field))
+      if (const ViewScalar* index = first_where(partition.scalars, is_partition_field))
         subject.partitions.push_back({at.topic, at.topic_id, *index->int32});
     }
   }
@@ -104,7 +99,7 @@ void give_each_list_an_item(StructView view) {
 bool items_have_error_code(ViewList& list) {
   list.resize(1);
   StructView item = list.at(0);
-  const bool found = first_scalar(item, is_error_code_field) != nullptr ||
+  const bool found = first_where(item.scalars, is_error_code_field) != nullptr ||
                      std::any_of(item.lists.begin(), item.lists.end(), items_have_error_code);
   list.resize(0);
   return found;
@@ -113,8 +108,8 @@ bool items_have_error_code(ViewList& list) {
 /// Requests and responses often name the same thing differently, but both name it first.
 void copy_identity(const StructView& from, const StructView& to) {
   const auto copy = [&](auto test, auto assign) {
-    const ViewScalar* source = first_scalar(from, test);
-    const ViewScalar* target = first_scalar(to, test);
+    const ViewScalar* source = first_where(from.scalars, test);
+    const ViewScalar* target = first_where(to.scalars, test);
     if (source != nullptr && target != nullptr) assign(*source, *target);
   };
   copy([](const ViewScalar& f) { return f.is_text() && !f.is_named({"ErrorMessage"}); },
@@ -141,7 +136,7 @@ void mirror_lists(const StructView& request, StructView response, std::int16_t v
 
 /// Returns whether the error was set in `view` or below it. `at` is what the enclosing items name.
 bool set_response_error(const StructView& view, std::int16_t version, const ResponseError& error, int depth, NamedPartition at) {
-  if (const ViewScalar* index = first_scalar(view, is_partition_field))
+  if (const ViewScalar* index = first_where(view.scalars, is_partition_field))
     at.partition = *index->int32;
   else
     read_topic_of(view, at);
@@ -149,7 +144,7 @@ bool set_response_error(const StructView& view, std::int16_t version, const Resp
   const bool is_target = only == nullptr || ((at.topic_id.is_zero() ? at.topic == only->topic : at.topic_id == only->topic_id) &&
                                              (only->partition < 0 || at.partition == only->partition));
   const ViewScalar* code =
-      first_scalar(view, [&](const ViewScalar& f) { return is_error_code_field(f) && f.spec.versions.has(version); });
+      first_where(view.scalars, [&](const ViewScalar& f) { return is_error_code_field(f) && f.spec.versions.has(version); });
   const bool can_set = code != nullptr && is_target;
   bool below = false;
   if (!can_set || depth < error.depth) {
@@ -159,7 +154,8 @@ bool set_response_error(const StructView& view, std::int16_t version, const Resp
   }
   if (below || !can_set) return below;
   *code->int16 = static_cast<std::int16_t>(error.error);
-  if (const ViewScalar* text = first_scalar(view, [](const ViewScalar& f) { return f.is_text() && f.is_named({"ErrorMessage"}); }))
+  if (const ViewScalar* text =
+          first_where(view.scalars, [](const ViewScalar& f) { return f.is_text() && f.is_named({"ErrorMessage"}); }))
     text->set_text(error.message);
   return true;
 }

@@ -5,7 +5,9 @@
 #include <algorithm>
 #include <cstring>
 
+#include "core/base/search.h"
 #include "core/base/words.h"
+#include "core/protocol/reader.h"
 
 namespace hw::protocol {
 namespace {
@@ -41,15 +43,8 @@ constexpr Known kKnown[] = {
     {"\r\n"sv, "protocol.detected.manual_input"_msg},
 };
 
-std::string as_seen(std::int32_t size) {
-  std::string bytes;
-  bool text = true;
-  for (int shift = 24; shift >= 0; shift -= 8) {
-    const char c = static_cast<char>(static_cast<std::uint32_t>(size) >> shift);
-    text = text && c >= 0x20 && c < 0x7f;
-    bytes += c;
-  }
-  if (text) return fmt::format("\"{}\"", bytes);
+std::string as_seen(std::string_view bytes) {
+  if (all_of(bytes, [](char c) { return c >= 0x20 && c < 0x7f; })) return fmt::format("\"{}\"", bytes);
   return fmt::format("{:02x} {:02x} {:02x} {:02x}", static_cast<unsigned char>(bytes[0]), static_cast<unsigned char>(bytes[1]),
                      static_cast<unsigned char>(bytes[2]), static_cast<unsigned char>(bytes[3]));
 }
@@ -66,21 +61,20 @@ TextId explain_size(std::int32_t size) {
 }
 
 Status FrameSplitter::begin_frame() {
-  std::uint32_t raw = 0;
-  for (const char c : prefix_) raw = raw << 8 | static_cast<unsigned char>(c);
-  size_ = static_cast<std::int32_t>(raw);
+  const std::string_view prefix(prefix_, sizeof(prefix_));
+  size_ = Reader{prefix}.int32();
   if (size_ >= limits_.least_bytes && size_ <= limits_.most_bytes) return Done{};
   Text sentence;
   // Only a size that cannot be is explained: a frame of 80 MB may begin with any bytes.
   const TextId meaning = size_ < 0 || size_ > limits_.most_bytes ? explain_size(size_) : TextId{};
   if (!meaning.empty()) {
-    sentence = Text::of("protocol.frame.other_protocol"_msg, meaning, as_seen(size_), size_);
+    sentence = Text::of("protocol.frame.other_protocol"_msg, meaning, as_seen(prefix), size_);
   } else if (size_ < 0) {
-    sentence = Text::of("protocol.frame.negative_size"_msg, size_, as_seen(size_));
+    sentence = Text::of("protocol.frame.negative_size"_msg, size_, as_seen(prefix));
   } else if (size_ < limits_.least_bytes) {
     sentence = Text::of("protocol.frame.too_small"_msg, size_, limits_.least_bytes);
   } else {
-    sentence = Text::of("protocol.frame.too_large"_msg, size_, as_seen(size_), limits_.most_bytes);
+    sentence = Text::of("protocol.frame.too_large"_msg, size_, as_seen(prefix), limits_.most_bytes);
   }
   broken_ = Error{ErrorCode::INVALID_REQUEST, std::move(sentence)};
   return *broken_;

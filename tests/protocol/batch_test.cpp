@@ -64,7 +64,6 @@ TEST(Segments, EveryBatchPassesABrokersChecks) {
       const BatchVerdict verdict = validate_batch(batch.bytes, {});
       EXPECT_TRUE(verdict.ok()) << verdict.text;
       EXPECT_EQ(verdict.max_timestamp_ms, batch.header.max_timestamp_ms);
-      EXPECT_EQ(verdict.max_timestamp_offset, batch.header.last_offset_delta);
     }
   }
 }
@@ -133,7 +132,6 @@ TEST(Batch, MadeWithEveryCodecAndReadBack) {
       EXPECT_EQ(verdict.header.codec(), codec);
       EXPECT_EQ(verdict.header.count, 5);
       EXPECT_EQ(verdict.header.last_sequence(), 2);  // 2147483646, ..47, 0, 1, 2
-      EXPECT_EQ(verdict.max_timestamp_offset, 1);
       EXPECT_TRUE(codec == Codec::none || size < 1000 || bytes.size() < 5 * size / 4);
       RecordList list;
       ASSERT_TRUE(read_records({verdict.header, bytes}, kMost, list).ok());
@@ -235,7 +233,7 @@ TEST(BatchChecks, Shape) {
 TEST(BatchChecks, Header) {
   const std::string good = example(Codec::none);
   EXPECT_REFUSED(refusal(changed(good, 22, "\x05")), ErrorCode::UNKNOWN_SERVER_ERROR, "codec 5");
-  EXPECT_REFUSED(refusal(example(Codec::zstd), {.produce_version = 6}), kUnsupportedCompressionType, "zstd");
+  EXPECT_REFUSED(refusal(example(Codec::zstd), {.produce_version = 6}), ErrorCode::UNSUPPORTED_COMPRESSION_TYPE, "zstd");
   EXPECT_TRUE(validate_batch(example(Codec::zstd), {.produce_version = 7}).ok());
   EXPECT_REFUSED(refusal(changed(good, 23, "\0\0\0\x03"s)), ErrorCode::INVALID_RECORD,
                  "Inconsistent batch offset range [0, 3] and count of records 3");
