@@ -42,10 +42,7 @@ void request_lost(World& world, Consumer& c, const ClientRequest& r) {
       break;
     case ClientAsk::metadata:
     case ClientAsk::epoch_end:
-      break;
-    case ClientAsk::share_heartbeat:
     case ClientAsk::share_fetch:
-      share_request_lost(world, c, r.what);
       break;
     default:
       group_request_lost(world, c, r.what);

@@ -70,7 +70,6 @@ void return_batch(Consumer& c);
 void share_step(World& world, Consumer& c);
 void on_share_heartbeat(World& world, Consumer& c, const msg::ShareHeartbeatAnswer& answer);
 void on_shared(World& world, Consumer& c, const msg::ShareFetchAnswer& answer);
-void share_request_lost(World& world, Consumer& c, ClientAsk what);
 /// Its process is gone: brokers see its connections end.
 void break_connections(World& world, Consumer& c);
 Time next_share_step(const World& world, const Consumer& c);

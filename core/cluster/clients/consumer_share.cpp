@@ -195,11 +195,6 @@ void on_shared(World& world, Consumer& c, const msg::ShareFetchAnswer& answer) {
   }
 }
 
-void share_request_lost(World& world, Consumer& c, ClientAsk what) {
-  if (what == ClientAsk::share_heartbeat) return lose_coordinator(world, c);
-  client::want_metadata(c.net);
-}
-
 void break_connections(World& world, Consumer& c) {
   for (const ClientConnection& connection : c.net.connections) {
     const Broker* b = world.broker(connection.broker);

@@ -85,11 +85,6 @@ EventSeq report_set(World& world, const Producer& p, const cmd::Settings& settin
   return report(world, std::move(e));
 }
 
-Status check_name(const std::string& name) {
-  if (name.empty()) return refused("producer.error.name_required"_msg);
-  return Done{};
-}
-
 Producer& add_producer(World& world, const std::string& name) {
   Producer p;
   p.index = ProducerIndex{static_cast<std::int32_t>(world.producers.size())};
@@ -139,6 +134,15 @@ void begin(World& world, Producer& p, const std::string& topic, cmd::Settings gi
   use_settings(world, p, std::move(given), std::move(read));
 }
 
+/// Reports the start with the producer's settings, and schedules its first turn. `amount` is a rate or a number of records.
+void launch(World& world, Producer& p, Event e, const std::string& amount, const std::string& target) {
+  e.client = p.index;
+  e.because = "producer.started.settings"_msg;
+  e.args = {p.name, amount, target, p.settings->acks_shown(), p.settings->idempotence ? "true" : "false"};
+  p.event = report(world, std::move(e));
+  wake_at(world, p, world.now());
+}
+
 }  // namespace
 
 Producer* find(World& world, const std::string& name) {
@@ -161,7 +165,7 @@ bool has_batches(const Producer& p) {
 }
 
 Result<ProducerIndex> start(World& world, const cmd::ProducerStart& command) {
-  if (Status ok = check_name(command.name); !ok) return ok.error();
+  if (command.name.empty()) return refused("producer.error.name_required"_msg);
   if (Status ok = check_topic_name(command.topic); !ok) return ok.error();
   if (const Producer* old = find(world, command.name)) {
     if (Status ok = client::check_free(old, command.name, kRefusals); !ok) return ok.error();
@@ -173,15 +177,7 @@ Result<ProducerIndex> start(World& world, const cmd::ProducerStart& command) {
   if (!read) return read.error();
   Producer& p = place_for(world, command.name);
   begin(world, p, command.topic, command.settings, read.value());
-  Event e;
-  e.kind = EventKind::client_started;
-  e.client = p.index;
-  e.title = "producer.started"_msg;
-  e.because = "producer.started.settings"_msg;
-  e.args = {p.name, fmt::format("{}", p.settings->rate), p.topic, p.settings->acks_shown(),
-            p.settings->idempotence ? "true" : "false"};
-  p.event = report(world, std::move(e));
-  wake_at(world, p, world.now());
+  launch(world, p, {.kind = EventKind::client_started, .title = "producer.started"_msg}, fmt::format("{}", p.settings->rate), p.topic);
   return p.index;
 }
 
@@ -234,17 +230,8 @@ Result<ProducerIndex> produce_once(World& world, const cmd::Produce& command) {
   Producer& p = add_producer(world, free_produce_name(world));
   p.one_shot = true;
   begin(world, p, command.topic, std::move(given), read.value());
-  Event e;
-  e.kind = EventKind::command;
-  e.client = p.index;
-  e.count = command.count;
-  e.title = "producer.sending"_msg;
-  e.reason = EventReason::records_requested;
-  e.because = "producer.started.settings"_msg;
-  e.args = {p.name, std::to_string(command.count), command.partition ? fmt::format("{}-{}", p.topic, *command.partition) : p.topic,
-            p.settings->acks_shown(), p.settings->idempotence ? "true" : "false"};
-  p.event = report(world, std::move(e));
-  wake_at(world, p, world.now());
+  launch(world, p, {.kind = EventKind::command, .count = command.count, .title = "producer.sending"_msg, .reason = EventReason::records_requested},
+         std::to_string(command.count), command.partition ? fmt::format("{}-{}", p.topic, *command.partition) : p.topic);
   return p.index;
 }
 
@@ -258,14 +245,7 @@ Status start_tool(World& world, const cmd::ProducerStart& command, ToolProcess t
   begin(world, p, command.topic, command.settings, read.value());
   // Only the first send() asks for the topic, which may create it.
   if (p.tool.takes_input) p.net.topics.clear();
-  Event e;
-  e.kind = EventKind::client_started;
-  e.client = p.index;
-  e.title = "producer.tool_started"_msg;
-  e.because = "producer.started.settings"_msg;
-  e.args = {p.name, std::string(), p.topic, p.settings->acks_shown(), p.settings->idempotence ? "true" : "false"};
-  p.event = report(world, std::move(e));
-  wake_at(world, p, world.now());
+  launch(world, p, {.kind = EventKind::client_started, .title = "producer.tool_started"_msg}, {}, p.topic);
   return Done{};
 }
 

@@ -154,21 +154,9 @@ bool take_flying(const World& world, Producer& p, std::int64_t id, std::int32_t&
   return true;
 }
 
-std::shared_ptr<const RecordBatch> renumbered(const RecordBatch& old, const Producer& p, std::int32_t sequence) {
-  auto fresh = std::make_shared<RecordBatch>(old);
-  fresh->producer_id = p.producer_id;
-  fresh->producer_epoch = p.producer_epoch;
-  fresh->base_sequence = sequence;
-  return fresh;
-}
-
 }  // namespace
 
 bool splits_batches(const World& world) { return world.preset.has(Rule::splits_batches) && !world.preset.has(FormerRule::unsplit_batches); }
-
-void release(Producer& p, const ProducerBatch& batch) {
-  p.buffered -= batch.memory;
-}
 
 void reenqueue(ProducerPartition& q, ProducerBatch batch) {
   auto at = q.waiting.begin();
@@ -177,6 +165,15 @@ void reenqueue(ProducerPartition& q, ProducerBatch batch) {
   if (batch.has_sequence())
     while (at != q.waiting.end() && at->has_sequence() && at->sealed->base_sequence < batch.sealed->base_sequence) ++at;
   q.waiting.insert(at, std::move(batch));
+}
+
+void renumber(ProducerBatch& batch, std::int64_t producer_id, std::int16_t epoch, std::int32_t sequence) {
+  if (!batch.has_sequence()) return;
+  auto fresh = std::make_shared<RecordBatch>(*batch.sealed);
+  fresh->producer_id = producer_id;
+  fresh->producer_epoch = epoch;
+  fresh->base_sequence = sequence;
+  batch.sealed = std::move(fresh);
 }
 
 void bump_epoch(World&, Producer& p, std::int32_t partition) {
@@ -202,7 +199,7 @@ void bump_epoch(World&, Producer& p, std::int32_t partition) {
       if (b.has_sequence()) under_way.push_back(&b);
   stable_sort(under_way, [](const auto* a, const auto* b) { return a->sealed->base_sequence < b->sealed->base_sequence; });
   for (ProducerBatch* b : under_way) {
-    b->sealed = renumbered(*b->sealed, p, q.next_sequence);
+    renumber(*b, p.producer_id, p.producer_epoch, q.next_sequence);
     b->sequence_reset = true;
     q.next_sequence += b->sealed->count;
   }
@@ -218,7 +215,7 @@ void acknowledge(World& world, Producer& p, std::int32_t partition, const Produc
   p.told_acked += batch.sealed->count;
   if (p.tool) tools::on_acknowledged(world, p, batch);
   client_records::acknowledged(world, p, partition, batch);
-  release(p, batch);
+  p.buffered -= batch.memory;
 }
 
 void fail(World& world, Producer& p, std::int32_t partition, const ProducerBatch& batch, ErrorCode error, const std::string& text,
@@ -230,7 +227,7 @@ void fail(World& world, Producer& p, std::int32_t partition, const ProducerBatch
   p.told_failed += n;
   if (p.tool) tools::on_failure(world, p, *batch.sealed->recipe, batch.sealed->numbers, {error, text});
   client_records::failed(world, p, tp_of(p, partition), batch.first_send);
-  release(p, batch);
+  p.buffered -= batch.memory;
   const std::string whole = api::failure_text({error, text}, {batch.last_error, batch.last_text});
   p.failures[whole] += n;
   report_error(world, p, partition, batch.tried, error, why.empty() ? whole.substr(error_name(error).size() + 1) : why, n, true);

@@ -108,8 +108,8 @@ void fail_unbatched(World& world, Producer& p, std::int64_t records, ErrorCode e
 void bump_epoch(World& world, Producer& p, std::int32_t partition);
 /// Puts a batch before those with later sequences, or first.
 void reenqueue(ProducerPartition& q, ProducerBatch batch);
-/// Frees what a batch took of buffer.memory.
-void release(Producer& p, const ProducerBatch& batch);
+/// Replaces the sequence of a batch, if it has one.
+void renumber(ProducerBatch& batch, std::int64_t producer_id, std::int16_t epoch, std::int32_t sequence);
 /// A batch that leaves the producer for the first time gets its number in the cluster.
 void seal(World& world, Producer& p, std::int32_t partition, ProducerBatch& batch);
 

@@ -286,7 +286,6 @@ void send_ready(World& world, Producer& p) {
   for (bool sent = true; sent;) {
     sent = false;
     for (const auto& [leader, shipment] : collect(world, p)) {
-      if (shipment.partitions.empty()) continue;
       ship(world, p, leader, shipment);
       sent = true;
     }

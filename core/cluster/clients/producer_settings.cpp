@@ -13,14 +13,7 @@
 namespace hw::producer {
 namespace {
 
-void remove_sequence(ProducerBatch& batch) {
-  if (!batch.has_sequence()) return;
-  auto plain = std::make_shared<RecordBatch>(*batch.sealed);
-  plain->producer_id = -1;
-  plain->producer_epoch = -1;
-  plain->base_sequence = -1;
-  batch.sealed = std::move(plain);
-}
+void remove_sequence(ProducerBatch& batch) { renumber(batch, -1, -1, -1); }
 
 /// The new instance has its own connections and producer id. A broker therefore cannot recognize a batch that it already has.
 void hand_over(World& world, Producer& p) {
