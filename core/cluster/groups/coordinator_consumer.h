@@ -118,11 +118,8 @@ void on_classic_timer(World& world, Broker& broker, Group& group, Member& member
 
 // --- coordinator_target.cpp -----------------------------------------------------------------------------------------------
 inline constexpr const char* kAssignors[] = {"uniform", "range"};
-bool is_known_assignor(const std::string& name);
 /// As far as the broker knows.
 std::int32_t partitions_seen(const World& world, const Broker& broker, const Topic& topic);
-/// Nothing if the regular expression can be used, else what is wrong with it.
-std::optional<std::string> regex_fault(const std::string& regex);
 /// Looks at which topics the members use and how many partitions these have. Returns whether that is not as it was.
 bool count_topics(const World& world, const Broker& broker, Group& group);
 /// Whether its next assignment has to wait (consumer., share. or streams.assignment.interval.ms; KIP-1263).

@@ -90,26 +90,19 @@ void answer_syncing(World& world, const Broker& broker, const Group& group, Memb
   if (!member.syncing) return;
   const Asker asker = std::move(*member.syncing);
   member.syncing.reset();
-  SyncResult out;
-  out.error = error;
-  if (error == ErrorCode::NONE) {
-    out.protocol_type = group.protocol_type;
-    out.assignor = group.assignor;
-    out.share = member.share;
-  }
-  say(world, broker, asker, out);
+  if (error != ErrorCode::NONE) return refuse_sync(world, broker, asker, error);
+  say(world, broker, asker, SyncResult{.protocol_type = group.protocol_type, .assignor = group.assignor, .share = member.share});
+}
+
+void refuse_sync(World& world, const Broker& broker, const Asker& asker, ErrorCode error) {
+  say(world, broker, asker, SyncResult{.error = error});
 }
 
 void sync(World& world, Broker& broker, const SyncRequest& request, const Asker& asker) {
-  const auto refuse = [&](ErrorCode error) {
-    SyncResult out;
-    out.error = error;
-    say(world, broker, asker, out);
-  };
+  const auto refuse = [&](ErrorCode error) { refuse_sync(world, broker, asker, error); };
   if (request.group.empty()) return refuse(ErrorCode::INVALID_GROUP_ID);
   if (const ErrorCode error = check_owner(world, broker, request.group); error != ErrorCode::NONE) return refuse(error);
   Group* group = find_group(broker, request.group);
-  if (group != nullptr && group->type == GroupType::share) return refuse(ErrorCode::UNKNOWN_MEMBER_ID);
   if (group != nullptr && group->type == GroupType::consumer) return sync_mixed(world, broker, *group, request, asker);
   if (const ErrorCode error = check_sync(group, request); error != ErrorCode::NONE) return refuse(error);
   Member& member = *find_member(*group, request.member);
@@ -141,22 +134,17 @@ EventSeq cause_of_failed_write(const World& world, const Group& group) {
 void on_assignment_stored(World& world, Broker& broker, Group& group, const PendingWrite& write, ErrorCode error) {
   if (group.state != GroupState::completing_rebalance || group.generation != write.generation) return;
   group.storing = false;
-  if (error != ErrorCode::NONE) {
-    for (Member& m : group.members) {
-      set_share(world, group, m, "");
-      answer_syncing(world, broker, group, m, error);
-      keep_alive(world, broker, group, m);
-    }
-    return prepare_rebalance(world, broker, group, Text::of("group.rebalance.assignment_write_failed"_msg, error_name(error)),
-                             cause_of_failed_write(world, group));
-  }
-  set_state(world, group, GroupState::stable);
+  const bool stored = error == ErrorCode::NONE;
+  if (stored) set_state(world, group, GroupState::stable);
   for (Member& m : group.members) {
     auto share = write.shares.find(m.id);
-    set_share(world, group, m, share == write.shares.end() ? std::string() : share->second);
-    answer_syncing(world, broker, group, m, ErrorCode::NONE);
+    set_share(world, group, m, stored && share != write.shares.end() ? share->second : std::string());
+    answer_syncing(world, broker, group, m, error);
     keep_alive(world, broker, group, m);
   }
+  if (stored) return;
+  prepare_rebalance(world, broker, group, Text::of("group.rebalance.assignment_write_failed"_msg, error_name(error)),
+                    cause_of_failed_write(world, group));
 }
 
 ErrorCode heartbeat(World& world, Broker& broker, const std::string& id, const std::string& member_id,

@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include "core/base/search.h"
 #include "core/base/words.h"
 #include "core/cluster/groups/coordinator_consumer.h"
 #include "core/cluster/groups/coordinator_parts.h"
@@ -10,8 +11,9 @@
 namespace hw::coordinator {
 namespace {
 
-bool supports(const Member& m, const std::string& protocol) {
-  return std::any_of(m.protocols.begin(), m.protocols.end(), [&](const Protocol& p) { return p.name == protocol; });
+bool all_support(const Group& group, const std::string& protocol) {
+  const auto is_it = [&](const Protocol& p) { return p.name == protocol; };
+  return all_of(group.members, [&](const Member& m) { return any_of(m.protocols, is_it); });
 }
 
 // Protocols that every member knows, in the order of the first member.
@@ -19,8 +21,7 @@ std::vector<std::string> candidates(const Group& group) {
   std::vector<std::string> out;
   if (group.members.empty()) return out;
   for (const Protocol& p : group.members.front().protocols)
-    if (std::all_of(group.members.begin(), group.members.end(), [&](const Member& m) { return supports(m, p.name); }))
-      out.push_back(p.name);
+    if (all_support(group, p.name)) out.push_back(p.name);
   return out;
 }
 
@@ -58,9 +59,7 @@ Duration rebalance_timeout(const Group& group) {
 bool compatible(const Group& group, const JoinRequest& request) {
   if (group.state == GroupState::empty) return !request.protocol_type.empty() && !request.protocols.empty();
   if (group.protocol_type != request.protocol_type) return false;
-  return std::any_of(request.protocols.begin(), request.protocols.end(), [&](const Protocol& p) {
-    return std::all_of(group.members.begin(), group.members.end(), [&](const Member& m) { return supports(m, p.name); });
-  });
+  return any_of(request.protocols, [&](const Protocol& p) { return all_support(group, p.name); });
 }
 
 // Room in the group (acceptJoiningMember): while it rebalances, those who wait count, so that whoever comes last is left out.

@@ -225,11 +225,7 @@ void on_joined_stored(World& world, Broker& broker, Group* group, const PendingW
 }
 
 void sync_mixed(World& world, Broker& broker, Group& group, const SyncRequest& request, const Asker& asker) {
-  SyncResult out;
-  const auto refuse = [&](ErrorCode error) {
-    out.error = error;
-    say(world, broker, asker, out);
-  };
+  const auto refuse = [&](ErrorCode error) { refuse_sync(world, broker, asker, error); };
   if (const ErrorCode error = check_member(group, request.member, request.instance); error != ErrorCode::NONE) return refuse(error);
   Member& m = *find_member(group, request.member);
   if (!m.consumer.classic) return refuse(ErrorCode::UNKNOWN_MEMBER_ID);
@@ -244,6 +240,7 @@ void sync_mixed(World& world, Broker& broker, Group& group, const SyncRequest& r
   }
   m.consumer.sync_timer = 0;
   keep_alive(world, broker, group, m);
+  SyncResult out;
   out.protocol_type = request.protocol_type.value_or("");
   out.assignor = request.assignor.value_or("");
   out.share = share_of(world, m.assignment, m.protocols.front().metadata);

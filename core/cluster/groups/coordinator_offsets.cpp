@@ -213,9 +213,7 @@ void delete_offsets(World& world, Broker& broker, Group& group, const std::vecto
 ErrorCode delete_group(World& world, Broker& broker, const std::string& id, std::int64_t gather) {
   if (const ErrorCode error = check_owner(world, broker, id); error != ErrorCode::NONE) return error;
   Group* group = find_group(broker, id);
-  if (group == nullptr) return ErrorCode::GROUP_ID_NOT_FOUND;
-  if (!is_empty(*group)) return ErrorCode::NON_EMPTY_GROUP;
-  if (group->type == GroupType::share) return delete_share_group(world, broker, *group, gather);
+  if (group != nullptr && group->type == GroupType::share && is_empty(*group)) return delete_share_group(world, broker, *group, gather);
   return end_group(world, broker, id, gather);
 }
 

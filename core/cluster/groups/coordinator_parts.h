@@ -107,6 +107,7 @@ void answer_syncing(World& world, const Broker& broker, const Group& group, Memb
 /// Fails the JoinGroup and the SyncGroup that a member waits for.
 void fail_waiting(World& world, const Broker& broker, const Group& group, Member& member, ErrorCode error);
 void refuse_join(World& world, const Broker& broker, const Asker& asker, ErrorCode error, const std::string& member);
+void refuse_sync(World& world, const Broker& broker, const Asker& asker, ErrorCode error);
 /// Takes it out; answers what it waits for. The rebalance that follows is the caller's.
 void drop_member(World& world, const Broker& broker, Group& group, const std::string& id);
 void on_join_timer(World& world, Broker& broker, Group& group);

@@ -50,14 +50,6 @@ void put_first_tag(Writer& w, const Writer& value) {
   w.raw(value.own());
 }
 
-void put_target_epoch(Writer& w, const GroupRecord& r) {
-  w.int32(r.generation);
-  if (r.assigned_ms == 0) return put_no_tags(w);
-  Writer when;
-  when.int64(r.assigned_ms);
-  put_first_tag(w, when);
-}
-
 // With `named`, each topic's name follows its id (TopicPartitionsInfo), because the topic may be gone when the record is read.
 void put_partitions(Writer& w, const World& world, const std::vector<TopicPartition>& partitions, bool named,
                     const std::map<TopicPartition, std::int32_t>& held_since = {}) {
@@ -111,7 +103,8 @@ std::int16_t key_version(const GroupRecord& r) {
   return -1;
 }
 
-void put_key(Writer& w, const GroupRecord& r) {
+std::string key_of(const GroupRecord& r) {
+  Writer w;
   w.int16(key_version(r));
   put(w, r.group);
   if (r.kind == Kind::offset) {
@@ -119,6 +112,7 @@ void put_key(Writer& w, const GroupRecord& r) {
     w.int32(r.partition);
   }
   if (r.consumer != nullptr) put(w, r.consumer->id);
+  return std::string(w.own());
 }
 
 void put_offset(Writer& w, const GroupRecord& r) {
@@ -203,19 +197,11 @@ void put_consumer_value(Writer& w, const World& world, const GroupRecord& r) {
       put_partitions(w, world, r.consumer->assigned, true);
       w.unsigned_varint(1);  // topics whose state is being deleted: none
       break;
-    case Kind::target_epoch:
-      return put_target_epoch(w, r);
     default:
       w.int32(r.generation);
       if (r.of_share) w.int64(0);  // MetadataHash
   }
   put_no_tags(w);
-}
-
-std::string key_of(const GroupRecord& r) {
-  Writer w;
-  put_key(w, r);
-  return std::string(w.own());
 }
 
 std::string value_of(const World& world, const GroupRecord& r) {
@@ -224,7 +210,7 @@ std::string value_of(const World& world, const GroupRecord& r) {
     put_offset(w, r);
   else if (r.kind == Kind::group)
     put_group(w, r);
-  else if (r.kind >= Kind::streams_epoch)
+  else if (r.kind >= Kind::streams_epoch || r.kind == Kind::target_epoch)  // A target epoch has one layout in all types of group.
     return streams_value(r);
   else
     put_consumer_value(w, world, r);

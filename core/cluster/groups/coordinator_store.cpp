@@ -96,17 +96,6 @@ void report_moved(World& world, const Broker& broker, const Group& group, const 
   report(world, std::move(e));
 }
 
-// Makes the offsets that are decided a part of the group.
-void decide(State& s, std::int32_t partition, std::int64_t producer_id, bool commit) {
-  auto it = s.undecided.find({partition, producer_id});
-  if (it == s.undecided.end()) return;
-  if (commit)
-    for (auto& [id, offsets] : it->second)
-      if (auto group = s.groups.find(id); group != s.groups.end())
-        for (auto& [tp, offset] : offsets) group->second.offsets[tp] = std::move(offset);
-  s.undecided.erase(it);
-}
-
 }  // namespace
 
 // CoordinatorOperationExceptionHelper: a failed write is told as what a client must do about it.
@@ -229,7 +218,14 @@ void on_committed(World& world, Broker& broker, std::int64_t tag, ErrorCode erro
 }
 
 void on_marker(World&, Broker& broker, std::int32_t partition, std::int64_t producer_id, bool commit) {
-  decide(broker.groups, partition, producer_id, commit);
+  State& s = broker.groups;
+  auto it = s.undecided.find({partition, producer_id});
+  if (it == s.undecided.end()) return;
+  if (commit)
+    for (auto& [id, offsets] : it->second)
+      if (Group* group = find_group(broker, id))
+        for (auto& [tp, offset] : offsets) group->offsets[tp] = std::move(offset);
+  s.undecided.erase(it);
 }
 
 void load(World& world, Broker& broker, std::int32_t partition) {
@@ -240,7 +236,7 @@ void load(World& world, Broker& broker, std::int32_t partition) {
   s.loaded.insert(partition);
   r->log.for_each_from(r->log.start(), [&](const LogEntry& entry) {
     const RecordBatch& batch = *entry.batch;
-    if (batch.control) return decide(s, partition, batch.producer_id, batch.commit);
+    if (batch.control) return on_marker(world, broker, partition, batch.producer_id, batch.commit);
     const std::int64_t producer = batch.transactional ? batch.producer_id : -1;
     for (const GroupRecord& record : group_records(batch)) apply(world, s, partition, record, producer);
   });

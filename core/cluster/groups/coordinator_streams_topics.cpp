@@ -17,10 +17,7 @@ constexpr std::size_t kTopicsNamed = 3;
 constexpr Duration kAskAgain = secs(1);
 
 /// The topics are not as the topology needs them; members are told, and wait.
-struct Misfit {
-  StreamsStatus status;
-  std::string text;
-};
+using Misfit = std::pair<StreamsStatus, std::string>;
 
 std::string some_of(const std::set<std::string>& topics) {
   std::string out;
@@ -227,7 +224,7 @@ Refusal configure(const World& world, const Broker& broker, const Topology& topo
   out = {};
   if (plan.make(out)) return {};
   out = {};
-  if (plan.misfit) out.fault = {plan.misfit->status, plan.misfit->text};
+  out.fault = plan.misfit;
   return plan.refusal;
 }
 

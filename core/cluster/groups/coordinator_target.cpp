@@ -113,16 +113,6 @@ std::int32_t partitions_seen(const World& world, const Broker& broker, const Top
   }));
 }
 
-bool is_known_assignor(const std::string& name) {
-  return std::find(std::begin(kAssignors), std::end(kAssignors), name) != std::end(kAssignors);
-}
-
-std::optional<std::string> regex_fault(const std::string& regex) {
-  const Result<Pattern> pattern = Pattern::parse(regex);
-  if (pattern) return std::nullopt;
-  return pattern.error().text;
-}
-
 bool count_topics(const World& world, const Broker& broker, Group& group) {
   std::set<std::string> topics;
   std::map<std::string, std::set<std::string>> resolved;  // a pattern that many members share is matched once

@@ -211,17 +211,18 @@ ErrorCode told_to_members(ErrorCode error) {
   }
 }
 
+/// The keys of all groups that read the partition here.
+std::vector<Key> keys_of_partition(const Broker& broker, TopicPartition tp) {
+  std::vector<Key> keys;
+  for (const auto& [key, p] : broker.shares.partitions)
+    if (key.second == tp) keys.push_back(key);
+  return keys;
+}
+
 void forget_partitions(World& world, Broker& broker, TopicPartition tp) {
-  std::vector<std::string> groups;
-  for (auto it = broker.shares.partitions.begin(); it != broker.shares.partitions.end();) {
-    if (it->first.second != tp) {
-      ++it;
-      continue;
-    }
-    groups.push_back(it->first.first);
-    it = broker.shares.partitions.erase(it);
-  }
-  for (const std::string& group : groups) look_again(world, broker, {group, tp});
+  const std::vector<Key> keys = keys_of_partition(broker, tp);
+  for (const Key& key : keys) broker.shares.partitions.erase(key);
+  for (const Key& key : keys) look_again(world, broker, key);
 }
 
 /// Nobody of the group reads here any more: whoever comes next learns from the share coordinator where it stands, which may have been changed.
@@ -417,10 +418,7 @@ void on_wait_over(World& world, Broker& broker, std::int64_t tag) {
 
 void on_readable(World& world, Broker& broker, TopicPartition tp) {
   if (broker.shares.waiting.empty()) return;
-  std::vector<Key> keys;
-  for (const auto& [key, p] : broker.shares.partitions)
-    if (key.second == tp) keys.push_back(key);
-  for (const Key& key : keys) look_again(world, broker, key);
+  for (const Key& key : keys_of_partition(broker, tp)) look_again(world, broker, key);
 }
 
 void on_leader(World& world, Broker& broker, TopicPartition tp) {

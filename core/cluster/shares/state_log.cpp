@@ -18,8 +18,7 @@ constexpr std::int32_t kUpdatesMax = 500;  // share.coordinator.snapshot.update.
 constexpr std::int16_t kWhole = 0, kUpdate = 1;
 
 template <class Value>
-void put_common(Value& value, const Kept& kept, std::int32_t snapshot) {
-  value.snapshot_epoch = snapshot;
+void put_common(Value& value, const Kept& kept) {
   value.leader_epoch = kept.leader_epoch;
   value.start_offset = kept.start.v;
   value.delivery_complete_count = kept.complete;
@@ -30,11 +29,11 @@ void put_common(Value& value, const Kept& kept, std::int32_t snapshot) {
 std::string value_of(const World& world, const ShareRecord& r) {
   if (r.kind == ShareRecord::Kind::update) {
     protocol::ShareUpdateValue value;
-    put_common(value, r.kept, 0);
+    put_common(value, r.kept);
     return protocol::encode_prefixed(0, value);
   }
   protocol::ShareSnapshotValue value;
-  put_common(value, r.kept, 0);
+  put_common(value, r.kept);
   value.state_epoch = r.kept.state_epoch;
   value.create_timestamp = value.write_timestamp = wall_ms(world);
   return protocol::encode_prefixed(0, value);

@@ -56,6 +56,7 @@ void init_producer_id(World& world, Broker& broker, const std::string& id, Durat
                       std::optional<std::pair<std::int64_t, std::int16_t>> expected, Then then);
 void add_partitions(World& world, Broker& broker, const std::string& id, std::int64_t producer_id, std::int16_t producer_epoch,
                     std::vector<TopicPartition> partitions, std::int16_t client_version, Then then);
+PartErrors all_of(const std::vector<TopicPartition>& partitions, ErrorCode error);
 PartErrors verify_partitions(const World& world, const Broker& broker, const std::string& id, std::int64_t producer_id,
                              std::int16_t producer_epoch, const std::vector<TopicPartition>& partitions);
 /// `client_version` 2: the epoch is raised by one, and the answer tells it.

@@ -218,7 +218,8 @@ void on_timer(World& world, Broker& broker, std::int64_t tag) {
 }
 
 void on_message(World& world, Broker& broker, const msg::Message& m) {
-  if (const auto* q = get_if<msg::WriteMarkers>(&m.body)) return on_write_markers(world, broker, m, *q);
+  if (const auto* q = get_if<msg::WriteMarkers>(&m.body))
+    return write_markers(world, broker, q->producer_id, q->producer_epoch, q->commit, q->coordinator_epoch, q->partitions, AnswerMarkers{m.from, m.corr});
   if (const auto* q = get_if<msg::AddToTransaction>(&m.body)) return on_add(world, broker, m, *q);
   if (const auto* a = get_if<msg::MarkersAnswer>(&m.body)) return on_markers_answer(world, broker, m.corr, &a->parts);
   if (const auto* a = get_if<msg::AddedToTransaction>(&m.body)) return on_added(world, broker, m.corr, &a->parts);

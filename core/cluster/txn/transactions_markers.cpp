@@ -60,11 +60,6 @@ void on_marker_committed(World& world, Broker& broker, TopicPartition tp, std::i
   finish_one(world, broker, write.group, tp, error);
 }
 
-void on_write_markers(World& world, Broker& broker, const msg::Message& m, const msg::WriteMarkers& request) {
-  write_markers(world, broker, request.producer_id, request.producer_epoch, request.commit, request.coordinator_epoch,
-                request.partitions, AnswerMarkers{m.from, m.corr});
-}
-
 void take(World& world, Broker& broker, const AnswerMarkers& step, const Outcome& outcome) {
   answer(world, node(broker.id), step.from, step.corr, msg::MarkersAnswer{outcome.parts});
 }

@@ -57,7 +57,6 @@ struct Place {
 Place place_of(World& world, Broker& broker, const std::string& id);
 /// Null unless this broker still coordinates that partition in that epoch, and knows the id.
 Transaction* find_transaction(Broker& broker, std::int32_t partition, LeaderEpoch epoch, const std::string& id);
-PartErrors all_of(const std::vector<TopicPartition>& partitions, ErrorCode error);
 
 /// Writes the transaction's next state; `then` when it is committed, and in force. Sets `pending`.
 void store(World& world, Broker& broker, std::int32_t partition, Home& home, Transaction& t, TransactionRecord next, Then then);
@@ -70,7 +69,6 @@ void fence_and_abort(World& world, Broker& broker, std::int32_t partition, Home&
 /// Sends the markers that are missing, and writes the end when none is.
 void send_markers(World& world, Broker& broker, std::int32_t partition, const std::string& id);
 void on_markers_answer(World& world, Broker& broker, std::int64_t corr, const PartErrors* parts);
-void on_write_markers(World& world, Broker& broker, const msg::Message& m, const msg::WriteMarkers& request);
 void on_add(World& world, Broker& broker, const msg::Message& m, const msg::AddToTransaction& request);
 void on_added(World& world, Broker& broker, std::int64_t corr, const PartErrors* parts);
 /// Looks after requests that get no answer (a leader that hangs).

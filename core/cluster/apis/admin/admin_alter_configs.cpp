@@ -191,8 +191,9 @@ Status apply(World& world, BrokerId asked, const Wanted& w, bool incremental, bo
   return controller::alter_broker(world, of_broker ? std::optional(asked) : std::nullopt, changes.value(), check_only);
 }
 
-template <class Request, class Response, class Read>
-void serve(World& world, const Caller& caller, bool incremental, Read read) {
+template <class Request, class Response>
+void alter_configs(World& world, const Caller& caller) {
+  constexpr bool incremental = std::is_same_v<Request, IncrementalAlterConfigsRequest>;
   const auto& request = caller.body<Request>();
   Response out;
   std::map<std::pair<std::int8_t, std::string_view>, int> named;
@@ -203,7 +204,10 @@ void serve(World& world, const Caller& caller, bool incremental, Read read) {
     row.resource_name = resource.resource_name;
     const int same = named[{resource.resource_type, resource.resource_name}];
     Wanted wanted{static_cast<ResourceType>(resource.resource_type), resource.resource_name, {}};
-    for (const auto& config : resource.configs) wanted.changes.push_back(read(config));
+    for (const auto& config : resource.configs) {
+      wanted.changes.push_back({config.name, static_cast<std::int8_t>(Operation::set), config.value});
+      if constexpr (incremental) wanted.changes.back().operation = config.config_operation;
+    }
     Status done = same > 1 ? Status(refuse("Each resource must appear at most once."))
                            : apply(world, BrokerId{caller.from.id}, wanted, incremental, request.validate_only);
     row.error_code = done ? 0 : code(done.error().code);
@@ -215,22 +219,12 @@ void serve(World& world, const Caller& caller, bool incremental, Read read) {
 
 }  // namespace
 
-static void alter_configs(World& world, const Caller& caller) {
-  serve<AlterConfigsRequest, AlterConfigsResponse>(world, caller, false, [](const AlterConfigsRequest::Resource::Config& c) {
-    return Change{c.name, static_cast<std::int8_t>(Operation::set), c.value};
-  });
-}
-
-static void incremental_alter_configs(World& world, const Caller& caller) {
-  serve<IncrementalAlterConfigsRequest, IncrementalAlterConfigsResponse>(
-      world, caller, true, [](const IncrementalAlterConfigsRequest::Resource::Config& c) { return Change{c.name, c.config_operation, c.value}; });
-}
-
 std::span<const Row> admin_alter_config_rows() {
   using protocol::ApiKey;
   static constexpr Row kRows[] = {
-    {.api = ApiKey::alter_configs, .at_controller = alter_configs, .served = {{0, {0, 8}}, {1, {2, 0}}, {2, {2, 8}}}},
-    {.api = ApiKey::incremental_alter_configs, .at_controller = incremental_alter_configs, .served = {{0, {2, 3}}, {1, {2, 4}}}},
+    {.api = ApiKey::alter_configs, .at_controller = alter_configs<AlterConfigsRequest, AlterConfigsResponse>, .served = {{0, {0, 8}}, {1, {2, 0}}, {2, {2, 8}}}},
+    {.api = ApiKey::incremental_alter_configs, .at_controller = alter_configs<IncrementalAlterConfigsRequest, IncrementalAlterConfigsResponse>,
+        .served = {{0, {2, 3}}, {1, {2, 4}}}},
   };
   return kRows;
 }

@@ -72,11 +72,7 @@ static void describe_cluster(World& world, Broker& broker, const Caller& caller)
     auto endpoint = world.external.endpoints.find(b.id);
     const bool alive = world.meta.alive_seen(b.id, broker.applied);
     if (!b.registered || endpoint == world.external.endpoints.end() || (!alive && !request.include_fenced_brokers)) continue;
-    DescribeClusterResponse::Broker node;
-    node.broker_id = b.id.v;
-    node.host = endpoint->second.host;
-    node.port = endpoint->second.port;
-    if (!b.rack.empty()) node.rack = b.rack;
+    auto node = broker_row<DescribeClusterResponse::Broker>(b.id, endpoint->second, b.rack);
     node.is_fenced = !alive;
     out.brokers.push_back(std::move(node));
   }

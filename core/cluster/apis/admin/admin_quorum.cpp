@@ -111,10 +111,7 @@ void change_voters(World& world, const Caller& caller, const std::optional<std::
     return tell<Response>(world, caller, Error{ErrorCode::INVALID_REQUEST, fmt::format("{} voter request didn't include a valid voter", how.add ? "Add" : "Remove")});
   if (!is_whole) return tell<Response>(world, caller, is_whole);
   if (world.quorum.controllers.empty()) return tell<Response>(world, caller, change_only_voter(world, how));
-  msg::Message request;
-  request.from = caller.from;
-  request.to = caller.self;
-  request.corr = caller.corr;
+  msg::Message request = as_message(caller);
   request.body = msg::WireRequest{caller.request};
   const Status done = quorum::change_voters(world, how, when_committed ? std::make_shared<const msg::Message>(std::move(request)) : nullptr);
   if (!done || !when_committed) tell<Response>(world, caller, done);  // else it is told once the change is in force

@@ -105,11 +105,11 @@ Whole look_at(const World& world, const CreateTopicsRequest& request) {
   return {partitions > kPartitionsPerRequest, times_named(request.topics)};
 }
 
-std::optional<Error> refused_before(const Whole& whole, const CreateTopicsRequest::Topic& topic) {
+Result<controller::NewTopic> plan_in_request(World& world, const Whole& whole, const CreateTopicsRequest::Topic& topic) {
   if (whole.too_many) return Error{ErrorCode::POLICY_VIOLATION, "Excessively large number of partitions per request."};
   if (whole.named.at(topic.name) > 1) return invalid("Duplicate topic name.");
   if (topic.name == "__cluster_metadata") return invalid("Creation of internal topic __cluster_metadata is prohibited.");
-  return std::nullopt;
+  return plan(world, topic);
 }
 
 void put_made(const World& world, const controller::NewTopic& planned, CreateTopicsResponse::Topic& out) {
@@ -138,19 +138,13 @@ static void create_topics(World& world, const Caller& caller) {
     CreateTopicsResponse::Topic row;
     row.name = topic.name;
     row.error_message.reset();
-    std::optional<Error> refused = refused_before(whole, topic);
-    if (!refused) {
-      Result<controller::NewTopic> planned = plan(world, topic);
-      if (planned) {
-        put_made(world, planned.value(), row);
-        if (!request.validate_only) row.topic_id = uuid_of(world.meta.topic(controller::make_topic(world, std::move(planned.value()))));
-      } else {
-        refused = planned.error();
-      }
-    }
-    if (refused) {
-      row.error_code = code(refused->code);
-      row.error_message = message_of(*refused);
+    Result<controller::NewTopic> planned = plan_in_request(world, whole, topic);
+    if (planned) {
+      put_made(world, planned.value(), row);
+      if (!request.validate_only) row.topic_id = uuid_of(world.meta.topic(controller::make_topic(world, std::move(planned.value()))));
+    } else {
+      row.error_code = code(planned.error().code);
+      row.error_message = message_of(planned.error());
     }
     out.topics.push_back(std::move(row));
   }

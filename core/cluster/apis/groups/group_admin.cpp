@@ -7,7 +7,6 @@
 #include <fmt/format.h>
 
 #include "core/cluster/apis/groups/groups.h"
-#include "core/cluster/apis/shared/answer_room.h"
 #include "core/cluster/broker/broker.h"
 #include "core/cluster/shares/shares.h"
 #include "core/cluster/txn/transactions.h"
@@ -22,11 +21,7 @@ using coordinator::GroupType;
 
 constexpr std::int8_t kOfGroups = 0, kOfTransactions = 1, kOfShares = 2;
 
-struct Found {
-  ErrorCode error = ErrorCode::NONE;
-  std::int32_t id = -1, port = -1;
-  std::string host;
-};
+using Found = protocol::FindCoordinatorResponse::Coordinator;
 
 /// "group:id of the topic:partition" (SharePartitionKey.validate)
 std::optional<share::Key> share_key(const World& world, const std::string& key) {
@@ -43,26 +38,18 @@ std::optional<share::Key> share_key(const World& world, const std::string& key) 
 
 // KafkaApis.getCoordinator
 Found find(World& world, Broker& broker, std::int8_t key_type, const std::string& key) {
-  Found out;
+  ErrorCode error = ErrorCode::INVALID_REQUEST;
   BrokerId id = kNoBroker;
   if (key_type == kOfGroups)
-    out.error = coordinator::find_coordinator(world, broker, key, &id);
+    error = coordinator::find_coordinator(world, broker, key, &id);
   else if (key_type == kOfTransactions)
-    out.error = txn::find_coordinator(world, broker, key, &id);
+    error = txn::find_coordinator(world, broker, key, &id);
   else if (const std::optional<share::Key> of_share = share_key(world, key); of_share && world.preset.has(Rule::share_groups))
-    out.error = share::find_coordinator(world, broker, *of_share, &id);
-  else
-    out.error = ErrorCode::INVALID_REQUEST;
-  if (out.error != ErrorCode::NONE) return out;
+    error = share::find_coordinator(world, broker, *of_share, &id);
   auto endpoint = world.external.endpoints.find(id);
-  if (endpoint == world.external.endpoints.end()) {
-    out.error = ErrorCode::COORDINATOR_NOT_AVAILABLE;
-    return out;
-  }
-  out.id = id.v;
-  out.host = endpoint->second.host;
-  out.port = endpoint->second.port;
-  return out;
+  if (error == ErrorCode::NONE && endpoint == world.external.endpoints.end()) error = ErrorCode::COORDINATOR_NOT_AVAILABLE;
+  if (error != ErrorCode::NONE) return {.key = key, .node_id = -1, .port = -1, .error_code = code(error)};
+  return {.key = key, .node_id = id.v, .host = endpoint->second.host, .port = endpoint->second.port};
 }
 
 std::string lower(const std::string& text) {
@@ -100,14 +87,10 @@ protocol::DescribeGroupsResponse::Group describe_group(const World& world, const
   out.group_id = id;
   out.error_code = code(coordinator::check_owner(world, broker, id));
   if (out.error_code != 0) return out;
-  const bool with_operations = caller.body<protocol::DescribeGroupsRequest>().include_authorized_operations;
   const Group* group = coordinator::find_group(broker, id);
   if (group == nullptr || group->type != GroupType::classic) {
     out.group_state = coordinator::state_name(GroupState::dead);
-    if (caller.version() < 6) {
-      if (with_operations) out.authorized_operations = kGroupOperations;
-      return out;
-    }
+    if (caller.version() < 6) return out;
     // KIP-1043: a group that is not there is an error of its own.
     out.error_code = code(ErrorCode::GROUP_ID_NOT_FOUND);
     out.error_message = coordinator::no_such_group(id, group, GroupType::classic).text;
@@ -117,7 +100,6 @@ protocol::DescribeGroupsResponse::Group describe_group(const World& world, const
   out.protocol_type = group->protocol_type;
   if (group->state == GroupState::stable) out.protocol_data = group->assignor;
   for (const coordinator::Member& m : group->members) out.members.push_back(describe_member(*group, m));
-  if (with_operations) out.authorized_operations = kGroupOperations;
   return out;
 }
 
@@ -128,22 +110,16 @@ static void find_coordinator(World& world, Broker& broker, const Caller& caller)
   protocol::FindCoordinatorResponse out;
   if (caller.version() < 4) {
     const Found found = find(world, broker, in.key_type, in.key);
-    out.error_code = code(found.error);
-    out.error_message = found.error == ErrorCode::NONE ? "NONE" : std::string(error_text(found.error));
-    out.node_id = found.id;
+    out.error_code = found.error_code;
+    out.error_message = found.error_code == 0 ? "NONE" : std::string(error_text(ErrorCode{found.error_code}));
+    out.node_id = found.node_id;
     out.host = found.host;
     out.port = found.port;
     return reply(world, caller, std::move(out));
   }
   for (const std::string& key : in.coordinator_keys) {
-    const Found found = find(world, broker, in.key_type, key);
-    auto& row = out.coordinators.emplace_back();
-    row.key = key;
-    row.node_id = found.id;
-    row.host = found.host;
-    row.port = found.port;
-    row.error_code = code(found.error);
-    if (in.key_type < 0 || in.key_type > kOfShares) row.error_message = std::string(error_text(found.error));
+    Found& row = out.coordinators.emplace_back(find(world, broker, in.key_type, key));
+    if (in.key_type < 0 || in.key_type > kOfShares) row.error_message = std::string(error_text(ErrorCode{row.error_code}));
   }
   reply(world, caller, std::move(out));
 }
@@ -164,13 +140,9 @@ static void list(World& world, Broker& broker, const Caller& caller) {
 }
 
 static void describe(World& world, Broker& broker, const Caller& caller) {
-  protocol::DescribeGroupsResponse out;
-  AnswerRoom room;
-  for (const std::string& id : caller.body<protocol::DescribeGroupsRequest>().groups) {
-    out.groups.push_back(describe_group(world, broker, id, caller));
-    if (!room.takes(out.groups.back())) return AnswerRoom::refuse(world, caller);
-  }
-  reply(world, caller, std::move(out));
+  const auto& in = caller.body<protocol::DescribeGroupsRequest>();
+  describe_each<protocol::DescribeGroupsResponse>(world, caller, in.groups, in.include_authorized_operations,
+                                                  [&](const std::string& id) { return describe_group(world, broker, id, caller); });
 }
 
 static void remove(World& world, Broker& broker, const Caller& caller) {

@@ -22,18 +22,12 @@ Caller caller_of(const Broker& broker, const coordinator::Asker& asker) {
   return {node(broker.id), asker.from, asker.corr, asker.request};
 }
 
-ErrorCode find_typed_group(const World& world, const Broker& broker, const std::string& id, coordinator::GroupType type, const coordinator::Group** group,
-                           std::string* text) {
-  *group = nullptr;
-  if (id.empty()) return ErrorCode::INVALID_GROUP_ID;
-  if (const ErrorCode error = coordinator::check_owner(world, broker, id); error != ErrorCode::NONE) return error;
+TypedGroup find_typed_group(const World& world, const Broker& broker, const std::string& id, coordinator::GroupType type) {
+  if (id.empty()) return {ErrorCode::INVALID_GROUP_ID};
+  if (const ErrorCode error = coordinator::check_owner(world, broker, id); error != ErrorCode::NONE) return {error};
   const coordinator::Group* found = coordinator::find_group(broker, id);
-  if (found != nullptr && found->type == type) {
-    *group = found;
-    return ErrorCode::NONE;
-  }
-  *text = coordinator::no_such_group(id, found, type).text;
-  return ErrorCode::GROUP_ID_NOT_FOUND;
+  if (found != nullptr && found->type == type) return {.group = found};
+  return {ErrorCode::GROUP_ID_NOT_FOUND, coordinator::no_such_group(id, found, type).text};
 }
 
 static void join(World& world, Broker& broker, const Caller& caller) {
@@ -82,11 +76,8 @@ static void sync(World& world, Broker& broker, const Caller& caller) {
   out.generation = in.generation_id;
   for (const auto& a : in.assignments) out.shares[a.member_id] = a.assignment.data;
   // KIP-559: from version 5 on both must be named.
-  if (caller.version() >= 5 && (!in.protocol_type || !in.protocol_name)) {
-    coordinator::SyncResult refused;
-    refused.error = ErrorCode::INCONSISTENT_GROUP_PROTOCOL;
-    return say_sync(world, broker, asker_of(caller), refused);
-  }
+  if (caller.version() >= 5 && (!in.protocol_type || !in.protocol_name))
+    return coordinator::refuse_sync(world, broker, asker_of(caller), ErrorCode::INCONSISTENT_GROUP_PROTOCOL);
   coordinator::sync(world, broker, out, asker_of(caller));
 }
 

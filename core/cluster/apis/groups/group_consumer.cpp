@@ -4,6 +4,8 @@
 
 #include <fmt/format.h>
 
+#include "core/base/pattern.h"
+#include "core/base/search.h"
 #include "core/cluster/apis/groups/groups.h"
 #include "core/cluster/apis/shared/answer_room.h"
 #include "core/cluster/apis/shared/clients.h"
@@ -22,8 +24,6 @@ using Described = protocol::ConsumerGroupDescribeResponse;
 
 constexpr std::int8_t kClassicMember = 0, kConsumerMember = 1;
 
-bool is_blank(const std::optional<std::string>& text) { return text && text->empty(); }
-
 // What is wrong with a first heartbeat; null: nothing (throwIfConsumerGroupHeartbeatRequestIsInvalid).
 const char* join_fault(const Request& in) {
   if (in.rebalance_timeout_ms == -1) return "RebalanceTimeoutMs must be provided in first request.";
@@ -37,8 +37,8 @@ const char* request_fault(const Request& in, std::int16_t version) {
   // Since version 1 clients make their ids themselves, and that is looked at before all else.
   if (version >= 1 && in.member_id.empty()) return "MemberId can't be empty.";
   if (in.group_id.empty()) return "GroupId can't be empty.";
-  if (is_blank(in.instance_id)) return "InstanceId can't be empty.";
-  if (is_blank(in.rack_id)) return "RackId can't be empty.";
+  if (in.instance_id == "") return "InstanceId can't be empty.";
+  if (in.rack_id == "") return "RackId can't be empty.";
   if (in.member_epoch < coordinator::kLeaveStaticEpoch) return "MemberEpoch is invalid.";
   if (in.member_epoch != coordinator::kJoinEpoch && in.member_id.empty()) return "MemberId can't be empty.";
   if (in.member_epoch == coordinator::kLeaveStaticEpoch && !in.instance_id) return "InstanceId can't be null.";
@@ -47,13 +47,13 @@ const char* request_fault(const Request& in, std::int16_t version) {
 
 coordinator::Refusal check(const Request& in, std::int16_t version) {
   if (const char* fault = request_fault(in, version)) return {ErrorCode::INVALID_REQUEST, fault};
-  if (in.server_assignor && !coordinator::is_known_assignor(*in.server_assignor))
+  if (in.server_assignor && !is_among(coordinator::kAssignors, *in.server_assignor))
     return {ErrorCode::UNSUPPORTED_ASSIGNOR,
             fmt::format("ServerAssignor {} is not supported. Supported assignors: {}.", *in.server_assignor, fmt::join(coordinator::kAssignors, ", "))};
   if (in.subscribed_topic_regex && !in.subscribed_topic_regex->empty())
-    if (const auto fault = coordinator::regex_fault(*in.subscribed_topic_regex))
+    if (const Result<Pattern> pattern = Pattern::parse(*in.subscribed_topic_regex); !pattern)
       return {ErrorCode::INVALID_REGULAR_EXPRESSION,
-              fmt::format("SubscribedTopicRegex `{}` is not a valid regular expression: {}.", *in.subscribed_topic_regex, *fault)};
+              fmt::format("SubscribedTopicRegex `{}` is not a valid regular expression: {}.", *in.subscribed_topic_regex, pattern.error().text.english())};
   return {};
 }
 

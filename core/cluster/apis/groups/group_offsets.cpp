@@ -169,7 +169,7 @@ void fetch_all(const World& world, const Broker& broker, const coordinator::Grou
     const Topic& topic = world.meta.topic(tp.topic);
     FetchResponse::Group::Topic& row = topics[topic.name];
     row.name = topic.name;
-    row.topic_id = protocol::Uuid::parse(topic.id).value_or(protocol::Uuid{});
+    row.topic_id = uuid_of(topic);
     row.partitions.push_back(fetched(broker, &group, tp, tp.partition.v, stable));
   }
   for (auto& [name, row] : topics) out.topics.push_back(std::move(row));

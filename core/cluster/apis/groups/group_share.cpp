@@ -85,13 +85,6 @@ static void share_describe(World& world, Broker& broker, const Caller& caller) {
 
 namespace {
 
-void ask_coordinators(World& world, Broker& broker, const Caller& caller, const std::string& group, std::vector<Ask> asks) {
-  Gather gather;
-  gather.group = group;
-  gather.caller = caller;
-  share::ask_all(world, broker, std::move(gather), std::move(asks));
-}
-
 using ShareOffsets = protocol::DescribeShareGroupOffsetsResponse;
 
 ShareOffsets::Group::Topic& topic_in(ShareOffsets::Group& group, const std::string& name, const Topic* topic) {
@@ -120,9 +113,7 @@ void answer_offsets(World& world, Broker& broker, const Gather& gather) {
   for (const auto& asked : in.groups) {
     auto& row = out.groups.emplace_back();
     row.group_id = asked.group_id;
-    const Group* group = nullptr;
-    std::string text;
-    ErrorCode error = find_typed_group(world, broker, asked.group_id, GroupType::share, &group, &text);
+    auto [error, text, group] = find_typed_group(world, broker, asked.group_id, GroupType::share);
     // A group that nobody knows has no offsets, which is no error.
     if (error == ErrorCode::GROUP_ID_NOT_FOUND && coordinator::find_group(broker, asked.group_id) == nullptr) error = ErrorCode::NONE;
     row.error_code = code(error);
@@ -148,7 +139,6 @@ void answer_offsets(World& world, Broker& broker, const Gather& gather) {
         auto& part = topic_in(row, topic.topic_name, find_topic(world, broker, topic.topic_name)).partitions.emplace_back();
         part.partition_index = p;
         part.start_offset = -1;
-        part.error_code = 0;
       }
   }
   reply(world, gather.caller, std::move(out));
@@ -208,9 +198,7 @@ const Group* group_to_change(World& world, Broker& broker, const Caller& caller,
   const bool served = world.preset.has(Rule::share_groups);
   if (served && may_begin && !id.empty() && coordinator::check_owner(world, broker, id) == ErrorCode::NONE && coordinator::find_group(broker, id) == nullptr)
     coordinator::make_share_group(world, broker, id);
-  const Group* group = nullptr;
-  std::string text;
-  ErrorCode error = served ? find_typed_group(world, broker, id, GroupType::share, &group, &text) : ErrorCode::UNSUPPORTED_VERSION;
+  auto [error, text, group] = served ? find_typed_group(world, broker, id, GroupType::share) : TypedGroup{ErrorCode::UNSUPPORTED_VERSION};
   if (error == ErrorCode::NONE && !coordinator::is_empty(*group)) error = ErrorCode::NON_EMPTY_GROUP;
   if (error == ErrorCode::NONE) return group;
   Response out;
@@ -235,12 +223,11 @@ static void share_offsets(World& world, Broker& broker, const Caller& caller) {
   }
   std::vector<Ask> asks;
   for (const auto& asked : in.groups) {
-    const Group* group = nullptr;
-    std::string text;
-    if (find_typed_group(world, broker, asked.group_id, GroupType::share, &group, &text) != ErrorCode::NONE) continue;
+    const Group* group = find_typed_group(world, broker, asked.group_id, GroupType::share).group;
+    if (group == nullptr) continue;
     for (const TopicPartition tp : wanted_partitions(world, broker, asked, *group)) asks.push_back({Ask::What::summary, asked.group_id, tp, {}});
   }
-  ask_coordinators(world, broker, caller, {}, std::move(asks));
+  share::ask_all(world, broker, {.caller = caller}, std::move(asks));
 }
 
 static void alter_share_offsets(World& world, Broker& broker, const Caller& caller) {
@@ -257,7 +244,7 @@ static void alter_share_offsets(World& world, Broker& broker, const Caller& call
     if (group == nullptr) return;
     for (Ask& ask : asks) ask.kept.state_epoch = group->generation;
   }
-  ask_coordinators(world, broker, caller, in.group_id, std::move(asks));
+  share::ask_all(world, broker, {.group = in.group_id, .caller = caller}, std::move(asks));
 }
 
 static void delete_share_offsets(World& world, Broker& broker, const Caller& caller) {
@@ -269,7 +256,7 @@ static void delete_share_offsets(World& world, Broker& broker, const Caller& cal
     if (const Topic* there = find_topic(world, broker, topic.topic_name))
       for (const TopicPartition tp : group->initialized)
         if (tp.topic == there->index) asks.push_back({Ask::What::remove, in.group_id, tp, {}});
-  ask_coordinators(world, broker, caller, in.group_id, std::move(asks));
+  share::ask_all(world, broker, {.group = in.group_id, .caller = caller}, std::move(asks));
 }
 
 void tell(World& world, Broker& broker, const share::Gather& gather) {

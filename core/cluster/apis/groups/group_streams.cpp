@@ -68,7 +68,6 @@ template <class List>
 bool is_no_empty_list(const std::optional<List>& list) {
   return !list || !list->empty();
 }
-bool is_blank_text(const std::optional<std::string>& text) { return text && text->empty(); }
 
 // What is wrong with a first heartbeat; null: nothing.
 const char* join_fault(const StreamsRequest& in) {
@@ -89,8 +88,8 @@ Refusal check(const StreamsRequest& in) {
   }
   if (in.member_id.empty()) return wrong("MemberId can't be empty.");
   if (in.group_id.empty()) return wrong("GroupId can't be empty.");
-  if (is_blank_text(in.instance_id)) return wrong("InstanceId can't be empty.");
-  if (is_blank_text(in.rack_id)) return wrong("RackId can't be empty.");
+  if (in.instance_id == "") return wrong("InstanceId can't be empty.");
+  if (in.rack_id == "") return wrong("RackId can't be empty.");
   if (in.member_epoch == coordinator::kJoinEpoch) {
     if (const char* fault = join_fault(in)) return wrong(fault);
     if (auto bad = check_changelogs(*in.topology); bad.error != ErrorCode::NONE) return bad;

@@ -44,16 +44,19 @@ Beat beat_of(const World& world, const Caller& caller, const Request& in) {
 }
 
 /// The group if it is one of that type and this broker's, or why not; `text` is for those whom the code does not say enough.
-ErrorCode find_typed_group(const World& world, const Broker& broker, const std::string& id, coordinator::GroupType type, const coordinator::Group** group,
-                           std::string* text);
+struct TypedGroup {
+  ErrorCode error = ErrorCode::NONE;
+  std::string text;
+  const coordinator::Group* group = nullptr;
+};
+TypedGroup find_typed_group(const World& world, const Broker& broker, const std::string& id, coordinator::GroupType type);
 
 /// What is told of every group, into its row; null: the row has the error.
 template <class Row>
 const coordinator::Group* begin_description(const World& world, const Broker& broker, const std::string& id, coordinator::GroupType type, Row& out) {
   out.group_id = id;
-  const coordinator::Group* group = nullptr;
-  std::string text;
-  out.error_code = code(find_typed_group(world, broker, id, type, &group, &text));
+  const auto [error, text, group] = find_typed_group(world, broker, id, type);
+  out.error_code = code(error);
   if (!text.empty()) out.error_message = text;
   if (group == nullptr) return nullptr;
   out.group_state = coordinator::state_name(coordinator::state_of(*group));

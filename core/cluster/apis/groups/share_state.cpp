@@ -56,10 +56,7 @@ void ask_state(World& world, Broker& broker, const Caller& caller) {
         if (tp.topic.v >= 0 && share::find_coordinator(world, broker, {in.group_id, tp}, &coordinator) == ErrorCode::NONE && coordinator == broker.id)
           asks.push_back({what, in.group_id, tp, kept_of(p)});
       }
-  share::Gather gather;
-  gather.group = in.group_id;
-  gather.caller = caller;
-  share::ask_all(world, broker, std::move(gather), std::move(asks));
+  share::ask_all(world, broker, {.group = in.group_id, .caller = caller}, std::move(asks));
 }
 
 /// `doing`: what cannot be done where another broker is the share coordinator, or nobody.

@@ -13,9 +13,9 @@ constexpr bool is_isolation_level(std::int8_t level) { return level == 0 || leve
 
 /// The answer that a real client gets for one of the cluster's own.
 Answer translate(World& world, ExternalConnection& connection, const ExternalWait& wait, const msg::Message& message);
-Answer translate_produce(World& world, ExternalConnection& connection, const ExternalWait& wait, const msg::ProduceAnswer& answer);
-Answer translate_fetch(World& world, ExternalConnection& connection, const ExternalWait& wait, const msg::FetchAnswer& answer);
-Answer translate_share(World& world, ExternalConnection& connection, const ExternalWait& wait, const msg::ShareFetchAnswer& answer);
+/// The bodies of such answers.
+std::shared_ptr<const void> translate_fetch(World& world, ExternalConnection& connection, const ExternalWait& wait, const msg::FetchAnswer& answer);
+std::shared_ptr<const void> translate_share(World& world, ExternalConnection& connection, const ExternalWait& wait, const msg::ShareFetchAnswer& answer);
 /// Members of share groups read no more over that connection: what they hold goes to others.
 void end_share_sessions(World& world, Broker& broker, std::int32_t connection);
 /// A connection ended while a request of it was worked on.

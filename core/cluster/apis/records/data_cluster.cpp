@@ -99,12 +99,7 @@ static void metadata(World& world, Broker& broker, const Caller& caller) {
   for (const BrokerRegistration& b : world.meta.brokers) {
     auto endpoint = world.external.endpoints.find(b.id);
     if (!world.meta.alive_seen(b.id, broker.applied) || endpoint == world.external.endpoints.end()) continue;
-    MetadataResponse::Broker node;
-    node.node_id = b.id.v;
-    node.host = endpoint->second.host;
-    node.port = endpoint->second.port;
-    if (!b.rack.empty()) node.rack = b.rack;
-    out.brokers.push_back(std::move(node));
+    out.brokers.push_back(broker_row<MetadataResponse::Broker>(b.id, endpoint->second, b.rack));
   }
   out.cluster_id = world.external.cluster_id;
   out.controller_id = named_controller(world, broker, caller);

@@ -193,18 +193,12 @@ static void fetch(World& world, Broker& broker, const Caller& caller) {
   }
   if (failed_any) own.max_wait = Duration{};
   world.external.waits[caller.corr] = {caller.request, std::move(context)};
-  msg::Message as_message;
-  as_message.from = caller.from;
-  as_message.to = caller.self;
-  as_message.corr = caller.corr;
-  replica::on_fetch(world, broker, as_message, own);
+  replica::on_fetch(world, broker, as_message(caller), own);
 }
 
-Answer translate_fetch(World& world, ExternalConnection& connection, const ExternalWait& wait, const msg::FetchAnswer& answer) {
+std::shared_ptr<const void> translate_fetch(World& world, ExternalConnection& connection, const ExternalWait& wait, const msg::FetchAnswer& answer) {
   const auto& context = get<FetchContext>(wait.context);
-  Answer out;
-  out.request = wait.request;
-  out.body = response_of(world, *world.broker(connection.broker), context, wait.request->version, answer);
+  std::shared_ptr<const void> out = response_of(world, *world.broker(connection.broker), context, wait.request->version, answer);
   clients::note_records(world, connection, answer);
   if (world.group_traffic.empty() || context.of_broker) return out;
   auto fetched = answer.parts.begin();

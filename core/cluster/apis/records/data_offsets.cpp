@@ -32,23 +32,12 @@ ErrorCode check_epoch(const World& world, const Replica& r, std::int32_t current
 }
 
 /// The first record of a batch with such a timestamp, or newer; its offset and timestamp. A marker counts as any record.
-std::optional<std::pair<Offset, std::int64_t>> first_at(const World& world, const LogEntry& entry, std::int64_t at_least) {
-  std::optional<std::pair<Offset, std::int64_t>> found;
-  const std::string bytes = batch_bytes(world, entry);
-  const Result<std::vector<protocol::BatchView>> views = protocol::split_batches(bytes, false);
-  if (!views || views.value().empty()) return found;
-  (void)protocol::each_record(views.value().front(), protocol::kUnpackedMax, [&](const protocol::RecordView& record) {
-    if (!found && record.timestamp_ms >= at_least) found = {Offset{record.offset}, record.timestamp_ms};
+std::optional<Found> first_at(const World& world, const LogEntry& entry, std::int64_t at_least) {
+  std::optional<Found> found;
+  each_record(world, entry, [&](const protocol::RecordView& record) {
+    if (!found && record.timestamp_ms >= at_least) found = Found{ErrorCode::NONE, Offset{record.offset}, record.timestamp_ms, entry.epoch};
   });
   return found;
-}
-
-Found found_in(const LogEntry& entry, std::pair<Offset, std::int64_t> record) {
-  Found out;
-  out.offset = record.first;
-  out.timestamp = record.second;
-  out.epoch = entry.epoch;
-  return out;
 }
 
 // LogSegment.findOffsetByTimestamp.
@@ -57,8 +46,8 @@ Found by_timestamp(const World& world, const Replica& r, std::int64_t at_least) 
   (void)r.log.visit_from(r.log.start(), [&](const LogEntry& entry) {
     if (max_timestamp_ms(world, *entry.batch) < at_least) return true;
     const auto found = first_at(world, entry, at_least);
-    if (!found || found->first < r.log.start()) return true;
-    out = found_in(entry, *found);
+    if (!found || found->offset < r.log.start()) return true;
+    out = *found;
     return false;
   });
   return out;
@@ -73,7 +62,7 @@ Found by_newest(const World& world, const Replica& r) {
     stamp = at;
     newest = &entry;
   });
-  return newest == nullptr ? Found{} : found_in(*newest, first_at(world, *newest, stamp).value_or(std::pair{newest->base, stamp}));
+  return newest == nullptr ? Found{} : first_at(world, *newest, stamp).value_or(Found{ErrorCode::NONE, newest->base, stamp, newest->epoch});
 }
 
 /// Who asks: a consumer is told up to where it may read; brokers the log's end, as which debuggers also ask followers (ListOffsetsRequest).

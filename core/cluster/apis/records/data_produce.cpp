@@ -224,10 +224,6 @@ static void produce(World& world, Broker& broker, const Caller& caller) {
       context.items.push_back(std::move(item));
     }
   }
-  msg::Message as_message;
-  as_message.from = caller.from;
-  as_message.to = caller.self;
-  as_message.corr = caller.corr;
   const std::int8_t acks = own.acks;
   if (acks == 0)
     for (const msg::ProducePart& part : own.parts) bookkeeping::acked(world, part.batch->id, Acked{kNoBroker, 0, world.now()});
@@ -237,7 +233,7 @@ static void produce(World& world, Broker& broker, const Caller& caller) {
   }
   const bool refused_any = std::any_of(context.items.begin(), context.items.end(), [](const Item& item) { return item.error != ErrorCode::NONE; });
   world.external.waits[caller.corr] = {caller.request, std::move(context)};
-  replica::on_produce(world, broker, as_message, own);
+  replica::on_produce(world, broker, as_message(caller), own);
   for (const msg::ProducePart& part : own.parts) retention::after_write(world, part.batch->size_bytes);
   if (acks != 0) return;
   // An error of the log has closed the connection by now; then this answer finds nobody.
@@ -246,7 +242,7 @@ static void produce(World& world, Broker& broker, const Caller& caller) {
   reply_nothing(world, caller);
 }
 
-Answer translate_produce(World& world, ExternalConnection& connection, const ExternalWait& wait, const msg::ProduceAnswer& answer) {
+static std::shared_ptr<const void> translate_produce(World& world, ExternalConnection& connection, const ExternalWait& wait, const msg::ProduceAnswer& answer) {
   auto context = get<ProduceContext>(wait.context);
   std::vector<Offset> bases(context.items.size(), Offset{-1});
   std::size_t next = 0;
@@ -264,11 +260,8 @@ Answer translate_produce(World& world, ExternalConnection& connection, const Ext
     attempts::ended(world, connection, *wait.request, item, part.error);
   }
   const auto& request = wait.request->as<ProduceRequest>();
-  Answer out;
-  out.request = wait.request;
-  out.body = std::make_shared<const ProduceResponse>(
+  return std::make_shared<const ProduceResponse>(
       response_of(world, *world.broker(connection.broker), request, context, wait.request->version, bases));
-  return out;
 }
 
 void connection_lost(World& world, ExternalConnection& connection, const ExternalWait& wait) {
@@ -286,14 +279,11 @@ void connection_lost(World& world, ExternalConnection& connection, const Externa
 }
 
 Answer translate(World& world, ExternalConnection& connection, const ExternalWait& wait, const msg::Message& m) {
-  if (const auto* a = get_if<msg::ProduceAnswer>(&m.body)) return translate_produce(world, connection, wait, *a);
-  if (const auto* a = get_if<msg::FetchAnswer>(&m.body)) return translate_fetch(world, connection, wait, *a);
-  if (const auto* a = get_if<msg::ShareFetchAnswer>(&m.body)) return translate_share(world, connection, wait, *a);
+  if (const auto* a = get_if<msg::ProduceAnswer>(&m.body)) return {wait.request, translate_produce(world, connection, wait, *a)};
+  if (const auto* a = get_if<msg::FetchAnswer>(&m.body)) return {wait.request, translate_fetch(world, connection, wait, *a)};
+  if (const auto* a = get_if<msg::ShareFetchAnswer>(&m.body)) return {wait.request, translate_share(world, connection, wait, *a)};
   connection_lost(world, connection, wait);
-  Answer out;
-  out.request = wait.request;
-  out.close = true;
-  return out;
+  return {.request = wait.request, .close = true};
 }
 
 std::span<const Row> produce_rows() {

@@ -241,15 +241,12 @@ static void share_acknowledge(World& world, Broker& broker, const Caller& caller
   send_on(world, broker, caller, own, std::move(context));
 }
 
-Answer translate_share(World& world, ExternalConnection& connection, const ExternalWait& wait, const msg::ShareFetchAnswer& answer) {
+std::shared_ptr<const void> translate_share(World& world, ExternalConnection& connection, const ExternalWait& wait, const msg::ShareFetchAnswer& answer) {
   const auto& context = get<ShareContext>(wait.context);
   const Broker& broker = *world.broker(connection.broker);
-  Answer out;
-  out.request = wait.request;
-  out.body = wait.request->api == protocol::ApiKey::share_fetch ? shared_body(fetched(world, broker, context, answer))
-                                                                : shared_body(acknowledged(world, broker, context, answer));
   clients::note_shared(world, connection, answer);
-  return out;
+  return wait.request->api == protocol::ApiKey::share_fetch ? shared_body(fetched(world, broker, context, answer))
+                                                            : shared_body(acknowledged(world, broker, context, answer));
 }
 
 void end_share_sessions(World& world, Broker& broker, std::int32_t connection) {

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/cluster/apis/shared/wire.h"
 #include "core/cluster/world/views.h"
 
 namespace hw::wire {
@@ -20,12 +21,7 @@ void tell_leader(const World& world, const Broker& broker, TopicPartition tp, bo
   if (!with_address || leader == nullptr || endpoint == world.external.endpoints.end()) return;
   auto& nodes = out.node_endpoints;
   if (std::any_of(nodes.begin(), nodes.end(), [&](const auto& node) { return node.node_id == s->leader.v; })) return;
-  typename Response::Node node;
-  node.node_id = s->leader.v;
-  node.host = endpoint->second.host;
-  node.port = endpoint->second.port;
-  if (!leader->rack.empty()) node.rack = leader->rack;
-  nodes.push_back(std::move(node));
+  nodes.push_back(broker_row<typename Response::Node>(s->leader, endpoint->second, leader->rack));
 }
 
 }  // namespace hw::wire

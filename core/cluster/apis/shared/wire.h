@@ -8,6 +8,7 @@
 
 #include "core/api/snapshot.h"
 #include "core/base/types.h"
+#include "core/cluster/model/external_state.h"
 #include "core/cluster/model/messages.h"
 #include "core/cluster/model/wire_request.h"
 #include "core/cluster/settings/rules.h"
@@ -60,6 +61,13 @@ std::optional<protocol::VersionRange> served_versions(const protocol::ApiInfo& a
 // --- what handlers need often -------------------------------------------------------------------------------------------
 /// What everybody may do with a topic, and with the cluster, where there is no authorizer: bits of AclOperation.
 inline constexpr std::int32_t kTopicOperations = 3576, kClusterOperations = 8096;
+/// A broker's id, address and rack, which are the first fields of its row in every response.
+template <class Node>
+Node broker_row(BrokerId id, const Endpoint& endpoint, const std::string& rack) {
+  return {id.v, endpoint.host, endpoint.port, rack.empty() ? std::nullopt : std::optional(rack)};
+}
+/// A message without a body. An answer to it reaches the caller.
+inline msg::Message as_message(const Caller& caller) { return {.from = caller.from, .to = caller.self, .corr = caller.corr}; }
 /// As a client writes it, or "".
 std::string client_name(const Request& request);
 /// Host of the client as DescribeGroups shows it: "/127.0.0.1".

@@ -28,13 +28,6 @@ AddRequest::Transaction of_old(const AddRequest& request) {
   return out;
 }
 
-template <class ErrorOf>
-txn::PartErrors errors_of(const std::vector<TopicPartition>& partitions, ErrorOf error_of) {
-  txn::PartErrors out;
-  for (TopicPartition tp : partitions) out.emplace_back(tp, error_of(tp));
-  return out;
-}
-
 void add_one(World& world, Broker& broker, const Caller& caller, std::int64_t tag, const AddRequest::Transaction& asked) {
   std::vector<TopicPartition> partitions;
   bool missing = false;
@@ -44,10 +37,11 @@ void add_one(World& world, Broker& broker, const Caller& caller, std::int64_t ta
       missing = missing || partitions.back().topic.v < 0;
     }
   // One that does not exist makes all of its transaction fail.
-  if (missing)
-    return answered(world, broker, caller, tag, errors_of(partitions, [](TopicPartition tp) {
-                      return tp.topic.v < 0 ? ErrorCode::UNKNOWN_TOPIC_OR_PARTITION : ErrorCode::OPERATION_NOT_ATTEMPTED;
-                    }));
+  if (missing) {
+    txn::PartErrors errors;
+    for (TopicPartition tp : partitions) errors.emplace_back(tp, tp.topic.v < 0 ? ErrorCode::UNKNOWN_TOPIC_OR_PARTITION : ErrorCode::OPERATION_NOT_ATTEMPTED);
+    return answered(world, broker, caller, tag, std::move(errors));
+  }
   if (asked.verify_only)
     return answered(world, broker, caller, tag,
                     txn::verify_partitions(world, broker, asked.transactional_id, asked.producer_id, asked.producer_epoch, partitions));
@@ -150,7 +144,7 @@ void answered(World& world, Broker& broker, const Caller& caller, std::int64_t t
 
 void tell(World& world, Broker& broker, const txn::ReplyAddPartitions& to, const txn::Outcome& outcome) {
   const auto told = static_cast<ErrorCode>(fenced_since(outcome.error, to.caller.version(), 2));
-  answered(world, broker, to.caller, to.tag, errors_of(to.partitions, [told](TopicPartition) { return told; }));
+  answered(world, broker, to.caller, to.tag, txn::all_of(to.partitions, told));
 }
 
 void tell(World& world, Broker& broker, const txn::ReplyMarkers& to, const txn::Outcome& outcome) {
