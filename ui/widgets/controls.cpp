@@ -274,6 +274,7 @@ void KeyValueForm::resizeEvent(QResizeEvent* event) {
 
 void KeyValueForm::set(const QString& key, const QString& value, Tone tone) {
   Row& r = row(key);
+  r.is_current = true;
   if (const QString shown = breakable(value); r.value->text() != shown) r.value->setText(shown);
   place(r);
   if (r.tone != tone) {
@@ -293,6 +294,11 @@ void KeyValueForm::setOrHide(const QString& key, const QString& value, Tone tone
   if (!r.value->text().isEmpty()) r.value->clear();
   r.key->hide();
   r.value->hide();
+}
+
+void KeyValueForm::hideStaleRows() {
+  for (auto it = rows_.begin(); it != rows_.end(); ++it)
+    if (!std::exchange(it->is_current, false)) setOrHide(it.key(), {});
 }
 
 QString KeyValueForm::value(const QString& key) const {

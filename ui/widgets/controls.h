@@ -63,6 +63,8 @@ class KeyValueForm : public QWidget {
   void set(const QString& key, const QString& value, Tone tone = Tone::text);
   /// As set, but the row is gone while `value` is empty.
   void setOrHide(const QString& key, const QString& value, Tone tone = Tone::text);
+  /// Hides the rows that have not been set since the last call.
+  void hideStaleRows();
   QString value(const QString& key) const;
   void clear();
 
@@ -76,6 +78,7 @@ class KeyValueForm : public QWidget {
     Tone tone = Tone::text;
     int line = 0;
     bool below = false;
+    bool is_current = false;
   };
   void paint(const Row& row);
   void place(Row& row);

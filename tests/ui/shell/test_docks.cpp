@@ -374,6 +374,20 @@ class TestDocks : public QObject {
     QCOMPARE(page->findChild<KeyValueForm*>()->value(QStringLiteral("high watermark")), QStringLiteral("20"));
   }
 
+  void inspectorDropsRowsThatNoLongerHold() {
+    tests::CoreByHand before(tests::session({"cluster brokers=2", "topic create t assignment=1 retention.ms=9000", "produce t-0 count=20"}), {.paused = true});
+    tests::CoreByHand after(tests::session({"cluster brokers=2", "topic create t assignment=1", "kill broker 1", "advance 15s"}), {.paused = true});
+    HostBridge bridge(before), later(after);
+    const TopicPartition id = bridge.current()->topics[0]->partitions[0]->id;
+    for (const auto& [selection, key] : {std::pair{Selection::ofPartition(id), "log end offset"}, std::pair{Selection::ofTopic(id.topic), "retention.ms"}}) {
+      std::unique_ptr<InspectorPage> page(makePage(selection, bridge, nullptr));
+      page->refresh(*bridge.current());
+      QVERIFY(!page->findChild<KeyValueForm*>()->value(key).isEmpty());
+      page->refresh(*later.current());
+      QCOMPARE(page->findChild<KeyValueForm*>()->value(key), QString());
+    }
+  }
+
   void inspectorSendsCommands() {
     tests::CoreByHand core(test::trouble(), {.paused = true});
     HostBridge bridge(core);

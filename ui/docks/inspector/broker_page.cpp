@@ -78,6 +78,7 @@ class ClusterPage : public InspectorPage {
     bring_->setWhy(s.can_bring_back);
     bring_->setVisible(api::has(s, api::Capability::processes));
     remedies_->apply(s);
+    form_->hideStaleRows();
   }
 
  private:
@@ -150,6 +151,7 @@ class BrokerPage : public InspectorPage {
                                                                                            : QString::number(b->metadata_offset),
                         b->metadata_behind > 0 ? Tone::trouble : Tone::text);
     for (const auto& [key, value] : b->settings) session_->set(text::qs(key), text::qs(value));
+    session_->hideStaleRows();
   }
 
  private:

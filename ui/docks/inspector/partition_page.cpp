@@ -124,6 +124,7 @@ class TopicPage : public InspectorPage {
     form_->set(tr("replication factor"), text::number(t->replication_factor));
     form_->set(tr("topic id"), text::qs(t->topic_id));
     for (const auto& [key, value] : t->settings) form_->set(text::qs(key), text::qs(value));
+    form_->hideStaleRows();
     settings_->refresh(s);
   }
 
@@ -205,6 +206,7 @@ class PartitionPage : public InspectorPage {
     kill_->setWhy(p->can_kill_leader);
     drop_->setWhy(p->can_drop_below_min_isr);
     topic_section_->setText(tr("Topic %1").arg(text::qs(t->name)));
+    form_->hideStaleRows();
     settings_->refresh(s);
     // The events of a picture come behind it.
     const int kept = events() ? events()->rowCount() : 0;

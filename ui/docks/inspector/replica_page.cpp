@@ -59,9 +59,9 @@ class ReplicaPage : public InspectorPage {
     if (!r->epochs.empty()) newest_ = r->epochs.back().epoch;
     for (std::size_t i = r->epochs.size(); i-- > 0;) {
       const auto& e = r->epochs[i];
-      const QString end = i + 1 < r->epochs.size() ? QString::number(r->epochs[i + 1].start.v - 1) : QString::number(r->leo.v - 1);
+      const Offset end = i + 1 < r->epochs.size() ? r->epochs[i + 1].start : r->leo;
       epochs_->set(tr("epoch %1").arg(e.epoch.v),
-                   r->leo > e.start ? QStringLiteral("%1–%2").arg(e.start.v).arg(end) : tr("from %1, empty").arg(e.start.v));
+                   end > e.start ? QStringLiteral("%1–%2").arg(e.start.v).arg(end.v - 1) : tr("from %1, empty").arg(e.start.v));
     }
   }
 
@@ -107,12 +107,13 @@ class RecordPage : public InspectorPage {
       form_->set(tr("value"), text::qs(cell->value));
       form_->setOrHide(tr("producer"), producer ? text::qs(producer->name) : QString());
       form_->set(tr("acknowledged"), cell->acked ? tr("yes") : tr("no"), cell->acked ? Tone::good : Tone::text_dim);
+      form_->setOrHide(tr("state"), {});
       epoch_ = cell->epoch;
       seen_ = true;
     } else if (r->leo <= offset_) {
       form_->set(tr("state"), tr("not in this log"), Tone::divergent);
-    } else if (!seen_) {
-      form_->set(tr("state"), tr("zoom in to view"), Tone::text_dim);
+    } else {
+      form_->setOrHide(tr("state"), seen_ ? QString() : tr("zoom in to view"), Tone::text_dim);
     }
     for (const auto& other : p->replicas) {
       QString what;
@@ -136,6 +137,7 @@ class RecordPage : public InspectorPage {
       }
       where_->set(tr("broker %1").arg(other.broker.v), what, tone);
     }
+    where_->hideStaleRows();
   }
 
  private:
