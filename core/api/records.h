@@ -53,7 +53,6 @@ struct CloseReplica {
   std::vector<std::int32_t> places;  // for each offset in sight the position in RecordsView::records; -1: it does not have it
   std::vector<std::pair<Offset, std::int32_t>> further;  // The same for its records in RecordsWanted::ranges, rising.
   Offset only_from{-1};              // from here on no other replica has what it has; -1: others have all of it
-  Time only_since;                   // since then: the oldest of them was written
   std::vector<RecordSum> only;       // what its producers know of these records; empty where there are too many to go through
   Time caught_up = kNever;           // when it last had all that its leader had; kNever: the leader has not seen that
 };

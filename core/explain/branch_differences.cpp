@@ -52,7 +52,7 @@ void compare_replicas(const api::PartitionView& a, const api::PartitionView& b, 
 /// Null where they are the same.
 std::shared_ptr<const PartitionDifference> compare_partition(const api::PartitionView* here, const api::PartitionView* beside,
                                                              const std::array<std::int64_t, 2>& lost) {
-  static const api::PartitionView absent{.leader = BrokerId{}};
+  static const api::PartitionView absent;
   const api::PartitionView& a = here ? *here : absent;
   const api::PartitionView& b = beside ? *beside : absent;
   auto d = std::make_shared<PartitionDifference>();

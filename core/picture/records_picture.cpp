@@ -214,7 +214,6 @@ class Picture {
     r.only_from = std::max(shared, log.start());
     std::size_t batches = 0;
     const bool whole = log.visit_from(r.only_from, [&](const LogEntry& entry) {
-      if (batches == 0) r.only_since = entry.appended;
       if (++batches > kSummedMax) return false;
       const BatchFate* fate = world_.ledger.find(entry.batch->id);
       sum_up(r.only, {fate == nullptr ? Acks::all : acks_asked(world_, *fate), told_of(fate), fate != nullptr && fate->copies > 0,

@@ -90,6 +90,7 @@ Census census(const api::Snapshot& s, bool internal) {
           out.not_preferred += p.leader.v >= 0 && p.preferred.v >= 0 && p.leader != p.preferred;
           look.mix(static_cast<std::uint64_t>(p.id.topic.v) << 40 ^ static_cast<std::uint64_t>(p.id.partition.v) << 8 ^ trouble);
           look.mix(static_cast<std::uint64_t>(p.leader.v) << 8 ^ p.isr.size());
+          look.mix(floor);
         }
         for (const api::ReplicaView& r : p.replicas) {
           if (leaders) look.mix(static_cast<std::uint64_t>(r.broker.v) << 1 | (r.in_isr ? 1u : 0u));

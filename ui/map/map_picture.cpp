@@ -105,7 +105,7 @@ bool MapPicture::isMeant(const Mark& m) const {
     case Only::under_replicated: return m.trouble == explain::PartitionStatus::under_replicated;
     case Only::at_floor: return m.at_floor;
     case Only::unclean: return m.trouble == explain::PartitionStatus::unclean;
-    case Only::not_preferred: return m.partition->leader.v >= 0 && m.partition->leader != m.partition->preferred;
+    case Only::not_preferred: return m.partition->leader.v >= 0 && m.partition->preferred.v >= 0 && m.partition->leader != m.partition->preferred;
   }
   return true;
 }

@@ -121,7 +121,7 @@ void TopBar::retranslate() {
   sayPlay();
   setNameAndTip(step_, tr("Step"), tr("Step to the next notable event and pause (Right)"));
   setNameAndTip(speed_, tr("Speed"), tr("Virtual seconds per second: [ slower, ] faster, \\ back to 1×"));
-  setNameAndTip(clock_, tr("Virtual time"), tr("Virtual time since the cluster started"));
+  setNameAndTip(clock_, tr("Virtual time"), real_ ? tr("Wall-clock time") : tr("Virtual time since the cluster started"));
   demos_label_->setText(tr("Demos"));
   for (const Demo demo : kDemos) setNameAndTip(demoButton(demo), demoTitle(demo), demoSummary(demo));
   start_over_->setText(tr("Start over"));
@@ -203,7 +203,7 @@ void TopBar::apply(const api::Snapshot& s) {
   clock_->setText(time);
   if (other_length) fitClock();
   // Said where time stands, not with every picture.
-  const QString said = s.paused ? tr("Virtual time %1").arg(text::clock(s.now)) : tr("Virtual time");
+  const QString said = real_ ? tr("Time") : s.paused ? tr("Virtual time %1").arg(text::clock(s.now)) : tr("Virtual time");
   if (clock_->accessibleName() != said) clock_->setAccessibleName(said);
   backwards_ = s.speed < 0 && !s.paused;
   if (paused_ != s.paused || play_->property("shown").isNull()) {

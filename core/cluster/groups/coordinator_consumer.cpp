@@ -312,7 +312,7 @@ void leave_by_heartbeat(World& world, Broker& broker, GroupType type, const Beat
   if (const Refusal bad = find_sender(*group, beat, &member); bad.error != ErrorCode::NONE) return refuse_beat(world, broker, asker, bad);
   if (beat.epoch != kLeaveStaticEpoch || !beat.instance) {
     const EventSeq seq = report_member(world, broker, *group, *member, "group.member.left"_msg);
-    Text because = type == GroupType::consumer ? Text(member->client + " left") : Text::of("group.rebalance.member_left"_msg, member->client);
+    Text because = Text::of("group.rebalance.member_left"_msg, member->client);
     return fence(world, broker, *group, {member->id}, std::move(because), seq, answer_with(asker, std::move(told)));
   }
   // It will be back: its partitions or tasks wait for it as long as its session lasts.
