@@ -186,14 +186,16 @@ void Digest::one(const World& world, const Event& e) {
 void Digest::election(const World& world, const Event& e) {
   const std::size_t at = item(e, kNoBroker, {});
   Sum& sum = sums_[at];
-  sum.elected = world.meta.name_of(e.partition);
   found_[at].isr_sizes.emplace_back(e.partition, isr_size_of(world, e.partition));
   if (e.kind == EventKind::leader_none) {
     ++sum.offline;
+    sum.last_offline = world.meta.name_of(e.partition);
   } else {
-    ++(e.kind == EventKind::leader_unclean ? sum.unclean : sum.moved);
+    const bool is_unclean = e.kind == EventKind::leader_unclean;
+    ++(is_unclean ? sum.unclean : sum.moved);
+    (is_unclean ? sum.last_unclean : sum.last_moved) = world.meta.name_of(e.partition);
     if (const auto* election = e.knows<fact::Election>()) {
-      sum.leaders.insert(election->to);
+      if (!is_unclean) sum.leaders.insert(election->to);
       found_[at].elected.emplace_back(e.partition, election->to);
       found_[at].recovers = found_[at].recovers || election->from == kNoBroker;
     }
@@ -287,14 +289,14 @@ void Digest::say(std::size_t at) {
     default: break;
   }
   if (sum.moved == 1) {
-    add("forecast.leader_moves"_msg, {sum.elected, list_of(sum.leaders)});
+    add("forecast.leader_moves"_msg, {sum.last_moved, list_of(sum.leaders)});
   } else if (sum.moved > 1 && sum.leaders.size() <= kNamed) {
     add("forecast.leaders_move_to"_msg, {std::to_string(sum.moved), list_of(sum.leaders)});
   } else if (sum.moved > 1) {
     add("forecast.leaders_move"_msg, {std::to_string(sum.moved)});
   }
-  count(sum.unclean, "forecast.unclean_election"_msg, "forecast.unclean_elections"_msg, {sum.elected});
-  count(sum.offline, "forecast.partition_offline"_msg, "forecast.partitions_offline"_msg, {sum.elected});
+  count(sum.unclean, "forecast.unclean_election"_msg, "forecast.unclean_elections"_msg, {sum.last_unclean});
+  count(sum.offline, "forecast.partition_offline"_msg, "forecast.partitions_offline"_msg, {sum.last_offline});
   c.phrases = std::move(out);
 }
 

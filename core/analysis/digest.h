@@ -38,7 +38,7 @@ class Digest {
     std::set<ProducerIndex> whose;  // of lost records,
     std::int64_t acked = 0;         // so many of which were acknowledged to them
     std::int64_t moved = 0, offline = 0, unclean = 0;  // partitions that get another leader, none, or one that may lack records
-    std::string elected;   // the newest of those,
+    std::string last_moved, last_offline, last_unclean;  // the newest of each,
     std::set<BrokerId> leaders;  // and who leads those that moved
   };
 
