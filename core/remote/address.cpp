@@ -65,7 +65,7 @@ Result<AddressMap> AddressMap::read(const std::string& text) {
     const Result<Address> told = read_address(part.substr(0, sign)), reached = read_address(part.substr(sign + 1));
     if (!told.ok()) return told.error();
     if (!reached.ok()) return reached.error();
-    out.add(told.value(), reached.value());
+    out.pairs_.emplace_back(told.value(), reached.value());
   }
   return out;
 }

@@ -36,8 +36,6 @@ class AddressMap {
       if (to == reached) return &from;
     return nullptr;
   }
-  void add(Address told, Address reached) { pairs_.emplace_back(std::move(told), std::move(reached)); }
-  bool empty() const { return pairs_.empty() && host_.empty(); }
 
  private:
   std::vector<std::pair<Address, Address>> pairs_;

@@ -23,7 +23,6 @@ class Client {
 
   const Address& address() const { return link_->address(); }
   /// See Connection.
-  std::int16_t version_of(std::int16_t api) const { return link_->version_of(api); }
   template <class Response, class Request>
   Result<Response> ask(const Request& request) {
     return wait(link_->ask<Response>(request));

@@ -32,10 +32,6 @@ std::string first_word_only(const std::string& text) {
   return end == std::string::npos ? text : text.substr(0, end) + "...";
 }
 
-Error conflicting_settings(const std::string& first, const std::string& second) {
-  return invalid_config(Text::of("attach.config.conflict"_msg, first, second));
-}
-
 }  // namespace
 
 std::string ClientSetting::shown() const { return key + "=" + first_word_only(value); }
@@ -54,7 +50,7 @@ Result<ClientConfig> ClientConfig::from(const std::map<std::string, std::string>
   }
   for (const auto& [key, alias] : kSettingAliases) {
     if (out.contains(key) && out.contains(alias) && to_lower(out.values_[key]) != to_lower(out.values_[alias]))
-      return conflicting_settings(key, alias);
+      return invalid_config(Text::of("attach.config.conflict"_msg, key, alias));
   }
   return out;
 }

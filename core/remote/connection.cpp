@@ -12,6 +12,7 @@
 #include "core/base/words.h"
 #include "core/protocol/frame_splitter.h"
 #include "core/protocol/generated/access.h"
+#include "core/remote/coroutines.h"
 #include "core/remote/tls_client.h"
 
 namespace hw::remote {
@@ -22,7 +23,6 @@ using boost::system::error_code;
 using Tcp = asio::ip::tcp::socket;
 
 constexpr std::int32_t kLargestAnswer = 1 << 30;
-constexpr auto kAwait = asio::as_tuple(asio::use_awaitable);
 
 Error broken(Text text) { return {ErrorCode::NETWORK_EXCEPTION, std::move(text)}; }
 
@@ -49,30 +49,18 @@ class Connection::Deadline {
 };
 
 /// Bytes in and out, with or without TLS.
-struct Connection::Stream {
-  explicit Stream(const asio::any_io_executor& on) : socket(on) {}
+struct Connection::Stream : ClientSocket {
+  using ClientSocket::ClientSocket;
   ~Stream() { close(); }
 
   void close() {
     error_code ignored;
     socket.close(ignored);
   }
-  Status begin_tls(const Tls& tls, const std::string& host);
 
-  Tcp socket;
-  std::shared_ptr<asio::ssl::context> context;
-  std::optional<asio::ssl::stream<Tcp&>> secure;  // none: plain text
   protocol::FrameSplitter splitter{{.most_bytes = kLargestAnswer, .least_bytes = 4}};
   bool accepted = false;  // It is true once the broker is known or assumed to serve more than ApiVersions.
 };
-
-Status Connection::Stream::begin_tls(const Tls& tls, const std::string& host) {
-  const auto made = make_tls_client_context(tls);
-  if (!made.ok()) return made.error();
-  context = made.value();
-  secure.emplace(socket, *context);
-  return set_tls_server_name(secure->native_handle(), tls, host);
-}
 
 Error told(std::int16_t code, const std::optional<std::string>& text) {
   const auto error = static_cast<ErrorCode>(code);
@@ -115,12 +103,9 @@ asio::awaitable<Status> Connection::connect() {
   stream_->socket.set_option(asio::ip::tcp::no_delay(true), ignored);
   if (!options_.security || !options_.security->tls) co_return Done{};
   const std::string name = options_.server_name.empty() ? address_.host : options_.server_name;
-  const Status ready = stream_->begin_tls(*options_.security->tls, name);
-  if (!ready.ok()) co_return ready.error();
-  auto [failed] = co_await stream_->secure->async_handshake(asio::ssl::stream_base::client, kAwait);
+  const Status secured = co_await stream_->start_tls(*options_.security->tls, name);
   if (deadline.over()) co_return too_late();
-  if (failed) co_return broken(tls_handshake_failure(stream_->secure->native_handle(), failed, name));
-  co_return Done{};
+  co_return secured;
 }
 
 asio::awaitable<Status> Connection::agree_on_versions() {
@@ -271,11 +256,8 @@ asio::awaitable<Status> Connection::write(Result<protocol::WireBytes> frame, con
 asio::awaitable<Status> Connection::write(Result<protocol::WireBytes> frame, const protocol::ApiInfo* api, const Deadline& deadline) {
   if (!frame.ok()) co_return frame.error();
   const std::string bytes = frame.value().flat();
-  Stream& s = *stream_;
   if (!reauthenticating_) ++asked_;
-  error_code failed;
-  if (s.secure) std::tie(failed, std::ignore) = co_await asio::async_write(*s.secure, asio::buffer(bytes), kAwait);
-  else std::tie(failed, std::ignore) = co_await asio::async_write(s.socket, asio::buffer(bytes), kAwait);
+  auto [failed, count] = co_await stream_->write(bytes);
   if (failed) co_return lost(*api, failed, deadline.over());
   co_return Done{};
 }
@@ -286,7 +268,6 @@ asio::awaitable<Result<protocol::OpenedResponse>> Connection::exchange(Result<pr
   const Status written = co_await write(std::move(frame), api, deadline);
   if (!written.ok()) co_return written.error();
   Stream& s = *stream_;
-  error_code failed;
   for (;;) {
     if (std::optional<protocol::Frame> whole = s.splitter.next()) {
       Result<protocol::OpenedResponse> answer = protocol::open_response(std::move(*whole), *api, version);
@@ -297,9 +278,7 @@ asio::awaitable<Result<protocol::OpenedResponse>> Connection::exchange(Result<pr
     }
     const auto room = s.splitter.room();
     const auto buffer = asio::buffer(room.data(), room.size());
-    std::size_t count = 0;
-    if (s.secure) std::tie(failed, count) = co_await s.secure->async_read_some(buffer, kAwait);
-    else std::tie(failed, count) = co_await s.socket.async_read_some(buffer, kAwait);
+    auto [failed, count] = co_await s.read_some(buffer);
     if (failed) co_return lost(*api, failed, deadline.over());
     const Status fine = s.splitter.filled(count);
     if (!fine.ok()) {

@@ -10,7 +10,7 @@ void spawn(const boost::asio::any_io_executor& on, boost::asio::awaitable<void> 
 
 boost::asio::awaitable<void> pause(Duration span) {
   boost::asio::steady_timer timer(co_await boost::asio::this_coro::executor, std::chrono::microseconds(span.us));
-  co_await timer.async_wait(boost::asio::as_tuple(boost::asio::use_awaitable));
+  co_await timer.async_wait(kAwait);
 }
 
 }  // namespace hw::remote

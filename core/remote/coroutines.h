@@ -17,6 +17,9 @@
 
 namespace hw::remote {
 
+/// Makes an operation return its error code with its result, instead of throwing.
+inline constexpr auto kAwait = boost::asio::as_tuple(boost::asio::use_awaitable);
+
 /// Nobody waits for it. What it throws comes out of the loop's run().
 void spawn(const boost::asio::any_io_executor& on, boost::asio::awaitable<void> what);
 

@@ -2,9 +2,10 @@
 
 #include <boost/asio/buffer.hpp>
 #include <boost/asio/ip/address.hpp>
-#include <boost/asio/ssl/context.hpp>
-#include <boost/asio/ssl/error.hpp>
+#include <boost/asio/write.hpp>
 #include <utility>
+
+#include "core/remote/coroutines.h"
 
 namespace hw::remote {
 namespace {
@@ -28,6 +29,21 @@ Status use_client_identity(boost::asio::ssl::context& context, const Tls& tls) {
   if (mismatch) return tls_setup_error("tls.error.client_key_mismatch"_msg);
   if (error && tls.key.find("ENCRYPTED") != std::string::npos) return tls_setup_error("tls.error.client_key_password"_msg);
   if (error) return tls_setup_error("tls.error.client_key_unreadable"_msg, error);
+  return Done{};
+}
+
+/// Sends `name` as SNI unless it is an IP address, and requires it in the server's certificate unless `tls` turns that off.
+Status set_tls_server_name(SSL* session, const Tls& tls, const std::string& name) {
+  boost::system::error_code not_an_address;
+  boost::asio::ip::make_address(name, not_an_address);
+  bool accepted = !name.empty() && (!not_an_address || SSL_set_tlsext_host_name(session, name.c_str()) == 1);
+  if (accepted && tls.check_host) {
+    X509_VERIFY_PARAM* checks = SSL_get0_param(session);
+    // The zone of an IPv6 address, as in fe80::1%eth0, is not part of a certificate.
+    accepted = (not_an_address ? X509_VERIFY_PARAM_set1_host(checks, name.data(), name.size())
+                               : X509_VERIFY_PARAM_set1_ip_asc(checks, name.substr(0, name.find('%')).c_str())) == 1;
+  }
+  if (!accepted) return tls_setup_error(Text::of("tls.error.invalid_server_name"_msg, name));
   return Done{};
 }
 
@@ -56,18 +72,25 @@ Result<std::shared_ptr<boost::asio::ssl::context>> make_tls_client_context(const
   return context;
 }
 
-Status set_tls_server_name(SSL* session, const Tls& tls, const std::string& name) {
-  boost::system::error_code not_an_address;
-  boost::asio::ip::make_address(name, not_an_address);
-  bool accepted = !name.empty() && (!not_an_address || SSL_set_tlsext_host_name(session, name.c_str()) == 1);
-  if (accepted && tls.check_host) {
-    X509_VERIFY_PARAM* checks = SSL_get0_param(session);
-    // The zone of an IPv6 address, as in fe80::1%eth0, is not part of a certificate.
-    accepted = (not_an_address ? X509_VERIFY_PARAM_set1_host(checks, name.data(), name.size())
-                               : X509_VERIFY_PARAM_set1_ip_asc(checks, name.substr(0, name.find('%')).c_str())) == 1;
-  }
-  if (!accepted) return tls_setup_error(Text::of("tls.error.invalid_server_name"_msg, name));
-  return Done{};
+boost::asio::awaitable<Status> ClientSocket::start_tls(const Tls& tls, const std::string& server_name) {
+  const auto made = make_tls_client_context(tls);
+  if (!made.ok()) co_return made.error();
+  context = made.value();
+  secure.emplace(socket, *context);
+  const Status named = set_tls_server_name(secure->native_handle(), tls, server_name);
+  if (!named.ok()) co_return named;
+  auto [error] = co_await secure->async_handshake(boost::asio::ssl::stream_base::client, kAwait);
+  if (error) co_return tls_setup_error(tls_handshake_failure(secure->native_handle(), error, server_name));
+  co_return Done{};
+}
+
+ClientSocket::Transfer ClientSocket::write(const std::string& bytes) {
+  if (secure) return boost::asio::async_write(*secure, boost::asio::buffer(bytes), kAwait);
+  return boost::asio::async_write(socket, boost::asio::buffer(bytes), kAwait);
+}
+
+ClientSocket::Transfer ClientSocket::read_some(boost::asio::mutable_buffer buffer) {
+  return secure ? secure->async_read_some(buffer, kAwait) : socket.async_read_some(buffer, kAwait);
 }
 
 Text tls_handshake_failure(const SSL* session, const boost::system::error_code& error, const std::string& name) {

@@ -6,12 +6,10 @@
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/asio/ssl.hpp>
-#include <boost/asio/write.hpp>
 #include <boost/beast/http/parser.hpp>
 #include <boost/beast/http/string_body.hpp>
 #include <memory>
 #include <string_view>
-#include <tuple>
 
 #include "core/base/json.h"
 #include "core/base/strings.h"
@@ -76,7 +74,7 @@ class TokenRequest {
       // The coroutine must end before the members that it uses are destroyed.
       abandoned_ = true;
       boost::system::error_code ignored;
-      socket_.close(ignored);
+      stream_.socket.close(ignored);
       loop_.run();
       return token_error(Text::of("attach.error.timeout"_msg, endpoint_.timeout.count()));
     }
@@ -94,7 +92,6 @@ class TokenRequest {
 
  private:
   using Parser = boost::beast::http::response_parser<boost::beast::http::string_body>;
-  static constexpr auto kAsTuple = boost::asio::as_tuple(boost::asio::use_awaitable);
 
   void begin_response() {
     parser_ = std::make_unique<Parser>();
@@ -110,7 +107,7 @@ class TokenRequest {
 
   boost::asio::awaitable<void> exchange() {
     Status status = co_await connect();
-    if (status.ok() && endpoint_.tls) status = co_await handshake();
+    if (status.ok() && endpoint_.tls) status = co_await stream_.start_tls(*endpoint_.tls, endpoint_.address.host);
     if (status.ok()) status = co_await send();
     while (status.ok() && !parser_->is_done()) status = co_await receive();
     status_ = status;
@@ -119,46 +116,23 @@ class TokenRequest {
   boost::asio::awaitable<Status> connect() {
     boost::asio::ip::tcp::resolver resolver(loop_);
     const std::string port = std::to_string(endpoint_.address.port);
-    auto [unresolved, addresses] = co_await resolver.async_resolve(endpoint_.address.host, port, kAsTuple);
+    auto [unresolved, addresses] = co_await resolver.async_resolve(endpoint_.address.host, port, kAwait);
     if (unresolved || abandoned_) co_return token_error("attach.error.unknown_host"_msg);
-    auto [error, address] = co_await boost::asio::async_connect(socket_, addresses, kAsTuple);
+    auto [error, address] = co_await boost::asio::async_connect(stream_.socket, addresses, kAwait);
     if (error) co_return token_error(error.message());
-    co_return Done{};
-  }
-
-  boost::asio::awaitable<Status> handshake() {
-    const auto context = make_tls_client_context(*endpoint_.tls);
-    if (!context.ok()) co_return context.error();
-    context_ = context.value();
-    tls_.emplace(socket_, *context_);
-    const Status named = set_tls_server_name(tls_->native_handle(), *endpoint_.tls, endpoint_.address.host);
-    if (!named.ok()) co_return named;
-    auto [error] = co_await tls_->async_handshake(boost::asio::ssl::stream_base::client, kAsTuple);
-    if (error) co_return token_error(tls_handshake_failure(tls_->native_handle(), error, endpoint_.address.host));
     co_return Done{};
   }
 
   boost::asio::awaitable<Status> send() {
     const std::string request = format_token_request(endpoint_);
-    boost::system::error_code error;
-    if (tls_) {
-      std::tie(error, std::ignore) = co_await boost::asio::async_write(*tls_, boost::asio::buffer(request), kAsTuple);
-    } else {
-      std::tie(error, std::ignore) = co_await boost::asio::async_write(socket_, boost::asio::buffer(request), kAsTuple);
-    }
+    auto [error, count] = co_await stream_.write(request);
     if (error) co_return token_error(error.message());
     co_return Done{};
   }
 
   boost::asio::awaitable<Status> receive() {
     const auto buffer = boost::asio::buffer(block_.data(), block_.size());
-    boost::system::error_code error;
-    std::size_t count = 0;
-    if (tls_) {
-      std::tie(error, count) = co_await tls_->async_read_some(buffer, kAsTuple);
-    } else {
-      std::tie(error, count) = co_await socket_.async_read_some(buffer, kAsTuple);
-    }
+    auto [error, count] = co_await stream_.read_some(buffer);
     const bool closed = error == boost::asio::error::eof || error == boost::asio::ssl::error::stream_truncated;
     if (error && !closed) co_return token_error(error.message());
     co_return parse(count, closed);
@@ -180,9 +154,7 @@ class TokenRequest {
 
   const TokenEndpoint& endpoint_;
   boost::asio::io_context loop_;
-  boost::asio::ip::tcp::socket socket_{loop_};
-  std::shared_ptr<boost::asio::ssl::context> context_;
-  std::optional<boost::asio::ssl::stream<boost::asio::ip::tcp::socket&>> tls_;
+  ClientSocket stream_{loop_.get_executor()};
   std::array<char, 4096> block_{};
   std::string unparsed_;
   std::unique_ptr<Parser> parser_;
