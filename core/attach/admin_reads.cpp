@@ -1,11 +1,11 @@
 #include "core/attach/admin_reads.h"
 
-#include <algorithm>
 #include <set>
 
 #include <fmt/format.h>
 
 #include "core/attach/watcher.h"
+#include "core/base/search.h"
 #include "core/protocol/generated/configs.h"
 #include "core/protocol/generated/inspect.h"
 #include "core/protocol/generated/logs.h"
@@ -161,9 +161,8 @@ awaitable<Result<ReassignmentTargets>> read_reassignments(remote::Connection& co
   for (const auto& topic : response.value().topics) {
     for (const auto& partition : topic.partitions) {
       std::vector<BrokerId>& target = out[std::pair(topic.name, partition.partition_index)];
-      const std::vector<std::int32_t>& removing = partition.removing_replicas;
       for (const std::int32_t id : partition.replicas) {
-        if (std::find(removing.begin(), removing.end(), id) == removing.end()) target.emplace_back(id);
+        if (!is_among(partition.removing_replicas, id)) target.emplace_back(id);
       }
     }
   }

@@ -90,7 +90,6 @@ awaitable<Status> describe_classic(remote::Connection& broker, std::map<std::str
     const auto place = groups.find(g.group_id);
     if (place == groups.end() || has_group_error(g.error_code, place->second, omitted)) continue;
     place->second.view.state = g.group_state;
-    place->second.view.standing = standing_of(g.group_state);
     place->second.view.assignor = g.protocol_data;
     for (const auto& m : g.members) {
       const auto assignment = consumer_protocol::decode_assignment(m.member_assignment.data);
@@ -114,7 +113,6 @@ awaitable<Status> describe_new(remote::Connection& broker, std::map<std::string,
     const auto place = groups.find(g.group_id);
     if (place == groups.end() || has_group_error(g.error_code, place->second, omitted)) continue;
     place->second.view.state = g.group_state;
-    place->second.view.standing = standing_of(g.group_state);
     place->second.view.assignor = g.assignor_name;
     place->second.view.generation = g.group_epoch;
     place->second.table.epoch = g.group_epoch;
@@ -230,11 +228,11 @@ awaitable<Status> ask_sizes(remote::Connection& broker, BrokerId id, Numbers& nu
   co_return failed.status();
 }
 
-awaitable<Status> ask_view(remote::Connection& broker, BrokerId id, const remote::Seen& seen, std::vector<std::string> topics, Numbers& numbers) {
+awaitable<Status> ask_view(remote::Connection& broker, BrokerId id, const remote::Seen& seen, const Wanted& topics, Numbers& numbers) {
   MetadataRequest request;
   request.allow_auto_topic_creation = false;
   request.topics.emplace();
-  for (const std::string& name : topics) request.topics->emplace_back().name = name;
+  for (const auto& [name, partitions] : topics) request.topics->emplace_back().name = name;
   const Result<MetadataResponse> answer = co_await broker.ask<MetadataResponse>(std::move(request));
   if (!answer.ok()) co_return answer.error();
   for (const auto& t : answer.value().topics) {
@@ -249,10 +247,8 @@ awaitable<Status> ask_view(remote::Connection& broker, BrokerId id, const remote
         api::ToldOtherwise says{id, BrokerId{std::max(-1, p.leader_id)}, LeaderEpoch{p.leader_epoch}, {}};
         for (const std::int32_t b : p.isr_nodes) says.isr.emplace_back(b);
         // The order of an ISR says nothing.
-        std::vector<BrokerId> a = says.isr, b = known->isr;
-        std::sort(a.begin(), a.end());
-        std::sort(b.begin(), b.end());
-        if (says.leader != known->leader || a != b) others.push_back(std::move(says));
+        const bool same_isr = std::is_permutation(says.isr.begin(), says.isr.end(), known->isr.begin(), known->isr.end());
+        if (says.leader != known->leader || !same_isr) others.push_back(std::move(says));
         stable_sort(others, [](const auto& x, const auto& y) { return x.by < y.by; });
       }
     });
@@ -274,7 +270,6 @@ awaitable<Result<std::vector<GroupTold>>> ask_groups(remote::Connection& broker,
     GroupTold& group = (g.group_type == "consumer" ? pages.back().modern : pages.back().classic)[g.group_id];
     group.view.id = g.group_id;
     group.view.state = g.group_state;
-    group.view.standing = standing_of(g.group_state);
     group.view.coordinator = id;
   }
   std::map<std::string, GroupTold> all;
@@ -288,6 +283,7 @@ awaitable<Result<std::vector<GroupTold>>> ask_groups(remote::Connection& broker,
   }
   std::vector<GroupTold> out;
   for (auto& [name, group] : all) {
+    group.view.standing = standing_of(group.view.state);
     group.table.id = name;
     group.table.state = group.view.state;
     group.table.assignor = group.view.assignor;

@@ -36,7 +36,7 @@ boost::asio::awaitable<Status> ask_offsets(remote::Connection& broker, BrokerId 
 /// Of all its replicas.
 boost::asio::awaitable<Status> ask_sizes(remote::Connection& broker, BrokerId id, Numbers& numbers);
 /// Where that broker says something else of these topics than what was seen.
-boost::asio::awaitable<Status> ask_view(remote::Connection& broker, BrokerId id, const remote::Seen& seen, std::vector<std::string> topics, Numbers& numbers);
+boost::asio::awaitable<Status> ask_view(remote::Connection& broker, BrokerId id, const remote::Seen& seen, const Wanted& topics, Numbers& numbers);
 /// All consumer groups that it coordinates, `page_size` per request. `omitted` gets groups of other types and groups with errors.
 boost::asio::awaitable<Result<std::vector<GroupTold>>> ask_groups(remote::Connection& broker, BrokerId id, std::size_t page_size, Omissions& omitted);
 

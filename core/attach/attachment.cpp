@@ -49,8 +49,6 @@ scenario::Answer refusal_of_line(const ConsoleLine& line, const Error& error) {
 
 }  // namespace
 
-Error simulation_only() { return {ErrorCode::INVALID_REQUEST, "attach.error.simulation_only"_msg}; }
-
 Attachment::Attachment(HostOptions options, engine::Mailbox& mailbox, std::uint64_t cluster, api::CommandId beginning, std::string text)
     : options_(std::move(options)), mailbox_(mailbox), cluster_(cluster), course_(unix_ms()), unlocked_(options_.hands != nullptr), deaths_([this](history::WhatIfTableRef table) {
         asio::post(loop_, [this, table = std::move(table)] {
@@ -249,17 +247,13 @@ awaitable<scenario::Answer> Attachment::answer_to(ConsoleLine line) {
   if (!line.options.bootstrap_servers.empty() && !watcher_->source().answered) co_await watcher_->look_anew();
   update_addresses();
   if (const Status here = check_addresses(line); !here.ok()) co_return scenario::Answer{false, "", here.error()};
-  scenario::Answer out;
   if (const auto* unlock = get_if<cmd::Unlock>(&command)) co_return unlock_by(unlock->cluster);
   if (holds_alternative<cmd::Lock>(command)) {
     unlocked_ = false;
     painted_.reset();
-    co_return out;
+    co_return scenario::Answer();
   }
-  if (const auto* help = get_if<cmd::Help>(&command)) {
-    out.output = scenario::help_text(help->topic);
-    co_return out;
-  }
+  if (const auto* help = get_if<cmd::Help>(&command)) co_return in_words(command, scenario::help_text(help->topic));
   if (const auto* find = get_if<cmd::Find>(&command)) co_return co_await find_records(*watcher_, course_, *find, search_);
   if (const auto* record = get_if<cmd::Record>(&command)) {
     const Result<std::string> said = co_await show_record(*watcher_, course_, *record);
@@ -297,7 +291,7 @@ Error Attachment::refusal(const Command& command, api::WhyNot why) const {
   if (why == api::WhyNot::read_only)
     return {ErrorCode::INVALID_REQUEST, Text::of("attach.error.locked"_msg, options_.name)};
   if (options_.hands) return {ErrorCode::INVALID_REQUEST, options_.hands->refusal(command)};
-  return simulation_only();
+  return {ErrorCode::INVALID_REQUEST, "attach.error.simulation_only"_msg};
 }
 
 /// Whoever asked for the cluster hears of it when it can be seen.

@@ -120,7 +120,4 @@ class Attachment {
   Deaths deaths_;                                    // first to go: it may have news for the loop
 };
 
-/// The answer to what only a simulation can do.
-Error simulation_only();
-
 }  // namespace hw::attach

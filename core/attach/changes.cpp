@@ -16,9 +16,6 @@ using remote::SeenTopic;
 constexpr std::int32_t kPartitionsMost = 200000;
 
 TopicIs head_of(const SeenTopic& t) { return {t.name, t.id, t.internal, t.settings, static_cast<std::int32_t>(t.partitions.size()), t.settings_known}; }
-bool same_head(const SeenTopic& a, const SeenTopic& b) {
-  return a.id == b.id && a.internal == b.internal && a.settings == b.settings && a.settings_known == b.settings_known && a.partitions.size() == b.partitions.size();
-}
 
 Json ids(const std::vector<BrokerId>& list) {
   Json out = Json::array();
@@ -106,7 +103,7 @@ std::vector<Change> differences(const Seen& before, const Seen& after) {
     // One that was deleted and made anew under its name is another.
     const bool known = place != before.topics.end() && (place->second->id == t->id || place->second->id.empty() || t->id.empty());
     const SeenTopic& old = known ? *place->second : none;
-    if (!known || !same_head(old, *t)) out.push_back(head_of(*t));
+    if (!known || head_of(old) != head_of(*t)) out.push_back(head_of(*t));
     for (std::size_t i = 0; i < t->partitions.size(); ++i)
       if (i >= old.partitions.size() || old.partitions[i] != t->partitions[i]) out.push_back(PartitionIs{name, static_cast<std::int32_t>(i), t->partitions[i]});
   }

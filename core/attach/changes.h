@@ -27,6 +27,7 @@ struct TopicIs {
   std::map<std::string, std::string> settings;
   std::int32_t partitions = 0;
   bool settings_known = true;  // The history file stores only `false`, so files from earlier versions read as `true`.
+  bool operator==(const TopicIs&) const = default;
 };
 struct TopicGone {
   std::string name;

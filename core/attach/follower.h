@@ -14,6 +14,8 @@ namespace hw::attach {
 struct Watcher::Follower {
   Follower(boost::asio::io_context& loop, BrokerId broker_id) : id(broker_id), timer(loop) {}
 
+  bool lacks_groups_since(Clock::time_point time) const { return metadata.alive && groups_completed < time; }
+
   BrokerId id;
   std::shared_ptr<remote::Connection> broker;
   // When each kind of request was last sent. The default value makes it due at once.

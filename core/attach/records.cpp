@@ -20,12 +20,6 @@ constexpr Duration kAgain = millis(500);
 // Compaction can remove records that are in view, so all of them are fetched again after this many polls.
 constexpr int kPollsPerReload = 20;
 
-struct Read {
-  std::int64_t offset = 0, at_ms = 0;
-  std::int32_t epoch = -1;
-  std::string key, value, headers;
-};
-
 /// Each record that somebody produced; of batches that are no older than format v2. Returns the offset after the last batch, or -1 without one.
 template <class Show>
 Result<std::int64_t> each_of(const std::string& bytes, Show show) {
@@ -42,21 +36,27 @@ Result<std::int64_t> each_of(const std::string& bytes, Show show) {
 /// The records of the offsets [first, next), kept between polls so that large records are not fetched every time.
 struct Loaded {
   std::int64_t first = 0, next = 0;
-  std::vector<Read> records;
+  std::vector<api::RecordView> records;
 };
 
 /// Makes `loaded` cover [first, end), or as much of it as the log has.
-awaitable<Status> load_range(remote::Connection& leader, remote::PartitionId name, std::int64_t first, std::int64_t end, Loaded& loaded) {
+awaitable<Status> load_range(remote::Connection& leader, remote::PartitionId name, std::int64_t first, std::int64_t end, const Course& course, Loaded& loaded) {
   if (first < loaded.first || first > loaded.next) loaded = Loaded{first, first, {}};
   loaded.first = first;
-  std::erase_if(loaded.records, [&](const Read& r) { return r.offset < first; });
+  std::erase_if(loaded.records, [&](const api::RecordView& r) { return r.cell.offset.v < first; });
   while (loaded.next < end) {
     const std::int64_t from = loaded.next;
     const Result<FetchedPage> page = co_await fetch_records(leader, name, from, kFetchBytes);
     if (!page.ok()) co_return page.error();
     const Result<std::int64_t> after = each_of(page.value().bytes, [&](const BatchView& batch, const RecordView& r) {
       if (r.offset < loaded.next || r.offset >= end) return;
-      loaded.records.push_back({r.offset, r.timestamp_ms, batch.header.leader_epoch, wire::shown_text(r.key), wire::shown_text(r.value), wire::shown_headers(r)});
+      api::RecordView& view = loaded.records.emplace_back();
+      view.cell.offset = Offset{r.offset};
+      view.cell.epoch = LeaderEpoch{batch.header.leader_epoch};
+      view.cell.key = wire::shown_text(r.key);
+      view.cell.value = wire::shown_text(r.value);
+      view.written = course.time_of(r.timestamp_ms);
+      view.headers = wire::shown_headers(r);
       loaded.next = r.offset + 1;
     });
     if (!after.ok()) co_return after.error();
@@ -82,24 +82,17 @@ std::optional<Place> place_of(const Watcher& watcher, const Course& course, Topi
   return std::nullopt;
 }
 
-std::shared_ptr<const api::RecordsView> view_of(const api::RecordsWanted& wanted, const Place& place, std::int64_t first, const std::vector<Read>& records, const Course& course) {
+std::shared_ptr<const api::RecordsView> view_of(const api::RecordsWanted& wanted, const Place& place, std::int64_t first, const std::vector<api::RecordView>& records) {
   auto out = std::make_shared<api::RecordsView>();
   out->partition = wanted.partition;
   out->from = Offset{first};
   out->places = wanted.places;
   out->follows = wanted.from.v < 0;
   std::map<std::int64_t, std::int32_t> at;
-  for (const Read& r : records) {
-    if (r.offset >= first + wanted.places) break;
-    at[r.offset] = static_cast<std::int32_t>(out->records.size());
-    api::RecordView view;
-    view.cell.offset = Offset{r.offset};
-    view.cell.epoch = LeaderEpoch{r.epoch};
-    view.cell.key = r.key;
-    view.cell.value = r.value;
-    view.written = course.time_of(r.at_ms);
-    view.headers = r.headers;
-    out->records.push_back(std::move(view));
+  for (const api::RecordView& r : records) {
+    if (r.cell.offset.v >= first + wanted.places) break;
+    at[r.cell.offset.v] = static_cast<std::int32_t>(out->records.size());
+    out->records.push_back(r);
   }
   for (const BrokerId b : place.state.replicas) {
     api::CloseReplica replica;
@@ -172,8 +165,8 @@ awaitable<void> Records::follow(Watcher& watcher, const Course& course) {
       const api::RecordsWanted wanted = wanted_;
       const std::int64_t start = std::max<std::int64_t>(place->numbers.start.v, 0), end = std::max(place->numbers.high_watermark.v, start);
       const std::int64_t first = std::max(start, wanted.from.v >= 0 ? wanted.from.v : end - wanted.places);
-      if (fine.ok()) fine = co_await load_range(*leader, place->name, first, first + wanted.places, loaded);
-      if (looks_ == mine && fine.ok()) view_ = view_of(wanted, *place, first, loaded.records, course);
+      if (fine.ok()) fine = co_await load_range(*leader, place->name, first, first + wanted.places, course, loaded);
+      if (looks_ == mine && fine.ok()) view_ = view_of(wanted, *place, first, loaded.records);
       // The view can be outside the log until the next poll of offsets, which is no failure of the broker.
       if (!fine.ok() && fine.error().code == ErrorCode::OFFSET_OUT_OF_RANGE) fine = Done{};
       if (fine.ok()) backoff.reset();

@@ -28,12 +28,6 @@ bool is_refusal(const Error& error) {
   return error.code == ErrorCode::UNSUPPORTED_VERSION || error.code == ErrorCode::CLUSTER_AUTHORIZATION_FAILED || error.code == ErrorCode::INVALID_REQUEST;
 }
 
-std::vector<std::string> names_in(const Wanted& wanted) {
-  std::vector<std::string> out;
-  for (const auto& [name, partitions] : wanted) out.push_back(name);
-  return out;
-}
-
 }  // namespace
 
 Watcher::Watcher(asio::io_context& loop, WatchOptions options, Course& course)
@@ -266,10 +260,8 @@ void Watcher::guess_address(BrokerId id, const remote::Address& told) {
 void Watcher::untold(const Text& what, const Status& asked) {
   if (asked.ok()) untold_.erase(what.english());
   else untold_[what.english()] = Text::of("{0}: {1}"_msg, what, asked.error().text);
-  Texts all;
-  for (const auto& [key, sentence] : untold_) all.push_back(sentence);
-  if (source_.untold == all) return;
-  source_.untold = std::move(all);
+  source_.untold.clear();
+  for (const auto& [key, sentence] : untold_) source_.untold.push_back(sentence);
 }
 
 void Watcher::count_requests() {
@@ -330,25 +322,23 @@ awaitable<void> Watcher::follow(BrokerId id) {
     else own->offsets = own->starts = own->view = own->groups = own->lag = {};
     const Duration delay = fine.ok() ? millis(listed ? kOffsetsMs / 4 : kOffsetsMs) : own->backoff.fail();
     own->timer.expires_after(std::chrono::microseconds(delay.us));
-    co_await own->timer.async_wait(asio::as_tuple(asio::use_awaitable));
+    co_await own->timer.async_wait(remote::kAwait);
   }
 }
 
 /// Also of a broker that the cluster does not list: it may run, and tell its clients of leaders that are none any more.
 awaitable<Status> Watcher::poll_view(Follower& f) {
-  std::vector<std::string> names = names_in(wanted());
-  if (names.empty()) co_return Done{};
-  co_return co_await ask_view(*f.broker, f.id, next_, std::move(names), numbers_);
+  const Wanted topics = wanted();
+  if (topics.empty()) co_return Done{};
+  co_return co_await ask_view(*f.broker, f.id, next_, topics, numbers_);
 }
 
 void Watcher::forget_view(BrokerId id) {
-  std::vector<std::string> differing;
   for (const auto& [name, t] : numbers_.topics)
-    if (std::any_of(t->begin(), t->end(), [](const auto& p) { return !p.second.otherwise.empty(); })) differing.push_back(name);
-  for (const std::string& name : differing)
-    change_numbers(numbers_, name, [&](TopicNumbers& of) {
-      for (auto& [number, p] : of) std::erase_if(p.otherwise, [&](const api::ToldOtherwise& o) { return o.by == id; });
-    });
+    if (std::any_of(t->begin(), t->end(), [](const auto& p) { return !p.second.otherwise.empty(); }))
+      change_numbers(numbers_, name, [&](TopicNumbers& of) {
+        for (auto& [number, p] : of) std::erase_if(p.otherwise, [&](const api::ToldOtherwise& o) { return o.by == id; });
+      });
 }
 
 awaitable<void> Watcher::look_anew() {

@@ -8,6 +8,7 @@
 #include "core/attach/lag.h"
 #include "core/attach/list_offsets.h"
 #include "core/attach/watcher.h"
+#include "core/base/search.h"
 #include "core/base/sort.h"
 #include "core/cluster/model/group_state.h"
 #include "core/remote/coroutines.h"
@@ -155,25 +156,19 @@ void Watcher::update_lag() {
 
 boost::asio::awaitable<Status> Watcher::refresh_groups() {
   const Clock::time_point began = Clock::now();
-  // A named type, because the frame of this coroutine has linkage and a lambda's type has none.
-  const std::function<bool(const Follower&)> is_pending = [&](const Follower& follower) {
-    return follower.metadata.alive && follower.groups_completed < began;
-  };
   for (const auto& [id, follower] : followers_) {
     follower->groups = {};
-    if (is_pending(*follower) && !follower->failing) follower->timer.cancel();
+    if (follower->lacks_groups_since(began) && !follower->failing) follower->timer.cancel();
   }
   while (Clock::now() - began < kGroupRefreshTimeout) {
-    bool awaited = false;
-    for (const auto& [id, follower] : followers_) awaited = awaited || (is_pending(*follower) && !follower->failing);
-    if (!awaited) break;
+    if (none_of(followers_, [began](const auto& f) { return f.second->lacks_groups_since(began) && !f.second->failing; })) break;
     co_await remote::pause(millis(10));
   }
   update_lag();
   if (followers_.empty()) co_return Error{ErrorCode::NETWORK_EXCEPTION, "attach.omitted.no_response"_msg};
   Omissions omitted;
   for (const auto& [id, follower] : followers_)
-    if (is_pending(*follower) || (follower->metadata.alive && follower->groups_failing))
+    if (follower->lacks_groups_since(began) || (follower->metadata.alive && follower->groups_failing))
       omitted.add(fmt::format("broker {}", id.v), "attach.omitted.no_response"_msg);
   co_return omitted.empty() ? check_offsets_topic(next_) : omitted.status();
 }

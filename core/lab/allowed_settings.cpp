@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "core/api/settings.h"
+#include "core/base/search.h"
 #include "core/base/strings.h"
 #include "core/cluster/settings/config_catalog.h"
 
@@ -50,16 +51,16 @@ Status check_literal_value(const std::string& name, std::string_view value) {
   return setting_refused(Text::of("lab.error.setting_value_not_literal"_msg, name));
 }
 
-/// An absent `value` deletes the setting.
-Status check_known_setting(const ConfigDef& def, const std::optional<std::string>& value) {
-  const std::string name(def.name);
-  const bool is_free_text = (def.type == ConfigType::text || def.type == ConfigType::list) && def.choices == nullptr;
-  const auto* const text = std::find_if(kAllowedTexts.begin(), kAllowedTexts.end(), [&](const auto& t) { return t.name == name; });
-  const bool is_listed = text != kAllowedTexts.end();
+/// An absent `value` deletes the setting. `unknown` is the error if `def` is null.
+Status check_known_setting(const ConfigDef* def, const std::optional<std::string>& value, const Text& unknown) {
+  if (def == nullptr) return setting_refused(unknown);
+  const std::string name(def->name);
+  const bool is_free_text = (def->type == ConfigType::text || def->type == ConfigType::list) && def->choices == nullptr;
+  const AllowedText* const text = first_where(kAllowedTexts, [&](const AllowedText& t) { return t.name == name; });
   if (name == "node.id" || name == "broker.id") return setting_refused(Text::of("lab.error.setting_is_node_id"_msg, name));
-  if (is_free_text && !is_listed) return setting_refused(Text::of("lab.error.setting_reaches_outside"_msg, name));
+  if (is_free_text && text == nullptr) return setting_refused(Text::of("lab.error.setting_reaches_outside"_msg, name));
   if (!value) return Done{};
-  if (is_listed && text->values != nullptr) {
+  if (text != nullptr && text->values != nullptr) {
     const std::vector<std::string> allowed = split_config_list(text->values);
     for (const std::string& word : split_config_list(*value)) {
       if (std::find(allowed.begin(), allowed.end(), word) != allowed.end()) continue;
@@ -70,22 +71,16 @@ Status check_known_setting(const ConfigDef& def, const std::optional<std::string
 }
 
 Status check_broker_setting(const std::string& name, const std::optional<std::string>& value) {
-  const ConfigDef* def = find_config(broker_configs(), name);
-  if (def == nullptr) return setting_refused(Text::of("lab.error.setting_unknown"_msg, name));
-  return check_known_setting(*def, value);
+  return check_known_setting(find_config(broker_configs(), name), value, Text::of("lab.error.setting_unknown"_msg, name));
 }
 
 // An unknown topic or group setting gets Kafka's own error text, so that a scenario which expects that error still passes.
 Status check_topic_setting(const std::string& name, const std::optional<std::string>& value) {
-  const ConfigDef* def = find_config(topic_configs(), name);
-  if (def == nullptr) return setting_refused("Unknown topic config name: " + name);
-  return check_known_setting(*def, value);
+  return check_known_setting(find_config(topic_configs(), name), value, "Unknown topic config name: " + name);
 }
 
 Status check_group_setting(const std::string& name, const std::optional<std::string>& value) {
-  const ConfigDef* def = find_config(group_configs(), name);
-  if (def == nullptr) return setting_refused("Unknown group config name: " + name);
-  return check_known_setting(*def, value);
+  return check_known_setting(find_config(group_configs(), name), value, "Unknown group config name: " + name);
 }
 
 Status check_cluster_settings(const cmd::CreateCluster& cluster) {

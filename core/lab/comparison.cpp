@@ -1,11 +1,12 @@
 #include "core/lab/comparison.h"
 
 #include <algorithm>
-#include <sstream>
 #include <vector>
 
 #include <fmt/format.h>
 #include <re2/re2.h>
+
+#include "core/scenario/words/reader.h"
 
 namespace hw::lab {
 namespace {
@@ -19,10 +20,8 @@ void hide(std::string& text, std::string_view after, std::string_view until, std
 }
 
 std::vector<std::string> parts(const std::string& text, char between) {
-  std::vector<std::string> out;
-  std::istringstream in(text);
-  for (std::string part; std::getline(in, part, between);)
-    if (!part.empty()) out.push_back(part);
+  std::vector<std::string> out = scenario::split_list(text, between);
+  std::erase(out, std::string());
   return out;
 }
 

@@ -2,9 +2,9 @@
 
 #include <algorithm>
 #include <map>
-#include <set>
 #include <utility>
 
+#include "core/base/search.h"
 #include "core/cluster/model/assignor.h"
 #include "core/lab/shared.h"
 
@@ -30,8 +30,8 @@ bool is_lost(ErrorCode code) {
 struct Numbered {
   std::vector<assignor::TopicSize> sizes;
 
-  explicit Numbered(const Partitions& topics) {
-    for (const auto& [name, partitions] : topics) sizes.push_back({name, TopicIndex{static_cast<std::int32_t>(sizes.size())}, static_cast<std::int32_t>(partitions.size())});
+  explicit Numbered(const std::map<std::string, std::int32_t>& topics) {
+    for (const auto& [name, partitions] : topics) sizes.push_back({name, TopicIndex{static_cast<std::int32_t>(sizes.size())}, partitions});
   }
   std::vector<TopicPartition> numbers(const Partitions& partitions) const {
     std::vector<TopicPartition> out;
@@ -54,7 +54,7 @@ struct Numbered {
 };
 
 /// The leader's part.
-std::vector<protocol::SyncGroupRequest::MemberAssignment> share_out(const protocol::JoinGroupResponse& joined, const Partitions& all) {
+std::vector<protocol::SyncGroupRequest::MemberAssignment> share_out(const protocol::JoinGroupResponse& joined, const std::map<std::string, std::int32_t>& all) {
   const Numbered topics(all);
   std::vector<assignor::Member> members;
   for (const auto& m : joined.members) {
@@ -85,13 +85,9 @@ Partitions Consumer::owned() const {
 }
 
 /// Of all topics: others in the group may want others.
-Partitions Consumer::sizes() const {
-  Partitions out;
-  for (const auto& [name, t] : seen_.topics) {
-    std::vector<std::int32_t> all;
-    for (std::size_t i = 0; i < t->partitions.size(); ++i) all.push_back(static_cast<std::int32_t>(i));
-    out.emplace_back(name, std::move(all));
-  }
+std::map<std::string, std::int32_t> Consumer::sizes() const {
+  std::map<std::string, std::int32_t> out;
+  for (const auto& [name, t] : seen_.topics) out[name] = static_cast<std::int32_t>(t->partitions.size());
   return out;
 }
 
@@ -142,10 +138,8 @@ awaitable<Error> Consumer::find_coordinator() {
   for (const auto& c : answer.value().coordinators) {
     if (c.error_code != 0) co_return remote::told(c.error_code, c.error_message);
     address_ = {c.host, static_cast<std::uint16_t>(c.port)};
-    remote::Connection::Options options;
-    options.timeout_ms = std::min(options_.settings.request_timeout, options_.settings.session_timeout).ms();
-    options.client_id = options_.name;
-    coordinator_ = std::make_unique<remote::Connection>(loop, address_, options);
+    const Duration timeout = std::min(options_.settings.request_timeout, options_.settings.session_timeout);
+    coordinator_ = std::make_unique<remote::Connection>(loop, address_, connection_options(timeout));
     co_return kWell;
   }
   co_return remote::told(static_cast<std::int16_t>(ErrorCode::COORDINATOR_NOT_AVAILABLE));
@@ -179,10 +173,7 @@ awaitable<Error> Consumer::join() {
     parts_.clear();
   }
   const boost::asio::any_io_executor loop = co_await boost::asio::this_coro::executor;
-  remote::Connection::Options patient;
-  patient.timeout_ms = (options_.settings.session_timeout + kJoinSlack).ms();
-  patient.client_id = options_.name;
-  remote::Connection coordinator(loop, address_, patient);
+  remote::Connection coordinator(loop, address_, connection_options(options_.settings.session_timeout + kJoinSlack));
   for (int attempt = 0;; ++attempt) {
     protocol::JoinGroupRequest request = join_request();
     const Result<protocol::JoinGroupResponse> answer = co_await coordinator.ask<protocol::JoinGroupResponse>(std::move(request));
@@ -233,8 +224,7 @@ std::vector<Consumer::PartRef> Consumer::exchange(const Partitions& share) {
       }
       now.push_back(had == parts_.end() ? fresh.back() : *had);
     }
-  const std::set<PartRef> kept(now.begin(), now.end());
-  for (const PartRef& p : parts_) p->owned = kept.contains(p);
+  for (const PartRef& p : parts_) p->owned = is_among(now, p);
   // Cooperative: what is given up is free only now, so the group shares out once more.
   again_ = std::any_of(parts_.begin(), parts_.end(), [&](const PartRef& p) { return !p->owned; });
   parts_ = std::move(now);

@@ -3,6 +3,7 @@
 
 #include <chrono>
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <string>
 #include <vector>
@@ -68,10 +69,11 @@ class Consumer : public std::enable_shared_from_this<Consumer> {
   boost::asio::awaitable<Error> read_once(remote::Connection& leader, PartRef part, std::string topic_id);
   void go_through(const protocol::Records& records, Part& part);
   protocol::JoinGroupRequest join_request() const;
+  remote::Connection::Options connection_options(Duration timeout) const { return {timeout.ms(), options_.name}; }
   std::vector<PartRef> exchange(const consumer_protocol::Partitions& share);
   protocol::OffsetFetchRequest committed_request(const std::vector<PartRef>& parts) const;
   consumer_protocol::Partitions owned() const;
-  consumer_protocol::Partitions sizes() const;
+  std::map<std::string, std::int32_t> sizes() const;
   bool cooperative() const;
   void note(const Error& error);
 
@@ -82,7 +84,7 @@ class Consumer : public std::enable_shared_from_this<Consumer> {
   std::unique_ptr<remote::Connection> coordinator_;  // null: not known
   std::string member_;
   std::int32_t generation_ = -1;
-  consumer_protocol::Partitions shared_out_;  // as this member knew the topics when it shared them out; empty: another did
+  std::map<std::string, std::int32_t> shared_out_;  // as this member knew the topics when it shared them out; empty: another did
   bool joined_ = false, again_ = false;
   std::vector<PartRef> parts_;
   std::int64_t records_read_ = 0;

@@ -32,10 +32,7 @@ awaitable<void> Consumer::read(PartRef part) {
     if (!leader || of != broker->first) {
       of = broker->first;
       const boost::asio::any_io_executor loop = co_await boost::asio::this_coro::executor;
-      remote::Connection::Options options;
-      options.timeout_ms = options_.settings.request_timeout.ms();
-      options.client_id = options_.name;
-      leader = std::make_unique<remote::Connection>(loop, broker->second.told, options);
+      leader = std::make_unique<remote::Connection>(loop, broker->second.told, connection_options(options_.settings.request_timeout));
     }
     const std::string topic_id = seen_.topics.at(part->topic)->id;
     Error error = kWell;

@@ -7,6 +7,7 @@
 #include <boost/asio.hpp>
 #include <fmt/format.h>
 
+#include "core/base/search.h"
 #include "core/explain/below_min_isr.h"
 #include "core/api/event.h"
 #include "core/base/words.h"
@@ -88,7 +89,7 @@ class LabHands final : public attach::Hands {
     if (const auto* c = get_if<cmd::BrokerAction>(&command)) co_return co_await act(*c);
     if (const auto* c = get_if<cmd::ControllerAction>(&command)) co_return co_await act(*c, seen);
     if (const auto* c = get_if<cmd::RackAction>(&command)) co_return co_await act(*c);
-    if (const auto* c = get_if<cmd::BringBack>(&command)) co_return co_await bring_back(*c);
+    if (holds_alternative<cmd::BringBack>(command)) co_return co_await bring_back();
     if (const auto* c = get_if<cmd::Produce>(&command)) co_return co_await producers_->produce(*c);
     if (const auto* c = get_if<cmd::ProducerStart>(&command)) co_return co_await producers_->start(*c);
     if (const auto* c = get_if<cmd::ProducerSend>(&command)) co_return co_await producers_->send(*c);
@@ -203,8 +204,7 @@ class LabHands final : public attach::Hands {
   }
 
   bool controllers_run() {
-    const std::vector<BrokerId> all = cluster_->controllers();
-    return std::all_of(all.begin(), all.end(), [&](BrokerId id) { return cluster_->state(id) == BrokerState::running; });
+    return all_of(cluster_->controllers(), [&](BrokerId id) { return cluster_->state(id) == BrokerState::running; });
   }
 
   /// A fault may keep one that runs out of the cluster for ever.
@@ -232,8 +232,7 @@ class LabHands final : public attach::Hands {
     for (Duration quiet; quiet < kSettled && std::chrono::steady_clock::now() < until; quiet = quiet + kSoon) {
       const bool same = seen.topics == before.topics && seen.brokers == before.brokers;
       // Of a broker that is down and has no replica the cluster tells nothing.
-      const std::vector<BrokerId> all = cluster_->brokers();
-      const bool whole = std::all_of(all.begin(), all.end(), [&](BrokerId id) { return is_settled(id, is_alive(seen, id)); });
+      const bool whole = all_of(cluster_->brokers(), [&](BrokerId id) { return is_settled(id, is_alive(seen, id)); });
       if (!same || !whole || !is_in_step(seen)) quiet = {};
       before = seen;
       co_await pause(kSoon);
@@ -241,7 +240,7 @@ class LabHands final : public attach::Hands {
     co_return std::string();
   }
 
-  awaitable<Said> bring_back(cmd::BringBack) {
+  awaitable<Said> bring_back() {
     racks_.heal_all(true);
     for (const BrokerId id : cluster_->controllers()) {
       (void)co_await act(BrokerVerb::resume, id);

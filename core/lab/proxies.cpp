@@ -24,9 +24,9 @@ namespace asio = boost::asio;
 using asio::awaitable;
 using asio::ip::tcp;
 using boost::system::error_code;
+using remote::kAwait;
 using Clock = std::chrono::steady_clock;
 
-constexpr auto kAwait = asio::as_tuple(asio::use_awaitable);
 constexpr std::size_t kReadBytes = 64 << 10;
 constexpr std::size_t kHeldMost = 64 << 20;       // on one way: a fetch brings 10 MB at most, unless it is set otherwise
 constexpr std::size_t kFirstRequestMost = 64 << 10;
@@ -54,8 +54,7 @@ struct Proxies::Impl {
     Clock::time_point came;
     double luck = 0;  // 0..1, of the jitter
     Duration again;   // lost and sent again
-    std::string bytes;
-    bool end = false;
+    std::string bytes;  // Empty at the end of the stream.
   };
 
   /// One direction of a connection.
@@ -154,7 +153,6 @@ struct Proxies::Impl {
   void add(Stream& stream, std::string bytes) {
     Piece piece;
     piece.came = Clock::now();
-    piece.end = bytes.empty();
     piece.luck = static_cast<double>(random.below(1001)) / 1000;
     const double loss = fault_on(stream.way).loss;
     for (int times = 0; times < kSentAgainMost && random.chance(loss); ++times) piece.again = piece.again + millis(200) * (std::int64_t{1} << times);
@@ -214,7 +212,7 @@ struct Proxies::Impl {
       stream.pieces.pop_front();
       stream.held_bytes -= piece.bytes.size();
       stream.room.cancel();
-      if (piece.end) break;
+      if (piece.bytes.empty()) break;
       const auto [error, count] = co_await asio::async_write(to, asio::buffer(piece.bytes), kAwait);
       if (error) break;
     }
@@ -228,7 +226,7 @@ struct Proxies::Impl {
     for (Stream* other : {&link->there, &link->back}) {
       other->pieces.clear();
       other->held_bytes = 0;
-      other->pieces.push_back({Clock::time_point::min(), 0, {}, {}, true});
+      other->pieces.push_back({Clock::time_point::min(), 0, {}, {}});
       other->way = {kStranger, kStranger};
       other->fetcher = kNoBroker;
       other->news.cancel();
