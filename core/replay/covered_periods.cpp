@@ -23,8 +23,7 @@ struct NodeLines {
 class CoverageBuilder {
  public:
   explicit CoverageBuilder(Collected& collected) : collected_(collected) {
-    stable_sort(collected.marks,
-                [](const LogMark& a, const LogMark& b) { return std::tie(a.ms, a.kind) < std::tie(b.ms, b.kind); });
+    sort_by_time(collected.marks);
     stable_sort(collected.spans, [](const LineSpan& a, const LineSpan& b) { return a.period.to < b.period.to; });
     for (const LogMark& mark : collected.marks) nodes_[mark.writer].marks.push_back(&mark);
     for (const LineSpan& span : collected.spans) nodes_[span.writer].spans.push_back(&span);

@@ -51,8 +51,7 @@ UnixMs first_after(const std::vector<UnixMs>& times, UnixMs ms) {
 class FailedStarts {
  public:
   explicit FailedStarts(Collected& collected) : collected_(collected) {
-    stable_sort(collected.marks,
-                [](const LogMark& a, const LogMark& b) { return std::pair(a.ms, a.kind) < std::pair(b.ms, b.kind); });
+    sort_by_time(collected.marks);
     for (const LogMark& mark : collected.marks) {
       nodes_[mark.writer].marks.push_back(&mark);
       if (mark.writer < 0 && mark.kind == MarkKind::process_start) anonymous_starts_.push_back(mark.ms);

@@ -68,12 +68,8 @@ class ReplayHost final : public api::Host, public api::Playback, public api::Inc
 
   void pause() override { post(&Player::pause); }
   void resume() override { post(&Player::resume); }
-  void step() override {
-    post([](Player& player) { player.step(false); });
-  }
-  void step_back() override {
-    post([](Player& player) { player.step(true); });
-  }
+  void step() override { post(&Player::step); }
+  void step_back() override { post(&Player::step_back); }
   void set_speed(double factor) override {
     post([factor](Player& player) { player.set_speed(factor); });
   }

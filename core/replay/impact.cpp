@@ -229,8 +229,7 @@ class ImpactTeller {
     }
     std::vector<TopicPartition> others;
     for (std::size_t i = kImpactsTold; i < groups.size(); ++i)
-      for (const Episode* episode : groups[i].episodes)
-        others.push_back({TopicIndex{episode->topic}, PartitionIndex{episode->partition}});
+      for (const Episode* episode : groups[i].episodes) others.push_back(episode->tp());
     const bool is_offline = condition == Episode::Condition::offline;
     if (!others.empty())
       out_.add(

@@ -68,6 +68,7 @@ class StateInference {
   }
 
   const BrokerList& replicas() const { return incident_.lists[state_.replicas]; }
+  bool is_healthy() const { return !state_.partial_replicas && incident_.lists[state_.isr].size() == replicas().size(); }
 
   /// The times at which the answer can change.
   std::vector<UnixMs> moments() const {
@@ -184,8 +185,7 @@ class StateInference {
 
   /// An idle leader logs nothing. With KRaft, each follower logs any change of the partition, and one of them logs none.
   bool is_idle(UnixMs ms) const {
-    const bool is_healthy = !state_.partial_replicas && incident_.lists[state_.isr].size() == replicas().size();
-    if (next_ != nullptr || !is_healthy || !incident_.is_kraft() || coverage_.lacks_controller(ms) || logged_.is_recorded)
+    if (next_ != nullptr || !is_healthy() || !incident_.is_kraft() || coverage_.lacks_controller(ms) || logged_.is_recorded)
       return false;
     const auto has_changed = [&](BrokerId broker) { return !coverage_.changes(broker.v, {logged_.last_ms, kLatestTime}).empty(); };
     return std::ranges::none_of(replicas(), has_changed) && std::ranges::any_of(replicas(), [&](BrokerId broker) {
@@ -212,8 +212,7 @@ class StateInference {
         std::ranges::any_of(coverage_.changes(state_.leader, {ms - 1, period_.to}),
                             [](const BrokerChange& change) { return change.status != BrokerStatus::running; });
     if (gap_is_explained && leader_logs_changes(ms)) return Inference::as_logged;
-    const bool is_healthy = !state_.partial_replicas && incident_.lists[state_.isr].size() == replicas().size();
-    return next_ == nullptr && is_healthy && coverage_.is_watched(ms) ? Inference::as_logged : doubted;
+    return next_ == nullptr && is_healthy() && coverage_.is_watched(ms) ? Inference::as_logged : doubted;
   }
 
   PartitionState inferred_state(Inference inference, UnixMs ms) const {

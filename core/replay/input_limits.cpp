@@ -15,22 +15,20 @@ struct PartitionCounts {
 };
 
 PartitionCounts count_partitions(const Incident& incident, Period period) {
-  std::size_t partitions = 0;
-  std::size_t begun_late = 0;
-  std::size_t with_gaps = 0;
+  PartitionCounts counts;
   for (const TopicHistory& topic : incident.topics) {
     if (topic.deleted.value_or(kLatestTime) < period.from || topic.created.value_or(0) > period.to) continue;
     for (const std::vector<PartitionState>& states : topic.partitions) {
-      partitions += states.empty() ? 0 : 1;
+      counts.with_states += states.empty() ? 0 : 1;
       const bool is_new = !states.empty() && states.front().initial &&
                           (states.front().partition_epoch <= 0 || states.front().ms <= period.from + kCoverageSlackMs);
-      begun_late += !is_new && (states.empty() || states.front().ms >= period.from) ? 1 : 0;
+      counts.begun_late += !is_new && (states.empty() || states.front().ms >= period.from) ? 1 : 0;
       const auto first = std::ranges::partition_point(states, [&](const PartitionState& state) { return state.ms < period.from; });
       const auto last = std::ranges::partition_point(states, [&](const PartitionState& state) { return state.ms <= period.to; });
-      with_gaps += std::any_of(first, last, [](const PartitionState& state) { return state.after_gap; }) ? 1 : 0;
+      counts.with_gaps += std::any_of(first, last, [](const PartitionState& state) { return state.after_gap; }) ? 1 : 0;
     }
   }
-  return {partitions, begun_late, with_gaps};
+  return counts;
 }
 
 }  // namespace

@@ -15,6 +15,7 @@ namespace hw::replay {
 /// Gives each line its node, or -1 if that is not certain, and drops the lines that are there twice.
 void resolve_writers(Collected& collected);
 void sort_by_time(std::deque<Observation>& lines);
+void sort_by_time(std::vector<LogMark>& marks);
 
 /// Where the clusters of one folder follow each other, keeps the lines of one.
 void choose_among_successive_clusters(Collected& collected);
@@ -72,18 +73,18 @@ class LoggedTopics {
  public:
   /// Adds the topics that only logs mention, and their deletions.
   explicit LoggedTopics(Collected& collected);
-  /// The indexes into Incident::topics that have the name of the partition with this key, oldest first.
-  const std::vector<std::int32_t>& topics_of(std::size_t key) const { return by_name_.at(names_[key]); }
   std::int32_t topic_of(std::size_t key, const Observation& line) const;
 
  private:
   void add_topics(const std::string& name, const std::vector<std::size_t>& keys, const std::vector<LogMark>& deletions);
   /// `newest` is the last topic of that name so far, or null. The new one replaces it at `ms`.
   void add_topic(TopicHistory topic, UnixMs ms, bool only_recorded, TopicHistory* newest);
+  TopicHistory& topic_at(std::int32_t index) const { return collected_.incident.topics[static_cast<std::size_t>(index)]; }
 
   Collected& collected_;
   /// The topic's name for each key of Collected::observations.
   std::vector<std::string> names_;
+  /// Indexes into Incident::topics, oldest first.
   std::map<std::string, std::vector<std::int32_t>> by_name_;
 };
 

@@ -52,10 +52,8 @@ LoggedTopics::LoggedTopics(Collected& collected) : collected_(collected) {
 
 void LoggedTopics::add_topics(const std::string& name, const std::vector<std::size_t>& keys,
                               const std::vector<LogMark>& deletions) {
-  std::vector<TopicHistory>& topics = collected_.incident.topics;
   std::vector<std::int32_t>& indexes = by_name_[name];
   const std::size_t recorded = indexes.size();
-  const auto topic_at = [&](std::int32_t index) -> TopicHistory& { return topics[static_cast<std::size_t>(index)]; };
   for (const TopicSign& sign : signs_in(collected_, keys, deletions)) {
     const auto same =
         std::ranges::find_if(indexes, [&](std::int32_t index) { return !sign.id.empty() && topic_at(index).id == sign.id; });
@@ -81,18 +79,15 @@ void LoggedTopics::add_topic(TopicHistory topic, UnixMs ms, bool only_recorded, 
   std::vector<std::int32_t>& indexes = by_name_[topic.name];
   // An unknown id beside the topics of the metadata log can be older than they are.
   const bool is_older = only_recorded && newest != nullptr && ms < newest->created.value_or(0);
-  if (is_older) topic.deleted = topics[static_cast<std::size_t>(indexes.front())].created;
+  if (is_older) topic.deleted = topic_at(indexes.front()).created;
   if (newest != nullptr && !is_older && !newest->deleted) newest->deleted = ms;
   indexes.insert(is_older ? indexes.begin() : indexes.end(), static_cast<std::int32_t>(topics.size()));
   topics.push_back(std::move(topic));
 }
 
 std::int32_t LoggedTopics::topic_of(std::size_t key, const Observation& line) const {
-  const std::vector<std::int32_t>& indexes = topics_of(key);
+  const std::vector<std::int32_t>& indexes = by_name_.at(names_[key]);
   if (indexes.size() == 1) return indexes.front();
-  const auto topic_at = [this](std::int32_t index) -> const TopicHistory& {
-    return collected_.incident.topics[static_cast<std::size_t>(index)];
-  };
   const std::int32_t id = line.topic_id;
   auto found =
       std::ranges::find_if(indexes, [&](std::int32_t index) { return id >= 0 && topic_at(index).id == collected_.names[id]; });

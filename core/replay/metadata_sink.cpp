@@ -64,10 +64,9 @@ MetadataRecord& MetadataSink::start(RecordKind kind, const std::string& quote) {
   return record;
 }
 
-void MetadataSink::add_status(std::int32_t broker, std::int64_t epoch, BrokerStatus status, const std::string& quote) {
+void MetadataSink::add_status(std::int32_t broker, BrokerStatus status, const std::string& quote) {
   MetadataRecord& record = start(RecordKind::broker_status, quote);
   record.number = broker;
-  record.broker_epoch = epoch;
   record.status = status;
   batch_is_valid_ = batch_is_valid_ && broker >= 0;
 }
@@ -75,36 +74,35 @@ void MetadataSink::add_status(std::int32_t broker, std::int64_t epoch, BrokerSta
 void MetadataSink::add(const protocol::RegisterBrokerRecord& record) {
   const BrokerStatus fenced = record.in_controlled_shutdown ? BrokerStatus::stopped : BrokerStatus::fenced;
   const BrokerStatus unfenced = record.in_controlled_shutdown ? BrokerStatus::shutting_down : BrokerStatus::running;
-  add_status(record.broker_id, record.broker_epoch, record.fenced ? fenced : unfenced,
+  add_status(record.broker_id, record.fenced ? fenced : unfenced,
              fmt::format("RegisterBrokerRecord(brokerId={}, brokerEpoch={}, fenced={})", record.broker_id, record.broker_epoch,
                          record.fenced));
   batch_.back().kind = RecordKind::register_broker;
+  batch_.back().broker_epoch = record.broker_epoch;
   batch_.back().name = collected_.names.add(printable(record.rack.value_or("")));
 }
 
 void MetadataSink::add(const protocol::UnregisterBrokerRecord& record) {
-  add_status(record.broker_id, record.broker_epoch, BrokerStatus::removed,
-             fmt::format("UnregisterBrokerRecord(brokerId={})", record.broker_id));
+  add_status(record.broker_id, BrokerStatus::removed, fmt::format("UnregisterBrokerRecord(brokerId={})", record.broker_id));
 }
 
 void MetadataSink::add(const protocol::FenceBrokerRecord& record) {
-  add_status(record.id, record.epoch, BrokerStatus::fenced, fmt::format("FenceBrokerRecord(id={})", record.id));
+  add_status(record.id, BrokerStatus::fenced, fmt::format("FenceBrokerRecord(id={})", record.id));
 }
 
 void MetadataSink::add(const protocol::UnfenceBrokerRecord& record) {
-  add_status(record.id, record.epoch, BrokerStatus::running, fmt::format("UnfenceBrokerRecord(id={})", record.id));
+  add_status(record.id, BrokerStatus::running, fmt::format("UnfenceBrokerRecord(id={})", record.id));
 }
 
 void MetadataSink::add(const protocol::BrokerRegistrationChangeRecord& record) {
   const std::string quote =
       fmt::format("BrokerRegistrationChangeRecord(brokerId={}, brokerEpoch={}, fenced={}, inControlledShutdown={}, logDirs={})",
                   record.broker_id, record.broker_epoch, record.fenced, record.in_controlled_shutdown, record.log_dirs.size());
-  if (record.in_controlled_shutdown == 1) add_status(record.broker_id, record.broker_epoch, BrokerStatus::shutting_down, quote);
-  if (record.fenced != 0)
-    add_status(record.broker_id, record.broker_epoch, record.fenced > 0 ? BrokerStatus::fenced : BrokerStatus::running, quote);
+  if (record.in_controlled_shutdown == 1) add_status(record.broker_id, BrokerStatus::shutting_down, quote);
+  if (record.fenced != 0) add_status(record.broker_id, record.fenced > 0 ? BrokerStatus::fenced : BrokerStatus::running, quote);
   // The record lists the directories that remain online.
   if (record.log_dirs.empty()) return;
-  add_status(record.broker_id, record.broker_epoch, BrokerStatus::unknown, quote);
+  add_status(record.broker_id, BrokerStatus::unknown, quote);
   batch_.back().kind = RecordKind::log_dir_failure;
 }
 

@@ -46,7 +46,7 @@ class MetadataSink {
 
  private:
   MetadataRecord& start(MetadataRecord::Kind kind, const std::string& quote);
-  void add_status(std::int32_t broker, std::int64_t epoch, BrokerStatus status, const std::string& quote);
+  void add_status(std::int32_t broker, BrokerStatus status, const std::string& quote);
   ListId list_of(const std::vector<std::int32_t>& ids);
   ListId list_of(const std::optional<std::vector<std::int32_t>>& ids, ListId otherwise);
   void quote_partition(MetadataRecord& record, const char* type);

@@ -237,7 +237,7 @@ class Narrator {
       if ((key.first > Symptom::Kind::replica_offline && !failed_.empty()) || ++told > kFailuresTold) continue;
       const Symptom& first = timeline_.symptom(*steps.front());
       const Text broker = key.second < 0 ? Text("replay.story.some_broker"_msg) : Text::of("replay.story.broker"_msg, key.second);
-      const std::string name = partition_name(timeline_.topic(first.topic), first.partition);
+      const std::string name = timeline_.name_of(first.topic, first.partition);
       const bool is_drop = key.first == Symptom::Kind::high_watermark_drop;
       const PartitionState* state =
           state_at(timeline_.topic(first.topic).partitions[static_cast<std::size_t>(first.partition)], first.ms);
@@ -315,10 +315,8 @@ class Narrator {
       auto last = first;
       for (; last != returns.end() && (*last)->ms - (*first)->ms < kOneMomentMs && next_told(*last) == next_told(*first); ++last)
         back.emplace((*last)->node);
-      api::Statement& statement =
-          out_.add(kStory, EventTone::good, Text::of("replay.story.back"_msg, list_text({back.begin(), back.end()}), back.size()));
-      out_.set_time(statement, (*(last - 1))->ms);
-      out_.cite(statement, (*(last - 1))->source);
+      out_.add_at(kStory, EventTone::good, Text::of("replay.story.back"_msg, list_text({back.begin(), back.end()}), back.size()),
+                  (*(last - 1))->ms, (*(last - 1))->source);
       first = last;
     }
   }
@@ -350,11 +348,10 @@ class Narrator {
           (elected - 1)->leader != kNoLeader || !incident_.lists.has((elected - 1)->isr, elected->leader) ||
           std::ranges::none_of(coverage_.changes(elected->leader, {period_.from - 1, elected->ms}), is_unclean))
         continue;
-      api::Statement& statement = out_.add(kStory, EventTone::loss,
-                                           Text::of("replay.story.shorter_leader"_msg, elected->leader,
-                                                    partition_name(topic, truncation.partition), truncation.first));
-      out_.set_time(statement, elected->ms);
-      return out_.cite(statement, elected->source);
+      const Text text = Text::of("replay.story.shorter_leader"_msg, elected->leader, partition_name(topic, truncation.partition),
+                                 truncation.first);
+      out_.add_at(kStory, EventTone::loss, text, elected->ms, elected->source);
+      return;
     }
   }
 
@@ -367,9 +364,7 @@ class Narrator {
     const bool ends_in_sync = latest != nullptr && latest->condition == Episode::Condition::under_replicated && !latest->is_open &&
                               latest->to <= period_.to;
     if (!ends_in_sync || latest->end.file < 0 || !out_.limits.of(Knowledge::states, {latest->to, latest->to}).empty()) return false;
-    api::Statement& statement = out_.add(kStory, EventTone::good, "replay.story.in_sync"_msg);
-    out_.set_time(statement, latest->to);
-    out_.cite(statement, latest->end);
+    out_.add_at(kStory, EventTone::good, "replay.story.in_sync"_msg, latest->to, latest->end);
     return true;
   }
 

@@ -24,46 +24,34 @@ class JsonWriter {
 
   void write() {
     out_ << fmt::format(R"({{"complete":{},"cluster_id":{},"begin_ms":{},"end_ms":{})", !incident_.is_damaged(),
-                        text_of(incident_.cluster_id.empty() ? json() : json(incident_.cluster_id)), timeline_.begin(),
+                        json_text(incident_.cluster_id.empty() ? json() : json(incident_.cluster_id)), timeline_.begin(),
                         timeline_.end());
-    put_list("summary", [this] {
-      for (const api::Statement& statement : replay_.summary) put_statement(statement);
-    });
-    put_list("incidents", [this] {
-      for (std::size_t i = 0; i < replay_.incidents.size(); ++i)
-        put({{"number", i + 1}, {"from_ms", replay_.incidents[i].period.from}, {"to_ms", replay_.incidents[i].period.to}});
-    });
-    put_list("coverage", [this] {
-      for (const auto& [log, node, period] : incident_.coverage)
-        put({{"log", name_in(kLogKindNames, log)}, {"node", known_or_null(node)}, {"from_ms", period.from}, {"to_ms", period.to}});
-    });
-    put_list("episodes", [this] {
-      for (const Episode& episode : replay_.episodes) put_episode(episode);
-    });
-    put_list("truncations", [this] {
-      for (const Truncation& truncation : incident_.truncations) put_truncation(truncation);
-    });
-    put_list("events", [this] {
-      for (std::size_t i = 0; i < timeline_.steps().size(); ++i) put_event(i);
-    });
-    put_list("states", [this] {
-      for (const TopicHistory& topic : incident_.topics) put_states(topic);
-    });
-    out_ << "}\n";
+    out_ << ",\n\"summary\":[";
+    for (const api::Statement& statement : replay_.summary) put_statement(statement);
+    next_list("incidents");
+    for (std::size_t i = 0; i < replay_.incidents.size(); ++i)
+      put({{"number", i + 1}, {"from_ms", replay_.incidents[i].period.from}, {"to_ms", replay_.incidents[i].period.to}});
+    next_list("coverage");
+    for (const auto& [log, node, period] : incident_.coverage)
+      put({{"log", name_in(kLogKindNames, log)}, {"node", known_or_null(node)}, {"from_ms", period.from}, {"to_ms", period.to}});
+    next_list("episodes");
+    for (const Episode& episode : replay_.episodes) put_episode(episode);
+    next_list("truncations");
+    for (const Truncation& truncation : incident_.truncations) put_truncation(truncation);
+    next_list("events");
+    for (std::size_t i = 0; i < timeline_.steps().size(); ++i) put_event(i);
+    next_list("states");
+    for (const TopicHistory& topic : incident_.topics) put_states(topic);
+    out_ << "]}\n";
   }
 
  private:
-  static std::string text_of(const json& value) { return json_text(value); }
-
-  template <class Fill>
-  void put_list(const char* key, const Fill& fill) {
-    out_ << ",\n\"" << key << "\":[";
+  void next_list(const char* key) {
+    out_ << "],\n\"" << key << "\":[";
     is_first_ = true;
-    fill();
-    out_ << ']';
   }
 
-  void put(const json& entry) { out_ << (std::exchange(is_first_, false) ? "\n" : ",\n") << text_of(entry); }
+  void put(const json& entry) { out_ << (std::exchange(is_first_, false) ? "\n" : ",\n") << json_text(entry); }
 
   json place(const Source& source) const { return source.file < 0 ? json() : json(incident_.place_of(source)); }
 
@@ -88,7 +76,7 @@ class JsonWriter {
   }
 
   void put_episode(const Episode& episode) {
-    put({{"partition", partition_name(timeline_.topic(episode.topic), episode.partition)},
+    put({{"partition", timeline_.name_of(episode.topic, episode.partition)},
          {"condition", name_in(kConditionNames, episode.condition)},
          {"from_ms", episode.from},
          {"to_ms", episode.to},
@@ -99,7 +87,7 @@ class JsonWriter {
 
   void put_truncation(const Truncation& truncation) {
     put({{"ms", truncation.ms},
-         {"partition", partition_name(timeline_.topic(truncation.topic), truncation.partition)},
+         {"partition", timeline_.name_of(truncation.topic, truncation.partition)},
          {"broker", known_or_null(truncation.broker)},
          {"first_offset", truncation.first},
          {"end_offset", known_or_null(truncation.end)},
@@ -118,7 +106,7 @@ class JsonWriter {
          {"because", render(event.because, event.args)},
          {"cause", step.cause < 0 ? json() : json(event.cause.v)},
          {"broker", known_or_null(event.broker.v)},
-         {"partition", step.partition < 0 ? json() : json(partition_name(timeline_.topic(step.topic), step.partition))},
+         {"partition", step.partition < 0 ? json() : json(timeline_.name_of(step.topic, step.partition))},
          {"source", place(timeline_.source_of(step))}});
   }
 

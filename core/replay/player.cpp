@@ -73,15 +73,16 @@ void Player::seek(Time when) {
   playing_ = false;
 }
 
-void Player::step(bool back) {
+void Player::step() {
   const Timeline& timeline = replay_.timeline;
-  const std::vector<Step>& steps = timeline.steps();
-  if (back) {
-    const std::size_t earlier = timeline.steps_until(now() - 1);
-    return seek(earlier == 0 ? Time{} : timeline.time_of(steps[earlier - 1].ms));
-  }
   const std::size_t next = timeline.steps_until(now());
-  seek(next == steps.size() ? branch_.end : timeline.time_of(steps[next].ms));
+  seek(next == timeline.steps().size() ? branch_.end : timeline.time_of(timeline.steps()[next].ms));
+}
+
+void Player::step_back() {
+  const Timeline& timeline = replay_.timeline;
+  const std::size_t earlier = timeline.steps_until(now() - 1);
+  seek(earlier == 0 ? Time{} : timeline.time_of(timeline.steps()[earlier - 1].ms));
 }
 
 void Player::resume() {

@@ -24,7 +24,8 @@ class Player {
   /// Pauses there.
   void seek(Time when);
   /// To the next moment with an event, or to the one before.
-  void step(bool back);
+  void step();
+  void step_back();
   void pause() { playing_ = false; }
   /// From the end, it starts again at the beginning.
   void resume();

@@ -54,7 +54,7 @@ class LaneChart {
       : replay_(replay), timeline_(replay.timeline), period_{timeline_.begin(), timeline_.end()} {
     // On an axis of weeks, an incident of minutes would be invisible.
     if (replay.incidents.empty()) return;
-    const Period told = replay.period_of(replay.told_incident(replay.chosen));
+    const Period told = replay.told_period();
     const std::int64_t margin = std::max(told.length() / 10, kChartMarginMs);
     period_ = {std::max(period_.from, told.from - margin), std::min(period_.to, told.to + margin)};
   }
@@ -152,7 +152,7 @@ class LaneChart {
       return std::pair(!is_internal(a), a.harm) > std::pair(!is_internal(b), b.harm);
     });
     for (const Lane& lane : lanes) {
-      begin_lane(partition_name(timeline_.topic(lane.episodes.front()->topic), lane.episodes.front()->partition));
+      begin_lane(timeline_.name_of(lane.episodes.front()->topic, lane.episodes.front()->partition));
       for (const Episode* episode : lane.episodes)
         add_bar(name_in(kConditionNames, episode->condition), episode->from, episode->to);
     }
@@ -180,8 +180,7 @@ std::string events_html(const Replay& replay) {
   std::span<const Step> steps = timeline.steps_in(replay.period_of(replay.chosen));
   const std::size_t count = steps.size();
   if (count > kEventRowsMax) {
-    const std::size_t earlier =
-        timeline.steps_until(replay.period_of(replay.told_incident(replay.chosen)).from - 1) - timeline.index_of(steps.front());
+    const std::size_t earlier = timeline.steps_until(replay.told_period().from - 1) - timeline.index_of(steps.front());
     steps = steps.subspan(std::min(earlier, count - kEventRowsMax), kEventRowsMax);
   }
   std::string html;
@@ -203,7 +202,7 @@ std::string events_html(const Replay& replay) {
 }  // namespace
 
 std::string report_page(const Replay& replay, const std::string& title) {
-  const std::string day = wall_time_text(replay.period_of(replay.told_incident(replay.chosen)).from).substr(0, 10);
+  const std::string day = wall_time_text(replay.told_period().from).substr(0, 10);
   const std::string heading = title.empty() ? "Kafka incident of " + day : title;
   return html_page(
       heading, fmt::format("<main><h1>{}</h1>\n<p class=dim>Read from the cluster's logs by Highwater. Nothing here is simulated. "

@@ -222,7 +222,7 @@ class ScenarioWriter {
 }  // namespace
 
 UnixMs before_first_failure(const Replay& replay) {
-  const Step* failure = first_failure(replay.timeline, replay.period_of(replay.told_incident(replay.chosen)));
+  const Step* failure = first_failure(replay.timeline, replay.told_period());
   return failure != nullptr ? std::max(replay.timeline.begin(), replay.timeline.onset_of(*failure) - 1) : replay.timeline.end();
 }
 

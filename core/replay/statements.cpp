@@ -54,13 +54,18 @@ void Statements::cite(api::Statement& statement, const Source& source) const {
     statement.evidence.push_back(std::move(evidence));
 }
 
-api::Statement& Statements::add_about(api::SummarySection section, EventTone tone, Text text, const Step& step) {
+api::Statement& Statements::add_at(api::SummarySection section, EventTone tone, Text text, UnixMs ms, const Source& source) {
   api::Statement& statement = add(section, tone, std::move(text));
-  set_time(statement, step.ms);
+  set_time(statement, ms);
+  cite(statement, source);
+  return statement;
+}
+
+api::Statement& Statements::add_about(api::SummarySection section, EventTone tone, Text text, const Step& step) {
+  api::Statement& statement = add_at(section, tone, std::move(text), step.ms, timeline.source_of(step));
   if (step.kind == Step::Kind::broker && step.event_kind != EventKind::controller)
     statement.broker = BrokerId{timeline.broker_change(step).node};
   if (step.partition >= 0) statement.partition = step.tp();
-  cite(statement, timeline.source_of(step));
   return statement;
 }
 
@@ -141,8 +146,7 @@ api::Statement& Statements::add_group(api::SummarySection section, const Episode
   const bool is_offline = first.condition == Episode::Condition::offline;
   std::vector<TopicPartition> partitions;
   partitions.reserve(group.episodes.size());
-  for (const Episode* episode : group.episodes)
-    partitions.push_back({TopicIndex{episode->topic}, PartitionIndex{episode->partition}});
+  for (const Episode* episode : group.episodes) partitions.push_back(episode->tp());
   const Text finding = Text::of(is_offline ? "replay.summary.offline"_msg : "replay.summary.under_min_isr"_msg,
                                 names_of(partitions), duration_of(group), std::set(partitions.begin(), partitions.end()).size());
   // The story goes on to name the cause.

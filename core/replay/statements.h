@@ -20,9 +20,10 @@ struct EpisodeGroup {
 
 class Statements {
  public:
-  Statements(const Replay& source, const InputLimits& known) : replay(source), timeline(source.timeline), limits(known) {}
+  explicit Statements(const Replay& source) : replay(source), timeline(source.timeline), limits(timeline, source.episodes) {}
 
   api::Statement& add(api::SummarySection section, EventTone tone, Text text);
+  api::Statement& add_at(api::SummarySection section, EventTone tone, Text text, UnixMs ms, const Source& source);
   /// It has the step's time, source, and broker or partition.
   api::Statement& add_about(api::SummarySection section, EventTone tone, Text text, const Step& step);
   /// "orders (3 partitions) were offline for 7.0 s (broker 2 was fenced)."
@@ -44,7 +45,7 @@ class Statements {
 
   const Replay& replay;
   const Timeline& timeline;
-  const InputLimits& limits;
+  const InputLimits limits;
   std::vector<api::Statement> list;
 
  private:

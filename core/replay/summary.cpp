@@ -27,8 +27,7 @@ class SummaryWriter {
         incident_(timeline_.incident()),
         number_(number),
         period_(replay.period_of(number)),
-        limits_(timeline_, replay.episodes),
-        out_(replay, limits_) {}
+        out_(replay) {}
 
   std::vector<Statement> write() {
     for (const Note& note : incident_.notes)
@@ -54,7 +53,7 @@ class SummaryWriter {
  private:
   Texts limits_of(Knowledge knowledge) {
     const auto [place, is_new] = known_limits_.try_emplace(knowledge);
-    if (is_new) place->second = limits_.of(knowledge, period_);
+    if (is_new) place->second = out_.limits.of(knowledge, period_);
     return place->second;
   }
 
@@ -77,10 +76,6 @@ class SummaryWriter {
     if (count > listed) out_.add(section, EventTone::quiet, Text::of("replay.summary.omitted"_msg, count - listed));
   }
 
-  std::string name_of(std::int32_t topic, std::int32_t partition) const {
-    return partition_name(timeline_.topic(topic), partition);
-  }
-
   void add_story() {
     const std::size_t told = replay_.told_incident(number_);
     if (told == 0 && incident_.symptoms.empty()) return;
@@ -94,7 +89,7 @@ class SummaryWriter {
 
   Text event_text(const Step& step) const {
     if (step.event_kind == EventKind::leader_none && timeline_.state_before(step).leader == kUnknownLeader)
-      return Text::of("replay.summary.found_offline"_msg, name_of(step.topic, step.partition));
+      return Text::of("replay.summary.found_offline"_msg, timeline_.name_of(step.topic, step.partition));
     const Event event = timeline_.event(timeline_.index_of(step));
     const Text title(event.title, event.args);
     return event.because.empty() ? Text::of("replay.summary.sentence"_msg, title)
@@ -118,9 +113,8 @@ class SummaryWriter {
       const Text text =
           Text::of("replay.incident.entry"_msg, number, timeline_.clock_text(incident.period.to),
                    failure != nullptr ? event_text(*failure) : Text("replay.incident.no_failure"_msg), effect_of(incident));
-      Statement& statement = out_.add(Section::incidents, incident.has_loss ? EventTone::loss : EventTone::notice, text);
-      out_.set_time(statement, incident.period.from);
-      if (failure != nullptr) out_.cite(statement, timeline_.source_of(*failure));
+      out_.add_at(Section::incidents, incident.has_loss ? EventTone::loss : EventTone::notice, text, incident.period.from,
+                  failure != nullptr ? timeline_.source_of(*failure) : Source());
     }
     if (!listed.empty()) add_omitted(Section::incidents, replay_.incidents.size(), listed.size());
   }
@@ -130,7 +124,7 @@ class SummaryWriter {
     if (failure == nullptr) return add_none(Section::first_failure, "replay.summary.no_failure"_msg, Knowledge::states);
     out_.add_about(Section::first_failure, EventTone::trouble, event_text(*failure), *failure);
     add_more_possible(Section::first_failure, "replay.summary.earlier_failure_possible"_msg,
-                      limits_.of(Knowledge::order, {period_.from, failure->ms}));
+                      out_.limits.of(Knowledge::order, {period_.from, failure->ms}));
     for (const Silence& silence : timeline_.silences()) {
       if (&silence == timeline_.silence_of(*failure) ||
           !Period{silence.period.from, silence.latest_failure}.has(timeline_.onset_of(*failure)))
@@ -228,7 +222,7 @@ class SummaryWriter {
       const TextId wording =
           state.start_offset < 0 ? "replay.summary.unclean_election"_msg : "replay.summary.unclean_election_at"_msg;
       out_.add_about(Section::unclean_elections, EventTone::loss,
-                     Text::of(wording, name_of(step->topic, step->partition), state.leader, state.start_offset), *step);
+                     Text::of(wording, timeline_.name_of(step->topic, step->partition), state.leader, state.start_offset), *step);
     }
     add_omitted(Section::unclean_elections, steps.size(), kEntriesListed);
     add_more_possible(Section::unclean_elections, "replay.summary.more_unclean_possible"_msg, limits_of(Knowledge::states));
@@ -255,7 +249,7 @@ class SummaryWriter {
                                               : offset_range_text(truncation.first, truncation.end);
       const Text text =
           Text::of(truncation.broker < 0 ? "replay.summary.truncation_by_unknown"_msg : "replay.summary.truncation"_msg,
-                   name_of(step->topic, step->partition), truncation.broker, offsets, verdict_of(truncation));
+                   timeline_.name_of(step->topic, step->partition), truncation.broker, offsets, verdict_of(truncation));
       out_.cite(out_.add_about(Section::truncations, loses(step) ? EventTone::loss : EventTone::notice, text, *step),
                 truncation.evidence_source);
     }
@@ -340,7 +334,6 @@ class SummaryWriter {
   const Incident& incident_;
   std::size_t number_;
   Period period_;
-  InputLimits limits_;
   Statements out_;
   std::map<Knowledge, Texts> known_limits_;
   std::size_t unclean_elections_ = 0;

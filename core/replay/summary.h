@@ -28,6 +28,7 @@ struct Episode {
   Source begin;
   Source end;
 
+  TopicPartition tp() const { return {TopicIndex{topic}, PartitionIndex{partition}}; }
   Period period() const { return {from, to}; }
 };
 
@@ -74,6 +75,7 @@ struct Replay {
   /// The number of the chosen incident, or else of the most serious one. It is 0 if there is none.
   std::size_t told_incident(std::size_t number) const;
   Period period_of(std::size_t number) const;
+  Period told_period() const { return period_of(told_incident(chosen)); }
   /// Limits the summary, the report and the text to one incident.
   void choose(std::size_t number);
 

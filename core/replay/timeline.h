@@ -66,6 +66,7 @@ class Timeline {
   std::size_t index_of(const Step& step) const { return static_cast<std::size_t>(&step - steps_.data()); }
 
   const TopicHistory& topic(std::int32_t index) const { return incident_.topics[static_cast<std::size_t>(index)]; }
+  std::string name_of(std::int32_t index, std::int32_t partition) const { return partition_name(topic(index), partition); }
   /// These apply to the steps of a partition. Nothing is known of the state before the first.
   const PartitionState& state_of(const Step& step) const;
   const PartitionState& state_before(const Step& step) const;

@@ -147,7 +147,7 @@ void attribute_expired_sessions(std::vector<BrokerObservation>& lines) {
 
 /// A fatal error is from the only node that had begun its start shortly before and never finished it.
 void attribute_fatal_errors(std::vector<LogMark>& marks) {
-  stable_sort(marks, [](const LogMark& a, const LogMark& b) { return std::pair(a.ms, a.kind) < std::pair(b.ms, b.kind); });
+  sort_by_time(marks);
   std::map<std::int32_t, UnixMs> starting;
   std::map<std::int32_t, std::vector<LogMark*>> suspected;
   const auto settle = [&suspected](std::int32_t node, bool has_failed) {
@@ -193,6 +193,10 @@ void sort_by_time(std::deque<Observation>& lines) {
     return std::pair(a.state.ms, Observation::Kind{a.kind}) < std::pair(b.state.ms, Observation::Kind{b.kind});
   };
   if (!std::is_sorted(lines.begin(), lines.end(), before)) std::stable_sort(lines.begin(), lines.end(), before);
+}
+
+void sort_by_time(std::vector<LogMark>& marks) {
+  stable_sort(marks, [](const LogMark& a, const LogMark& b) { return std::pair(a.ms, a.kind) < std::pair(b.ms, b.kind); });
 }
 
 }  // namespace hw::replay
