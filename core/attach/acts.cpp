@@ -95,8 +95,10 @@ awaitable<Said> act(remote::Connection& broker, cmd::TopicCreate c) {
   for (const auto& [key, value] : c.settings) topic.configs.push_back({key, value, {}});
   const Result<CreateTopicsResponse> answer = co_await send_once<CreateTopicsResponse>(broker, std::move(request));
   if (!answer.ok()) co_return answer.error();
-  for (const auto& t : answer.value().topics)
-    if (t.error_code != 0 && !(c.if_not_exists && t.error_code == static_cast<std::int16_t>(ErrorCode::TOPIC_ALREADY_EXISTS))) co_return told(t.error_code, t.error_message);
+  for (const auto& t : answer.value().topics) {
+    if (c.if_not_exists && t.error_code == static_cast<std::int16_t>(ErrorCode::TOPIC_ALREADY_EXISTS)) co_return std::string();
+    if (t.error_code != 0) co_return told(t.error_code, t.error_message);
+  }
   co_return fmt::format("Created topic {}.", c.name);
 }
 

@@ -2,6 +2,7 @@
 // yesterday is there. One thread; knows no clock.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <deque>
 #include <fstream>
@@ -29,6 +30,11 @@ class Course {
 
   std::int64_t began_unix_ms() const { return began_unix_ms_; }
   Time time_of(std::int64_t unix_ms) const { return Time{(unix_ms - began_unix_ms_) * 1000}; }
+  /// Producers can set any timestamp, including ones that overflow in microseconds.
+  Time time_of_record(std::int64_t timestamp_ms) const {
+    constexpr std::int64_t kYear10000Ms = 253402300800000;
+    return time_of(std::clamp<std::int64_t>(timestamp_ms, -1, kYear10000Ms));
+  }
 
   /// The cluster was looked at: true where `now` differs from the state before. `between`: since the look before.
   bool look(Time at, Duration between, const remote::Seen& now);

@@ -55,7 +55,7 @@ awaitable<Status> load_range(remote::Connection& leader, remote::PartitionId nam
       view.cell.epoch = LeaderEpoch{batch.header.leader_epoch};
       view.cell.key = wire::shown_text(r.key);
       view.cell.value = wire::shown_text(r.value);
-      view.written = course.time_of(r.timestamp_ms);
+      view.written = course.time_of_record(r.timestamp_ms);
       view.headers = wire::shown_headers(r);
       loaded.next = r.offset + 1;
     });

@@ -31,12 +31,6 @@ constexpr int kSearchAttempts = 3;
 constexpr Duration kSearchRetryDelay = millis(500);
 constexpr Duration kCancelCheckInterval = millis(50);
 
-/// Producers can set any timestamp, including ones that overflow in microseconds.
-Time time_of_record(const Course& course, std::int64_t timestamp_ms) {
-  constexpr std::int64_t kYear10000Ms = 253402300800000;
-  return course.time_of(std::clamp<std::int64_t>(timestamp_ms, -1, kYear10000Ms));
-}
-
 struct ScannedPartition {
   remote::PartitionId id;
   remote::SeenPartition state;
@@ -189,7 +183,7 @@ awaitable<void> Search::scan_partitions() {
     queue.pop();
     ScannedPartition& partition = partitions_[index];
     has_enough_matches_ = found_.size() == history::kFoundMax &&
-                          time_of_record(course_, partition.scan.oldest_timestamp_ms()) <= found_.back().written;
+                          course_.time_of_record(partition.scan.oldest_timestamp_ms()) <= found_.back().written;
     if (has_enough_matches_) break;
     const bool had_skipped = !partition.scan.skipped().empty();
     const Status scanned = co_await scan_window(partition);
@@ -274,7 +268,7 @@ void Search::examine(const ScannedPartition& partition, const protocol::RecordVi
                     fmt::format("{}-{}", id.topic, id.partition),
                     partition.state.leader,
                     Offset{record.offset},
-                    time_of_record(course_, record.timestamp_ms),
+                    course_.time_of_record(record.timestamp_ms),
                     wire::shown_text(record.key),
                     wire::shown_text(record.value),
                     producer_id < 0 ? api::TransactionOutcome::none : api::TransactionOutcome::unknown,

@@ -217,6 +217,7 @@ std::vector<Consumer::PartRef> Consumer::exchange(const Partitions& share) {
   for (const auto& [name, partitions] : share)
     for (const std::int32_t number : partitions) {
       const auto had = std::find_if(parts_.begin(), parts_.end(), [&, topic = name](const PartRef& p) { return p->topic == topic && p->partition == number; });
+      if (had != parts_.end() && !(*had)->is_read) fresh.push_back(*had);
       if (had == parts_.end()) {
         fresh.push_back(std::make_shared<Part>());
         fresh.back()->topic = name;
@@ -260,7 +261,10 @@ awaitable<Error> Consumer::take_share(Partitions share) {
         for (const PartRef& part : fresh)
           if (part->topic == t.name && part->partition == p.partition_index && p.error_code == 0) part->position = part->committed = p.committed_offset;
   }
-  for (const PartRef& part : fresh) remote::spawn(loop, read(part));
+  for (const PartRef& part : fresh) {
+    part->is_read = true;
+    remote::spawn(loop, read(part));
+  }
   co_return kWell;
 }
 

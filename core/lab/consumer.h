@@ -48,6 +48,7 @@ class Consumer : public std::enable_shared_from_this<Consumer> {
     std::int32_t partition = 0;
     std::int64_t position = -1, committed = -1, high_watermark = -1;  // -1: not known
     bool owned = true;
+    bool is_read = false;  // Reading starts once the committed offset has been fetched.
   };
   using PartRef = std::shared_ptr<Part>;
 

@@ -207,6 +207,7 @@ Result<std::string> Producers::set(const cmd::ProducerSet& command) {
   Result<ProducerSettings> settings = read_settings(given);
   if (!settings.ok()) return settings.error();
   p->given = std::move(given);
+  seed_keys(settings.value(), 1, p->index);
   if (settings.value().rate != p->common->settings->rate) p->paced = 0, p->since = Clock::now();
   p->common->settings = std::make_shared<const ProducerSettings>(std::move(settings.value()));
   return std::string();
@@ -245,7 +246,7 @@ awaitable<Result<std::string>> Producers::ledger(std::optional<std::string> name
     for (const auto& way : p->ways) {
       const remote::SeenPartition* place = place_of(seen_, way->log());
       for (const Lane::Written& w : way->lane().lost())
-        out += fmt::format("\n  lost {}-{} offsets {}..{} ({} records), epoch {}: acknowledged by broker {}, not in the log of leader {}", p->topic, way->log().partition,
+        out += fmt::format("\n  lost {}-{} offsets {}..{} ({} records), epoch {}: acknowledged by broker {}, not in the log of leader {}", way->log().topic, way->log().partition,
                            w.offset.v, w.offset.v + w.count - 1, w.count, w.epoch.v, w.by.v, place == nullptr ? -1 : place->leader.v);
     }
   }

@@ -33,6 +33,7 @@ std::vector<UnixMs> change_times(const Timeline& timeline) {
   add_all(incident.broker_changes);
   add_all(incident.cluster_settings);
   add_all(incident.static_settings);
+  for (const Silence& silence : timeline.silences()) times.insert(times.end(), {silence.period.from + 1, silence.period.to});
   for (const TopicHistory& topic : incident.topics) {
     times.push_back(topic.settings_known_from.value_or(0));
     add_all(topic.settings);
