@@ -66,7 +66,7 @@ def items(code: str) -> list[str]:
 
 
 def text_of(expression: str, constants: dict[str, str]) -> str | None:
-    if expression == "nullptr":
+    if expression in ("nullptr", "kAsForTopics"):
         return None
     if not expression.startswith('"'):
         return constants[expression.removeprefix("setting::")]
@@ -85,6 +85,8 @@ def read_row(row: str, constants: dict[str, str]) -> Setting:
     parts = items(row)
     if parts[0].startswith("."):
         members = {match[1]: match[2] for part in parts if (match := re.match(r"\.(\w+) =\s+(.*)", part, re.DOTALL))}
+    elif row.startswith(("only(", "live(")):
+        members = dict(zip(("name", "type", "standard", "about"), parts, strict=False))
     else:
         members = dict(zip(MEMBERS, parts, strict=False))
     return Setting(
