@@ -32,11 +32,6 @@ std::size_t BatchFates::piece_of(std::int64_t batch) const {
   return after == pieces_.begin() ? 0 : static_cast<std::size_t>(after - pieces_.begin()) - 1;
 }
 
-BatchFates::Piece& BatchFates::own(std::size_t i) {
-  if (!sole_owner(pieces_[i])) pieces_[i] = std::make_shared<Piece>(*pieces_[i]);
-  return *pieces_[i];
-}
-
 const BatchFate* BatchFates::find(std::int64_t batch) const {
   if (pieces_.empty()) return nullptr;
   const Piece& piece = *pieces_[piece_of(batch)];
@@ -48,7 +43,7 @@ const BatchFate* BatchFates::find(std::int64_t batch) const {
 BatchFate* BatchFates::edit(std::int64_t batch) {
   const BatchFate* found = find(batch);
   if (found == nullptr || sole_owner(pieces_[piece_of(batch)])) return const_cast<BatchFate*>(found);
-  own(piece_of(batch));
+  unshared(pieces_[piece_of(batch)]);
   return const_cast<BatchFate*>(find(batch));
 }
 
@@ -59,7 +54,7 @@ void BatchFates::insert(std::int64_t batch, const BatchFate& fate) {
     pieces_.back()->emplace_back(batch, fate);
     return;
   }
-  Piece& piece = own(piece_of(batch));
+  Piece& piece = unshared(pieces_[piece_of(batch)]);
   auto at = std::lower_bound(piece.begin(), piece.end(), batch, [](const auto& x, std::int64_t id) { return x.first < id; });
   HW_CHECK(at == piece.end() || at->first != batch, "a batch is entered once");
   piece.insert(at, {batch, fate});
@@ -68,7 +63,7 @@ void BatchFates::insert(std::int64_t batch, const BatchFate& fate) {
 void BatchFates::erase(std::int64_t batch) {
   if (find(batch) == nullptr) return;
   const std::size_t i = piece_of(batch);
-  Piece& piece = own(i);
+  Piece& piece = unshared(pieces_[i]);
   piece.erase(std::lower_bound(piece.begin(), piece.end(), batch, [](const auto& x, std::int64_t id) { return x.first < id; }));
   if (piece.empty()) pieces_.erase(pieces_.begin() + static_cast<std::ptrdiff_t>(i));
 }
@@ -129,13 +124,7 @@ void Ledger::add(const BatchFate& fate, std::int64_t sign) {
   if (fate.lost() && (lost_now_[fate.tp] += n) == 0) lost_now_.erase(fate.tp);
 }
 
-Resends& Ledger::edit_resends() {
-  if (resends_ == nullptr)
-    resends_ = std::make_shared<Resends>();
-  else if (!sole_owner(resends_))
-    resends_ = std::make_shared<Resends>(*resends_);
-  return *resends_;
-}
+Resends& Ledger::edit_resends() { return unshared(resends_); }
 
 template <class F>
 void Ledger::change(std::int64_t batch, F f) {
@@ -150,12 +139,7 @@ void Ledger::change(std::int64_t batch, F f) {
 Lineage& Ledger::lineage(Slot slot) {
   const auto i = static_cast<std::size_t>(slot.v);
   if (lineages_.size() <= i) lineages_.resize(i + 1);
-  std::shared_ptr<Lineage>& it = lineages_[i];
-  if (it == nullptr)
-    it = std::make_shared<Lineage>();
-  else if (!sole_owner(it))
-    it = std::make_shared<Lineage>(*it);
-  return *it;
+  return unshared(lineages_[i]);
 }
 
 // --- what producers tell ----------------------------------------------------------------------------------------------------
@@ -180,17 +164,14 @@ void Ledger::sent_again(std::int64_t batch, const SentAgain& why) {
   if (again_.size() > kSentAgainMax) again_.erase(again_.begin());
 }
 
-namespace {
-void tell_acked(BatchFate& f, const Acked& how) {
-  f.told = how.acks == 0 ? BatchFate::Told::unconfirmed : BatchFate::Told::acked;
-  f.acked_by = how.by;
-  f.acks = how.acks;
-  f.told_at = how.at;
-}
-}  // namespace
-
-LostRun* Ledger::acked(std::int64_t batch, const Acked& how) {
-  change(batch, [&how](BatchFate& f) { tell_acked(f, how); });
+LostRun* Ledger::acked(std::int64_t batch, const Acked& how, std::optional<std::int32_t> again) {
+  change(batch, [&](BatchFate& f) {
+    if (again) f.count = *again;
+    f.told = how.acks == 0 ? BatchFate::Told::unconfirmed : BatchFate::Told::acked;
+    f.acked_by = how.by;
+    f.acks = how.acks;
+    f.told_at = how.at;
+  });
   return note_lost(batch);
 }
 
@@ -200,14 +181,6 @@ void Ledger::failed(std::int64_t batch) {
 
 void Ledger::withdrawn(std::int64_t batch) {
   change(batch, [](BatchFate& f) { f.count = 0; });
-}
-
-LostRun* Ledger::acked_again(std::int64_t batch, std::int32_t count, const Acked& how) {
-  change(batch, [count, &how](BatchFate& f) {
-    f.count = count;
-    tell_acked(f, how);
-  });
-  return note_lost(batch);
 }
 
 void Ledger::at_large(std::int64_t batch, bool on_its_way) {

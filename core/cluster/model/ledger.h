@@ -6,14 +6,24 @@
 #include <cstdint>
 #include <map>
 #include <memory>
+#include <optional>
 #include <vector>
 
 #include "core/base/error_code.h"
+#include "core/base/sole.h"
 #include "core/base/types.h"
 #include "core/cluster/model/lineage.h"
 #include "core/log/partition_log.h"
 
 namespace hw {
+
+/// Copies of the cluster share the value until one of them changes it. A missing value is created.
+template <class T>
+T& unshared(std::shared_ptr<T>& value) {
+  if (value == nullptr) value = std::make_shared<T>();
+  if (!sole_owner(value)) value = std::make_shared<T>(*value);
+  return *value;
+}
 
 /// One batch's fate. The producer tells `fate`; `copies` counts entries with it in the partition's lineage.
 struct BatchFate {
@@ -134,7 +144,6 @@ class BatchFates {
   using Piece = std::vector<std::pair<std::int64_t, BatchFate>>;
   static constexpr std::size_t kPiece = 256;
   std::size_t piece_of(std::int64_t batch) const;
-  Piece& own(std::size_t i);
 
   std::vector<std::shared_ptr<Piece>> pieces_;  // none is empty
 };
@@ -151,14 +160,13 @@ class Ledger {
   void sent_again(std::int64_t batch, const SentAgain& why);
   /// Producer: told acknowledged, or (acks=0) left alone with it. Returns the run of lost records that this began, if the leader that
   /// said so leads no more; null otherwise.
-  LostRun* acked(std::int64_t batch, const Acked& how);
+  /// `again` is the number of records of a real producer's batch whose try was withdrawn when its connection was lost.
+  LostRun* acked(std::int64_t batch, const Acked& how, std::optional<std::int32_t> again = std::nullopt);
   /// Producer: gave up on it.
   void failed(std::int64_t batch);
   /// Real producer: this try is over and left nothing; its client sends the records again under another number, or was told of an
   /// earlier one.
   void withdrawn(std::int64_t batch);
-  /// Real producer: told acknowledged, of a batch whose try had been withdrawn when its connection was lost. `count`: its records.
-  LostRun* acked_again(std::int64_t batch, std::int32_t count, const Acked& how);
   /// Producer: whether a request carrying it may still reach a leader (acks=0 counts it lost only when not).
   void at_large(std::int64_t batch, bool on_its_way);
 

@@ -238,19 +238,9 @@ void Resends::expire(Time now) {
   }
 }
 
-LedgerSums Resends::correction(ProducerIndex producer) const {
+Resends::Totals Resends::totals_of(ProducerIndex producer) const {
   const auto found = totals_.find(producer);
-  return found == totals_.end() ? LedgerSums{} : found->second.correction;
-}
-
-std::int64_t Resends::failed_attempts(ProducerIndex producer) const {
-  const auto found = totals_.find(producer);
-  return found == totals_.end() ? 0 : found->second.failed_attempts;
-}
-
-bool Resends::is_uncertain(ProducerIndex producer) const {
-  const auto found = totals_.find(producer);
-  return found != totals_.end() && found->second.uncertain > 0;
+  return found == totals_.end() ? Totals{} : found->second;
 }
 
 std::vector<OddRun> Resends::odd_runs(ProducerIndex producer) const {

@@ -60,10 +60,10 @@ class Resends {
   void expire(Time now);
 
   /// What to add to the sums of the producer's attempts to get those of its records.
-  LedgerSums correction(ProducerIndex producer) const;
-  std::int64_t failed_attempts(ProducerIndex producer) const;
+  LedgerSums correction(ProducerIndex producer) const { return totals_of(producer).correction; }
+  std::int64_t failed_attempts(ProducerIndex producer) const { return totals_of(producer).failed_attempts; }
   /// Whether some of its records may be retries that could not be told from new records.
-  bool is_uncertain(ProducerIndex producer) const;
+  bool is_uncertain(ProducerIndex producer) const { return totals_of(producer).uncertain > 0; }
   /// Its second copies, and its records that are stored after later ones.
   std::vector<OddRun> odd_runs(ProducerIndex producer) const;
   std::vector<DroppedRecords> dropped(ProducerIndex producer) const;
@@ -114,6 +114,7 @@ class Resends {
     std::int64_t uncertain = 0;
   };
 
+  Totals totals_of(ProducerIndex producer) const;
   static BatchFate record_fate(const Run& run);
   std::optional<Place> take_waiting(ProducerIndex producer, TopicIndex topic, const RecordFingerprint& record);
   /// The run that has this place, and the place's index in it.

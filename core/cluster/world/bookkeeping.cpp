@@ -97,7 +97,7 @@ void dropped(World& world, const msg::Message& request) {
 }
 
 void acked(World& world, std::int64_t batch, const Acked& how, std::optional<std::int32_t> again) {
-  LostRun* lost = again ? world.ledger.acked_again(batch, *again, how) : world.ledger.acked(batch, how);
+  LostRun* lost = world.ledger.acked(batch, how, again);
   if (!world.external.connections.empty()) client_records::acknowledged_real(world, batch);
   if (lost == nullptr || lost->first.v < 0 || how.by.v < 0) return;
   const Slot slot = world.meta.slot_of(lost->tp);

@@ -2,17 +2,8 @@
 
 #include <algorithm>
 
-#include "core/base/sole.h"
-
 namespace hw::client_records {
 namespace {
-
-template <class T>
-T& unshared(std::shared_ptr<T>& value) {
-  if (value == nullptr) value = std::make_shared<T>();
-  if (!sole_owner(value)) value = std::make_shared<T>(*value);
-  return *value;
-}
 
 std::size_t index_of(ClientIndex client) { return static_cast<std::size_t>(std::max(client.producer.v, client.consumer.v)); }
 

@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "core/base/printable.h"
-#include "core/base/sole.h"
 
 namespace hw::real_groups {
 namespace {
@@ -15,15 +14,9 @@ constexpr std::size_t kDeparturesKept = 10;
 /// Kafka cuts a reason at this length too.
 constexpr std::size_t kLeaveReasonMax = 255;
 
-/// Copies of the cluster share a group's traffic until one of them changes it.
-GroupTraffic& own_traffic(std::shared_ptr<GroupTraffic>& traffic) {
-  if (!sole_owner(traffic)) traffic = std::make_shared<GroupTraffic>(*traffic);
-  return *traffic;
-}
-
 GroupTraffic* edit_traffic(World& world, const std::string& group) {
   const auto found = world.group_traffic.find(group);
-  return found == world.group_traffic.end() ? nullptr : &own_traffic(found->second);
+  return found == world.group_traffic.end() ? nullptr : &unshared(found->second);
 }
 
 GroupTraffic* edit_or_add_traffic(World& world, const std::string& group) {
@@ -107,7 +100,7 @@ void note_heartbeat(World& world, const std::string& group, const std::string& c
 
 void note_disconnected(World& world, const std::string& client) {
   for (auto& [group, traffic] : world.group_traffic) {
-    if (traffic->clients.contains(client)) own_traffic(traffic).clients[client] = false;
+    if (traffic->clients.contains(client)) unshared(traffic).clients[client] = false;
   }
 }
 
@@ -129,7 +122,7 @@ void note_fetch(World& world, const std::string& client, Offset position, const 
   const bool ambiguous = std::ranges::count_if(world.group_traffic, reads) > 1;
   for (auto& entry : world.group_traffic) {
     if (!reads(entry)) continue;
-    GroupTraffic& traffic = own_traffic(entry.second);
+    GroupTraffic& traffic = unshared(entry.second);
     traffic.ambiguous_fetches = traffic.ambiguous_fetches || ambiguous;
     if (!ambiguous) add_fetched(traffic, position, part);
   }
