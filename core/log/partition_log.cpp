@@ -92,9 +92,8 @@ std::int64_t PartitionLog::truncate_to(Offset to) {
   }
   const Offset before = end_;
   if (to <= start_) {
-    Offset keep = to < start_ ? to : start_;
     std::int64_t removed = before - start_;
-    reset_to(keep);
+    reset_to(to);
     return removed;
   }
   while (!chunks_.empty()) {
@@ -229,10 +228,6 @@ void PartitionLog::clean(Offset until, const std::function<BatchRef(const LogEnt
   count_compacted();
 }
 
-void PartitionLog::clean(Offset until, const std::function<bool(const LogEntry&)>& is_dead) {
-  clean(until, std::function<BatchRef(const LogEntry&)>([&](const LogEntry& entry) { return is_dead(entry) ? nullptr : entry.batch; }));
-}
-
 void PartitionLog::merge_segments(Offset until, std::int64_t bytes_max) {
   std::vector<LogSegment> merged;
   for (std::size_t i = 0; i < segments_.size(); ++i) {
@@ -316,9 +311,9 @@ std::size_t PartitionLog::entry_count() const {
 namespace {
 
 // The epochs of the records from there on; the first one as if it began there.
-std::vector<EpochEntry> epochs_from(const PartitionLog& log, Offset from) {
+std::vector<EpochEntry> epochs_from(const std::vector<EpochEntry>& epochs, Offset from) {
   std::vector<EpochEntry> out;
-  for (const EpochEntry& e : log.epochs()) {
+  for (const EpochEntry& e : epochs) {
     if (e.start <= from) out.clear();
     out.push_back({e.epoch, std::max(e.start, from)});
   }
@@ -329,8 +324,12 @@ std::vector<EpochEntry> epochs_from(const PartitionLog& log, Offset from) {
 
 Offset diverges_at(const PartitionLog& log, const PartitionLog& leader) {
   const Offset from = std::max(log.start(), leader.start());
-  Offset common = std::min(log.end(), leader.end());
-  const std::vector<EpochEntry> a = epochs_from(log, from), b = epochs_from(leader, from);
+  return epochs_agree_until(log.epochs(), leader.epochs(), from, std::min(log.end(), leader.end()));
+}
+
+Offset epochs_agree_until(const std::vector<EpochEntry>& ours, const std::vector<EpochEntry>& theirs, Offset from, Offset limit) {
+  Offset common = limit;
+  const std::vector<EpochEntry> a = epochs_from(ours, from), b = epochs_from(theirs, from);
   for (std::size_t i = 0; i < std::max(a.size(), b.size()); ++i) {
     if (i < a.size() && i < b.size() && a[i] == b[i]) continue;
     // Here the two part, or one of them goes on under an epoch that the other has not.

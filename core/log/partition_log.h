@@ -77,8 +77,6 @@ class PartitionLog {
   /// Compaction: each entry that ends at or before `until` holds what left(entry) says: its own batch, one with fewer records, or null where
   /// only the offsets are left. Asked once for each, in order.
   void clean(Offset until, const std::function<BatchRef(const LogEntry&)>& left);
-  /// The same of whole batches.
-  void clean(Offset until, const std::function<bool(const LogEntry&)>& is_dead);
   /// Closed segments that begin before `until` become as few as fit into so many bytes each (Cleaner.groupSegmentsBySize).
   void merge_segments(Offset until, std::int64_t bytes_max);
   /// The first offset that compaction has not looked at (cleaner-offset-checkpoint).
@@ -156,5 +154,7 @@ class PartitionLog {
 /// The first offset from which `log` differs from `leader` by (offset, epoch); the smaller end where one is a part of the other. What
 /// lies below either log's start was deleted in good order and is no difference.
 Offset diverges_at(const PartitionLog& log, const PartitionLog& leader);
+/// The first offset from `from` on at which two lists of epochs differ, but at most `limit`.
+Offset epochs_agree_until(const std::vector<EpochEntry>& ours, const std::vector<EpochEntry>& theirs, Offset from, Offset limit);
 
 }  // namespace hw

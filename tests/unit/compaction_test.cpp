@@ -48,7 +48,7 @@ TEST(Compaction, WhatIsLeftOfRecordsIsABatchWithoutAny) {
     log.append(std::move(batch), LeaderEpoch{i < 100 ? 0 : 1}, Time{i});
   }
   log.set_high_watermark(log.end());
-  log.clean(Offset{390}, [](const LogEntry& e) { return e.base.v != 50; });
+  log.clean(Offset{390}, [](const LogEntry& e) { return e.base.v != 50 ? nullptr : e.batch; });
   EXPECT_EQ(log.entry_count(), 4u + 5u) << "two gaps around a record, one under another epoch, and what lies above";
   EXPECT_EQ(log.end(), Offset{400});
   EXPECT_EQ(log.size_bytes(), 6 * 100) << "in Kafka's segments nothing is left of them";

@@ -7,16 +7,6 @@
 namespace hw {
 namespace {
 
-// The epochs of the records from there on; the first one as if it began there.
-std::vector<EpochEntry> epochs_from(const std::vector<EpochEntry>& epochs, Offset from) {
-  std::vector<EpochEntry> out;
-  for (const EpochEntry& e : epochs) {
-    if (e.start <= from) out.clear();
-    out.push_back({e.epoch, std::max(e.start, from)});
-  }
-  return out;
-}
-
 bool before(const Lineage::Entry& e, ProducerIndex producer) { return e.producer < producer; }
 
 void note_newest(std::vector<Lineage::Entry>& newest, const Lineage::Entry& entry) {
@@ -37,15 +27,7 @@ std::size_t Lineage::piece_of(Offset offset) const {
 
 Offset Lineage::parts_from(const PartitionLog& log) const {
   // Two logs that agree on (offset, epoch) agree on all before it, so only what lies past the last common epoch's end differs.
-  Offset common = log.end();
-  const std::vector<EpochEntry> a = epochs_from(epochs_, log.start()), b = epochs_from(log.epochs(), log.start());
-  for (std::size_t i = 0; i < std::max(a.size(), b.size()); ++i) {
-    if (i < a.size() && i < b.size() && a[i] == b[i]) continue;
-    if (i < a.size()) common = std::min(common, a[i].start);
-    if (i < b.size()) common = std::min(common, b[i].start);
-    break;
-  }
-  return std::max(common, log.start());
+  return std::max(epochs_agree_until(epochs_, log.epochs(), log.start(), log.end()), log.start());
 }
 
 std::vector<Lineage::Entry> Lineage::take_over(const PartitionLog& log, Offset common, EventSeq why) {

@@ -104,7 +104,7 @@ void after_write(World& world, Slot slot, const LogEntry& entry) {
     if (r == nullptr || !r->hosted) continue;
     const Survey survey(r->log, everywhere);
     std::size_t place = 0;
-    if (survey.any()) r->log.clean(r->log.last_stable_offset(), [&](const LogEntry&) { return survey.is_dead(place++); });
+    if (survey.any()) r->log.clean(r->log.last_stable_offset(), [&](const LogEntry& e) { return survey.is_dead(place++) ? nullptr : e.batch; });
   }
 }
 
