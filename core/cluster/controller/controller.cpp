@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "core/base/search.h"
 #include "core/base/words.h"
 #include "core/cluster/controller/controller_parts.h"
 #include "core/cluster/settings/former_rules.h"
@@ -21,17 +22,6 @@ MetadataOffset oldest_needed(const World& world) {
   for (const Broker& b : world.brokers)
     if (b.process_alive() && b.applied < oldest) oldest = b.applied;
   return oldest;
-}
-
-void schedule_fence_check(World& world) {
-  // Whoever is heard of now is due later than all that were thought of when the next look was planned.
-  if (world.controller.next_fence_check > world.now() && world.controller.next_fence_check != kNever) return;
-  Time next = kNever;
-  for (const BrokerRegistration& b : world.meta.brokers)
-    if (b.registered && !b.fenced) next = std::min(next, b.last_contact + world.config.session_timeout);
-  if (next == kNever) return;
-  world.controller.next_fence_check = next;
-  schedule_at(world, next, timer::fence_check());
 }
 
 void fence(World& world, BrokerRegistration& b) {
@@ -173,10 +163,8 @@ ErrorCode check_alter(const World& world, const PartitionState& s, BrokerId send
 causes::Causes cause_of_alter(const World& world, Slot slot, const PartitionState& old, BrokerId leader, const std::vector<BrokerId>& isr) {
   const Partition& p = world.meta.partition(slot);
   causes::Causes cause;
-  for (BrokerId id : old.isr)
-    if (!contains(isr, id)) cause.add(causes::lag(world, p, slot, leader, id));
-  for (BrokerId id : isr)
-    if (!contains(old.isr, id)) cause.add(causes::joining(world, p, slot, leader, id));
+  for (BrokerId id : all_except(old.isr, isr)) cause.add(causes::lag(world, p, slot, leader, id));
+  for (BrokerId id : all_except(isr, old.isr)) cause.add(causes::joining(world, p, slot, leader, id));
   return cause;
 }
 
@@ -207,11 +195,7 @@ void on_alter(World& world, const msg::Message& m, const msg::AlterPartition& a)
     Texts args{std::to_string(shrinks ? sender.v : who.v),
                                   world.preset.has(Rule::lag_by_messages) ? Text("isr.shrunk.lag_limit_settings"_msg)
                                                                : Text::of("isr.shrunk.lag_time_limit"_msg, shown(world.config.lag_time_max))};
-  if (shrinks) {
-    std::vector<BrokerId> removed = old.isr;
-    std::erase_if(removed, [&](BrokerId id) { return contains(a.new_isr, id); });
-    args.push_back(Text::of("isr.shrunk.lagging_brokers"_msg, join(removed)));
-  }
+    if (shrinks) args.push_back(Text::of("isr.shrunk.lagging_brokers"_msg, join(all_except(old.isr, a.new_isr))));
     if (shrinks && world.preset.has(Rule::lag_by_messages))
       because = "isr.shrunk.lag_limit_exceeded"_msg;
     change(world, slot, std::move(how), because, args, cause_of_alter(world, slot, old, sender, a.new_isr));
@@ -273,9 +257,7 @@ EventSeq tell_isr(const Told& t, const PartitionState& old, const PartitionState
   // A forced ISR drops every replica that was in sync, so it is no expansion even if its size stays the same.
   const bool shrunk = s.isr.size() < old.isr.size() || (forced && !old.isr.empty());
   // A broker that somebody stops in good order leaves its ISRs by plan.
-  bool planned = true;
-  for (BrokerId b : old.isr)
-    if (!contains(s.isr, b)) planned = planned && t.world.meta.broker(b)->shutting_down;
+  const bool planned = all_of(old.isr, [&](BrokerId b) { return contains(s.isr, b) || t.world.meta.broker(b)->shutting_down; });
   const EventTone tone = !shrunk ? EventTone::good : planned ? EventTone::notice : EventTone::trouble;
   return t.tell(shrunk ? EventKind::isr_shrunk : EventKind::isr_expanded, tone,
                 "isr.changed"_msg, {t.name, ids_or_none(old.isr), ids_or_none(s.isr)},
@@ -283,6 +265,19 @@ EventSeq tell_isr(const Told& t, const PartitionState& old, const PartitionState
 }
 
 }  // namespace
+
+void schedule_fence_check(World& world) {
+  // Whoever is heard of now is due later than all that were thought of when the next look was planned.
+  if (world.controller.next_fence_check > world.now() && world.controller.next_fence_check != kNever) return;
+  Time next = kNever;
+  for (const ZookeeperSession& s : world.zookeeper.sessions)
+    if (s.alive) next = std::min(next, world.meta.broker(s.broker)->last_contact + world.config.session_timeout);
+  for (const BrokerRegistration& b : world.meta.brokers)
+    if (!world.zookeeper.exists && b.registered && !b.fenced) next = std::min(next, b.last_contact + world.config.session_timeout);
+  if (next == kNever) return;
+  world.controller.next_fence_check = next;
+  schedule_at(world, next, timer::fence_check());
+}
 
 std::vector<BrokerId> may_lead(const World& world, BrokerId gone) {
   std::vector<BrokerId> out;

@@ -17,6 +17,8 @@ namespace hw::controller {
 
 /// Starts the periodic work (fence checks, preferred and unclean elections).
 void start(World& world);
+/// Schedules a check for when the first session can expire, at the controller or in ZooKeeper.
+void schedule_fence_check(World& world);
 /// A message for the controller.
 void on_message(World& world, const msg::Message& message);
 /// Runs a periodic task now: ends sessions, rebalances leaders or tries unclean elections.

@@ -70,17 +70,13 @@ PartitionState new_partition(const World& world, std::vector<BrokerId> replicas)
   return s;
 }
 
-bool all_in(const std::vector<BrokerId>& some, const std::vector<BrokerId>& all) {
-  return std::all_of(some.begin(), some.end(), [&](BrokerId id) { return contains(all, id); });
-}
-
 /// A state that no cluster comes to is refused.
 Status check_given(const World& world, const std::string& topic, std::size_t partition, const cmd::GivenState& s, const std::vector<BrokerId>& replicas) {
   const auto refuse = [&](TextId text, BrokerId id) {
     return invalid_assignment(Text::of(text, fmt::format("{}-{}", topic, partition), id.v));
   };
   for (const auto* list : {&s.isr, &s.elr, &s.last_known_elr, &s.adding, &s.removing})
-    if (!all_in(*list, replicas)) return refuse("partition.error.state_has_non_replica"_msg, kNoBroker);
+    if (!has_all(replicas, *list)) return refuse("partition.error.state_has_non_replica"_msg, kNoBroker);
   if (s.leader.v >= 0 && !contains(s.isr, s.leader)) return refuse("partition.error.leader_not_in_isr"_msg, s.leader);
   if (s.leader.v >= 0 && !world.meta.active(s.leader)) return refuse("partition.error.leader_down"_msg, s.leader);
   return Done{};

@@ -93,10 +93,8 @@ Status reassign(World& world, const cmd::Reassign& how) {
   if (how.replicas.empty()) {
     if (!s.is_reassigning())
       return Error{ErrorCode::NO_REASSIGNMENT_IN_PROGRESS, "No partition reassignment is in progress."};
-    std::vector<BrokerId> back;
     // The replicas as before: those added go; the ones that were to go stay, at the end as KRaft keeps them.
-    for (BrokerId b : s.replicas)
-      if (!contains(s.adding, b)) back.push_back(b);
+    const std::vector<BrokerId> back = all_except(s.replicas, s.adding);
     std::optional<std::vector<BrokerId>> isr = isr_kept(s, back);
     if (world.preset.has(Rule::kraft) && !world.preset.has(FormerRule::cancellation_by_isr)) {
       const bool may_be_unclean = unclean_enabled(world, *topic);

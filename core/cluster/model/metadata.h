@@ -33,12 +33,13 @@ inline bool contains(const std::vector<BrokerId>& list, BrokerId broker) {
   return false;
 }
 
-/// Where the broker stands in a list of them; -1: nowhere. Ids are usually dense from 0 or 1, so its place is near its id; else it is looked for.
+/// Where the broker stands in a list of them; -1: nowhere. Ids are usually consecutive, so its place follows from its id; else it is looked for.
 template <class List>
 std::int32_t place_by_id(const List& brokers, BrokerId id) {
   const auto count = static_cast<std::int32_t>(brokers.size());
-  for (const std::int32_t guess : {id.v, id.v - 1})
-    if (guess >= 0 && guess < count && brokers[static_cast<std::size_t>(guess)].id == id) return guess;
+  const std::int64_t distance = brokers.empty() ? -1 : std::int64_t{id.v} - brokers.front().id.v;
+  for (const std::int64_t guess : {distance, distance - 1})
+    if (guess >= 0 && guess < count && brokers[static_cast<std::size_t>(guess)].id == id) return static_cast<std::int32_t>(guess);
   for (std::int32_t i = 0; i < count; ++i)
     if (brokers[static_cast<std::size_t>(i)].id == id) return i;
   return -1;

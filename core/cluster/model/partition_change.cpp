@@ -7,17 +7,6 @@ namespace {
 
 using Ids = std::vector<BrokerId>;
 
-Ids without(const Ids& list, const Ids& gone) {
-  Ids out;
-  for (BrokerId b : list)
-    if (!contains(gone, b)) out.push_back(b);
-  return out;
-}
-
-bool has_all(const Ids& list, const Ids& wanted) {
-  return std::all_of(wanted.begin(), wanted.end(), [&](BrokerId b) { return contains(list, b); });
-}
-
 class Builder {
  public:
   Builder(const PartitionState& old, const PartitionChange& change, const Preset& preset, std::int32_t min_isr)
@@ -66,8 +55,8 @@ class Builder {
  private:
   void complete_reassignment() {
     if (adding_.empty() && removing_.empty()) return;
-    Ids target = without(replicas_, removing_);
-    Ids target_isr = without(isr_, removing_);
+    Ids target = all_except(replicas_, removing_);
+    Ids target_isr = all_except(isr_, removing_);
     if (target_isr.empty()) return;
     // Of those that were replicas before, one that is down would leave fewer copies than there were.
     const bool added_are_enough = preset_.has(Rule::reassigned_with_added) ||
@@ -95,7 +84,7 @@ class Builder {
     // stay without a leader for it (tests/data/recorded-rules/elr-keeps-who-is-no-replica.txt).
     std::erase_if(candidates, [this](BrokerId b) { return !contains(replicas_, b); });
     std::sort(candidates.begin(), candidates.end());
-    elr_ = without(without(candidates, isr_), change_.unclean_shutdown);
+    elr_ = all_except(all_except(candidates, isr_), change_.unclean_shutdown);
   }
 
   bool acceptable(BrokerId b) const { return contains(change_.acceptable, b); }
@@ -132,7 +121,7 @@ class Builder {
     }
     if (contains(elr_, elected)) {
       isr_ = {elected};
-      elr_ = without(elr_, {elected});
+      elr_ = all_except(elr_, {elected});
     }
     set_leader(elected);
     if (unclean_ && preset_.has(Rule::kraft) && !old_.recovering) recovering_ = true;
@@ -164,6 +153,17 @@ class Builder {
 };
 
 }  // namespace
+
+Ids all_except(const Ids& list, const Ids& gone) {
+  Ids out;
+  for (BrokerId b : list)
+    if (!contains(gone, b)) out.push_back(b);
+  return out;
+}
+
+bool has_all(const Ids& list, const Ids& wanted) {
+  return std::all_of(wanted.begin(), wanted.end(), [&](BrokerId b) { return contains(list, b); });
+}
 
 std::optional<ChangedPartition> change_partition(const PartitionState& old, const PartitionChange& change, const Preset& preset,
                                                  std::int32_t effective_min_isr) {

@@ -10,6 +10,10 @@
 
 namespace hw {
 
+/// The brokers of `list` that are not in `gone`, in their order.
+std::vector<BrokerId> all_except(const std::vector<BrokerId>& list, const std::vector<BrokerId>& gone);
+bool has_all(const std::vector<BrokerId>& list, const std::vector<BrokerId>& wanted);
+
 enum class Election : std::uint8_t { preferred, online, unclean };
 
 struct PartitionChange {

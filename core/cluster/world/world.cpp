@@ -91,12 +91,7 @@ std::optional<std::pair<std::size_t, std::size_t>> fetch_of(const World& world, 
   return std::pair(pair / all % all, pair % all);
 }
 
-std::int32_t World::place_of(BrokerId id) const {
-  // Ids are usually consecutive, also where they start at 101 or 1001.
-  const std::int64_t guess = brokers.empty() ? -1 : std::int64_t{id.v} - brokers.front().id.v;
-  if (guess >= 0 && guess < std::ssize(brokers) && brokers[static_cast<std::size_t>(guess)].id == id) return static_cast<std::int32_t>(guess);
-  return place_by_id(brokers, id);
-}
+std::int32_t World::place_of(BrokerId id) const { return place_by_id(brokers, id); }
 
 Broker* World::broker(BrokerId id) {
   std::int32_t place = place_of(id);

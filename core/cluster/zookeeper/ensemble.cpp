@@ -17,16 +17,6 @@ namespace {
 constexpr Duration kIsrNotice = millis(2500);  // ReplicaManager's isr-change-propagation
 constexpr std::uint64_t kNoticedWithin = 3000;  // us: who is told first that there is no controller is chance
 
-void plan_check(World& world) {
-  if (world.controller.next_fence_check > world.now() && world.controller.next_fence_check != kNever) return;
-  Time next = kNever;
-  for (const ZookeeperSession& s : world.zookeeper.sessions)
-    if (s.alive) next = std::min(next, world.meta.broker(s.broker)->last_contact + world.config.session_timeout);
-  if (next == kNever) return;
-  world.controller.next_fence_check = next;
-  schedule_at(world, next, timer::fence_check());
-}
-
 void notify(World& world, BrokerId who, msg::Watched::What what) {
   const Duration extra = what == msg::Watched::What::no_controller ? micros(static_cast<std::int64_t>(world.zookeeper.random.below(kNoticedWithin))) : Duration{};
   send(world, kZookeeperNode, controller_node(who.v), 0, false, msg::Watched{what}, extra);
@@ -134,7 +124,7 @@ bool on_zookeeper_message(World& world, const msg::Message& m, MessagePlace plac
     ZookeeperSession& s = session_of(world, BrokerId{m.from.id});
     if (s.alive && s.epoch == e->epoch) end_session(world, s, false);
   }
-  plan_check(world);
+  controller::schedule_fence_check(world);
   return true;
 }
 
@@ -190,7 +180,7 @@ void expire_sessions(World& world) {
     ZookeeperSession& s = world.zookeeper.sessions[i];
     if (s.alive && world.now() - world.meta.broker(s.broker)->last_contact >= world.config.session_timeout) end_session(world, s, true);
   }
-  plan_check(world);
+  controller::schedule_fence_check(world);
 }
 
 Status act(World& world, bool start) {
@@ -216,7 +206,7 @@ Status act(World& world, bool start) {
     m.arrives = world.now();
     deliver_at(world, m, at, world.now());
   }
-  plan_check(world);
+  controller::schedule_fence_check(world);
   return Done{};
 }
 
