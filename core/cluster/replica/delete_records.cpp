@@ -24,11 +24,6 @@ Offset low_watermark(const World& world, const Broker& broker, const Replica& r)
   return low;
 }
 
-const Replica* leader_of(const World& world, const Broker& broker, TopicPartition tp) {
-  const Replica* r = broker.replica(world.meta.slot_of(tp));
-  return r != nullptr && r->role == Replica::Role::leader ? r : nullptr;
-}
-
 PendingDelete::Part start_delete(World& world, Broker& broker, const std::string& topic, const DeleteRecordsRequest::Topic::Partition& asked) {
   PendingDelete::Part part;
   part.topic = topic;
@@ -71,8 +66,8 @@ bool all_done(const PendingDelete& pending) {
 
 void look_again(const World& world, const Broker& broker, PendingDelete::Part& part) {
   if (part.done) return;
-  const Replica* r = leader_of(world, broker, part.tp);
-  if (r == nullptr) {
+  const Replica* r = broker.replica(world.meta.slot_of(part.tp));
+  if (r == nullptr || r->role != Replica::Role::leader) {
     const bool gone = seen(world, broker, part.tp) == nullptr;
     part.error = gone ? ErrorCode::UNKNOWN_TOPIC_OR_PARTITION : ErrorCode::NOT_LEADER_OR_FOLLOWER;
     part.low_watermark = Offset{-1};

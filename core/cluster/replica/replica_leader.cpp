@@ -42,15 +42,6 @@ Offset committable_end(const World& world, const Broker& broker, const Replica& 
   return to;
 }
 
-bool increment(World& world, Broker& broker, Replica& r) {
-  const Offset to = committable_end(world, broker, r);
-  if (to <= r.log.high_watermark()) return false;
-  r.log.set_high_watermark(to);
-  touch(world, r.tp);
-  idle::wake_for(world, broker, r);
-  return true;
-}
-
 // PendingIsr::corr where no request is on its way.
 constexpr std::int64_t kToAskAgain = 0, kAnswered = -1;
 constexpr Duration kAskAgainAfter = millis(50);  // AlterPartitionManager
@@ -139,7 +130,11 @@ RemoteReplica* remote_of(Replica& r, BrokerId id) {
 }
 
 void advance(World& world, Broker& broker, Replica& r) {
-  if (!increment(world, broker, r)) return;
+  const Offset to = committable_end(world, broker, r);
+  if (to <= r.log.high_watermark()) return;
+  r.log.set_high_watermark(to);
+  touch(world, r.tp);
+  idle::wake_for(world, broker, r);
   const TopicPartition tp = r.tp;
   answer_waiting(world, broker, r);
   wake_readers(world, broker, r);

@@ -42,35 +42,22 @@ msg::ProducedPart refuse_producer(const World& world, const Replica& r, const Re
                                          batch.base_sequence, world.meta.name_of(r.tp)));
 }
 
-// A leader that may write now, or why there is none.
-Replica* leader_for(World& world, Broker& broker, TopicPartition tp, std::int8_t acks, msg::ProducedPart& why) {
-  if (seen(world, broker, tp) == nullptr) {
-    why = refuse(tp, ErrorCode::UNKNOWN_TOPIC_OR_PARTITION);
-    return nullptr;
-  }
-  Replica* r = broker.replica(world.meta.slot_of(tp));
-  if (r == nullptr || r->role != Replica::Role::leader) {
-    why = refuse(tp, broker.wrong_role_error(r));
-    return nullptr;
-  }
-  const std::int32_t min_isr = broker_settings::min_isr(world, broker, *r);
-  // min.insync.replicas bites only with acks=all.
-  if (acks != -1 || static_cast<std::int32_t>(r->isr.size()) >= min_isr) return r;
-  why = refuse(tp, ErrorCode::NOT_ENOUGH_REPLICAS,
-               fmt::format("The size of the current ISR Set({}) is insufficient to satisfy the min.isr requirement of {} for partition {}",
-                           join(r->isr), min_isr, world.meta.name_of(tp)));
-  return nullptr;
-}
-
 enum class Writer : std::uint8_t { client, coordinator };
 
 // `grew`: it is in the log now, and was not before.
 msg::ProducedPart try_append(World& world, Broker& broker, TopicPartition tp, const BatchRef& batch, std::int8_t acks, bool verified, Writer writer,
                              validator::Effort& effort, bool& grew) {
+  if (seen(world, broker, tp) == nullptr) return refuse(tp, ErrorCode::UNKNOWN_TOPIC_OR_PARTITION);
+  Replica* r = broker.replica(world.meta.slot_of(tp));
+  if (r == nullptr || r->role != Replica::Role::leader) return refuse(tp, broker.wrong_role_error(r));
+  const std::int32_t min_isr = broker_settings::min_isr(world, broker, *r);
+  // min.insync.replicas bites only with acks=all.
+  if (acks == -1 && std::ssize(r->isr) < min_isr)
+    return refuse(tp, ErrorCode::NOT_ENOUGH_REPLICAS,
+                  fmt::format("The size of the current ISR Set({}) is insufficient to satisfy the min.isr requirement of {} for partition {}",
+                              join(r->isr), min_isr, world.meta.name_of(tp)));
   msg::ProducedPart out;
   out.tp = tp;
-  Replica* r = leader_for(world, broker, tp, acks, out);
-  if (r == nullptr) return out;
   const LogConfig config = broker_settings::of_log(world, broker, tp.topic);
   validator::Verdict verdict;
   verdict.batch = batch;

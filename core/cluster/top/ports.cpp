@@ -1,6 +1,7 @@
 // Who hears what the lower parts have to tell.
 #include "core/cluster/world/ports.h"
 
+#include "core/base/overloaded.h"
 #include "core/cluster/apis/admin/admin.h"
 #include "core/cluster/apis/gate/dispatch.h"
 #include "core/cluster/apis/gate/injection.h"
@@ -13,18 +14,6 @@
 
 namespace hw::ports {
 namespace {
-
-struct GoOn {
-  World& world;
-  Broker& broker;
-  const txn::Outcome& outcome;
-
-  void operator()(const txn::CommitOffsets& reply) const { wire::groups::tell(world, broker, reply, outcome); }
-  template <class T>
-  void operator()(const T& reply) const {
-    wire::tell(world, broker, reply, outcome);
-  }
-};
 
 bool is_of(const World& world, TopicPartition tp, const char* topic) { return world.meta.topic(tp.topic).name == topic; }
 
@@ -72,7 +61,11 @@ void offsets_decided(World& world, Broker& broker, std::int32_t partition, std::
   coordinator::on_marker(world, broker, partition, producer_id, commit);
 }
 
-void go_on(World& world, Broker& broker, const txn::Reply& reply, const txn::Outcome& outcome) { visit(GoOn{world, broker, outcome}, reply); }
+void go_on(World& world, Broker& broker, const txn::Reply& reply, const txn::Outcome& outcome) {
+  visit(Overloaded{[&](const txn::CommitOffsets& commit) { wire::groups::tell(world, broker, commit, outcome); },
+                   [&](const auto& other) { wire::tell(world, broker, other, outcome); }},
+        reply);
+}
 
 void on_voters_changed(World& world, const msg::Message& request) { wire::on_voters_changed(world, request); }
 void on_request(World& world, Broker& broker, const msg::Message& message) { wire::on_request(world, broker, message); }
