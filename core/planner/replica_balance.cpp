@@ -8,6 +8,7 @@
 #include <tuple>
 #include <utility>
 
+#include "core/base/search.h"
 #include "core/planner/replica_planner.h"
 
 namespace hw::api {
@@ -89,10 +90,6 @@ class Balancer {
   /// It bounds the memory, when hundreds of brokers all give to each other.
   static constexpr std::size_t kIndexEntriesMax = 4'000'000;
 
-  static bool has(const std::vector<std::size_t>& brokers, std::size_t one) {
-    return std::ranges::find(brokers, one) != brokers.end();
-  }
-
   /// Returns eligible_ if all are skipped.
   std::size_t lowest(const std::vector<int>& counts, const std::vector<bool>& skipped) const {
     std::size_t found = eligible_;
@@ -130,10 +127,10 @@ class Balancer {
   std::optional<Offer> offer_of(std::size_t seat, std::size_t from, std::size_t to) const {
     if (hosted_[from][seat] == kMovedAway) return std::nullopt;
     const Placement& partition = partitions_[hosted_[from][seat]];
-    if (has(partition.brokers, to)) return std::nullopt;
+    if (is_among(partition.brokers, to)) return std::nullopt;
     const std::ptrdiff_t more_mates = rack_mates(partition, to, from) - rack_mates(partition, from, from);
     if (more_mates > 0) return std::nullopt;
-    const int copies = static_cast<int>(has(partition.with_copy, from)) - static_cast<int>(has(partition.with_copy, to));
+    const int copies = static_cast<int>(is_among(partition.with_copy, from)) - static_cast<int>(is_among(partition.with_copy, to));
     return Offer{copies, more_mates, partition.topic, partition.brokers.front() == from};
   }
 

@@ -8,6 +8,7 @@
 
 #include <fmt/format.h>
 
+#include "core/base/search.h"
 #include "core/base/words.h"
 #include "core/cluster/broker/broker_parts.h"
 #include "core/cluster/broker/broker_requests.h"
@@ -440,12 +441,9 @@ bool waits_for_disk(const World& world, Broker& b, msg::Message& m) {
   if (b.faults.disk_delay.us == 0 || m.disk_waited) return false;
   const auto* real = get_if<msg::WireRequest>(&m.body);
   const bool produces = holds_alternative<msg::Produce>(m.body) || (real != nullptr && real->request->api == protocol::ApiKey::produce);
-  if (!produces && !holds_alternative<msg::FetchAnswer>(m.body)) return false;
-  if (const auto* a = get_if<msg::FetchAnswer>(&m.body)) {
-    bool writes = false;
-    for (const auto& part : a->parts) writes = writes || !part.entries.empty();
-    if (!writes) return false;
-  }
+  const auto* fetched = get_if<msg::FetchAnswer>(&m.body);
+  const bool replicates = fetched != nullptr && any_of(fetched->parts, [](const msg::FetchedPart& part) { return !part.entries.empty(); });
+  if (!produces && !replicates) return false;
   m.disk_waited = true;
   b.disk_free = std::max(b.disk_free, world.now()) + b.faults.disk_delay;
   return true;

@@ -1,5 +1,6 @@
 // Brokers come, go and stop: what that does to partitions. In the age of ZooKeeper the controller hears of sessions there, and is asked by a broker
 // that stops (KafkaController: onBrokerFailure, onBrokerStartup, doControlledShutdown).
+#include "core/base/search.h"
 #include "core/cluster/controller/controller.h"
 #include "core/cluster/controller/controller_parts.h"
 #include "core/cluster/settings/former_rules.h"
@@ -40,9 +41,7 @@ std::optional<Time> previous_session_end(const World& world, const Broker& broke
 }
 
 bool leads_something(const World& world, BrokerId id) {
-  for (const Partition& p : world.meta.partitions())
-    if (!p.deleted && p.now().leader == id) return true;
-  return false;
+  return any_of(world.meta.partitions(), [id](const Partition& p) { return !p.deleted && p.now().leader == id; });
 }
 
 void begin_shutdown(World& world, BrokerRegistration& b) {

@@ -5,6 +5,7 @@
 #include <set>
 
 #include "core/base/check.h"
+#include "core/base/search.h"
 #include "core/base/sort.h"
 #include "core/cluster/settings/client_settings.h"
 
@@ -25,9 +26,7 @@ std::vector<const Member*> by_id(const std::vector<Member>& members) {
   return sorted;
 }
 
-bool wants(const Member& member, const std::string& topic) {
-  return std::find(member.topics.begin(), member.topics.end(), topic) != member.topics.end();
-}
+bool wants(const Member& member, const std::string& topic) { return is_among(member.topics, topic); }
 
 std::vector<msg::MemberAssignment> in_order(const std::vector<Member>& members, Shares shares) {
   std::vector<msg::MemberAssignment> out;

@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/search.h"
 #include "core/base/types.h"
 #include "core/cluster/settings/config.h"
 
@@ -27,11 +28,7 @@ struct PartitionState {
 };
 using PartitionStateRef = std::shared_ptr<const PartitionState>;
 
-inline bool contains(const std::vector<BrokerId>& list, BrokerId broker) {
-  for (const BrokerId one : list)  // std::find is unrolled for lists that are longer than replicas are
-    if (one == broker) return true;
-  return false;
-}
+inline bool contains(const std::vector<BrokerId>& list, BrokerId broker) { return is_among(list, broker); }
 
 /// Where the broker stands in a list of them; -1: nowhere. Ids are usually consecutive, so its place follows from its id; else it is looked for.
 template <class List>

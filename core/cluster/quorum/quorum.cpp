@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <bit>
 
+#include "core/base/search.h"
 #include "core/base/words.h"
 #include "core/cluster/controller/controller.h"
 #include "core/cluster/quorum/quorum_parts.h"
@@ -25,8 +26,7 @@ std::vector<std::int32_t> reached(const World& world, const ControllerNode& lead
 }
 /// Of those, who votes.
 std::size_t reached_voters(const World& world, const ControllerNode& leader) {
-  const std::vector<std::int32_t> all = reached(world, leader);
-  return static_cast<std::size_t>(std::count_if(all.begin(), all.end(), [&](std::int32_t id) { return votes(leader.log, id); }));
+  return static_cast<std::size_t>(count_if(reached(world, leader), [&](std::int32_t id) { return votes(leader.log, id); }));
 }
 
 void lead_on(World& world, ControllerNode& c) {
@@ -161,9 +161,7 @@ void on_disconnected(World& world, ControllerNode& c, const msg::Message& m) {
 }  // namespace
 
 ControllerNode* find(World& world, std::int32_t id) {
-  for (ControllerNode& c : world.quorum.controllers)
-    if (c.id == id) return &c;
-  return nullptr;
+  return first_where(world.quorum.controllers, [id](const ControllerNode& c) { return c.id == id; });
 }
 
 Result<ControllerNode*> find_member(World& world, std::int32_t id) {

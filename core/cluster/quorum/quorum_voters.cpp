@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "core/base/search.h"
 #include "core/base/words.h"
 #include "core/cluster/quorum/quorum.h"
 #include "core/cluster/quorum/quorum_parts.h"
@@ -68,7 +69,7 @@ ControllerNode& place_for(World& world, std::int32_t id) {
   ControllerNode& c = old != nullptr ? *old : world.quorum.controllers.emplace_back();
   const Time wake = c.wake;  // a turn that it still has
   c = ControllerNode{};
-  c.wake = old != nullptr ? wake : kNever;
+  c.wake = wake;
   c.id = id;
   c.epoch = 0;
   return c;
@@ -87,20 +88,17 @@ Status change_voters(World& world, const VoterChange& how, std::shared_ptr<const
 
 void voters_changed(World& world, ControllerNode& leader, const msg::Decision& d) {
   const msg::QuorumLog& log = leader.log;
-  const auto others = [](const std::vector<std::int32_t>& in, const std::vector<std::int32_t>& than) {
-    std::vector<std::int32_t> out;
-    std::copy_if(in.begin(), in.end(), std::back_inserter(out), [&](std::int32_t id) { return std::find(than.begin(), than.end(), id) == than.end(); });
-    return out;
-  };
   CauseScope scope(world, d.request != nullptr ? causes::request(world, *d.request) : world.cause);
   const std::vector<std::string> counts{std::to_string(log.voters.size()), std::to_string(majority(log))};
-  for (const std::int32_t id : others(log.voters, log.voters_before)) {
+  for (const std::int32_t id : log.voters) {
+    if (is_among(log.voters_before, id)) continue;
     ControllerNode* c = find(world, id);
     if (c != nullptr) c->joins = false;
     CauseScope joined(world, world.cause.v == 0 && !world.outside && c != nullptr ? c->state_event : world.cause);
     world.quorum.event = tell(world, EventTone::good, "quorum.voter_added"_msg, "quorum.voters_changed.majority"_msg, {std::to_string(id), counts[0], counts[1]});
   }
-  for (const std::int32_t id : others(log.voters_before, log.voters)) {
+  for (const std::int32_t id : log.voters_before) {
+    if (votes(log, id)) continue;
     if (ControllerNode* c = find(world, id)) c->next_join = world.now() + world.config.quorum.fetch_timeout;
     world.quorum.event = tell(world, EventTone::notice, "quorum.voter_removed"_msg, "quorum.voters_changed.majority"_msg, {std::to_string(id), counts[0], counts[1]});
   }

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "core/base/search.h"
 #include "core/base/sort.h"
 #include "core/cluster/replica/fetcher.h"
 #include "core/cluster/replica/idle.h"
@@ -124,9 +125,7 @@ bool asks_for(const msg::Fetch& request, TopicPartition tp) {
 }  // namespace
 
 RemoteReplica* remote_of(Replica& r, BrokerId id) {
-  for (RemoteReplica& remote : r.remotes)
-    if (remote.broker == id) return &remote;
-  return nullptr;
+  return first_where(r.remotes, [id](const RemoteReplica& remote) { return remote.broker == id; });
 }
 
 void advance(World& world, Broker& broker, Replica& r) {

@@ -2,6 +2,8 @@
 
 #include <tuple>
 
+#include "core/base/search.h"
+
 namespace hw::controllers {
 namespace {
 
@@ -37,9 +39,7 @@ void ask_again(World& world, Broker& broker, std::int64_t corr, NodeId whom) {
 }  // namespace
 
 const ControllerNode* deciding(const World& world) {
-  for (const ControllerNode& c : world.quorum.controllers)
-    if (c.id == world.quorum.active) return &c;
-  return nullptr;
+  return first_where(world.quorum.controllers, [&](const ControllerNode& c) { return c.id == world.quorum.active; });
 }
 
 const ZookeeperSession* hosting(const World& world) {
