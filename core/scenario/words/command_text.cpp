@@ -7,6 +7,7 @@
 
 #include "core/base/check.h"
 #include "core/base/command_input.h"
+#include "core/base/search.h"
 #include "core/base/strings.h"
 #include "core/scenario/words/grammar.h"
 #include "core/scenario/words/plain.h"
@@ -75,9 +76,7 @@ const std::vector<Syntax>& all_syntax() {
 
 const Syntax* find_syntax(std::string_view word) {
   const std::string lower = to_lower(word);
-  for (const Syntax& syntax : all_syntax())
-    if (syntax.word == lower) return &syntax;
-  return nullptr;
+  return first_where(all_syntax(), [&](const Syntax& syntax) { return syntax.word == lower; });
 }
 
 /// Reads the characters of the line as they are.

@@ -121,8 +121,7 @@ Commands leader_election(const ToolOptions& options) {
     throw ParseFault{"exactly one of --topic (with --partition) and --all-topic-partitions must be given"};
   if (options.has("topic")) {
     elect.topic = options.required("topic");
-    elect.partition = static_cast<std::int32_t>(read_integer(options.required("partition"), "partition", 0,
-                                                             std::numeric_limits<std::int32_t>::max()));
+    elect.partition = read_index(options.required("partition"), "partition");
   }
   return {std::move(elect)};
 }
@@ -173,10 +172,6 @@ Commands reassign(const ToolOptions& options, PastedOptions& call) {
     out.emplace_back(std::move(reassign));
   }
   return out;
-}
-
-Commands get_offsets(const ToolOptions& options) {
-  return {cmd::Offsets{options.single_topic()}};
 }
 
 /// Without --execute it is a dry run, as in Kafka.
@@ -278,7 +273,7 @@ Commands commands_of_tool(const ToolOptions& options, PastedOptions& call) {
   if (tool == "leader-election") return leader_election(options);
   if (tool == "preferred-replica-election") return {cmd::Elect{}};
   if (tool == "reassign-partitions") return reassign(options, call);
-  if (tool == "get-offsets") return get_offsets(options);
+  if (tool == "get-offsets") return {cmd::Offsets{options.single_topic()}};
   return consumer_groups(options);
 }
 

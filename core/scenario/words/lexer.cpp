@@ -39,27 +39,23 @@ class Lexer {
   Result<Word> read_word() {
     Word word;
     word.column = at_ + 1;
-    bool quotes_since_equals = false;
     while (at_ < line_.size() && !is_blank(line_[at_])) {
       const char c = line_[at_];
       if (c == '"' || c == '\'') {
-        word.quoted = quotes_since_equals = true;
+        word.quoted = true;
         if (Status status = read_quoted(word, c); !status.ok()) return status.error();
         continue;
       }
       if (is_control(c))
         return bad_line(fmt::format("column {}: a control character (0x{:02x}) outside quotes", at_ + 1,
                                  static_cast<unsigned char>(c)));
-      if (c == '=' && word.equals == std::string::npos) {
-        word.equals = word.text.size();
-        quotes_since_equals = false;
-      }
+      if (c == '=' && word.equals == std::string::npos) word.equals = word.text.size();
       const std::size_t length = utf8_length(line_.substr(at_));
       if (length == 0) return bad_line(english("console.error.not_utf8"_msg, at_ + 1));
       word.text += line_.substr(at_, length);
       at_ += length;
     }
-    word.bare_end = word.equals != std::string::npos && word.equals + 1 == word.text.size() && !quotes_since_equals;
+    word.bare_end = word.equals != std::string::npos && word.equals + 1 == word.text.size() && line_[at_ - 1] == '=';
     return word;
   }
 

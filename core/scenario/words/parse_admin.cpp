@@ -187,8 +187,7 @@ void by_hand::read(Reader& reader, Commands& out, As<cmd::Elect>) {
     if (is_topic && !reader.at_end()) {
       elect.topic = reader.name("the topic's name");
     } else {
-      std::tie(name, elect.partition) = split_partition(name);
-      elect.topic = std::move(name);
+      std::tie(elect.topic, elect.partition) = split_partition(name);
     }
   }
   reader.finish();

@@ -66,7 +66,7 @@ bool read_inject_option(const std::string& key, const std::string& value, cmd::I
   else if (key == "client")
     inject.client = value;
   else if (key == "partition")
-    inject.partition = static_cast<std::int32_t>(read_integer(value, key, 0, kLargestIndex));
+    inject.partition = read_index(value, key);
   else if (key == "broker")
     inject.broker = read_broker(value);
   else if (key == "count")

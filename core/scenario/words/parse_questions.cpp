@@ -72,8 +72,7 @@ void by_hand::read(Reader& reader, Commands& out, As<cmd::Describe>) {
   }
   while (!reader.at_end())
     if (!filter())
-      reader.unexpected(*reader.peek(), "under-replicated, under-min-isr, at-min-isr, unavailable",
-                        {"under-replicated", "under-min-isr", "at-min-isr", "unavailable"});
+      reader.unexpected(*reader.peek(), "under-replicated, under-min-isr, at-min-isr, unavailable", {words.begin() + 1, words.end()});
   out.emplace_back(std::move(describe));
 }
 
@@ -89,16 +88,15 @@ void by_hand::read(Reader& reader, Commands& out, As<cmd::Groups>) {
 }
 
 void by_hand::read(Reader& reader, Commands& out, As<cmd::Why>) {
-  constexpr std::int64_t kMost = std::numeric_limits<std::int64_t>::max();
   cmd::Why why;
   switch (reader.keyword({"event N", "lost TOPIC-N [OFFSET]", "error CLIENT", "leader TOPIC-N BROKER"})) {
     case 0:
-      why.event = EventSeq{read_integer(reader.next("the event's number").text, "event", 1, kMost)};
+      why.event = EventSeq{read_integer(reader.next("the event's number").text, "event", 1, kAnyMost)};
       break;
     case 1:
       why.about = cmd::Why::About::lost;
       why.partition = reader.partition();
-      if (!reader.at_end()) why.offset = Offset{read_integer(reader.next("an offset").text, "offset", 0, kMost)};
+      if (!reader.at_end()) why.offset = Offset{read_integer(reader.next("an offset").text, "offset", 0, kAnyMost)};
       break;
     case 3:
       why.about = cmd::Why::About::leader;

@@ -304,14 +304,12 @@ inline std::string field_text(Duration span) { return format_duration(span); }
 inline std::string field_text(const cmd::PartitionName& partition) { return format_partition(partition); }
 inline std::string field_text(Time time) { return format_duration(time - Time{}); }
 inline std::string field_text(const std::string& name) { return in_quotes(name); }
-inline std::string field_text(const std::vector<std::string>& list) { return in_quotes(fmt::format("{}", fmt::join(list, ","))); }
 template <class T>
 std::string field_text(const std::optional<T>& field) {
   return field ? field_text(*field) : std::string();
 }
 
 inline std::string value_text(const std::string& text) { return text; }
-inline std::string value_text(const std::vector<std::string>& list) { return fmt::format("{}", fmt::join(list, ",")); }
 inline std::string value_text(const auto& field) { return field_text(field); }
 
 template <class T>

@@ -104,9 +104,9 @@ std::uint64_t read_seed(std::string_view text) {
   return value;
 }
 
-BrokerId read_broker(std::string_view text) {
-  return BrokerId{static_cast<std::int32_t>(read_integer(text, "broker", 0, std::numeric_limits<std::int32_t>::max()))};
-}
+std::int32_t read_index(std::string_view text, std::string_view what) { return static_cast<std::int32_t>(read_integer(text, what, 0, INT32_MAX)); }
+
+BrokerId read_broker(std::string_view text) { return BrokerId{read_index(text, "broker")}; }
 
 std::vector<std::string> split_list(std::string_view text, char separator) {
   std::vector<std::string> out;
@@ -187,9 +187,7 @@ NodeId read_node(std::string_view typed) {
   for (const auto& [prefix, kind] : {std::pair<std::string_view, NodeKind>{"producer:", NodeKind::producer},
                                      {"consumer:", NodeKind::consumer},
                                      {"external:", NodeKind::external}}) {
-    if (text.starts_with(prefix))
-      return NodeId{kind, static_cast<std::int32_t>(read_integer(text.substr(prefix.size()), prefix.substr(0, prefix.size() - 1), 0,
-                                                                 std::numeric_limits<std::int32_t>::max()))};
+    if (text.starts_with(prefix)) return NodeId{kind, read_index(text.substr(prefix.size()), prefix.substr(0, prefix.size() - 1))};
   }
   if (!all_digits(text) && !text.starts_with('-'))
     throw ParseFault{fmt::format("'{}' is not a link endpoint (expected: a broker id, controller, controller-101, zookeeper, "
@@ -235,13 +233,9 @@ const Word& Reader::next(std::string_view needed) {
 }
 
 std::size_t Reader::keyword(const std::vector<std::string_view>& words) {
-  std::string expected;
+  const std::string expected = fmt::format("{}", fmt::join(words, ", "));
   std::vector<std::string> candidates;
-  for (const std::string_view word : words) {
-    if (!expected.empty()) expected += ", ";
-    expected += word;
-    candidates.emplace_back(word.substr(0, word.find(' ')));
-  }
+  for (const std::string_view word : words) candidates.emplace_back(word.substr(0, word.find(' ')));
   const Word& word = next(expected);
   for (std::size_t i = 0; i < candidates.size(); ++i)
     if (word.is_in_any_case(candidates[i])) return i;
@@ -311,9 +305,7 @@ void Reader::finish() {
 }
 
 void Reader::unexpected(const Word& word, std::string_view expected, const std::vector<std::string>& candidates) const {
-  std::string text = at_ == 0 ? fmt::format("unknown word '{}' (expected: {})", word.text, expected)
-                              : fmt::format("unknown word '{}' after '{}' (expected: {})", word.text, so_far(), expected);
-  throw ParseFault{text + suggestion(word.text, candidates)};
+  throw ParseFault{fmt::format("unknown word '{}' after '{}' (expected: {})", word.text, so_far(), expected) + suggestion(word.text, candidates)};
 }
 
 std::string Reader::so_far() const {

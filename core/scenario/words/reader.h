@@ -26,6 +26,8 @@ struct ParseFault {
 inline constexpr std::int64_t kAnyLeast = INT64_MIN, kAnyMost = INT64_MAX;  // for read_integer
 std::int64_t read_integer(std::string_view text, std::string_view what, std::int64_t least, std::int64_t most);
 std::uint64_t read_seed(std::string_view text);
+/// From 0 to the largest 32-bit integer.
+std::int32_t read_index(std::string_view text, std::string_view what);
 BrokerId read_broker(std::string_view text);
 /// "1,2,3"
 std::vector<BrokerId> read_brokers(std::string_view text, char separator = ',');

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "core/base/overloaded.h"
+#include "core/base/search.h"
 #include "core/base/strings.h"
 #include "core/scenario/words/command_text.h"
 #include "core/scenario/words/grammar.h"
@@ -98,9 +99,8 @@ std::string tool_text(const cmd::DropBelowMinIsr& c) {
 
 /// Kafka's settings of a client; ours (rate, key, ...) are not theirs to know.
 bool is_ours(const std::string& key) {
-  for (const std::string_view ours : {"rate", "partition", "key", "serializer", "record.size", "count", "commit.every.ms"})
-    if (key == ours) return true;
-  return false;
+  constexpr std::string_view kOurs[] = {"rate", "partition", "key", "serializer", "record.size", "count", "commit.every.ms"};
+  return is_among(kOurs, key);
 }
 
 std::string setting_or(const cmd::Settings& settings, const std::string& key, std::string otherwise) {
@@ -176,11 +176,9 @@ std::string tool_text(const cmd::ReassignPlan& c) {
 }
 
 std::string tool_text(const cmd::Describe& c) {
-  constexpr std::string_view filters[] = {"", " --under-replicated-partitions", " --under-min-isr-partitions",
-                                          " --at-min-isr-partitions",
-                                          " --unavailable-partitions"};
   std::string out = tool("topics") + " --describe" + (c.topic ? topic_option(*c.topic) : "");
-  for (const cmd::DescribeFilter filter : c.filters) out += filters[static_cast<std::size_t>(filter)];
+  for (const cmd::DescribeFilter filter : c.filters)
+    if (filter != cmd::DescribeFilter::all) out += fmt::format(" --{}-partitions", filter_words()[static_cast<std::size_t>(filter)]);
   return out;
 }
 

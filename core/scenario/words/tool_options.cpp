@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <array>
 
+#include "core/base/search.h"
 #include "core/base/strings.h"
 #include "core/scenario/words/spelling.h"
 #include "core/scenario/words/topic_pattern.h"
@@ -87,9 +88,7 @@ std::string next_value(std::span<const Word> words, std::size_t& at, const std::
 std::span<const ToolSyntax> tool_table() { return kToolTable; }
 
 const ToolSyntax* find_tool(std::string_view name) {
-  for (const ToolSyntax& tool : kToolTable)
-    if (tool.name == name) return &tool;
-  return nullptr;
+  return first_where(kToolTable, [name](const ToolSyntax& tool) { return tool.name == name; });
 }
 
 std::string tool_name(std::string_view typed) {
