@@ -95,6 +95,8 @@ std::string error_line(const Command& command, const Error& error);
 
 /// Rows of cells, columns as wide as their widest cell; the first row is the heading.
 std::string table(const std::vector<std::vector<std::string>>& rows);
+/// The first `most` names: "a, b and 3 more".
+std::string first_few(const std::vector<std::string>& names, std::size_t most, std::string_view separator = ", ");
 /// "broker 1", "controller", "producer orders"
 std::string node_name(const World& world, NodeId id);
 /// "9.004s"

@@ -4,6 +4,8 @@
 
 #include <fmt/format.h>
 
+#include "core/base/search.h"
+#include "core/cluster/controller/controller.h"
 #include "core/tool_text/answers.h"
 #include "core/tool_text/found_text.h"
 #include "core/base/printable.h"
@@ -47,8 +49,7 @@ std::string epochs_text(const PartitionLog& log) {
 }
 
 std::string role_word(const World& world, const Broker& broker, const Replica& replica, BrokerId leader) {
-  if (!broker.process_alive()) return state_word(broker.state);
-  if (broker.state == ProcessState::paused || broker.state == ProcessState::starting)
+  if (!broker.process_alive() || broker.state == ProcessState::paused || broker.state == ProcessState::starting)
     return state_word(broker.state);
   if (broker.is_offline(replica)) return "offline";
   if (replica.role == Replica::Role::leader) return broker.id == leader && world.meta.active(leader) ? "leader" : "old leader";
@@ -67,8 +68,7 @@ std::string log_line(const World& world, const Partition& partition, Slot slot, 
     out += fmt::format("  lso {} (a transaction is open)", stable.v);
   if (replica->log.start().v > 0) out += fmt::format("  start {}  bytes {}", replica->log.start().v, replica->log.size_bytes());
   if (replica->log.compacted() > 0) out += fmt::format("  compacted {}", replica->log.compacted());
-  const Broker* leader = state.leader.v < 0 || state.leader == id ? nullptr : world.broker(state.leader);
-  const Replica* leading = leader == nullptr ? nullptr : leader->replica(slot);
+  const Replica* leading = state.leader == id ? nullptr : world.replica(state.leader, slot);
   if (leading != nullptr) {
     const Offset common = diverges_at(replica->log, leading->log);
     // What the leader's log does not have, because it goes on differently or ends before.
@@ -164,13 +164,10 @@ std::string faults_text(const World& world, const Broker& broker) {
   });
   for (const LogDir& dir : broker.disks.dirs)
     if (dir.offline) faults.push_back(fmt::format("{} {}", dir.path, dir.full ? "full" : "offline"));
-  std::int64_t frozen = 0, slow = 0;
-  for (const Replica& replica : broker.replicas) {
-    if (replica.frozen) ++frozen;
-    if (replica.slow.us > 0) ++slow;
-  }
-  if (frozen > 0) faults.push_back(fmt::format("{} replica{} frozen", frozen, frozen == 1 ? "" : "s"));
-  if (slow > 0) faults.push_back(fmt::format("{} replica{} slowed", slow, slow == 1 ? "" : "s"));
+  const auto frozen = count_if(broker.replicas, [](const Replica& replica) { return replica.frozen; });
+  const auto slow = count_if(broker.replicas, [](const Replica& replica) { return replica.slow.us > 0; });
+  if (frozen > 0) faults.push_back(counted(static_cast<std::uint64_t>(frozen), "replica") + " frozen");
+  if (slow > 0) faults.push_back(counted(static_cast<std::uint64_t>(slow), "replica") + " slowed");
   for (const auto& [link, fault] : world.links.faults()) {
     if (link.first != node(broker.id) || fault.healthy()) continue;
     std::string what;
@@ -184,6 +181,12 @@ std::string faults_text(const World& world, const Broker& broker) {
 }
 
 }  // namespace
+
+std::string first_few(const std::vector<std::string>& names, std::size_t most, std::string_view separator) {
+  std::string out;
+  for (std::size_t i = 0; i < std::min(names.size(), most); ++i) out.append(i == 0 ? "" : separator).append(names[i]);
+  return names.size() > most ? out + fmt::format(" and {} more", names.size() - most) : out;
+}
 
 std::string format_moment(Time time) {
   // A real cluster has records from before it was attached.
@@ -208,8 +211,7 @@ std::string node_name(const World& world, NodeId id) {
 
 Result<std::string> show_log(const World& world, const cmd::PartitionName& name) {
   const Topic* topic = world.meta.find(name.topic);
-  if (topic == nullptr)
-    return Error{ErrorCode::UNKNOWN_TOPIC_OR_PARTITION, fmt::format("Topic '{}' does not exist as expected", name.topic)};
+  if (topic == nullptr) return controller::no_such_topic(name.topic);
   if (name.partition < 0 || static_cast<std::size_t>(name.partition) >= topic->slots.size())
     return Error{ErrorCode::UNKNOWN_TOPIC_OR_PARTITION,
                  Text::of("describe.error.unknown_partition"_msg, name.topic, name.partition, topic->slots.size())};
@@ -223,10 +225,8 @@ Result<std::string> show_log(const World& world, const cmd::PartitionName& name)
 
 Result<std::string> show_ledger(const World& world, const cmd::Ledger& what) {
   std::string out;
-  bool found = false;
   for (const Producer& producer : world.producers) {
     if (what.producer && producer.name != *what.producer) continue;
-    found = true;
     const Resends* resends = world.ledger.resends();
     const bool is_certain = resends == nullptr || !resends->is_uncertain(producer.index);
     out += api::ledger_text(printable(producer.name), world.ledger.sums(producer.index), producer.order_known(), is_certain) + '\n';
@@ -240,7 +240,7 @@ Result<std::string> show_ledger(const World& world, const cmd::Ledger& what) {
     if (resends != nullptr) out += resend_lines(world, *resends, producer.index);
   }
   const std::string processing = show_processing(world, what.producer);
-  if (what.producer && !found && processing.empty()) return Error{ErrorCode::INVALID_REQUEST, Text::of("describe.error.unknown_producer"_msg, *what.producer)};
+  if (what.producer && out.empty() && processing.empty()) return Error{ErrorCode::INVALID_REQUEST, Text::of("describe.error.unknown_producer"_msg, *what.producer)};
   for (const Broker& broker : world.brokers)
     for (const bookkeeping::Doubt& doubt : bookkeeping::in_doubt(world, broker)) out += doubt_line(world, broker, doubt);
   out += processing;
@@ -295,16 +295,10 @@ std::string show_zookeeper(const World& world) {
   std::string out = table(rows);
   if (!z.runs) out += "\nZooKeeper is stopped";
   else if (z.controller.v < 0) out += "\nno broker is the controller";
-  for (const Broker& b : world.brokers)
-    if (const std::int64_t behind = world.meta.offset().v - b.applied.v; b.working() && behind > 0) out += english("console.zookeeper.describe.broker_behind"_msg, b.id.v, behind);
   return out;
 }
 
-}  // namespace
-
-std::string show_quorum(const World& world) {
-  if (world.zookeeper.exists) return show_zookeeper(world);
-  if (world.quorum.controllers.empty()) return render("describe.quorum.single_controller"_msg);
+std::string show_controllers(const World& world) {
   const msg::QuorumLog& log = controllers::newest_log(world);
   std::vector<std::vector<std::string>> rows{{"NODE", "PROCESS", "ROLE", "EPOCH", "LEADER", "LOG-END", "HIGH-WATERMARK", "SNAPSHOT", "DIRECTORY", "FAULTS"}};
   for (const ControllerNode& c : world.quorum.controllers) {
@@ -316,7 +310,14 @@ std::string show_quorum(const World& world) {
                     world.preset.has(Rule::voters_change) ? controllers::directory_id(world, c.id).text() : "-",
                     c.disk_delay.us > 0 ? "slow disk " + format_duration(c.disk_delay) : "-"});
   }
-  std::string out = table(rows);
+  return table(rows);
+}
+
+}  // namespace
+
+std::string show_quorum(const World& world) {
+  if (!controllers::may_change(world)) return render("describe.quorum.single_controller"_msg);
+  std::string out = world.zookeeper.exists ? show_zookeeper(world) : show_controllers(world);
   for (const Broker& b : world.brokers)
     if (const std::int64_t behind = world.meta.offset().v - b.applied.v; b.working() && behind > 0) out += english("console.zookeeper.describe.broker_behind"_msg, b.id.v, behind);
   return out;

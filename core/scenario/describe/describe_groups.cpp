@@ -62,8 +62,7 @@ std::string address_of(const World& world, BrokerId id) {
 std::optional<Offset> log_end(const World& world, TopicPartition tp) {
   const Slot slot = world.meta.slot_of(tp);
   if (slot.v < 0) return std::nullopt;
-  const BrokerId leader = world.meta.partition(slot).now().leader;
-  const Broker* broker = leader.v < 0 ? nullptr : world.broker(leader);
+  const Broker* broker = world.broker(world.meta.partition(slot).now().leader);
   const Replica* replica = broker != nullptr && broker->working() ? broker->replica(slot) : nullptr;
   if (replica == nullptr || replica->role != Replica::Role::leader) return std::nullopt;
   return replica->log.high_watermark();

@@ -1,9 +1,6 @@
 // The output of `log-dirs`.
 #include <algorithm>
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include "core/cluster/replica/log_dirs.h"
 #include "core/cluster/world/members.h"
 #include "core/scenario/describe/describe.h"
@@ -21,9 +18,9 @@ std::string replicas_in_dir(const World& world, const Broker& broker, std::size_
   if (partitions.empty()) return "-";
   std::sort(partitions.begin(), partitions.end());
   std::vector<std::string> names;
-  for (std::size_t i = 0; i < std::min(kNamed, partitions.size()); ++i) names.push_back(world.meta.name_of(partitions[i]));
-  if (partitions.size() > kNamed) names.push_back(fmt::format("and {} more", partitions.size() - kNamed));
-  return fmt::format("{}", fmt::join(names, " "));
+  names.reserve(partitions.size());
+  for (const TopicPartition tp : partitions) names.push_back(world.meta.name_of(tp));
+  return first_few(names, kNamed, " ");
 }
 
 }  // namespace

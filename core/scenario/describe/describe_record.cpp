@@ -54,8 +54,7 @@ Result<std::string> show_record(const World& world, const cmd::Record& what) {
   const Result<Slot> named = history::slot_named(world, what.partition);
   if (!named) return named.error();
   const Slot slot = named.value();
-  const Broker* leader = world.broker(world.meta.partition(slot).now().leader);
-  const Replica* replica = leader == nullptr ? nullptr : leader->replica(slot);
+  const Replica* replica = world.replica(world.meta.partition(slot).now().leader, slot);
   if (replica == nullptr) return Error{ErrorCode::LEADER_NOT_AVAILABLE, Text::of("partition.error.no_leader"_msg, what.partition.topic, what.partition.partition)};
   std::string out;
   if (what.offset >= replica->log.start().v && what.offset < replica->log.end().v)

@@ -96,7 +96,7 @@ void append_row(const World& world, const Topic& topic, std::size_t number, cons
   const std::string leader = state.leader.v >= 0 ? std::to_string(state.leader.v) : world.preset.has(Rule::kraft) ? "none" : "-1";
   out += fmt::format("\tTopic: {}\tPartition: {}\tLeader: {}\tReplicas: {}\tIsr: {}", topic.name, number, leader,
                      format_brokers(state.replicas), format_brokers(state.isr));
-  if (world.preset.has(Rule::kraft) && (!state.adding.empty() || !state.removing.empty()))
+  if (world.preset.has(Rule::kraft) && state.is_reassigning())
     out += fmt::format("\tAdding Replicas: {}\tRemoving Replicas: {}", format_brokers(state.adding),
                        format_brokers(state.removing));
   // KRaft brokers always tell them, empty where eligible leader replicas are switched off.
@@ -105,8 +105,12 @@ void append_row(const World& world, const Topic& topic, std::size_t number, cons
   out += '\n';
 }
 
-Error unknown_topic(const std::string& name) {
-  return Error{ErrorCode::UNKNOWN_TOPIC_OR_PARTITION, fmt::format("Topic '{}' does not exist as expected", name)};
+std::vector<const Topic*> topics_by_name(const World& world) {
+  std::vector<const Topic*> topics;
+  for (const Topic& topic : world.meta.topics())
+    if (!topic.deleted) topics.push_back(&topic);
+  stable_sort(topics, [](const Topic* a, const Topic* b) { return a->name < b->name; });
+  return topics;
 }
 
 void append_config(std::string& out, const std::string& key, const std::string& value, const std::vector<std::string>& sources) {
@@ -144,8 +148,7 @@ std::optional<std::int64_t> throttle_of(const World& world, BrokerId broker) {
 void append_broker_configs(const World& world, BrokerId id, bool all, std::string& out) {
   out += fmt::format("{} configs for broker {} are:\n", all ? "All" : "Dynamic", id.v);
   if (all) return append_configs(wire::shown_broker_configs(world, *world.broker(id)), true, out);
-  cmd::Settings settings;
-  if (const auto found = world.meta.dynamic_brokers.find(id); found != world.meta.dynamic_brokers.end()) settings = found->second;
+  cmd::Settings settings = settings_under(world.meta.dynamic_brokers, id);
   if (const auto rate = throttle_of(world, id))
     for (const char* side : {"follower", "leader"})
       settings[fmt::format("{}.replication.throttled.rate", side)] = std::to_string(*rate);
@@ -165,11 +168,10 @@ Result<std::string> describe_topics(const World& world, const cmd::Describe& wha
   std::vector<const Topic*> topics;
   if (what.topic) {
     const Topic* topic = world.meta.find(*what.topic);
-    if (topic == nullptr) return unknown_topic(*what.topic);
+    if (topic == nullptr) return controller::no_such_topic(*what.topic);
     topics.push_back(topic);
   } else {
-    for (const Topic& topic : world.meta.topics())
-      if (!topic.deleted) topics.push_back(&topic);
+    topics = topics_by_name(world);
     sort_as_java_map(topics, java_buckets(topics.size()), [](const Topic* t) -> const std::string& { return t->name; });
   }
   std::string out;
@@ -212,9 +214,7 @@ Result<std::string> show_health(const World& world) {
 
 std::string list_topics(const World& world) {
   std::vector<std::string> names;
-  for (const Topic& topic : world.meta.topics())
-    if (!topic.deleted) names.push_back(topic.name);
-  std::sort(names.begin(), names.end());
+  for (const Topic* topic : topics_by_name(world)) names.push_back(topic->name);
   return fmt::format("{}", fmt::join(names, "\n"));
 }
 
@@ -254,11 +254,7 @@ Result<std::string> describe_configs(const World& world, const cmd::Configs& wha
                      fmt::format("The topic '{}' doesn't exist and doesn't have dynamic config.", what.name)};
       append_topic_configs(world, *topic, all, out);
     } else {
-      std::vector<const Topic*> topics;
-      for (const Topic& topic : world.meta.topics())
-        if (!topic.deleted) topics.push_back(&topic);
-      stable_sort(topics, [](const Topic* a, const Topic* b) { return a->name < b->name; });
-      for (const Topic* topic : topics) append_topic_configs(world, *topic, all, out);
+      for (const Topic* topic : topics_by_name(world)) append_topic_configs(world, *topic, all, out);
     }
   } else if (what.name == "default") {
     append_default_configs(world, out);
@@ -279,15 +275,13 @@ std::string list_reassignments(const World& world) {
   for (const Partition& partition : world.meta.partitions()) {
     if (partition.deleted) continue;
     const PartitionState& state = partition.now();
-    if (state.adding.empty() && state.removing.empty()) continue;
-    out += fmt::format("{}: replicas: {}.", world.meta.name_of(partition.tp), format_brokers(state.replicas));
+    if (!state.is_reassigning()) continue;
+    out += fmt::format("\n{}: replicas: {}.", world.meta.name_of(partition.tp), format_brokers(state.replicas));
     if (!state.adding.empty()) out += fmt::format(" adding: {}.", format_brokers(state.adding));
     if (!state.removing.empty()) out += fmt::format(" removing: {}.", format_brokers(state.removing));
-    out += '\n';
   }
   if (out.empty()) return "No partition reassignments found.";
-  drop_last_newline(out);
-  return "Current partition reassignments:\n" + out;
+  return "Current partition reassignments:" + out;
 }
 
 Result<std::string> verify_reassignment(const World& world, const std::string& plan) {

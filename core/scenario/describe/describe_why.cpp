@@ -1,5 +1,4 @@
 // Our own answers: why, what if, and what comes. Their form is stable: scenarios hold it.
-#include <algorithm>
 #include <map>
 
 #include <fmt/format.h>
@@ -25,16 +24,13 @@ std::string label_of(const history::WhyStep& step) {
 }
 
 std::string partitions_of(const history::IfDied& died) {
-  std::string out;
-  for (std::size_t i = 0; i < died.partitions.size() && i < kPartitionsShown; ++i) {
-    const history::IfDiedPartition& p = died.partitions[i];
-    out += (i == 0 ? "" : ", ") + p.name;
+  std::vector<std::string> entries;
+  for (const history::IfDiedPartition& p : died.partitions) {
     std::string how = p.offline ? "offline" : p.under_min_isr ? "under min ISR" : p.at_min_isr ? "at min ISR" : "";
     if (p.lost > 0) how += fmt::format("{}loses {}", how.empty() ? "" : ", ", p.lost);
-    out += " (" + how + ")";
+    entries.push_back(p.name + " (" + how + ")");
   }
-  const std::size_t all = died.partitions.size();
-  if (all > kPartitionsShown) out += fmt::format(" and {} more", all - kPartitionsShown);
+  std::string out = first_few(entries, kPartitionsShown);
   if (!died.settled) out += " (still changing)";
   return out.empty() ? "-" : out;
 }
@@ -51,10 +47,8 @@ std::string notes_on(const std::string& who, const history::IfDied& died) {
   std::string out;
   if (died.quorum_lost) out += english("console.whatif.quorum_lost"_msg, who);
   if (died.internal_offline > 0) out += english("console.whatif.internal_offline"_msg, who, died.internal_offline);
-  if (const std::size_t count = died.possible_loss.size(); count > 0) {
-    const std::string names = fmt::format("{}", fmt::join(died.possible_loss.begin(), died.possible_loss.begin() + std::min(count, kPartitionsShown), ", "));
-    out += english("console.whatif.possible_loss"_msg, who, count > kPartitionsShown ? fmt::format("{} and {} more", names, count - kPartitionsShown) : names);
-  }
+  if (!died.possible_loss.empty())
+    out += english("console.whatif.possible_loss"_msg, who, first_few({died.possible_loss.begin(), died.possible_loss.end()}, kPartitionsShown));
   return out;
 }
 
@@ -129,9 +123,7 @@ std::string show_doubled_racks(const World& world, const cmd::WhatIf& question) 
   std::string out;
   for (const auto& [rack, names] : doubled) {
     if (question.rack && *question.rack != rack) continue;
-    const std::size_t shown = std::min(names.size(), kPartitionsShown);
-    out += english("console.whatif.rack_has_several_replicas"_msg, printable(rack), fmt::join(names.begin(), names.begin() + static_cast<std::ptrdiff_t>(shown), ", "));
-    if (names.size() > shown) out += fmt::format(" and {} more", names.size() - shown);
+    out += english("console.whatif.rack_has_several_replicas"_msg, printable(rack), first_few(names, kPartitionsShown));
   }
   return out;
 }
