@@ -7,6 +7,7 @@
 #include "core/scenario/run/next_words.h"
 #include "core/scenario/run/play.h"
 #include "core/scenario/words/command_text.h"
+#include "core/system/output_file.h"
 #include "where.h"
 
 namespace hw::scenario {
@@ -39,7 +40,7 @@ TEST(LanguagePage, ExamplesAreTrue) {
     out += (example ? line : line.empty() ? "" : "#") + '\n';
   }
   const std::string file = testing::TempDir() + "language.md.hw";
-  ASSERT_TRUE(write_text_file(file, out));
+  ASSERT_TRUE(os::replace_file(file, out));
   std::ostringstream printed, faults;
   EXPECT_EQ(play({file}, {}, printed, faults), 0) << faults.str();
 }

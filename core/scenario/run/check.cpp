@@ -18,16 +18,29 @@
 namespace hw::scenario {
 namespace {
 
-template <class T>
-T pick(Random& random, std::initializer_list<T> choices) {
-  return *(choices.begin() + random.below(choices.size()));
-}
+struct Finished {
+  std::optional<std::string> violation;
+  std::string preset;
+  std::vector<std::string> commands;
+  std::int64_t steps = 0;
+};
 
 // One random cluster and what is done to it.
 class Run {
  public:
   Run(std::uint64_t seed, const CheckOptions& options) : random_(seed * 0x9e3779b9ULL + 7), others_(seed * 0xd1342543de82ef95ULL + 3), incidents_(seed * 0xa0761d6478bd642fULL + 5), options_(options) { make_cluster(seed); }
 
+  Finished finish() {
+    std::optional<std::string> violation;
+    try {
+      violation = go();
+    } catch (const std::exception& broken) {  // a check of the program itself failed
+      violation = broken.what();
+    }
+    return {std::move(violation), how_.preset, commands_, steps_};
+  }
+
+ private:
   /// Nothing, or the violation.
   std::optional<std::string> go() {
     Result<Cluster> made = Cluster::create(how_);
@@ -66,11 +79,6 @@ class Run {
     return nothing_lost(cluster);
   }
 
-  const std::vector<std::string>& commands() const { return commands_; }
-  std::int64_t steps() const { return steps_; }
-  const std::string& preset() const { return how_.preset; }
-
- private:
   void make_cluster(std::uint64_t seed) {
     how_.ids.clear();
     const auto brokers = 1 + random_.below(5);
@@ -342,30 +350,12 @@ class Run {
   std::int64_t steps_ = 0;
 };
 
-struct Finished {
-  std::optional<std::string> violation;
-  std::string preset;
-  std::vector<std::string> commands;
-  std::int64_t steps = 0;
-};
-
-Finished finish(std::uint64_t seed, const CheckOptions& options) {
-  Run run(seed, options);
-  std::optional<std::string> violation;
-  try {
-    violation = run.go();
-  } catch (const std::exception& broken) {  // a check of the program itself failed
-    violation = broken.what();
-  }
-  return {std::move(violation), run.preset(), run.commands(), run.steps()};
-}
-
 /// The next few runs. They are reported in the order of their seeds, however they were scheduled.
 std::vector<Finished> finish_from(std::uint64_t seed, std::int64_t left, const CheckOptions& options) {
   constexpr std::int64_t kRunsAtOnce = 64;
-  if (!options.in_parallel) return {finish(seed, options)};
+  if (!options.in_parallel) return {Run(seed, options).finish()};
   std::vector<Finished> runs(static_cast<std::size_t>(std::min(left, kRunsAtOnce)));
-  options.in_parallel(runs.size(), [&](std::size_t i) { runs[i] = finish(seed + i, options); });
+  options.in_parallel(runs.size(), [&](std::size_t i) { runs[i] = Run(seed + i, options).finish(); });
   return runs;
 }
 

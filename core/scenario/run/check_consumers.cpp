@@ -1,6 +1,4 @@
 // The random settings of consumers, and the random changes to them, that `check` adds to a run.
-#include <initializer_list>
-
 #include <fmt/format.h>
 
 #include "core/scenario/run/check_incidents.h"
@@ -8,24 +6,20 @@
 namespace hw::scenario {
 namespace {
 
-std::string any_value(Random& random, std::initializer_list<const char*> values) {
-  return values.begin()[random.below(values.size())];
-}
-
 cmd::Settings::value_type random_loop_setting(Random& random, const std::string& topic) {
   switch (random.below(6)) {
     case 0:
-      return {"max.poll.records", any_value(random, {"1", "20", "500"})};
+      return {"max.poll.records", pick(random, {"1", "20", "500"})};
     case 1:
-      return {"max.poll.interval.ms", any_value(random, {"1000", "4000", "15000"})};
+      return {"max.poll.interval.ms", pick(random, {"1000", "4000", "15000"})};
     case 2:
-      return {"commit", any_value(random, {"auto", "before", "after"})};
+      return {"commit", pick(random, {"auto", "before", "after"})};
     case 3:
       return {"poison", random.chance(0.4) ? "none" : fmt::format("{}-0:{}", topic, random.below(200))};
     case 4:
-      return {"on.poison", any_value(random, {"retry", "skip"})};
+      return {"on.poison", pick(random, {"retry", "skip"})};
     default:
-      return {"work.ms", any_value(random, {"0", "5", "50", "400"})};
+      return {"work.ms", pick(random, {"0", "5", "50", "400"})};
   }
 }
 
@@ -33,8 +27,8 @@ cmd::Settings::value_type random_loop_setting(Random& random, const std::string&
 
 void add_random_poll_settings(Random& random, const Preset& preset, cmd::ConsumerStart& consumer) {
   cmd::Settings& settings = consumer.settings;
-  settings["work.ms"] = any_value(random, {"0", "5", "50", "400"});
-  settings["max.poll.interval.ms"] = any_value(random, {"1000", "4000", "15000"});
+  settings["work.ms"] = pick(random, {"0", "5", "50", "400"});
+  settings["max.poll.interval.ms"] = pick(random, {"1000", "4000", "15000"});
   for (int i = 0; i < 3; ++i) settings.insert(random_loop_setting(random, consumer.topics.front()));
   if (preset.has(Rule::static_members) && random.chance(0.3)) settings["group.instance.id"] = consumer.name;
   if (!random.chance(0.4)) return;

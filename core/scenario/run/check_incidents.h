@@ -1,11 +1,18 @@
 // The random choices that `check` adds to a run for slow consumers, disks and injected faults. Any thread.
 #pragma once
 
+#include <initializer_list>
+
 #include "core/api/command.h"
 #include "core/base/random.h"
 #include "core/cluster/world/world.h"
 
 namespace hw::scenario {
+
+template <class T>
+T pick(Random& random, std::initializer_list<T> choices) {
+  return *(choices.begin() + random.below(choices.size()));
+}
 
 /// Adds settings for the poll loop and the rebalance protocol.
 void add_random_poll_settings(Random& random, const Preset& preset, cmd::ConsumerStart& consumer);

@@ -154,40 +154,33 @@ Ran run(const Scenario& scenario, const Combination& how, std::uint64_t seed, Co
 std::optional<std::string> consumers_value_now(const Scenario& scenario, const std::string& key) {
   const char* standard = find_config(consumer_configs(), key)->standard;
   std::set<std::string> values;
-  for (const ScenarioStep& step : scenario.steps)
-    for (const Command& command : step.commands)
-      if (const auto* c = get_if<cmd::ConsumerStart>(&command))
-        values.insert(c->settings.contains(key) ? c->settings.at(key) : standard == nullptr ? "none" : standard);
+  for (const Command& command : all_commands(scenario))
+    if (const auto* c = get_if<cmd::ConsumerStart>(&command))
+      values.insert(c->settings.contains(key) ? c->settings.at(key) : standard == nullptr ? "none" : standard);
   return values.size() == 1 ? std::optional(*values.begin()) : std::nullopt;
 }
 
 /// What the scenario has for a setting: by its commands, else the default; nothing where they do not agree.
 std::optional<std::string> value_now(const Scenario& scenario, const std::string& name) {
   if (const auto key = consumer_setting_of(name)) return consumers_value_now(scenario, *key);
-  std::optional<std::string> found;
-  bool several = false;
+  std::set<std::string> values;
   std::string preset = cmd::kNewestPreset;
-  const auto see = [&](const std::string& value) {
-    several = several || (found && *found != value);
-    found = value;
-  };
   const auto look = [&](const cmd::Settings& settings) {
-    if (const auto it = settings.find(name); it != settings.end()) see(it->second == "-1" && name == "acks" ? "all" : it->second);
+    if (const auto it = settings.find(name); it != settings.end()) values.insert(it->second == "-1" && name == "acks" ? "all" : it->second);
   };
-  for (const ScenarioStep& step : scenario.steps)
-    for (const Command& command : step.commands) {
-      if (const auto* c = get_if<cmd::CreateCluster>(&command)) look(c->settings), preset = c->preset;
-      if (const auto* c = get_if<cmd::ProducerStart>(&command)) look(c->settings);
-      if (const auto* c = get_if<cmd::Produce>(&command)) look(c->settings);
-      if (const auto* c = get_if<cmd::ToolStart>(&command)) look(c->settings);
-      if (const auto* c = get_if<cmd::TopicCreate>(&command)) {
-        look(c->settings);
-        if (name == kReplication && !c->assignment.empty()) see(std::to_string(c->assignment.front().size()));
-        else if (name == kReplication) see(std::to_string(c->replication.value_or(1)));
-      }
+  for (const Command& command : all_commands(scenario)) {
+    if (const auto* c = get_if<cmd::CreateCluster>(&command)) look(c->settings), preset = c->preset;
+    if (const auto* c = get_if<cmd::ProducerStart>(&command)) look(c->settings);
+    if (const auto* c = get_if<cmd::Produce>(&command)) look(c->settings);
+    if (const auto* c = get_if<cmd::ToolStart>(&command)) look(c->settings);
+    if (const auto* c = get_if<cmd::TopicCreate>(&command)) {
+      look(c->settings);
+      if (name == kReplication && !c->assignment.empty()) values.insert(std::to_string(c->assignment.front().size()));
+      else if (name == kReplication) values.insert(std::to_string(c->replication.value_or(1)));
     }
-  if (several) return std::nullopt;
-  if (found) return found;
+  }
+  if (values.size() > 1) return std::nullopt;
+  if (!values.empty()) return *values.begin();
   for (const api::SettingOf whose : {api::SettingOf::producer, api::SettingOf::topic, api::SettingOf::broker})
     for (const api::SettingView& row : api::settings_of(whose, preset))
       if (row.name == name) return row.standard;
@@ -202,10 +195,9 @@ Text assignment_warning_of(const Scenario& scenario, const std::vector<Vary>& se
       if (vary.name == kReplication) most = std::max<std::size_t>(most, std::stoul(value));
   const auto is_shorter = [most](const std::vector<BrokerId>& replicas) { return replicas.size() < most; };
   std::set<std::string> topics;
-  for (const ScenarioStep& step : scenario.steps)
-    for (const Command& command : step.commands)
-      if (const auto* create = get_if<cmd::TopicCreate>(&command); create != nullptr && std::ranges::any_of(create->assignment, is_shorter))
-        topics.insert(create->name);
+  for (const Command& command : all_commands(scenario))
+    if (const auto* create = get_if<cmd::TopicCreate>(&command); create != nullptr && std::ranges::any_of(create->assignment, is_shorter))
+      topics.insert(create->name);
   return topics.empty() ? Text() : Text::of("compare.warning.short_assignment"_msg, most, fmt::format("{}", fmt::join(topics, ", ")));
 }
 
@@ -218,13 +210,12 @@ Text warning_of(const Scenario& scenario, const std::vector<Vary>& settings) {
     const std::string key = consumer_key.value_or(vary.name.substr(vary.name.rfind(':') + 1));
     bool has_effect = false;
     Preset preset;
-    for (const ScenarioStep& step : scenario.steps)
-      for (Command command : step.commands) {
-        if (const auto* create = get_if<cmd::CreateCluster>(&command)) preset = find_preset(create->preset).value_or(preset);
-        if (consumer_key) vary_consumer(command, key, "1");
-        else command = with_settings(command, {{vary.name, vary.values.front()}});
-        has_effect = has_effect || setting_effects(command, preset)[key];
-      }
+    for (Command& command : all_commands(scenario)) {
+      if (const auto* create = get_if<cmd::CreateCluster>(&command)) preset = find_preset(create->preset).value_or(preset);
+      if (consumer_key) vary_consumer(command, key, "1");
+      else command = with_settings(command, {{vary.name, vary.values.front()}});
+      has_effect = has_effect || setting_effects(command, preset)[key];
+    }
     if (!has_effect) ignored.insert(vary.name);
   }
   const Text assignments = assignment_warning_of(scenario, settings);
@@ -323,31 +314,30 @@ Compared Comparison::next_row() const {
 
 bool Comparison::step() {
   if (static_cast<std::int64_t>(table_.rows.size()) == table_.combinations) return false;
-  if (!row_) row_ = next_row();
+  if (seed_ == 0) row_ = next_row();
   Combination how;
   for (std::size_t i = 0; i < table_.settings.size(); ++i) {
-    if (table_.settings[i].name == kReplication) how.replication = row_->values[i];
-    else if (const auto key = consumer_setting_of(table_.settings[i].name)) how.consumers.emplace_back(*key, row_->values[i]);
-    else how.settings.emplace_back(table_.settings[i].name, row_->values[i]);
+    if (table_.settings[i].name == kReplication) how.replication = row_.values[i];
+    else if (const auto key = consumer_setting_of(table_.settings[i].name)) how.consumers.emplace_back(*key, row_.values[i]);
+    else how.settings.emplace_back(table_.settings[i].name, row_.values[i]);
   }
   const Ran ran = run(scenario_, how, static_cast<std::uint64_t>(seed_), produce_);
-  if (row_->refused.empty()) row_->refused = ran.refused;
-  row_->worst.reads_end_stalled = row_->worst.reads_end_stalled || ran.fared.reads_end_stalled;
-  row_->worst.stalled_partitions = std::max(row_->worst.stalled_partitions, ran.fared.stalled_partitions);
-  row_->worst.ends_stalled = row_->worst.ends_stalled || ran.fared.ends_stalled;
-  row_->worst.undelivered = std::max(row_->worst.undelivered, ran.fared.undelivered);
-  row_->worst.read_stalls_are_partial = (seed_ == 0 || row_->worst.read_stalls_are_partial) && ran.fared.read_stalls_are_partial;
-  row_->worst.stalls_are_partial = (seed_ == 0 || row_->worst.stalls_are_partial) && ran.fared.stalls_are_partial;
+  if (row_.refused.empty()) row_.refused = ran.refused;
+  row_.worst.reads_end_stalled = row_.worst.reads_end_stalled || ran.fared.reads_end_stalled;
+  row_.worst.stalled_partitions = std::max(row_.worst.stalled_partitions, ran.fared.stalled_partitions);
+  row_.worst.ends_stalled = row_.worst.ends_stalled || ran.fared.ends_stalled;
+  row_.worst.undelivered = std::max(row_.worst.undelivered, ran.fared.undelivered);
+  row_.worst.read_stalls_are_partial = (seed_ == 0 || row_.worst.read_stalls_are_partial) && ran.fared.read_stalls_are_partial;
+  row_.worst.stalls_are_partial = (seed_ == 0 || row_.worst.stalls_are_partial) && ran.fared.stalls_are_partial;
   for (const api::FaredColumn& c : api::kFaredColumns) {
-    row_->mean.*c.field += ran.fared.*c.field / static_cast<double>(table_.seeds);
-    double& worst = row_->worst.*c.field;
+    row_.mean.*c.field += ran.fared.*c.field / static_cast<double>(table_.seeds);
+    double& worst = row_.worst.*c.field;
     const double value = ran.fared.*c.field;
     if (seed_ == 0 || (c.harm ? value > worst : value < worst)) worst = value;
   }
   if (++seed_ < table_.seeds) return true;
   seed_ = 0;
-  table_.rows.push_back(std::move(*row_));
-  row_.reset();
+  table_.rows.push_back(std::move(row_));
   return true;
 }
 

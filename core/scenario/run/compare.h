@@ -43,7 +43,7 @@ class Comparison {
   Produce produce_ = Produce::waits;
   std::vector<std::optional<std::string>> now_;  // what the scenario has for each setting
   CompareTable table_;
-  std::optional<Compared> row_;                  // under way
+  Compared row_;                                 // under way
   std::int64_t seed_ = 0;
 };
 

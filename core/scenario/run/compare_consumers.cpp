@@ -48,8 +48,7 @@ std::int64_t stopped_partitions(const World& world) {
     for (const auto& [group, progress] : keeper.kept_progress) {
       const auto owners = consumer::partition_owners(world, group);
       for (const auto& [tp, partition] : progress.partitions) {
-        const Slot slot = world.meta.slot_of(tp);
-        if (slot.v >= 0 && !world.meta.partition(slot).deleted && !owners.contains(tp)) ++stopped;
+        if (world.meta.live_slot_of(tp).v >= 0 && !owners.contains(tp)) ++stopped;
       }
     }
   }

@@ -9,6 +9,7 @@
 #include "core/base/text_lines.h"
 #include "core/scenario/run/play.h"
 #include "core/scenario/words/reader.h"
+#include "core/system/output_file.h"
 
 namespace hw::scenario {
 namespace {
@@ -91,7 +92,7 @@ Status record_outputs(const Scenario& scenario, const std::vector<std::string>& 
   if (!reads_back(scenario, recorded, outputs)) {
     return Error{ErrorCode::INVALID_REQUEST, english("console.play.error.cannot_record"_msg, scenario.name)};
   }
-  return write_text_file(scenario.name, recorded);
+  return os::replace_file(scenario.name, recorded);
 }
 
 }  // namespace hw::scenario

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include <fmt/format.h>
+#include <re2/re2.h>
 
 #include "core/base/command_input.h"
 #include "core/base/parse_double.h"
@@ -73,15 +74,8 @@ std::size_t language_place(std::string_view name) {
 
 /// "zh_TW" of "zh_TW: ..."; empty where the line does not begin like the name of a language.
 std::string_view language_tag(std::string_view line) {
-  const std::size_t colon = line.find(':');
-  if (colon == std::string_view::npos || (colon + 1 < line.size() && line[colon + 1] != ' ' && line[colon + 1] != '\t')) return {};
-  const std::string_view tag = line.substr(0, colon);
-  const auto lower = [](char c) { return c >= 'a' && c <= 'z'; };
-  const auto letter = [&](char c) { return lower(c) || (c >= 'A' && c <= 'Z'); };
-  if (tag.size() < 2 || !lower(tag[0]) || !lower(tag[1])) return {};
-  if (tag.size() == 2) return tag;
-  if ((tag[2] != '_' && tag[2] != '-') || tag.size() < 5 || tag.size() > 7) return {};
-  return std::all_of(tag.begin() + 3, tag.end(), letter) ? tag : std::string_view();
+  static const RE2 kTag(R"(^[a-z]{2}(?:[_-][A-Za-z]{2,4})?:(?:[ \t]|$))");
+  return RE2::PartialMatch(std::string(line), kTag) ? line.substr(0, line.find(':')) : std::string_view();
 }
 
 Result<api::GoalCondition> parse_goal(std::string_view text) {

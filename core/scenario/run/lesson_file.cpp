@@ -28,12 +28,7 @@ namespace {
 Result<LessonFile> lesson_file_of(Result<scenario::Scenario> scenario) {
   if (!scenario.ok()) return scenario.error();
   scenario::Scenario& read = scenario.value();
-  LessonFile out;
-  out.name = std::move(read.name);
-  if (read.lesson) out.lesson = std::move(*read.lesson);
-  for (scenario::ScenarioStep& step : read.steps)
-    out.commands.push_back(LessonCommand{step.line, std::move(step.text), std::move(step.commands), std::move(step.expected)});
-  return out;
+  return LessonFile{std::move(read.name), std::move(read.lesson).value_or(scenario::Lesson{}), std::move(read.steps)};
 }
 
 }  // namespace
@@ -53,11 +48,10 @@ Result<LessonFile> read_lesson(std::string name, std::string_view text) {
 }
 
 Text fall_back_to_older_rules(LessonFile& file) {
-  scenario::Scenario played{.name = file.name};
+  scenario::Scenario played{.name = file.name, .steps = file.commands};
   if (!file.lesson.steps.empty()) played.lesson = file.lesson;
-  for (const LessonCommand& line : file.commands) played.steps.push_back({line.line, line.text, line.commands, line.expected});
   Text notice = scenario::fall_back_to_older_rules(played);
-  for (std::size_t i = 0; i < file.commands.size(); ++i) file.commands[i].commands = std::move(played.steps[i].commands);
+  file.commands = std::move(played.steps);
   return notice;
 }
 

@@ -36,6 +36,15 @@
 
 namespace hw::scenario {
 
+/// One command line of a file.
+struct ScenarioStep {
+  std::size_t line = 0;                  // where it stands, from 1
+  std::string text;
+  std::vector<Command> commands;         // what it says; more than one for `cut 1<->2`
+  std::optional<std::string> expected;   // no trailing newline; a refusal may be meant
+  std::size_t block_begin = 0, block_end = 0;  // the lines after ---- that hold it: [begin, end), from 0
+};
+
 /// The languages of a lesson, by the names of Qt's translations. A text needs one of them, which stands in for the others.
 inline constexpr std::array<std::string_view, 3> kLessonLanguages{"en", "zh_TW", "zh_CN"};
 
@@ -130,14 +139,7 @@ using scenario::LessonStep;
 using scenario::LessonTarget;
 using scenario::LessonText;
 using scenario::LessonTurn;
-
-/// One command line of the file.
-struct LessonCommand {
-  std::size_t line = 0;           // from 1
-  std::string text;
-  std::vector<Command> commands;  // what it says; more than one for `cut 1<->2`
-  std::optional<std::string> expected;  // what the file says that it prints; a refusal may be meant
-};
+using LessonCommand = scenario::ScenarioStep;
 
 struct LessonFile {
   std::string name;  // as given, for messages

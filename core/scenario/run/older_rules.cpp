@@ -63,12 +63,10 @@ bool passes_under(const Scenario& scenario, std::string_view release, std::uint6
 /// A scenario that continues the window's cluster, or waits for real clients, cannot be tried on its own.
 bool leaves_rules_open(const Scenario& scenario) {
   bool creates_cluster = false;
-  for (const ScenarioStep& step : scenario.steps) {
-    for (const Command& command : step.commands) {
-      const auto* cluster = get_if<cmd::CreateCluster>(&command);
-      if (holds_alternative<cmd::Listen>(command) || (cluster != nullptr && !cluster->rules.empty())) return false;
-      creates_cluster = creates_cluster || cluster != nullptr;
-    }
+  for (const Command& command : all_commands(scenario)) {
+    const auto* cluster = get_if<cmd::CreateCluster>(&command);
+    if (holds_alternative<cmd::Listen>(command) || (cluster != nullptr && !cluster->rules.empty())) return false;
+    creates_cluster = creates_cluster || cluster != nullptr;
   }
   return creates_cluster;
 }

@@ -9,6 +9,7 @@
 
 #include <fmt/format.h>
 
+#include "core/base/search.h"
 #include "core/tool_text/found_text.h"
 #include "core/scenario/run/link.h"
 #include "core/base/check.h"
@@ -82,15 +83,9 @@ class SessionExecutor final : public Executor {
   Session session_;
 };
 
-bool listens(const Scenario& scenario) {
-  for (const ScenarioStep& step : scenario.steps)
-    for (const Command& command : step.commands)
-      if (holds_alternative<cmd::Listen>(command)) return true;
-  return false;
-}
-
 std::unique_ptr<Executor> executor_for(const Scenario& scenario, const PlayOptions& options) {
-  if ((options.always_live || listens(scenario)) && options.live) return options.live();
+  const bool listens = any_of(all_commands(scenario), [](const Command& command) { return holds_alternative<cmd::Listen>(command); });
+  if ((options.always_live || listens) && options.live) return options.live();
   return std::make_unique<SessionExecutor>();
 }
 
@@ -250,6 +245,12 @@ int play(const std::vector<std::string>& paths, const PlayOptions& options, std:
     worst = std::max(worst, code);
   }
   return worst;
+}
+
+std::vector<Command> all_commands(const Scenario& scenario) {
+  std::vector<Command> out;
+  for (const ScenarioStep& step : scenario.steps) out.insert(out.end(), step.commands.begin(), step.commands.end());
+  return out;
 }
 
 void for_each_cluster(Scenario& scenario, const std::function<void(cmd::CreateCluster&)>& change) {

@@ -38,15 +38,6 @@
 
 namespace hw::scenario {
 
-/// One command line of a file.
-struct ScenarioStep {
-  std::size_t line = 0;                  // where it stands, from 1
-  std::string text;
-  std::vector<Command> commands;         // what it says; more than one for `cut 1<->2`
-  std::optional<std::string> expected;   // no trailing newline
-  std::size_t block_begin = 0, block_end = 0;  // the lines after ---- that hold it: [begin, end), from 0
-};
-
 struct Scenario {
   bool continues_a_cluster = false;  // A lesson then need not begin with `cluster`.
   std::string name;                      // as given, for messages
@@ -60,8 +51,6 @@ struct Scenario {
 Result<std::string> read_text_file(const std::string& path);
 /// At most `most` bytes. Empty for a pipe, whose bytes can be read only once.
 std::string first_bytes_of(const std::string& path, std::size_t most);
-/// Writes a whole file beside `path` and renames it: the old one stays whole until the new one is. Errors: one sentence as above.
-Status write_text_file(const std::string& path, const std::string& text);
 /// Reads all commands of a text. Errors: one sentence `name:line: ...` for each fault, under each other.
 Result<Scenario> parse_scenario(std::string name, std::string_view text, bool continues_a_cluster = false);
 /// The text of a file, or of a link (core/scenario/run/link.h).
@@ -69,6 +58,8 @@ Result<std::string> read_file_or_link(const std::string& path);
 /// Reads a file or a link, and all its commands.
 Result<Scenario> load_scenario(const std::string& path);
 
+/// The commands of all steps, in order.
+std::vector<Command> all_commands(const Scenario& scenario);
 /// Changes each `cluster` command.
 void for_each_cluster(Scenario& scenario, const std::function<void(cmd::CreateCluster&)>& change);
 

@@ -17,7 +17,6 @@
 #include "core/scenario/run/play.h"
 #include "core/scenario/words/command_text.h"
 #include "core/scenario/words/tool_call.h"
-#include "core/system/output_file.h"
 
 namespace hw::scenario {
 namespace {
@@ -157,8 +156,6 @@ std::string first_bytes_of(const std::string& path, std::size_t most) {
   bytes.resize(static_cast<std::size_t>(file.gcount()));
   return bytes;
 }
-
-Status write_text_file(const std::string& path, const std::string& text) { return os::replace_file(path, text); }
 
 Result<Scenario> parse_scenario(std::string name, std::string_view text, bool continues_a_cluster) {
   Scenario scenario;

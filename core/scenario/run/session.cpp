@@ -141,7 +141,7 @@ bool is_question(const Command& command) { return cmd::sort_of(command) == cmd::
 /// `produce a-0` means partition 0 of a; where only a topic of the name a-0 exists, it means that one.
 Command Session::resolve(const Command& command) const {
   const auto whole_name = [&](const std::string& topic, std::optional<std::int32_t> partition) -> std::optional<std::string> {
-    if (!partition || !cluster_) return std::nullopt;
+    if (!partition) return std::nullopt;
     std::string name = fmt::format("{}-{}", topic, *partition);
     const Metadata& meta = cluster_->world().meta;
     if (meta.find(topic) != nullptr || meta.find(name) == nullptr) return std::nullopt;
@@ -156,7 +156,7 @@ Command Session::resolve(const Command& command) const {
     }
   } else if (const auto* elect = get_if<cmd::Elect>(&command); elect != nullptr && elect->topic) {
     if (const auto name = whole_name(*elect->topic, elect->partition)) return cmd::Elect{elect->kind, *name, std::nullopt};
-  } else if (const auto* heal = get_if<cmd::Heal>(&command); heal != nullptr && cluster_) {
+  } else if (const auto* heal = get_if<cmd::Heal>(&command)) {
     return resolve_controller(cluster_->world(), *heal);
   }
   return command;

@@ -2,9 +2,9 @@
 #include <fmt/format.h>
 
 #include "core/base/catalog.h"
-#include "core/scenario/run/play.h"
 #include "core/scenario/run/session_file.h"
 #include "core/scenario/words/with_preset.h"
+#include "core/system/output_file.h"
 
 namespace hw::scenario {
 
@@ -36,7 +36,7 @@ std::string scenario_of(const history::Timeline& timeline, const cmd::CreateClus
 
 Status save_scenario(const std::string& path, const history::Timeline& timeline, const cmd::CreateCluster& made_by, BranchId branch,
                      history::Place upto) {
-  return write_text_file(path, scenario_of(timeline, made_by, branch, upto));
+  return os::replace_file(path, scenario_of(timeline, made_by, branch, upto));
 }
 
 }  // namespace hw::scenario

@@ -60,8 +60,7 @@ api::SavedEvent saved_event(const World& world, const Event& event) {
 
 api::SavedPartition saved_partition(const World& world, const Partition& partition) {
   const PartitionState& state = partition.now();
-  const Broker* leader = world.broker(state.leader);
-  const Replica* replica = leader == nullptr ? nullptr : leader->replica(world.meta.slot_of(partition.tp));
+  const Replica* replica = world.replica(state.leader, world.meta.slot_of(partition.tp));
   return {.name = world.meta.name_of(partition.tp),
           .replicas = broker_numbers(state.replicas),
           .isr = broker_numbers(state.isr),

@@ -104,6 +104,8 @@ class Run {
 };
 
 // --- terminal_programs.cpp ---
+/// Throws a ParseFault if there is no argument.
+std::string take_first(Arguments& arguments);
 void run_program(Run& run, Arguments arguments);
 
 // --- terminal_text.cpp ---

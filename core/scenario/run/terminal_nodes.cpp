@@ -198,9 +198,7 @@ void run_docker(Run& run, Arguments arguments) {
   const bool is_compose = !arguments.empty() && arguments.front() == "compose";
   if (is_compose || (!arguments.empty() && arguments.front() == "container")) arguments.erase(arguments.begin());
   take_options(arguments, "-f|--file|-p|--project-name|--profile|--env-file");
-  if (arguments.empty()) throw ParseFault{english("console.shell.argument_missing"_msg)};
-  const std::string action = arguments.front();
-  arguments.erase(arguments.begin());
+  const std::string action = take_first(arguments);
   if (kActions.contains(action)) return control_containers(run, action, kActions.at(action), std::move(arguments), is_compose);
   if (action == "ps" || action == "ls") {
     if (run.is_redirected()) throw ParseFault{equivalent_of("ps").sentence};

@@ -11,13 +11,6 @@
 namespace hw::scenario::terminal {
 namespace {
 
-std::string take_first(Arguments& arguments) {
-  if (arguments.empty()) throw ParseFault{english("console.shell.argument_missing"_msg)};
-  std::string first = std::move(arguments.front());
-  arguments.erase(arguments.begin());
-  return first;
-}
-
 Duration take_seconds(Arguments& arguments, const std::string& program) {
   const std::string text = take_first(arguments);
   return read_duration(RE2::FullMatch(text, "[0-9.]+") ? text + 's' : text, program);
@@ -68,6 +61,13 @@ bool run_query(Run& run, const std::string& program, const Arguments& arguments)
 }
 
 }  // namespace
+
+std::string take_first(Arguments& arguments) {
+  if (arguments.empty()) throw ParseFault{english("console.shell.argument_missing"_msg)};
+  std::string first = std::move(arguments.front());
+  arguments.erase(arguments.begin());
+  return first;
+}
 
 void run_program(Run& run, Arguments arguments) {
   const std::string program = take_program(run, arguments);

@@ -38,8 +38,7 @@ Flags take_flags(const std::string& program, Arguments& arguments, std::string_v
 std::size_t count_of(const Flags& flags, char flag, std::size_t otherwise) {
   if (flags.contains(flag) && flags.at(flag).starts_with('+'))
     throw ParseFault{english("console.shell.unsupported_argument"_msg, std::string{'-', flag}, flags.at(flag))};
-  return flags.contains(flag) ? static_cast<std::size_t>(read_integer(flags.at(flag), std::string{'-', flag}, 0, INT32_MAX))
-                              : otherwise;
+  return flags.contains(flag) ? static_cast<std::size_t>(read_index(flags.at(flag), std::string{'-', flag})) : otherwise;
 }
 
 Arguments input_lines(Run& run, const Arguments& files) {
@@ -99,14 +98,12 @@ std::string extended_pattern(const std::string& basic) {
 
 Arguments grep(Run& run, Arguments arguments) {
   const Flags flags = take_flags("grep", arguments, "EFciqvw", "AB");
-  if (arguments.empty()) throw ParseFault{english("console.shell.argument_missing"_msg)};
-  std::string text = flags.contains('E')   ? arguments.front()
-                     : flags.contains('F') ? RE2::QuoteMeta(arguments.front())
-                                           : extended_pattern(arguments.front());
+  std::string text = take_first(arguments);
+  if (!flags.contains('E')) text = flags.contains('F') ? RE2::QuoteMeta(text) : extended_pattern(text);
   if (flags.contains('w')) text = "\\b(?:" + text + ")\\b";
   const RE2 pattern((flags.contains('i') ? "(?i)" : "") + text, RE2::Quiet);
   if (!pattern.ok()) throw ParseFault{"grep: " + pattern.error()};
-  const Arguments lines = input_lines(run, {arguments.begin() + 1, arguments.end()});
+  const Arguments lines = input_lines(run, arguments);
   Arguments found;
   std::size_t matches = 0;
   for (std::size_t i = 0, next = 0; i < lines.size(); ++i) {

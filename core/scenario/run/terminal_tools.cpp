@@ -76,9 +76,7 @@ void run_get_offsets(Run& run, const ToolOptions& options) {
   if (!RE2::FullMatch(time, "-1|-2|latest|earliest"))
     throw ParseFault{english("console.shell.unsupported_argument"_msg, "--time", time)};
   std::map<std::string, std::set<std::size_t>> wanted;
-  const auto number = [](const std::string& text) {
-    return static_cast<std::size_t>(read_integer(text, "partition", 0, INT32_MAX));
-  };
+  const auto number = [](const std::string& text) { return static_cast<std::size_t>(read_index(text, "partition")); };
   for (const std::string& item :
        split_list(options.has("topic-partitions") ? options.required("topic-partitions") : options.single_topic())) {
     const std::size_t colon = item.find(':');

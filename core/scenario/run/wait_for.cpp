@@ -9,10 +9,8 @@ namespace hw::scenario {
 namespace {
 
 /// The replica that leads, once its own broker has learned that.
-const Replica* serving_leader(const World& world, const std::string& topic_name, std::int32_t partition) {
-  const Topic* topic = world.meta.find(topic_name);
-  if (topic == nullptr || partition >= std::ssize(topic->slots)) return nullptr;
-  const Slot slot = topic->slots[static_cast<std::size_t>(partition)];
+const Replica* serving_leader(const World& world, const Topic& topic, std::int32_t partition) {
+  const Slot slot = topic.slots[static_cast<std::size_t>(partition)];
   const PartitionState& state = world.meta.partition(slot).now();
   const Broker* broker = world.broker(state.leader);
   const Replica* replica = broker != nullptr && broker->working() ? broker->replica(slot) : nullptr;
@@ -23,7 +21,7 @@ const coordinator::Group* served_group(const World& world, const std::string& id
   const Topic* offsets = world.meta.find(coordinator::kOffsetsTopic);
   if (offsets == nullptr) return nullptr;
   const Replica* leader =
-      serving_leader(world, offsets->name, coordinator::partition_for(id, static_cast<std::int32_t>(offsets->slots.size())));
+      serving_leader(world, *offsets, coordinator::partition_for(id, static_cast<std::int32_t>(offsets->slots.size())));
   if (leader == nullptr) return nullptr;
   const auto& groups = world.broker(world.meta.state(leader->tp).leader)->groups.groups;
   const auto found = groups.find(id);
@@ -71,7 +69,7 @@ Result<WaitProgress> progress_of(const World& world, const cmd::WaitFor& wait) {
   const Topic* topic = world.meta.find(wait.partition.topic);
   if (topic == nullptr || wait.partition.partition >= std::ssize(topic->slots))
     return WaitProgress{false, english("console.wait.no_partition"_msg, name)};
-  const Replica* leader = serving_leader(world, topic->name, wait.partition.partition);
+  const Replica* leader = serving_leader(world, *topic, wait.partition.partition);
   if (leader == nullptr) return WaitProgress{false, english("console.wait.no_leader"_msg, name)};
   const BrokerId id = world.meta.state(leader->tp).leader;
   if (wait.state == State::leader) return WaitProgress{id != wait.former_leader, english("console.wait.leader"_msg, name, id.v)};
