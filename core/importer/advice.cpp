@@ -57,21 +57,18 @@ class Adviser {
     const std::set<std::string> racks(of_replicas.begin(), of_replicas.end());
     if (const std::string rack = api::rack_meeting_min_isr(of_replicas, min_isr); !rack.empty())
       add(Advice::About::min_isr_in_one_rack, name, hw::Text::of("import.advice.min_isr_in_one_rack"_msg, rack, min_isr));
-    if (racks_of_all() < 2 || p.replicas.size() < 2) return;
+    if (racks_ < 2 || p.replicas.size() < 2) return;
     if (racks.size() == 1)
       add(Advice::About::one_rack, name, hw::Text::of("import.advice.single_rack"_msg, *racks.begin()));
-    else if (racks.size() < std::min(p.replicas.size(), racks_of_all()))
+    else if (racks.size() < std::min(p.replicas.size(), racks_))
       add(Advice::About::two_in_a_rack, name, "import.advice.shared_rack"_msg);
   }
 
-  std::size_t racks_of_all() {
-    if (racks_ == 0) {
-      std::set<std::string> racks;
-      for (const LayoutBroker& b : layout_.brokers)
-        if (!b.rack.empty()) racks.insert(b.rack);
-      racks_ = std::max<std::size_t>(1, racks.size());
-    }
-    return racks_;
+  static std::size_t rack_count(const Layout& layout) {
+    std::set<std::string> racks;
+    for (const LayoutBroker& b : layout.brokers)
+      if (!b.rack.empty()) racks.insert(b.rack);
+    return racks.size();
   }
 
   /// Brokers that came back under other numbers find nothing of what they had.
@@ -156,7 +153,7 @@ class Adviser {
   const Layout& layout_;
   const std::set<BrokerId> hosts_before_ = hosts_in(before_), hosts_ = hosts_in(layout_);
   std::map<Advice::About, Advice> found_;
-  std::size_t racks_ = 0;
+  const std::size_t racks_ = rack_count(layout_);
 };
 
 }  // namespace

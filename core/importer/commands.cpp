@@ -24,7 +24,7 @@ void add_voters(const Layout& layout, cmd::CreateCluster& out) {
 cmd::CreateCluster cluster_of(const Layout& layout) {
   cmd::CreateCluster out;
   out.ids.clear();
-  const bool racks = std::any_of(layout.brokers.begin(), layout.brokers.end(), [](const LayoutBroker& b) { return !b.rack.empty(); });
+  const bool racks = layout.has_racks();
   for (const LayoutBroker& b : layout.brokers) {
     out.ids.push_back(b.id);
     if (racks) out.racks.push_back(b.rack);
@@ -55,19 +55,15 @@ cmd::GivenState usual(const Layout& layout, const LayoutPartition& p) {
 
 cmd::GivenState state_of(const Layout& layout, const LayoutPartition& p) {
   cmd::GivenState out = usual(layout, p);
-  if (p.isr) {
-    out.isr.clear();
-    for (const BrokerId id : *p.isr)
-      if (contains(p.replicas, id)) out.isr.push_back(id);
-  }
-  if (p.leader) out.leader = *p.leader;
-  // A leader that is down, or out of its ISR, is one that the account has not noticed yet.
-  if (out.leader.v >= 0 && (!contains(out.isr, out.leader) || layout.broker(out.leader)->down)) out.leader = kNoBroker;
   const auto own = [&](const std::vector<BrokerId>& list) {
     std::vector<BrokerId> kept;
     std::copy_if(list.begin(), list.end(), std::back_inserter(kept), [&](BrokerId id) { return contains(p.replicas, id); });
     return kept;
   };
+  if (p.isr) out.isr = own(*p.isr);
+  if (p.leader) out.leader = *p.leader;
+  // A leader that is down, or out of its ISR, is one that the account has not noticed yet.
+  if (out.leader.v >= 0 && (!contains(out.isr, out.leader) || layout.broker(out.leader)->down)) out.leader = kNoBroker;
   out.elr = own(p.elr);
   out.last_known_elr = own(p.last_known_elr);
   out.adding = own(p.adding);

@@ -77,10 +77,7 @@ class NodeJoin {
       layout_.voters.push_back({id, node(id).broker.rack, broker != nullptr ? broker->down : silent_.contains(id)});
     }
     if (!guessed.empty()) {
-      layout_.remarks.push_back({Remark::Kind::warning,
-                                 {},
-                                 hw::Text::of("import.brokers_assumed_down"_msg, hw::join(guessed)),
-                                 place_of(guessed.front())});
+      layout_.warn(hw::Text::of("import.brokers_assumed_down"_msg, hw::join(guessed)), place_of(guessed.front()));
     }
     const bool lag_explained =
         std::any_of(layout_.voters.begin(), layout_.voters.end(), [](const LayoutVoter& v) { return v.down; });
@@ -179,8 +176,7 @@ class NodeJoin {
       if (!nodes_.contains(id)) take(id);
     }
     if (pool.ids.empty()) return;
-    layout_.remarks.push_back(
-        {Remark::Kind::assumption, pool.line, hw::Text::of("import.assumption.pool_ids"_msg, pool.name, hw::join(pool.ids))});
+    layout_.assume(hw::Text::of("import.assumption.pool_ids"_msg, pool.name, hw::join(pool.ids)), pool.line);
   }
 
   void choose_voters() {
@@ -197,7 +193,7 @@ class NodeJoin {
     voters_ = controllers;
     if (!pools_.empty()) return;
     const std::vector<BrokerId> ids(voters_.begin(), voters_.end());
-    layout_.remarks.push_back({Remark::Kind::assumption, {}, hw::Text::of("import.assumption.voters"_msg, hw::join(ids))});
+    layout_.assume(hw::Text::of("import.assumption.voters"_msg, hw::join(ids)));
   }
 
   /// Being a voter proves nothing: the quorum lists its voters whether or not they run.
@@ -212,7 +208,7 @@ class NodeJoin {
   }
 
   void check_voters() {
-    if (voters_.size() == 2) layout_.remarks.push_back({Remark::Kind::warning, {}, "import.two_voters"_msg});
+    if (voters_.size() == 2) layout_.warn("import.two_voters"_msg);
     // During a migration, the brokers still name ZooKeeper.
     if (const auto preset = find_preset(layout_.preset); !voters_.empty() && preset && !preset->has(Rule::kraft))
       layout_.preset = "3.9";
@@ -231,8 +227,7 @@ class NodeJoin {
       }
     }
     if (without_rack == 0 || without_rack == std::ssize(layout_.brokers)) return;
-    layout_.remarks.push_back(
-        {Remark::Kind::warning, {}, hw::Text::of("import.brokers_without_rack"_msg, without_rack, layout_.brokers.size())});
+    layout_.warn(hw::Text::of("import.brokers_without_rack"_msg, without_rack, layout_.brokers.size()));
   }
 
   /// Kafka compares racks exactly, so a slip in a name makes one zone look like two.
@@ -246,8 +241,7 @@ class NodeJoin {
       std::erase_if(plain, [](char c) { return has_substring(" \t-_.'\"", {&c, 1}); });
       const auto [first, is_new] = first_spelling.try_emplace(plain, rack);
       if (is_new) continue;
-      layout_.remarks.push_back(
-          {Remark::Kind::warning, {}, hw::Text::of("import.racks_look_alike"_msg, first->second, rack), place_of(id)});
+      layout_.warn(hw::Text::of("import.racks_look_alike"_msg, first->second, rack), place_of(id));
     }
   }
 

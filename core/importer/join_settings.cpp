@@ -32,9 +32,9 @@ void merge_settings(const cmd::Settings& from, const Line& line, cmd::Settings& 
 }
 
 /// Takes the settings on which all brokers agree.
-void take_common_settings(const NodeSettings& nodes, Layout& layout) {
-  if (layout.brokers.empty() || !nodes.contains(layout.brokers.front().id)) return;
-  for (const auto& setting : nodes.at(layout.brokers.front().id)) {
+void take_common_settings(Layout& layout) {
+  if (layout.brokers.empty()) return;
+  for (const auto& setting : layout.brokers.front().settings) {
     const bool common = std::all_of(layout.brokers.begin(), layout.brokers.end(), [&](const LayoutBroker& broker) {
       const auto own = broker.settings.find(setting.first);
       return own != broker.settings.end() && own->second == setting.second;
@@ -55,8 +55,7 @@ void take_riskiest(const char* key, const NodeSettings& nodes, Layout& layout) {
   }
   if (values.empty()) return;
   layout.settings[key] = *values.rbegin();
-  if (values.size() > 1)
-    layout.remarks.push_back({Remark::Kind::warning, {}, hw::Text::of("import.brokers_disagree"_msg, key, *values.rbegin())});
+  if (values.size() > 1) layout.warn(hw::Text::of("import.brokers_disagree"_msg, key, *values.rbegin()));
 }
 
 /// Properties files without an id may belong to different brokers, so their order must not decide.
@@ -81,13 +80,12 @@ void check_min_isr_in_force(const NodeSettings& files, const TopicEvidence& evid
   const auto in_files = layout.settings.find(setting::kMinIsr);
   if (in_files == layout.settings.end() || in_files->second == "1") return;
   if (evidence.reported_min_isr == std::set<std::string>{"1"}) {
-    layout.remarks.push_back({Remark::Kind::warning, {}, hw::Text::of("import.min_isr_not_in_force"_msg, in_files->second)});
+    layout.warn(hw::Text::of("import.min_isr_not_in_force"_msg, in_files->second));
   }
   if (const auto preset = find_preset(layout.preset); !preset || !preset->has(Rule::elr)) return;
   for (const BrokerId id : layout.dedicated_controllers) {
     if (!files.contains(id) || files.at(id).contains(setting::kMinIsr)) continue;
-    layout.remarks.push_back(
-        {Remark::Kind::warning, {}, hw::Text::of("import.min_isr_not_on_controller"_msg, in_files->second, id.v)});
+    layout.warn(hw::Text::of("import.min_isr_not_on_controller"_msg, in_files->second, id.v));
     // Only a Compose file tells the version, and so that ELR is on. A describe may show otherwise.
     if (!layout.names.empty() && (layout.topics.empty() || evidence.reported_min_isr == std::set<std::string>{"1"}))
       layout.settings.erase(in_files);
@@ -105,10 +103,9 @@ void check_offsets_replication(bool has_files, Layout& layout) {
   if (differs || std::ranges::count(layout.topics, "__consumer_offsets", &LayoutTopic::name) > 0) return;
   const std::int64_t factor = is_set ? std::stoll(layout.settings.at(kKey)) : 3;
   if (has_files && factor > std::ssize(layout.brokers)) {
-    layout.remarks.push_back(
-        {Remark::Kind::warning, {}, hw::Text::of("import.offsets_topic_impossible"_msg, factor, layout.brokers.size())});
+    layout.warn(hw::Text::of("import.offsets_topic_impossible"_msg, factor, layout.brokers.size()));
   } else if (factor == 1 && layout.brokers.size() > 1) {
-    layout.remarks.push_back({Remark::Kind::warning, {}, "import.offsets_topic_single_replica"_msg});
+    layout.warn("import.offsets_topic_single_replica"_msg);
   }
 }
 
@@ -169,12 +166,12 @@ void join_broker_settings(const std::vector<const Account*>& accounts, const Top
     }
     if (nodes.contains(broker.id)) broker.settings = nodes.at(broker.id);
     if (const auto dirs = broker.settings.find(setting::kCordoned); dirs != broker.settings.end() && !dirs->second.empty())
-      layout.remarks.push_back({Remark::Kind::warning, {}, hw::Text::of("import.cordon_ignored"_msg, broker.id.v)});
+      layout.warn(hw::Text::of("import.cordon_ignored"_msg, broker.id.v));
   }
   for (const auto& [key, value] : shared) {
     if (is_simulated_setting(key, value)) layout.settings[key] = value;
   }
-  take_common_settings(nodes, layout);
+  take_common_settings(layout);
   take_riskiest(setting::kMinIsr, nodes, layout);
   take_riskiest(setting::kUncleanElection, nodes, layout);
   check_offsets_replication(std::ranges::any_of(accounts, &Account::has_all_settings), layout);

@@ -5,6 +5,7 @@
 #include <set>
 
 #include "core/api/settings.h"
+#include "core/base/search.h"
 #include "core/base/secrets.h"
 #include "core/cluster/model/metadata.h"
 #include "core/cluster/settings/config.h"
@@ -86,12 +87,7 @@ class Joining {
 
   void add_plan(const Account& account) {
     for (const TopicAccount& t : account.topics)
-      for (const PartitionAccount& p : t.partitions) {
-        cmd::Reassign one;
-        one.partition = {t.name, p.number};
-        one.replicas = p.replicas;
-        out_.plan.push_back(std::move(one));
-      }
+      for (const PartitionAccount& p : t.partitions) out_.plan.push_back({{t.name, p.number}, p.replicas});
   }
 
   void add_topic(const TopicAccount& t, bool needs_header, bool beside_headers) {
@@ -206,6 +202,8 @@ std::int64_t Layout::min_isr(const LayoutTopic& topic) const {
     if (const auto it = from->find(setting::kMinIsr); it != from->end()) return std::atoll(it->second.c_str());
   return 1;
 }
+
+bool Layout::has_racks() const { return any_of(brokers, [](const LayoutBroker& b) { return !b.rack.empty(); }); }
 
 bool Layout::is_without_quorum() const {
   return !voters.empty() && 2 * std::count_if(voters.begin(), voters.end(), [](const LayoutVoter& v) { return v.down; }) >= std::ssize(voters);

@@ -59,6 +59,9 @@ struct Layout {
   std::string preset = cmd::kNewestPreset;
   std::vector<std::pair<std::string, BrokerId>> names;  // See cmd::CreateCluster.
 
+  void warn(hw::Text text, Place about = {}) { remarks.push_back({Remark::Kind::warning, {}, std::move(text), std::move(about)}); }
+  void assume(hw::Text text, Line line = {}) { remarks.push_back({Remark::Kind::assumption, std::move(line), std::move(text)}); }
+  bool has_racks() const;
   std::size_t partition_count() const;
   const LayoutBroker* broker(BrokerId id) const;
   /// The topic's own min.insync.replicas, or the one that it inherits.

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <map>
 #include <set>
-#include <tuple>
 
 #include <fmt/format.h>
 
@@ -32,16 +31,6 @@ bool is_controller(const World& world, BrokerId id) {
 
 }  // namespace
 
-std::pair<std::size_t, std::size_t> voters_without(const World& world, const std::vector<BrokerId>& lost) {
-  std::pair<std::size_t, std::size_t> out;
-  for (const ControllerNode& c : world.quorum.controllers) {
-    if (!controllers::votes(controllers::newest_log(world), c.id)) continue;
-    ++out.first;
-    out.second += c.state == ProcessState::running && !contains(lost, BrokerId{c.id});
-  }
-  return out;
-}
-
 bool lacks_quorum_without(const World& world, const std::vector<BrokerId>& lost) {
   std::vector<std::int32_t> ids;
   for (const BrokerId id : lost) ids.push_back(id.v);
@@ -65,8 +54,12 @@ Loss lose(Cluster& cluster, std::vector<BrokerId> brokers, std::string what) {
   Loss out;
   out.lost = std::move(brokers);
   out.what = std::move(what);
-  std::tie(out.voters, out.voters_left) = voters_without(cluster.world(), out.lost);
-  out.lacks_quorum = lacks_quorum_without(cluster.world(), out.lost);
+  for (const ControllerNode& c : cluster.world().quorum.controllers) {
+    if (!controllers::votes(controllers::newest_log(cluster.world()), c.id)) continue;
+    ++out.voters;
+    out.voters_left += c.state == ProcessState::running && !contains(out.lost, BrokerId{c.id});
+  }
+  out.quorum_lost = lacks_quorum_without(cluster.world(), out.lost);
   history::FailedNodes nodes;
   for (const BrokerId id : out.lost) {
     if (cluster.world().broker(id) != nullptr) nodes.brokers.push_back(id);

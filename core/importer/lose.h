@@ -30,10 +30,9 @@ struct Loss {
   using Counts = api::Imported::Count;
   std::vector<std::pair<BrokerId, std::pair<Counts, Counts>>> brokers;  // before, after; by id
   bool settled = false;                  // false: it still changed after 90 virtual seconds
-  bool lacks_quorum = false;
-  bool quorum_lost() const { return lacks_quorum; }
+  bool quorum_lost = false;
   /// Whether `import` exits with status 1.
-  bool is_failure() const { return quorum_lost() || !offline.empty() || !unclean.empty(); }
+  bool is_failure() const { return quorum_lost || !offline.empty() || !unclean.empty(); }
 };
 
 /// They are killed at the same moment, in a copy of what they have to do with. `cluster` is as it was afterwards.
@@ -44,7 +43,5 @@ Result<std::vector<BrokerId>> read_victims(const World& world, const std::string
 std::string names_of_nodes(const World& world, const std::vector<BrokerId>& ids);
 /// Whether the remaining controllers cannot elect an active one.
 bool lacks_quorum_without(const World& world, const std::vector<BrokerId>& lost);
-/// Counts the voters, and those of them that run and are not in `lost`.
-std::pair<std::size_t, std::size_t> voters_without(const World& world, const std::vector<BrokerId>& lost);
 
 }  // namespace hw::importer

@@ -167,10 +167,9 @@ Result<std::vector<Plan::Stuck>> add_goals(Layout& layout, const std::vector<std
   }
   for (const BrokerId id : goal.drain)
     if (layout.broker(id) == nullptr) return Error{ErrorCode::INVALID_REQUEST, hw::Text::of("broker.error.no_such_broker"_msg, id.v)};
-  const auto is_known = [](const LayoutBroker& b) { return !b.rack.empty(); };
-  const bool needs_racks = goal.spread || (goal.balance && std::any_of(layout.brokers.begin(), layout.brokers.end(), is_known));
+  const bool needs_racks = goal.spread || (goal.balance && layout.has_racks());
   for (const LayoutBroker& b : layout.brokers)
-    if (needs_racks && !is_known(b) && !b.down) return Error{ErrorCode::INVALID_REQUEST, hw::Text::of("import.plan.rack_unknown"_msg, b.id.v)};
+    if (needs_racks && b.rack.empty() && !b.down) return Error{ErrorCode::INVALID_REQUEST, hw::Text::of("import.plan.rack_unknown"_msg, b.id.v)};
   std::map<std::pair<std::string, std::int32_t>, std::size_t> places;  // in the plan: a partition that it moves already is moved once
   for (std::size_t i = 0; i < layout.plan.size(); ++i) places[{layout.plan[i].partition.topic, layout.plan[i].partition.partition}] = i;
   Plan plan = plan_for(after(layout, layout.plan), goal);

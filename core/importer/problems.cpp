@@ -13,20 +13,6 @@ void remark_on(const std::vector<Place>& places, Remark::Kind kind, TextId text,
   if (!places.empty()) layout.remarks.push_back({kind, {}, hw::Text::of(text, places.size(), some_of(places)), places.front()});
 }
 
-std::vector<Place> under_min_isr(const Layout& layout) {
-  std::vector<Place> out;
-  for (const LayoutTopic& topic : layout.topics) {
-    for (std::size_t i = 0; i < topic.partitions.size(); ++i) {
-      const LayoutPartition& p = topic.partitions[i];
-      const bool online = p.isr && p.leader && p.leader->v >= 0;
-      if (online && std::ssize(*p.isr) < std::min<std::int64_t>(layout.min_isr(topic), std::ssize(p.replicas))) {
-        out.push_back(place_of(topic.name, static_cast<std::int32_t>(i)));
-      }
-    }
-  }
-  return out;
-}
-
 /// Visits each partition that has a leader and a known ISR.
 template <class Visit>
 void for_each_online(const Layout& layout, Visit visit) {
@@ -36,6 +22,16 @@ void for_each_online(const Layout& layout, Visit visit) {
       ++number;
     }
   }
+}
+
+std::vector<Place> under_min_isr(const Layout& layout) {
+  std::vector<Place> out;
+  for_each_online(layout, [&](const LayoutTopic& topic, std::int32_t number, const LayoutPartition& p) {
+    if (std::ssize(*p.isr) < std::min<std::int64_t>(layout.min_isr(topic), std::ssize(p.replicas))) {
+      out.push_back(place_of(topic.name, number));
+    }
+  });
+  return out;
 }
 
 /// When all members of an ISR die together, the stored state can keep them and their leader. Such brokers are missing from several
@@ -67,7 +63,7 @@ void report_frozen_rows(Layout& layout) {
   });
   if (rows.empty() || !has_other_leader) return;
   const std::string ids = hw::join(std::vector(brokers.begin(), brokers.end()));
-  layout.remarks.push_back({Remark::Kind::warning, {}, hw::Text::of("import.frozen_isr"_msg, some_of(rows), ids), rows.front()});
+  layout.warn(hw::Text::of("import.frozen_isr"_msg, some_of(rows), ids), rows.front());
 }
 
 void add_partition_evidence(const TopicAccount& topic, const PartitionAccount& row, TopicEvidence& out) {
@@ -131,16 +127,13 @@ void report_problems(const TopicEvidence& evidence, Layout& layout) {
 
 void add_quorum_assumption(Layout& layout, bool of_rack) {
   if (layout.brokers.empty()) return;
-  if (layout.voters.empty()) layout.remarks.push_back({Remark::Kind::assumption, {}, "import.assumption.quorum"_msg});
+  if (layout.voters.empty()) layout.assume("import.assumption.quorum"_msg);
   std::vector<BrokerId> without_rack;
   for (const LayoutVoter& voter : layout.voters) {
     if (voter.rack.empty() && layout.broker(voter.id) == nullptr) without_rack.push_back(voter.id);
   }
-  const bool has_racks =
-      std::any_of(layout.brokers.begin(), layout.brokers.end(), [](const LayoutBroker& b) { return !b.rack.empty(); });
-  if (of_rack && has_racks && !without_rack.empty()) {
-    layout.remarks.push_back(
-        {Remark::Kind::assumption, {}, hw::Text::of("import.assumption.controller_racks"_msg, hw::join(without_rack))});
+  if (of_rack && layout.has_racks() && !without_rack.empty()) {
+    layout.assume(hw::Text::of("import.assumption.controller_racks"_msg, hw::join(without_rack)));
   }
 }
 
@@ -150,8 +143,7 @@ void add_rack_assumption(Layout& layout) {
     if (broker.rack.empty() && !broker.down) without_rack.push_back(broker.id);
   }
   if (without_rack.empty() || without_rack.size() == layout.brokers.size()) return;
-  layout.remarks.push_back(
-      {Remark::Kind::assumption, {}, hw::Text::of("import.assumption.broker_racks"_msg, hw::join(without_rack))});
+  layout.assume(hw::Text::of("import.assumption.broker_racks"_msg, hw::join(without_rack)));
 }
 
 }  // namespace hw::importer

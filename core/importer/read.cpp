@@ -120,6 +120,8 @@ std::optional<std::vector<BrokerId>> read_ids(std::string_view text) {
 
 namespace {
 
+void add_input_error(Found& found, const std::string& file, hw::Text why) { found.remarks.push_back({Remark::Kind::error, {file, 0}, std::move(why)}); }
+
 void run_readers(Text& text, Found& found) {
   const std::size_t known = found.accounts.size() + found.remarks.size();
   // The formats with the strictest shape come first, because nearly any line is valid YAML or a valid property.
@@ -139,10 +141,7 @@ void read_large(NextBlock next_block, const std::string& file, Found& found) {
     more = !block.empty();
     status = more ? input.add(block) : input.finish();
   }
-  if (!status.ok()) {
-    found.remarks.push_back({Remark::Kind::error, {file, 0}, status.error().text});
-    return;
-  }
+  if (!status.ok()) return add_input_error(found, file, status.error().text);
   Text text(input.text(), file);
   text.jumps = input.jumps();
   found.texts.push_back({file, text.jumps.empty() ? std::move(input.text()) : std::string()});
@@ -163,8 +162,7 @@ void read_text(std::string_view raw, const std::string& file, Found& found) {
   if (raw.size() > kWholeInputBytesMax) return read_large([&] { return take_input_block(raw); }, file, found);
   const Result<std::string> decoded = decode_text(raw);
   if (!decoded.ok() || decoded.value().find_first_not_of(" \t\f\v\n") == std::string::npos) {
-    found.remarks.push_back({Remark::Kind::error, {file, 0}, decoded.ok() ? hw::Text("import.error.empty"_msg) : decoded.error().text});
-    return;
+    return add_input_error(found, file, decoded.ok() ? hw::Text("import.error.empty"_msg) : decoded.error().text);
   }
   found.texts.push_back({file, std::string(raw)});
   if (!is_editable_in_place(raw, decoded.value())) found.texts.back().decoded = decoded.value();
@@ -186,17 +184,14 @@ void read_stream(std::istream& in, const std::string& file, Found& found) {
   } else if (!in.bad()) {
     read_text(head, file, found);
   }
-  if (in.bad()) found.remarks.push_back({Remark::Kind::error, {file, 0}, "import.error.unreadable"_msg});
+  if (in.bad()) add_input_error(found, file, "import.error.unreadable"_msg);
 }
 
 void read_file(const std::string& path, Found& found) {
   std::error_code fault;
   std::ifstream in;
   if (!std::filesystem::is_directory(path, fault)) in.open(path, std::ios::binary);
-  if (!in.is_open()) {
-    found.remarks.push_back({Remark::Kind::error, {path, 0}, "import.error.unreadable"_msg});
-    return;
-  }
+  if (!in.is_open()) return add_input_error(found, path, "import.error.unreadable"_msg);
   read_stream(in, path, found);
 }
 

@@ -47,7 +47,7 @@ class ComposeService {
     static const RE2 kVariable(R"re(\s*(?:export\s+)?(\w+)\s*[=:]\s*(?:'([^']*)'|"([^"]*)"|(.*?))(?:\s+#.*|\s*))re");
     cmd::Settings variables;
     for (const YAML::Node& item : items_of(child_of(service_, {"env_file"}))) {
-      std::istringstream lines(read_given_file(text_of(item.IsMap() ? child_of(item, {"path"}) : item)).value_or(""));
+      std::istringstream lines(read_given_file(text_of(item.IsMap() ? child_of(item, {"path"}) : item)));
       for (std::string line, name, single, quoted, plain; std::getline(lines, line);)
         if (RE2::FullMatch(line, kVariable, &name, &single, &quoted, &plain)) variables[name] = single.append(quoted).append(plain);
     }
@@ -64,7 +64,7 @@ class ComposeService {
         const std::string path = mounted_configuration(volume);
         if (path.empty()) continue;
         settings.emplace();
-        for (const JavaProperty& property : parse_java_properties(read_given_file(path).value_or("")))
+        for (const JavaProperty& property : parse_java_properties(read_given_file(path)))
           (*settings)[property.key] = property.value;
       }
     }
@@ -81,7 +81,8 @@ class ComposeService {
   }
 
  private:
-  std::optional<std::string> read_given_file(const std::string& path) {
+  /// Empty if the file was not given.
+  std::string read_given_file(const std::string& path) {
     namespace fs = std::filesystem;
     const fs::path wanted = (fs::path(line_.file).parent_path() / path).lexically_normal();
     std::vector<std::string> given = found_.given_files;
@@ -99,7 +100,7 @@ class ComposeService {
       return text.value();
     }
     add_unknown_settings(found_, line_, hw::Text::of("import.compose.file_not_given"_msg, name_, path));
-    return std::nullopt;
+    return {};
   }
 
   std::string command_line() const {
@@ -253,14 +254,13 @@ bool read_compose(const YAML::Node& document, const Line& line, Found& found) {
     cmd::Settings settings = service.overrides();
     const std::optional<cmd::Settings> mounted = service.mounted_settings(image);
     settings.merge(with_mounted(mounted, broker_settings_of(name, image, variables, place, found), image));
-    const bool has_id = settings.contains("node.id") || settings.contains("broker.id");
     if (!child_of(entry.second, {"extends"}).IsNull())
       add_unknown_settings(found, place, hw::Text::of("import.compose.other_file"_msg, name));
     resolve_variables(name, settings, place, found);
     // These images start from Kafka's example server.properties.
     if (!mounted && RE2::PartialMatch(image, "wurstmeister/|bitnami")) settings.emplace("offsets.topic.replication.factor", "1");
     BrokerAccount broker;
-    const std::string id = !has_id ? "" : settings[settings.contains("node.id") ? "node.id" : "broker.id"];
+    const std::string id = settings[settings.contains("node.id") ? "node.id" : "broker.id"];
     if (!read_id(id, broker.id) || !ids.insert(broker.id).second) {
       add_damage(found, place, hw::Text::of("import.compose.no_node_id"_msg, name));
       continue;

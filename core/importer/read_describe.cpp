@@ -90,7 +90,7 @@ class Describe {
     if (is_log_line(line)) return;
     const bool in_header = last_ == Last::header && line.find('=') != std::string_view::npos;
     const bool in_list = last_ != Last::other && line.find_first_not_of("0123456789, \t") == std::string_view::npos;
-    const bool in_label = topic_ != nullptr && text_.may_be_cut_at(i) && std::string_view("Topic:").starts_with(line);
+    const bool in_label = known_ != nullptr && text_.may_be_cut_at(i) && std::string_view("Topic:").starts_with(line);
     // What a pager, an interrupt or a person leaves in place of the rest.
     static const RE2 kOmission(R"((?i)^\W{0,2}(?:\.\.\.|\x{2026}|--More--|\^C|snip\b|truncated\b|\d+ more (?:lines|topics|rows)))");
     const bool omission = last_ != Last::other && RE2::PartialMatch(std::string(line), kOmission);
@@ -134,7 +134,7 @@ class Describe {
     row.line = text_.at(i);
     row.is_unavailable = only_unavailable_;
     const std::string& name = *fields.topic;
-    if (topic_ == nullptr || topic().name != name) begin_topic(name, i, false);
+    if (known_ == nullptr || topic().name != name) begin_topic(name, i, false);
     if (numbers().contains(row.number)) begin_topic(name, i, true);
     numbers().insert(row.number);
     topic().marked_for_deletion = topic().marked_for_deletion || fields.marked_for_deletion == "true";
@@ -159,23 +159,15 @@ class Describe {
   }
 
   void begin_topic(const std::string& name, std::size_t i, bool anew) {
-    if (topic_ == nullptr) account_ = begin_account(i);
-    if (anew && names_.contains(name)) account_ = begin_account(i);
-    Account& account = found_.accounts[account_];
-    if (const auto old = names_.find(name); old != names_.end()) {
-      known_ = &old->second;
-      topic_ = &account.topics[known_->place];
-      return;
+    if (known_ == nullptr || (anew && names_.contains(name))) {
+      names_.clear();
+      account_ = found_.accounts.size();
+      add_account(found_, Format::describe, text_.at(i));
     }
-    known_ = &names_[name];
-    known_->place = account.topics.size();
-    topic_ = &add_topic(account, name, text_.at(i));
-  }
-
-  std::size_t begin_account(std::size_t i) {
-    names_.clear();
-    add_account(found_, Format::describe, text_.at(i));
-    return found_.accounts.size() - 1;
+    Account& account = found_.accounts[account_];
+    const auto [known, is_new] = names_.try_emplace(name, Known{account.topics.size(), {}});
+    if (is_new) add_topic(account, name, text_.at(i));
+    known_ = &known->second;
   }
 
   /// `zkCli.sh ls /brokers/ids`, and below it [1, 2, 3]
@@ -212,7 +204,7 @@ class Describe {
     }
   }
 
-  TopicAccount& topic() { return *topic_; }
+  TopicAccount& topic() { return found_.accounts[account_].topics[known_->place]; }
   std::set<std::int32_t>& numbers() { return known_->numbers; }
 
   Text& text_;
@@ -224,7 +216,6 @@ class Describe {
   };
   std::map<std::string, Known> names_;  // topics of the account
   Known* known_ = nullptr;
-  TopicAccount* topic_ = nullptr;
   Last last_ = Last::other;       // what the previous line was
   std::size_t last_line_ = 0;     // of the record that is being read
   std::vector<Line> rows_ending_in_isr_;

@@ -213,7 +213,7 @@ void read_json_documents(Text& text, Found& found) {
       } catch (const Json::exception& fault) {
         found.remarks.push_back({Remark::Kind::error, place, hw::Text::of("import.json.unexpected_format"_msg, redact_secrets(fault.what()))});
       }
-      for (std::size_t n = i; taken && n <= last; ++n) text.taken[n] = true;
+      if (taken) text.take(i, last - i + 1);
       i = last;
       from = whole.find_first_not_of(" \t,", end);
       if (from == std::string::npos || whole[from] != '{') break;

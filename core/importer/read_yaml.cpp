@@ -4,6 +4,7 @@
 #include <re2/re2.h>
 #include <yaml-cpp/yaml.h>
 
+#include "core/base/search.h"
 #include "core/base/strings.h"
 #include "core/importer/pieces.h"
 #include "core/importer/yaml_nodes.h"
@@ -84,10 +85,12 @@ bool opens_nested_value(const Text& text, std::size_t i) {
   return text.lines[next].find_first_not_of(" \t") + dash.size() > text.lines[i].find_first_not_of(" \t");
 }
 
-bool shows_yaml(const Text& text, std::size_t i) {
-  const std::string_view line = trimmed(text.lines[i]);
-  return line.starts_with("spec:") || line.starts_with("items:") || line == "services:" || opens_nested_value(text, i);
+bool marks_resource(std::string_view line) {
+  line = trimmed(line);
+  return line.starts_with("spec:") || line.starts_with("items:") || line == "services:";
 }
+
+bool shows_yaml(const Text& text, std::size_t i) { return marks_resource(text.lines[i]) || opens_nested_value(text, i); }
 
 bool is_beginning(const Text& text, std::size_t i) {
   // A key with a dot is a broker setting, and one with a capital is a tool's output.
@@ -131,9 +134,7 @@ bool read_resources(const std::string& document, const Line& line, Found& found)
 }
 
 void read_yaml(Text& text, Found& found) {
-  const bool has_resource = std::any_of(text.lines.begin(), text.lines.end(), [](const std::string& l) {
-    return trimmed(l).starts_with("spec:") || trimmed(l).starts_with("items:") || trimmed(l) == "services:";
-  });
+  const bool has_resource = any_of(text.lines, marks_resource);
   std::int64_t alias_allowance = kAliasedNodesMax;
   for (std::size_t first = 0; first < text.lines.size(); ++first) {
     // Other texts may stand before it.

@@ -130,9 +130,8 @@ class Rewriter {
     if (text_at(old) != "N/A") replace(old, list_like(old, ids));
   }
 
-  void put_leader(std::string_view label, Span in, const LayoutPartition& p) {
-    const std::size_t at = find(label, in);
-    if (at < text_.size() && p.leader) replace(value_at(at + label.size(), in.to), p.leader->v < 0 ? "none" : std::to_string(p.leader->v));
+  void put_word(std::string_view label, Span in, std::string word) {
+    if (const std::size_t at = find(label, in); at < text_.size()) replace(value_at(at + label.size(), in.to), std::move(word));
   }
 
   /// The part of a line that speaks of the topic, or of its partition: there are lines with several.
@@ -154,7 +153,7 @@ class Rewriter {
   void describe(const std::string& topic, const PartitionAccount& row, const Change& change) {
     const Span part = part_of(line_at(row.line), topic, row.number);
     const LayoutPartition& p = *change.after;
-    put_leader("Leader:", part, p);
+    if (p.leader) put_word("Leader:", part, p.leader->v < 0 ? "none" : std::to_string(p.leader->v));
     put("Replicas:", part, p.replicas);
     if (p.isr) put(find("ISR:", part) < text_.size() ? "ISR:" : "Isr:", part, *p.isr);
     put("Elr:", part, p.elr);
@@ -169,16 +168,13 @@ class Rewriter {
   void header(const TopicAccount& topic) {
     const auto it = changes_.find({topic.name, 0});
     if (it == changes_.end() || topic.replication != static_cast<std::int64_t>(it->second.before->replicas.size())) return;
-    constexpr std::string_view kLabel = "ReplicationFactor:";
     const Span part = part_of(line_at(topic.line), topic.name, std::nullopt);
-    if (const std::size_t at = find(kLabel, part); at < text_.size()) replace(value_at(at + kLabel.size(), part.to), std::to_string(it->second.after->replicas.size()));
+    put_word("ReplicationFactor:", part, std::to_string(it->second.after->replicas.size()));
   }
 
   void kcat(const Line& line, const Change& change) {
     const Span part = line_at(line);
-    const std::size_t at = find("leader ", part);
-    const BrokerId leader = change.after->leader.value_or(kNoBroker);
-    if (at < text_.size()) replace(value_at(at + 7, part.to), std::to_string(leader.v));
+    put_word("leader ", part, std::to_string(change.after->leader.value_or(kNoBroker).v));
     put("replicas:", part, change.after->replicas);
     put("isrs:", part, change.after->isr.value_or(change.after->replicas));
   }
@@ -251,11 +247,9 @@ std::optional<std::string> in_same_form(const Found& found, std::string_view for
   const std::map<Name, Change> changes = changes_of(before, after);
   std::set<Name> told;
   std::string out;
-  bool any = false;
   for (const Source& source : found.texts) {
     if (form != "original" && !files.contains(source.file)) continue;
     if (source.text.empty()) return std::nullopt;  // It was too large to keep.
-    any = true;
     const std::string& text = source.decoded && (form != "original" || !changes.empty()) ? *source.decoded : source.text;
     if (changes.empty()) {
       out += text;
@@ -268,7 +262,7 @@ std::optional<std::string> in_same_form(const Found& found, std::string_view for
     collect_changed(edited, changes, told);
     out += edited;
   }
-  if (!any || told.size() != changes.size()) return std::nullopt;
+  if (out.empty() || told.size() != changes.size()) return std::nullopt;
   return form == "original" ? out : printable_with_crlf(out);
 }
 

@@ -22,15 +22,13 @@ namespace {
 using Kind = Remark::Kind;
 
 void add_differences(const Found& found, api::Imported& out) {
-  std::set<std::size_t> told;
+  std::set<std::size_t> accounts;
   for (const Difference& d : differences(found)) {
     out.remarks.push_back({Kind::differs, shown(d.partition), fmt::format("{} \xE2\x89\xA0 {}", d.first, d.second), d.partition});
-    for (const std::size_t i : d.accounts) {
-      if (told.insert(i).second)
-        out.choices.push_back({i + 1, fmt::format("{}, {}", shown(found.accounts[i].line), name_of(found.accounts[i].format))});
-    }
+    accounts.insert(std::begin(d.accounts), std::end(d.accounts));
   }
-  stable_sort(out.choices, [](const auto& a, const auto& b) { return a.number < b.number; });
+  for (const std::size_t i : accounts)
+    out.choices.push_back({i + 1, fmt::format("{}, {}", shown(found.accounts[i].line), name_of(found.accounts[i].format))});
 }
 
 void add_about(const Place& place, Kind kind, hw::Text text, std::vector<api::Imported::Remark>& out) { out.push_back({kind, shown(place), std::move(text), place}); }

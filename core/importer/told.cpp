@@ -1,6 +1,7 @@
 #include "core/importer/told.h"
 
 #include <algorithm>
+#include <set>
 
 #include <fmt/format.h>
 
@@ -15,12 +16,6 @@ namespace hw::importer {
 namespace {
 
 constexpr std::size_t kNamesShown = 12;
-
-std::string names(const std::vector<std::string>& list) {
-  std::string out;
-  for (std::size_t i = 0; i < std::min(list.size(), kNamesShown); ++i) out += (i == 0 ? "" : ", ") + list[i];
-  return list.size() > kNamesShown ? out + fmt::format(" and {} more", list.size() - kNamesShown) : out;
-}
 
 const char* word(Remark::Kind kind) {
   switch (kind) {
@@ -63,10 +58,8 @@ std::string told(const std::vector<Difference>& differences, const Found& found)
   }
   out += "Each broker responds from its own metadata cache, and the inputs may have been captured at different times. Choose "
          "which one to use:\n";
-  std::vector<std::size_t> accounts;
-  for (const Difference& d : differences) accounts.insert(accounts.end(), std::begin(d.accounts), std::end(d.accounts));
-  std::sort(accounts.begin(), accounts.end());
-  accounts.erase(std::unique(accounts.begin(), accounts.end()), accounts.end());
+  std::set<std::size_t> accounts;
+  for (const Difference& d : differences) accounts.insert(std::begin(d.accounts), std::end(d.accounts));
   for (const std::size_t i : accounts) out += fmt::format("  --take {}  {}, {}\n", i + 1, name_of(found.accounts[i].format), shown(found.accounts[i].line));
   return printable_lines(out);
 }
@@ -96,11 +89,11 @@ static std::string told_without_effects(const Loss& loss, bool complete) {
 
 std::string told(const Loss& loss, bool complete) {
   std::string out = fmt::format("Without {}:\n", loss.heading.empty() ? loss.what : loss.heading);
-  if (loss.quorum_lost())
+  if (loss.quorum_lost)
     out += fmt::format("Controller quorum lost: {} of {} left, {} needed. No leader can be elected.\n", loss.voters_left, counted(loss.voters, "voter"), loss.voters / 2 + 1);
   std::vector<std::vector<std::string>> effects{{"EFFECT", "COUNT", "PARTITIONS"}};
   const auto add_effect = [&](std::string effect, const std::vector<std::string>& list) {
-    if (!list.empty()) effects.push_back({std::move(effect), std::to_string(list.size()), names(list)});
+    if (!list.empty()) effects.push_back({std::move(effect), std::to_string(list.size()), scenario::first_few(list, kNamesShown)});
   };
   add_effect("Offline", loss.offline);
   add_effect("Unclean election (possible data loss)", loss.unclean);
@@ -117,7 +110,7 @@ std::string told(const Loss& loss, bool complete) {
   }
   add_effect("Leader moves between other brokers", other_moves);
   if (effects.size() > 1) out += scenario::table(effects) + '\n';
-  else if (!loss.quorum_lost()) out += told_without_effects(loss, complete);
+  else if (!loss.quorum_lost) out += told_without_effects(loss, complete);
   std::vector<std::vector<std::string>> leaders{{"BROKER", "LEADERS BEFORE", "LEADERS AFTER"}};
   std::size_t more = 0;
   for (const auto& [id, counts] : loss.brokers) {
@@ -172,7 +165,7 @@ std::string as_json(const Layout& layout, const std::vector<Remark>& remarks, co
   for (const Loss& l : losses) {
     OrderedJson one{{"without", l.what}, {"brokers", OrderedJson::array()}, {"offline", l.offline}, {"under_min_isr", l.refuse}, {"at_min_isr", l.at_floor}, {"leaders_moved", OrderedJson::array()}};
     one["possible_data_loss"] = l.unclean;
-    one["quorum_lost"] = l.quorum_lost();
+    one["quorum_lost"] = l.quorum_lost;
     one["writes_time_out"] = l.blocked;
     for (const BrokerId id : l.lost) one["brokers"].push_back(id.v);
     for (const Moved& m : l.moved) one["leaders_moved"].push_back({{"partition", m.partition}, {"from", m.from.v}, {"to", m.to.v}});

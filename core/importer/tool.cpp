@@ -69,17 +69,13 @@ class Tool {
   }
 
   bool read_input() {
-    if (options_.files.empty() && options_.from.empty()) {
-      fail("import needs a file, - for standard input, or --from HOST:PORT");
-      return false;
-    }
+    if (options_.files.empty() && options_.from.empty()) return refuse("import needs a file, - for standard input, or --from HOST:PORT");
     // The names of batch files depend on the size of the plan, so write_plan() checks them.
     if (!may_write({options_.batch == 0 ? options_.plan_out : ""})) return false;
     read();
     if (options_.from.empty()) return true;
     const Status asked = read_cluster(options_.from, options_.config, found_, options_.token_command);
-    if (!asked) fail("--from " + asked.error().text);
-    return asked.ok();
+    return asked.ok() || refuse("--from " + asked.error().text);
   }
 
   int fail(const std::string& sentence) {
@@ -96,10 +92,12 @@ class Tool {
     return succeeded(scenario::check_outputs(outputs, inputs));
   }
 
-  bool succeeded(const Status& status) {
-    if (!status) fail(status.error().text);
-    return status.ok();
+  bool refuse(const std::string& sentence) {
+    fail(sentence);
+    return false;
   }
+
+  bool succeeded(const Status& status) { return status.ok() || refuse(status.error().text); }
 
   void read() {
     read_files(options_.files, &in_, found_);
@@ -198,10 +196,7 @@ class Tool {
 
   bool write_plan(bool complete) {
     // A drain that misses partitions would leave them on a broker that is about to be removed.
-    if (!complete) {
-      fail(options_.plan_out + " was not written, because the plan would miss what was not read");
-      return false;
-    }
+    if (!complete) return refuse(options_.plan_out + " was not written, because the plan would miss what was not read");
     const ReassignTool tool{options_.from, options_.config, 0, is_reassigning(layout_)};
     const std::size_t batch = options_.batch == 0 ? std::max<std::size_t>(1, layout_.plan.size()) : options_.batch;
     std::string commands;
@@ -225,10 +220,7 @@ class Tool {
   }
 
   bool keep(bool complete) {
-    if (!complete && scenario::has_content(options_.out)) {
-      fail(english("console.import.scenario_not_replaced"_msg, options_.out));
-      return false;
-    }
+    if (!complete && scenario::has_content(options_.out)) return refuse(english("console.import.scenario_not_replaced"_msg, options_.out));
     std::string text = complete ? "" : "# Incomplete: part of the imported input was damaged or was not read.\n";
     for (const Command& command : commands_of(layout_)) text += scenario::format_with_preset(command) + '\n';
     if (!layout_.plan.empty()) text += "# The plan starts here.\n";
@@ -248,12 +240,7 @@ class Tool {
     } else if (options_.as == "reassignment") {
       std::vector<cmd::Reassign> all;
       for (const LayoutTopic& t : then.topics)
-        for (std::size_t i = 0; i < t.partitions.size(); ++i) {
-          cmd::Reassign one;
-          one.partition = {t.name, static_cast<std::int32_t>(i)};
-          one.replicas = t.partitions[i].target();
-          all.push_back(std::move(one));
-        }
+        for (std::size_t i = 0; i < t.partitions.size(); ++i) all.push_back({{t.name, static_cast<std::int32_t>(i)}, t.partitions[i].target()});
       out_ << reassignment_json(all) << '\n';
     } else {
       out_ << printable_lines(session.execute(Command{cmd::Describe{}}).output) << '\n';

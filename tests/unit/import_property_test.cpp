@@ -174,8 +174,8 @@ TEST(ImportProperty, TheRankingAgreesWithSimulatingEveryPair) {
         << "seed " << seed;
     // Without a quorum the effects are of another kind, and all such losses come first.
     const auto harm = [](const Loss& l) {
-      return l.quorum_lost() ? std::array<std::size_t, 3>{SIZE_MAX}
-                             : std::array{l.offline.size() + l.unclean.size(), l.refuse.size(), l.at_floor.size()};
+      return l.quorum_lost ? std::array<std::size_t, 3>{SIZE_MAX}
+                           : std::array{l.offline.size() + l.unclean.size(), l.refuse.size(), l.at_floor.size()};
     };
     EXPECT_TRUE(std::is_sorted(losses.begin(), losses.end(), [&](const Loss& a, const Loss& b) { return harm(a) > harm(b); }))
         << "seed " << seed;
