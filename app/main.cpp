@@ -204,16 +204,16 @@ hw::Result<Session> session_for_export(const ExportArguments& arguments, hw::ui:
   }
   const hw::Result<std::string> text = hw::scenario::read_file_or_link(arguments.file);
   if (!text.ok()) return text.error();
+  const bool is_picture = options.format == Format::png || options.format == Format::svg;
   if (hw::Result<hw::api::LessonFile> script = hw::api::read_script(arguments.file, text.value())) {
     // A single picture has no frames.
-    if (options.format == Format::png || options.format == Format::svg) script.value().lesson.steps.clear();
+    if (is_picture) script.value().lesson.steps.clear();
     if (const std::string why = hw::ui::export_refusal(script.value(), options.at); !why.empty()) return hw::Error{hw::ErrorCode::INVALID_REQUEST, why};
   }
   if (!hw::api::holds_lesson(text.value())) return session_of(arguments.file, options.at);
   hw::Result<hw::api::LessonFile> lesson = hw::api::read_lesson(arguments.file, text.value());
   if (!lesson.ok()) return lesson.error();
   // A single picture shows a lesson's run, as it does a scenario's. Only a demo's last text is the caption of its end.
-  const bool is_picture = options.format == Format::png || options.format == Format::svg;
   if (is_picture && (options.at || !lesson.value().lesson.automatic)) return session_of(arguments.file, options.at);
   if (options.at) return hw::Error{hw::ErrorCode::INVALID_REQUEST, "--at: a lesson is exported whole. Use it with .png or .svg"};
   tell_rules(hw::api::fall_back_to_older_rules(lesson.value()));

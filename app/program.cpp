@@ -38,6 +38,7 @@ namespace {
 constexpr std::string_view kKafka = "kafka:";
 const auto kAnEngine = [](const std::string& text) { return text.starts_with(kKafka) ? std::string() : std::string("expected kafka:DIR"); };
 
+constexpr const char* kTextHelp = "Prints events instead of opening a window, and reads queries and commands from standard input";
 constexpr const char* kTokenCommandHelp = "Shell command that prints a token for SASL OAUTHBEARER, such as a signer for MSK IAM";
 
 void add_import_options(CLI::App& import, importer::ToolOptions& options) {
@@ -387,8 +388,7 @@ class Commands {
                       [](attach::HostOptions options) { return attach::run_text(std::move(options), std::cin, std::cout, std::cerr); });
     });
     add_attach_options(attach, attach_);
-    attach.add_flag("--text", as_text_, "Prints events instead of opening a window, and reads queries and commands from "
-                                        "standard input");
+    attach.add_flag("--text", as_text_, kTextHelp);
 
     CLI::App& lab = add("lab", "Starts real Apache Kafka brokers on this machine for fault injection, in a window or as text "
                                "(--text)", [this, window] {
@@ -396,8 +396,7 @@ class Commands {
                       [](attach::HostOptions options) { return lab::run_text(std::move(options), std::cin, std::cout, std::cerr); });
     });
     add_lab_options(lab, lab_);
-    lab.add_flag("--text", as_text_, "Prints events instead of opening a window, and reads queries and commands from standard "
-                                     "input");
+    lab.add_flag("--text", as_text_, kTextHelp);
 
     add_replay_options(add("replay", "Replays a real incident from its metadata log and broker logs, in a window or as text (--text)",
                            [this, window] { return run_replay(replay_, window); }), replay_);
