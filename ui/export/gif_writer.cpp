@@ -86,28 +86,19 @@ GifWriter::~GifWriter() {
   if (gif_) EGifCloseFile(gif_, &ignored);
 }
 
-bool GifWriter::fail() {
-  const QString device = out_.errorString();
-  const char* format = gif_ ? GifErrorString(gif_->Error) : nullptr;
-  error_ = !device.isEmpty() || !format ? device : QString::fromLatin1(format);
-  return false;
-}
-
 bool GifWriter::begin() {
   int code = 0;
   gif_ = EGifOpen(&out_, putBytes, &code);
-  if (!gif_) return fail();
+  if (!gif_) return false;
   EGifSetGifVersion(gif_, true);
-  if (EGifPutScreenDesc(gif_, size_.width(), size_.height(), 8, 0, nullptr) != GIF_OK) return fail();
+  if (EGifPutScreenDesc(gif_, size_.width(), size_.height(), 8, 0, nullptr) != GIF_OK) return false;
   // Netscape's extension, which every viewer knows: repeat without end.
   const unsigned char loop[3] = {1, 0, 0};
-  const bool ok = EGifPutExtensionLeader(gif_, APPLICATION_EXT_FUNC_CODE) == GIF_OK && EGifPutExtensionBlock(gif_, 11, "NETSCAPE2.0") == GIF_OK &&
-                  EGifPutExtensionBlock(gif_, 3, loop) == GIF_OK && EGifPutExtensionTrailer(gif_) == GIF_OK;
-  return ok || fail();
+  return EGifPutExtensionLeader(gif_, APPLICATION_EXT_FUNC_CODE) == GIF_OK && EGifPutExtensionBlock(gif_, 11, "NETSCAPE2.0") == GIF_OK &&
+         EGifPutExtensionBlock(gif_, 3, loop) == GIF_OK && EGifPutExtensionTrailer(gif_) == GIF_OK;
 }
 
 bool GifWriter::add(const QImage& frame, int hundredths) {
-  if (!error_.isEmpty()) return false;
   if (!gif_ && !begin()) return false;
   const QImage now = frame.convertToFormat(QImage::Format_RGB32);
   QRect where = changed(now, before_);
@@ -133,29 +124,27 @@ bool GifWriter::put(const QImage& indexed, QPoint at, const QList<QRgb>& palette
   control.TransparentColor = kColours;
   GifByteType bytes[4];
   const auto length = static_cast<int>(EGifGCBToExtension(&control, bytes));
-  if (EGifPutExtension(gif_, GRAPHICS_EXT_FUNC_CODE, length, bytes) != GIF_OK) return fail();
+  if (EGifPutExtension(gif_, GRAPHICS_EXT_FUNC_CODE, length, bytes) != GIF_OK) return false;
   GifColorType colours[kColours + 1] = {};
   for (int i = 0; i < palette.size(); ++i)
     colours[i] = {static_cast<GifByteType>(qRed(palette[i])), static_cast<GifByteType>(qGreen(palette[i])), static_cast<GifByteType>(qBlue(palette[i]))};
   ColorMapObject* map = GifMakeMapObject(kColours + 1, colours);
   const int put = EGifPutImageDesc(gif_, at.x(), at.y(), indexed.width(), indexed.height(), false, map);
   GifFreeMapObject(map);
-  if (put != GIF_OK) return fail();
+  if (put != GIF_OK) return false;
   for (int y = 0; y < indexed.height(); ++y) {
     // giflib masks what it is given in place.
     std::vector<GifPixelType> line(indexed.constScanLine(y), indexed.constScanLine(y) + indexed.width());
-    if (EGifPutLine(gif_, line.data(), indexed.width()) != GIF_OK) return fail();
+    if (EGifPutLine(gif_, line.data(), indexed.width()) != GIF_OK) return false;
   }
   return true;
 }
 
 bool GifWriter::finish() {
-  if (!error_.isEmpty()) return false;
   if (!gif_ && !begin()) return false;
   int code = 0;
   const bool ok = EGifCloseFile(gif_, &code) == GIF_OK;
   gif_ = nullptr;
-  if (!ok) error_ = QString::fromLatin1(GifErrorString(code));
   return ok;
 }
 

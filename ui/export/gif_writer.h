@@ -2,7 +2,6 @@
 #pragma once
 
 #include <QImage>
-#include <QString>
 
 struct GifFileType;
 class QIODevice;
@@ -22,22 +21,18 @@ class GifWriter {
   GifWriter(const GifWriter&) = delete;
   GifWriter& operator=(const GifWriter&) = delete;
 
-  /// Shown for so many hundredths of a second. False with error() when it cannot be written.
+  /// Shown for so many hundredths of a second. False if it cannot be written, and the writer must then not be used again.
   bool add(const QImage& frame, int hundredths);
   bool finish();
-  /// Why it went wrong; empty: it did not.
-  const QString& error() const { return error_; }
 
  private:
   bool begin();
   bool put(const QImage& indexed, QPoint at, const QList<QRgb>& palette, int hundredths);
-  bool fail();
 
   QIODevice& out_;
   QSize size_;
   GifFileType* gif_ = nullptr;
   QImage before_;
-  QString error_;
 };
 
 }  // namespace hw::ui

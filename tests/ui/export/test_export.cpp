@@ -196,7 +196,7 @@ class TestExport : public QObject {
     QVERIFY(file.open(QIODevice::WriteOnly));
     GifWriter writer(file, first.size());
     QVERIFY(writer.add(first, 10) && writer.add(second, 20) && writer.add(second, 30));
-    QVERIFY2(writer.finish(), qPrintable(writer.error()));
+    QVERIFY(writer.finish());
     file.close();
     const Film read = readFilm(file.fileName());
     QCOMPARE(read.size, first.size());
