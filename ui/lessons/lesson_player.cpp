@@ -51,11 +51,6 @@ int LessonPlayer::steps() const { return lesson_ ? static_cast<int>(lesson_->les
 
 const api::LessonStep& LessonPlayer::current() const { return lesson_->lesson.steps[static_cast<std::size_t>(step_)]; }
 
-LessonPlayer::Phase LessonPlayer::phaseAfterEntering() const {
-  if (!current().goals.empty()) return Phase::exercise;
-  return current().question ? Phase::asking : current().turn ? Phase::turn : Phase::done;
-}
-
 bool LessonPlayer::revealed() const {
   return lesson_ && current().question && phase_ == Phase::done;
 }
@@ -110,20 +105,25 @@ std::vector<LessonResult> LessonPlayer::results() const {
 
 void LessonPlayer::goTo(int step) {
   if (!lesson_ || step < 0 || step >= steps()) return;
-  const api::LessonStep& to = lesson_->lesson.steps[static_cast<std::size_t>(step)];
   if (phase_ == Phase::done) keepResults();
   stopAll();
   exploring_ = false;
-  step_ = step;
-  chosen_ = -1;
-  outputs_.clear();
-  at_ = to.begin;
-  enqueue(to.begin, to.reveal, to.goals.empty());  // Watching the setup of an exercise would give its answer away.
+  at_ = lesson_->lesson.steps[static_cast<std::size_t>(step)].begin;
   // A move in time, where that moment is recorded. It is not where a later step made a cluster of its own, whose past begins with it;
   // where somebody acted while a command ran; and while real clients hold on to their cluster. Then it is made anew.
   if (const auto moment = momentOf(at_)) here_ = *moment;
   else anew();
-  after_ = phaseAfterEntering();
+  enter(step);
+}
+
+void LessonPlayer::enter(int step) {
+  step_ = step;
+  chosen_ = -1;
+  outputs_.clear();
+  const api::LessonStep& to = current();
+  enqueue(to.begin, to.reveal, to.goals.empty());  // Watching the setup of an exercise would give its answer away.
+  if (!to.goals.empty()) after_ = Phase::exercise;
+  else after_ = to.question ? Phase::asking : to.turn ? Phase::turn : Phase::done;
   begin(Phase::entering);
 }
 
@@ -244,12 +244,7 @@ bool LessonPlayer::forward() {
   if (isLast()) return false;
   endExercise();
   keepResults();
-  ++step_;
-  chosen_ = -1;
-  outputs_.clear();
-  enqueue(current().begin, current().reveal, current().goals.empty());
-  after_ = phaseAfterEntering();
-  begin(Phase::entering);
+  enter(step_ + 1);
   return true;
 }
 
@@ -259,7 +254,7 @@ void LessonPlayer::explore() {
   std::erase_if(queue_, [](const Item& item) { return item.pause != nullptr; });
   if (running()) skip();
   if (pause_ != nullptr) proceed();
-  if (!running()) finished();
+  if (!running() && exploring_) handOver();
   emit changed();
 }
 
@@ -361,7 +356,6 @@ void LessonPlayer::stopAll() {
   queue_.clear();
   busy_ = false;
   wait_ = Wait::none;
-  watched_ = true;
   rerunning_ = behind_ = producing_ = is_at_frame_ = false;
   still_ = {};
 }
@@ -377,10 +371,9 @@ void LessonPlayer::next() {
     busy_ = false;
     bridge_.host().tell(&api::Forecasts::set_pacing, api::Pacing::automatic);
     phase_ = after_;
-    watched_ = true;
     // Whoever lets time run now sees it run as it does, or as slowly as the step wants it.
     if (lesson_) bridge_.setSpeed(current().speed.value_or(1));
-    finished();
+    if (exploring_) handOver();
     if (phase_ == Phase::turn) return beginTurn();
     if (phase_ == Phase::exercise) return beginExercise();
     if (lesson_ && lesson_->lesson.automatic && phase_ == Phase::done && !exploring_ && forward()) return;
@@ -396,10 +389,6 @@ void LessonPlayer::next() {
 }
 
 /// Time is the person's.
-void LessonPlayer::finished() {
-  if (exploring_) handOver();
-}
-
 void LessonPlayer::handOver() {
   // Where the lesson was gone through further already, that stays as it is; what is done now is another branch.
   if (canTravel(here_)) {

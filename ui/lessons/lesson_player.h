@@ -165,13 +165,12 @@ class LessonPlayer : public QObject {
   void followTurn(const api::Snapshot& snapshot);
   void anew();
   void next();
-  void finished();
   void stopAll();
   void forgetFrom(std::size_t command);
   std::optional<api::Moment> momentOf(std::size_t command) const;
   bool canTravel(const api::Moment& to) const;
   const Ran* recorded() const;
-  Phase phaseAfterEntering() const;
+  void enter(int step);
   void handOver();
   // exercises (lesson_exercise.cpp)
   void beginExercise();
@@ -222,7 +221,6 @@ class LessonPlayer : public QObject {
   api::Moment here_;           // where the lesson stands between commands
   api::Moment seen_;           // where the cluster stood when time was last stopped
   Wait wait_ = Wait::none;
-  bool watched_ = true;
   bool rerunning_ = false;     // the command was run before: what is recorded is shown
   bool behind_ = false;        // the cluster is shown at an earlier moment than here_
   bool producing_ = false;     // A watched `produce` command has not responded yet.

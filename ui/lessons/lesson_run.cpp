@@ -29,7 +29,6 @@ bool isQuestion(const api::LessonCommand& c) {
 
 void LessonPlayer::runCommand(const Item& item) {
   const api::LessonCommand& command = lesson_->commands[item.command];
-  watched_ = item.watched;
   rerunning_ = false;
   printed_.reset();
   if (const Ran* past = recorded()) {
@@ -197,7 +196,6 @@ void LessonPlayer::skip() {
     if (item.pause != nullptr) break;
     item.watched = false;
   }
-  watched_ = false;
   if (producing_) {
     // The command ends when its records do, so the rest of it runs at full speed.
     bridge_.setSpeed(kSpeedMax);
