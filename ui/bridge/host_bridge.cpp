@@ -128,13 +128,7 @@ void HostBridge::poll() {
 
 void HostBridge::deliver(const api::CommandResult& answer) {
   emit result(answer);
-  const auto it = waiting_.find(answer.id);
-  if (it == waiting_.end()) {
-    emit unanswered(answer);
-    return;
-  }
-  const Waiting waiting = std::move(it.value());
-  waiting_.erase(it);
+  const Waiting waiting = waiting_.take(answer.id);
   if (!waiting.answer)
     emit unanswered(answer);
   else if (!waiting.bound || waiting.context)

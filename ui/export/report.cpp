@@ -9,6 +9,7 @@
 #include <map>
 #include <tuple>
 
+#include "core/api/snapshot_lookup.h"
 #include "core/base/html_writer.h"
 #include "core/base/sort.h"
 #include "ui/docks/why_panel.h"
@@ -134,15 +135,13 @@ Html Report::tiles() const {
     failed += p.ledger.failed;
   }
   int offline = 0, no_answer = 0, under_min = 0, under = 0, all = 0, down = 0;
-  for (const auto& t : s_->topics)
-    for (const auto& p : t->partitions) {
-      if (t->internal) continue;
-      ++all;
-      if (p->leader == kNoBroker) ++offline;
-      if (explain::status_of(*p) == explain::PartitionStatus::unreachable_leader) ++no_answer;
-      if (p->under_min_isr) ++under_min;
-      if (p->under_replicated) ++under;
-    }
+  api::for_each_user_partition(*s_, [&](const api::TopicView&, const api::PartitionView& p) {
+    ++all;
+    if (p.leader == kNoBroker) ++offline;
+    if (explain::status_of(p) == explain::PartitionStatus::unreachable_leader) ++no_answer;
+    if (p.under_min_isr) ++under_min;
+    if (p.under_replicated) ++under;
+  });
   for (const auto& b : s_->brokers)
     if (b->state != api::BrokerState::running) ++down;
   Html out;

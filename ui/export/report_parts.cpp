@@ -200,16 +200,12 @@ Html Report::replicas() const {
   const auto td = [](const QString& words, const QString& css_class = {}) { return element("td", words, css_class); };
   const QString num = QStringLiteral("n");
   Html rows;
-  int count = 0, left = 0;
+  int count = 0;
   for (const auto& t : s_->topics)
     for (const auto& p : t->partitions)
       for (const auto& r : p->replicas) {
         if (t->internal) continue;
-        if (count >= kReplicasMax) {
-          ++left;
-          continue;
-        }
-        ++count;
+        if (++count > kReplicasMax) continue;
         QStringList epochs;
         for (const auto& e : r.epochs) epochs << tr("%1 from %2").arg(QString::number(e.epoch.v), text::number(e.start.v));
         const QString role = canvas::replicaStatusWord(r.status());
@@ -224,7 +220,7 @@ Html Report::replicas() const {
   if (rows.isEmpty()) return {};
   Html out = html::wideTable({{tr("Partition")}, {tr("Broker"), {}, true}, {tr("State")}, {tr("Log end"), {}, true}, {tr("High watermark"), {}, true},
                               {tr("Lag"), {}, true}, {tr("Diverges at offset"), {}, true}, {tr("Leader epochs")}}, rows);
-  if (left > 0) out += element("p", tr("%n more replica(s) omitted.", nullptr, left), QStringLiteral("dim"));
+  if (count > kReplicasMax) out += element("p", tr("%n more replica(s) omitted.", nullptr, count - kReplicasMax), QStringLiteral("dim"));
   return out;
 }
 
