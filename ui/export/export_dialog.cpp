@@ -183,10 +183,8 @@ QString ExportDialog::summary() const {
   if (showsWholeWindow()) return tr("A screenshot, with the panels and the buttons.");
   if (isPicture()) return tr("The view at %1 with its caption, without buttons.").arg(text::clock(snapshot_->now));
   if (format() == DialogFormat::report) return tr("The run up to the moment shown, with its events, tables and causes.");
-  const QString what =
-      source_.lesson
-          ? tr("Plays all of \"%1\" with its texts.").arg(plainWords(source_.lesson->lesson.title, Language::instance().name()))
-          : tr("Plays the run in this view, with its captions. Long waits are shortened.");
+  const QString what = source_.lesson ? tr("Plays all of \"%1\" with its texts.").arg(plainWords(source_.lesson->lesson.title))
+                                      : tr("Plays the run in this view, with its captions. Long waits are shortened.");
   return what + QLatin1Char(' ') +
          (format() == DialogFormat::gif ? tr("It rests at each pause.") : tr("It is one file, and works offline."));
 }
@@ -235,7 +233,7 @@ void ExportDialog::save() {
       QStringLiteral("%1 (*.%2)").arg(format_->currentText().section(QRegularExpression(" ?[(（]"), 0, 0), extension);
   QString name = format() == DialogFormat::report ? QStringLiteral("report.") : QStringLiteral("highwater.");
   if (source_.lesson && format() != DialogFormat::report) {
-    const QString title = plainWords(source_.lesson->lesson.title, Language::instance().name()).toLower();
+    const QString title = plainWords(source_.lesson->lesson.title).toLower();
     name =
         title.split(QRegularExpression("[^\\p{L}\\p{N}]+"), Qt::SkipEmptyParts).join(QLatin1Char('-')).left(60) + QLatin1Char('.');
   }

@@ -7,7 +7,6 @@
 #include "ui/export/html.h"
 #include "ui/export/svg_picture.h"
 #include "ui/export/without_window.h"
-#include "ui/language/language.h"
 #include "ui/lessons/lesson_words.h"
 #include "ui/shared/write_output.h"
 
@@ -89,8 +88,7 @@ QString exportRun(api::Host& host, const ExportOptions& options, const WindowExp
   const FilmView view{options.map, options.lesson ? nullptr : window.like};
   if (options.format == ExportFormat::report) return writeReport(bridge, events, window.report, path, view, window.progress);
 
-  ExportedFile file(options, options.lesson ? plainWords(options.lesson->lesson.title, Language::instance().name())
-                                            : QString::fromStdString(options.title));
+  ExportedFile file(options, options.lesson ? plainWords(options.lesson->lesson.title) : QString::fromStdString(options.title));
   FilmScene scene(file.sceneSize(), view);
   if (options.lesson && options.format == ExportFormat::html) scene.addPhoneScene();
   FilmFrame last;

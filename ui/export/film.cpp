@@ -13,7 +13,6 @@
 #include "ui/caption/narration.h"
 #include "ui/export/run_export.h"
 #include "ui/export/without_window.h"
-#include "ui/language/language.h"
 #include "ui/lessons/lesson_words.h"
 
 namespace hw::ui {
@@ -28,8 +27,6 @@ std::int64_t framesFor(Duration span, std::optional<double> speed = std::nullopt
   const double seconds = std::min(span.seconds() / speed.value_or(1), speed ? kPacedWaitSeconds : kWaitSeconds);
   return std::max<std::int64_t>(1, std::llround(seconds * kFilmFramesPerSecond));
 }
-
-QString plainText(const api::LessonText& text) { return plainWords(text, Language::instance().name()); }
 
 }  // namespace
 
@@ -152,8 +149,8 @@ bool FilmRecorder::takeLessonFrame(const LessonPlayer& player) {
     text_ = &step.text;
     question_.reset();
     if (!lesson.automatic)
-      headline_ =
-          tr("%1: step %2 of %3").arg(plainText(lesson.title), QString::number(player.step() + 1), QString::number(player.steps()));
+      headline_ = tr("%1: step %2 of %3")
+                      .arg(plainWords(lesson.title), QString::number(player.step() + 1), QString::number(player.steps()));
   }
   done_ = static_cast<double>(player.command()) / static_cast<double>(player.lesson()->commands.size());
   at_pause_ = player.atPause();
@@ -164,10 +161,10 @@ bool FilmRecorder::takeLessonFrame(const LessonPlayer& player) {
     return takeText(*text_, true);
   }
   if (step.question) {
-    question_ = {.text = plainText(step.question->text), .revealed = player.revealed()};
+    question_ = {.text = plainWords(step.question->text), .revealed = player.revealed()};
     for (const api::LessonChoice& choice : step.question->choices) {
       if (choice.right) question_->right = static_cast<int>(question_->choices.size());
-      question_->choices << plainText(choice.text);
+      question_->choices << plainWords(choice.text);
     }
     return takeText(player.revealed() ? step.question->reveal : step.text, true);
   }

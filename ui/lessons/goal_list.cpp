@@ -94,8 +94,7 @@ void GoalList::refresh() {
     const QString style =
         QStringLiteral("white-space:nowrap; padding:2px 8px 2px 0; color:") + Theme::instance().color(tone).name();
     Html text = conditionText(goals[i].condition);
-    if (hints_->isChecked() && goals[i].hint)
-      text += element("i", Html::made(richWords(*goals[i].hint, Language::instance().name())));
+    if (hints_->isChecked() && goals[i].hint) text += element("i", Html::made(richWords(*goals[i].hint)));
     rows += element(
         "tr", tag("td", {{"style", style}}, element("b", word)) + tag("td", {{"style", QStringLiteral("padding:2px 0")}}, text));
   }

@@ -31,7 +31,7 @@ constexpr int kPartitionsOffered = 50;
 /// The caption's first paragraph, without the time before it.
 QString gistOf(const api::LessonText& text) {
   static const QRegularExpression time(QStringLiteral("^\\D*\\d\\d:\\d\\d\\S*[:\uff1a] ?"));
-  return wordsOf(text, Language::instance().name()).section(QLatin1Char('\n'), 0, 0).remove(time);
+  return wordsOf(text).section(QLatin1Char('\n'), 0, 0).remove(time);
 }
 
 }  // namespace
@@ -276,7 +276,7 @@ std::optional<LessonEditor::Part> LessonEditor::selected() const {
 
 QString LessonEditor::rowText(const Part& part) const {
   const std::optional<Time> at = timeOf(part);
-  const QString words = plainWords(textOf(part), Language::instance().name()).simplified();
+  const QString words = plainWords(textOf(part)).simplified();
   if (!part.pause) return tr("Step %1: %2").arg(part.step + 1).arg(words);
   return QStringLiteral("    ") + tr("Pause %1: %2").arg(at ? text::clock(*at) : QString(), words);
 }

@@ -52,8 +52,7 @@ LessonPage::LessonPage(LessonPlayer& player, QWidget* parent) : QWidget(parent),
   build();
   inEveryLanguage(this, [this] {
     retranslate();
-    shown_step_ = -1;
-    refresh();
+    restyle();
   });
   connect(&player_, &LessonPlayer::changed, this, &LessonPage::refresh);
   connect(&player_, &LessonPlayer::progressed, this, &LessonPage::refreshWait);
@@ -200,8 +199,6 @@ void LessonPage::setEditable(bool editable) {
   export_->setVisible(editable);
 }
 
-QWidget* LessonPage::focusTarget() const { return next_; }
-
 void LessonPage::retranslate() {
   say(leave_, tr("‹ All lessons"), tr("End this lesson"));
   say(edit_, tr("Edit"), tr("Edit this lesson"));
@@ -242,7 +239,6 @@ void LessonPage::forward() {
 }
 
 void LessonPage::back() {
-  if (!player_.lesson()) return;
   player_.goTo(std::max(0, player_.step() - 1));
 }
 
@@ -253,12 +249,11 @@ void LessonPage::refresh() {
   const auto& step = player_.current();
   const bool fresh = shown_step_ != player_.step() || shown_lesson_ != player_.opened();
   if (fresh) {
-    const QString language = Language::instance().name();
-    title_->setText(plainWords(player_.lesson()->lesson.title, language));
-    words_text_ = richWords(step.text, language);
-    reveal_text_ = step.question ? richWords(step.question->reveal, language) : QString();
-    question_->setText(step.question ? richWords(step.question->text, language) : QString());
-    turn_->setText(step.turn ? richWords(step.turn->text, language) : QString());
+    title_->setText(plainWords(player_.lesson()->lesson.title));
+    words_text_ = richWords(step.text);
+    reveal_text_ = step.question ? richWords(step.question->reveal) : QString();
+    question_->setText(step.question ? richWords(step.question->text) : QString());
+    turn_->setText(step.turn ? richWords(step.turn->text) : QString());
     setNote({});
     shown_step_ = player_.step();
     shown_lesson_ = player_.opened();
@@ -322,7 +317,7 @@ void LessonPage::sayWays() {
 
 void LessonPage::refreshPause() {
   const api::LessonPause* pause = player_.pause();
-  pause_->setText(pause != nullptr ? withNumbers(richWords(pause->text, Language::instance().name()), *player_.shown(), player_.atPause().get()) : QString());
+  pause_->setText(pause != nullptr ? withNumbers(richWords(pause->text), *player_.shown(), player_.atPause().get()) : QString());
   pause_->setVisible(pause != nullptr);
   // The canvas does not show a rejected command, so its error is what there is to see.
   if (pause != nullptr && !player_.outputs().empty() && player_.outputs().back().failed) QTimer::singleShot(0, this, [this] { follow(outputs_); });
@@ -336,7 +331,7 @@ void LessonPage::refreshEnd() {
   const QString table = player_.over() ? resultsTable(player_.results()) : QString();
   showOrHide(results_, table);
   if (over && !shown_end_)
-    take_->setText(element("b", tr("Takeaway")).toString() + withNumbers(richWords(take, Language::instance().name()), *player_.shown(), player_.atPause().get()));
+    take_->setText(element("b", tr("Takeaway")).toString() + withNumbers(richWords(take), *player_.shown(), player_.atPause().get()));
   // The takeaway takes room from the page, so the table is brought into view after both have their place.
   if (over && !shown_end_ && !table.isEmpty()) QTimer::singleShot(0, this, [this] { follow(results_); });
   shown_end_ = over;
@@ -385,9 +380,8 @@ void LessonPage::refreshChoices() {
   for (std::size_t i = 0; i < count; ++i) {
     const auto& choice = step.question->choices[i];
     ChoiceButton* button = choices_[i];
-    const QString language = Language::instance().name();
     const QString letter(QChar(static_cast<char16_t>(u'A' + i)));
-    button->setWords(letter, richWords(choice.text, language), plainWords(choice.text, language));
+    button->setWords(letter, richWords(choice.text), plainWords(choice.text));
     using Verdict = ChoiceButton::Verdict;
     const bool chosen = player_.chosen() == static_cast<int>(i);
     if (!player_.revealed()) button->setVerdict(chosen ? Verdict::chosen : Verdict::open);

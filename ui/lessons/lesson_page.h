@@ -28,7 +28,6 @@ class LessonPage : public QWidget {
   /// Only the user's own files can be edited.
   void setEditable(bool editable);
   void restyle();
-  QWidget* focusTarget() const;
 
   QPushButton* nextButton() const { return next_; }
   QPushButton* exploreButton() const { return explore_; }

@@ -61,8 +61,8 @@ Html marked(const QString& paragraph) {
   return out;
 }
 
-QStringList unmarkedParagraphs(const api::LessonText& text, const QString& language) {
-  QStringList paragraphs = wordsOf(text, language).split(QStringLiteral("\n\n"));
+QStringList unmarkedParagraphs(const api::LessonText& text) {
+  QStringList paragraphs = wordsOf(text).split(QStringLiteral("\n\n"));
   for (QString& paragraph : paragraphs)
     for (const TextRun& run : runsOf(std::exchange(paragraph, {}))) paragraph += run.text;
   return paragraphs;
@@ -70,20 +70,20 @@ QStringList unmarkedParagraphs(const api::LessonText& text, const QString& langu
 
 }  // namespace
 
-QString wordsOf(const api::LessonText& text, const QString& language) {
-  return QString::fromStdString(text.of(language.toStdString()));
+QString wordsOf(const api::LessonText& text) {
+  return QString::fromStdString(text.of(Language::instance().name().toStdString()));
 }
 
-QString richWords(const api::LessonText& text, const QString& language) {
+QString richWords(const api::LessonText& text) {
   Html out;
-  const QStringList paragraphs = wordsOf(text, language).split(QStringLiteral("\n\n"));
+  const QStringList paragraphs = wordsOf(text).split(QStringLiteral("\n\n"));
   for (qsizetype i = 0; i < paragraphs.size(); ++i)
     out += tag("p", {{"style", QStringLiteral("margin:%1px 0 0 0; line-height:130%").arg(i == 0 ? 0 : 8)}}, marked(paragraphs[i]));
   return out.toString();
 }
 
-QString plainWords(const api::LessonText& text, const QString& language) {
-  return unmarkedParagraphs(text, language).join(QLatin1Char(' '));
+QString plainWords(const api::LessonText& text) {
+  return unmarkedParagraphs(text).join(QLatin1Char(' '));
 }
 
 QString withNumbers(QString words, const api::Snapshot& now, const api::Snapshot* at_pause) {
@@ -105,7 +105,7 @@ QString withNumbers(QString words, const api::Snapshot& now, const api::Snapshot
 }
 
 QStringList plainParagraphs(const api::LessonText& text, const api::Snapshot& now, const api::Snapshot* at_pause) {
-  const QString words = unmarkedParagraphs(text, Language::instance().name()).join(QStringLiteral("\n\n"));
+  const QString words = unmarkedParagraphs(text).join(QStringLiteral("\n\n"));
   return withNumbers(words, now, at_pause).split(QStringLiteral("\n\n"));
 }
 

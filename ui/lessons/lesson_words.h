@@ -1,4 +1,4 @@
-// The words of a lesson in one language. Pure functions; any thread.
+// The words of a lesson in the window's language. GUI thread.
 #pragma once
 
 #include <QStringList>
@@ -8,15 +8,15 @@
 
 namespace hw::ui {
 
-/// The text in a language ("zh_TW", "zh_CN", "en"; see Language::name), as it stands in the file.
-QString wordsOf(const api::LessonText& text, const QString& language);
+/// The text as it is in the file.
+QString wordsOf(const api::LessonText& text);
 /// Rich text of the same: `code` in the fixed-width font, *stressed* words in bold, paragraphs.
-QString richWords(const api::LessonText& text, const QString& language);
+QString richWords(const api::LessonText& text);
 /// Its numbers filled in, as they are now: see api::kLessonNumbers.
 QString withNumbers(QString words, const api::Snapshot& now, const api::Snapshot* at_pause = nullptr);
-/// In the window's language, with its numbers and without marks. GUI thread.
+/// With its numbers and without marks.
 QStringList plainParagraphs(const api::LessonText& text, const api::Snapshot& now, const api::Snapshot* at_pause);
 /// Without the marks, for names that a screen reader says.
-QString plainWords(const api::LessonText& text, const QString& language);
+QString plainWords(const api::LessonText& text);
 
 }  // namespace hw::ui

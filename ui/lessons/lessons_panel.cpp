@@ -147,20 +147,19 @@ void LessonsPanel::showEvent(QShowEvent* event) {
 void LessonsPanel::fill() {
   const int row = list_->currentRow();
   list_->clear();
-  const QString language = Language::instance().name();
   QStringList faults{library_.faults()};
   for (const Course& course : ownCourses()) {
     addHeading(course.title.isEmpty() ? tr("My lessons") : course.title);
     for (const api::LessonFile& file : course.library.lessons())
-      (new QListWidgetItem(plainWords(file.lesson.title, language), list_))->setData(kOwnPath, text::qs(file.name));
+      (new QListWidgetItem(plainWords(file.lesson.title), list_))->setData(kOwnPath, text::qs(file.name));
     faults << course.library.faults().section(QLatin1Char('\n'), 0, 0);
   }
   faults.removeAll(QString());
   showOrHide(faults_, faults.join(QLatin1Char('\n')));
   for (const LessonLibrary::Chapter& chapter : library_.chapters()) {
-    if (const QString title = plainWords(chapter.title, language); !title.isEmpty()) addHeading(title);
+    if (const QString title = plainWords(chapter.title); !title.isEmpty()) addHeading(title);
     for (const std::size_t number : chapter.lessons) {
-      auto* item = new QListWidgetItem(tr("%1. %2").arg(number + 1).arg(plainWords(library_.lessons()[number].lesson.title, language)), list_);
+      auto* item = new QListWidgetItem(tr("%1. %2").arg(number + 1).arg(plainWords(library_.lessons()[number].lesson.title)), list_);
       item->setData(kNumber, static_cast<int>(number));
     }
   }
@@ -200,7 +199,7 @@ void LessonsPanel::seeEnd() {
 
 QWidget* LessonsPanel::focusTarget() {
   if (editor_->isOpen()) return editor_;
-  if (active()) return page_->focusTarget();
+  if (active()) return page_->nextButton();
   return list_;
 }
 
@@ -292,7 +291,6 @@ void LessonsPanel::bringBack() {
     away_ = false;
     bridge_.setPaused(false);
     bidFarewell(not_kept_);
-    emit returned();
     return;
   }
   bridge_.openSession(kept_.filePath(QStringLiteral("before.hwsession")), false, this, [this, lesson = player_->opened()](const api::CommandResult& result) {
@@ -305,7 +303,6 @@ void LessonsPanel::bringBack() {
       bridge_.setPaused(false);
     }
     bidFarewell(result.ok ? QString() : coreSaid(result.error));
-    emit returned();
   });
 }
 
@@ -325,12 +322,12 @@ void LessonsPanel::bidFarewell(const QString& reason) {
   reason_ = reason;
   sayFarewell();
   farewell_->show();
+  emit returned();
 }
 
 void LessonsPanel::sayFarewell() {
-  const QString& reason = reason_;
-  farewell_->setText(reason.isEmpty() ? tr("The lesson has ended. Your previous cluster is restored.")
-                                      : tr("The lesson has ended, and you can keep using its cluster. Your previous cluster could not be restored: %1").arg(reason));
+  farewell_->setText(reason_.isEmpty() ? tr("The lesson has ended. Your previous cluster is restored.")
+                                       : tr("The lesson has ended, and you can keep using its cluster. Your previous cluster could not be restored: %1").arg(reason_));
 }
 
 bool LessonsPanel::open(api::LessonFile lesson) {

@@ -268,11 +268,11 @@ class TestLessons : public LessonWindow {
   void marksOfAWriterCannotBreakThePage() {
     api::LessonText text;
     text.in[0] = "a < b & `x` *y* 2 * 3 `open";
-    const QString rich = richWords(text, QStringLiteral("en"));
+    const QString rich = richWords(text);
     QVERIFY2(rich.contains(QLatin1String("a &lt; b &amp;")), qPrintable(rich));
     QVERIFY(rich.contains(QLatin1String("<b>y</b> 2 * 3")));
     QCOMPARE(rich.count(QLatin1String("<span")), rich.count(QLatin1String("</span>")));
-    QCOMPARE(plainWords(text, QStringLiteral("en")), QStringLiteral("a < b & x y 2 * 3 `open"));
+    QCOMPARE(plainWords(text), QStringLiteral("a < b & x y 2 * 3 `open"));
   }
 
   // Each lesson of the program from its first step to its last; what its commands print is what `play` finds.
