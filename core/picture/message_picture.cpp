@@ -215,7 +215,23 @@ void complete_wire_requests(std::vector<PacketView>& packets) {
   }
 }
 
-PacketView picture_of(const World& world, const msg::Message& m, TopicPartition looked, bool delivered) {
+PacketView arrived(const World& world, const PacketTrace& t, TopicPartition looked) {
+  PacketView p = packet_picture(world, *t.message, looked, true);
+  p.arrives = t.arrived;
+  p.delivered = true;
+  p.held = false;
+  return p;
+}
+
+/// 0: an eye looks for it; 2: idle traffic.
+int rank(const PacketView& p) {
+  if (p.records > 0 || p.error != 0 || p.held) return 0;
+  return p.kind == PacketKind::fetch || p.kind == PacketKind::fetch_answer || p.kind == PacketKind::heartbeat ? 2 : 1;
+}
+
+}  // namespace
+
+PacketView packet_picture(const World& world, const msg::Message& m, TopicPartition looked, bool delivered) {
   const BodyPicture body = describe_message(m, looked);
   PacketView p;
   p.id = m.id;
@@ -233,26 +249,6 @@ PacketView picture_of(const World& world, const msg::Message& m, TopicPartition 
   if (const auto* request = get_if<msg::Produce>(&m.body)) p.acks = static_cast<Acks>(request->acks);
   p.parts = parts_of(world, m, looked, delivered);
   return p;
-}
-
-PacketView arrived(const World& world, const PacketTrace& t, TopicPartition looked) {
-  PacketView p = picture_of(world, *t.message, looked, true);
-  p.arrives = t.arrived;
-  p.delivered = true;
-  p.held = false;
-  return p;
-}
-
-/// 0: an eye looks for it; 2: idle traffic.
-int rank(const PacketView& p) {
-  if (p.records > 0 || p.error != 0 || p.held) return 0;
-  return p.kind == PacketKind::fetch || p.kind == PacketKind::fetch_answer || p.kind == PacketKind::heartbeat ? 2 : 1;
-}
-
-}  // namespace
-
-PacketView packet_picture(const World& world, const msg::Message& message, TopicPartition looked) {
-  return picture_of(world, message, looked, false);
 }
 
 BodyPicture describe_body(const msg::Body& body, TopicPartition looked) {

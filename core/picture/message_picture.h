@@ -27,7 +27,7 @@ BodyPicture describe_body(const msg::Body& body, TopicPartition looked = {});
 BodyPicture describe_message(const msg::Message& message, TopicPartition looked = {});
 
 /// As it is drawn.
-PacketView packet_picture(const World& world, const msg::Message& message, TopicPartition looked = {});
+PacketView packet_picture(const World& world, const msg::Message& m, TopicPartition looked = {}, bool delivered = false);
 
 /// Messages on their way, and those in World::trace from place `arrived_from` on, by id; at most `max`. When there are more, those
 /// with records, errors or a cut before them go first, then the newest.

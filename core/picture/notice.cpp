@@ -51,7 +51,6 @@ std::optional<Seen> seen_of(const World& w, const msg::Message& m) {
   const bool acknowledges = get_if<msg::ProduceAnswer>(&m.body) != nullptr;
   if (p.records == 0 && p.error == 0 && !acknowledges) return std::nullopt;
   Seen out{0, {}};
-  out.what.at = w.now();
   out.what.tone = p.error != 0 ? EventTone::trouble : acknowledges ? EventTone::good : EventTone::quiet;
   if (p.to.kind == NodeKind::broker) out.what.broker = BrokerId{p.to.id};
   out.what.client = p.client;

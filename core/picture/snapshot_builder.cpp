@@ -270,20 +270,14 @@ void SnapshotBuilder::count(const World& world, const Kept& kept, std::int32_t s
   leader->leads += sign;
 }
 
-void SnapshotBuilder::drop_partition(const World& world, Slot slot) {
-  Kept& kept = partitions_[at(slot)];
-  if (kept.view == nullptr) return;
-  count(world, kept, -1);
-  kept = Kept{};
-}
-
 void SnapshotBuilder::refresh_partition(const World& world, Slot slot) {
   const Partition& p = world.meta.partition(slot);
   Kept& kept = partitions_[at(slot)];
   kept.dirty = false;
   pending_.update(world, slot);
   if (p.deleted) {
-    drop_partition(world, slot);
+    if (kept.view != nullptr) count(world, kept, -1);
+    kept = Kept{};
     return;
   }
   kept.internal = world.meta.topic(p.tp.topic).internal;

@@ -61,7 +61,6 @@ class SnapshotBuilder {
   void read_what_if(const World& world, const std::shared_ptr<const WhatIfTable>& what_if);
   void refresh_partitions(const World& world);
   void refresh_partition(const World& world, Slot slot);
-  void drop_partition(const World& world, Slot slot);
   void count(const World& world, const Kept& kept, std::int32_t sign);
   void refresh_topics(const World& world);
   void refresh_brokers(const World& world);

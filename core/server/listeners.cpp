@@ -107,9 +107,6 @@ struct Listeners::Impl {
     }
   }
 
-  /// Each connection needs a descriptor; many systems give a program no more than 1,024 unless it asks.
-  static void ask_for_descriptors(std::int32_t connections_max) { os::allow_descriptors(connections_max + 1000); }
-
   void tell_shortage(const error_code& error) {
     if (std::exchange(short_of_descriptors, true)) return;
     give(external::Warned{Text::of("server.error.cannot_accept"_msg, connections.size(), error.message())});
@@ -174,14 +171,6 @@ struct Listeners::Impl {
     return any;
   }
 
-  std::map<BrokerId, Endpoint> endpoints() const {
-    std::map<BrokerId, Endpoint> out;
-    const std::string host = host_told(options);
-    for (const auto& p : ports)
-      if (p->port != 0) out[p->broker] = Endpoint{host, p->port};
-    return out;
-  }
-
   /// Ports live in `ports` alone, so one that is still there says that this is, too.
   void accept(const PortRef& port) {
     if (port->accepting || port->mode != Mode::serving) return;
@@ -224,9 +213,7 @@ struct Listeners::Impl {
       connections.erase(which);
       give(external::Closed{which, why});
     };
-    events.grown = [this] {
-      if (waiting->bytes > options.waiting_bytes_max) relieve();
-    };
+    events.grown = [this] { relieve(); };
     auto connection = std::make_shared<Connection>(std::move(socket), id, p.broker, rooms, waiting, guard, std::move(events));
     connections.emplace(id, connection);
     give(external::Opened{id, p.broker, connection->peer()});
@@ -317,12 +304,19 @@ Status Listeners::open(const World& world, const ListenOptions& options) {
   impl_->options = options;
   if (const auto own = world.static_settings.find("connections.max.idle.ms"); own != world.static_settings.end())
     impl_->options.idle_max = std::chrono::milliseconds(std::atoll(own->second.c_str()));
-  Impl::ask_for_descriptors(options.connections_max);
+  // Each connection needs a descriptor; many systems give a program no more than 1,024 unless it asks.
+  os::allow_descriptors(options.connections_max + 1000);
   impl_->look_for_idle();
   return impl_->open_ports(world);
 }
 
-std::map<BrokerId, Endpoint> Listeners::endpoints() const { return impl_->endpoints(); }
+std::map<BrokerId, Endpoint> Listeners::endpoints() const {
+  std::map<BrokerId, Endpoint> out;
+  const std::string host = host_told(impl_->options);
+  for (const auto& p : impl_->ports)
+    if (p->port != 0) out[p->broker] = Endpoint{host, p->port};
+  return out;
+}
 
 bool Listeners::is_open() const { return impl_->open; }
 

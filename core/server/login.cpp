@@ -18,6 +18,7 @@ using remote::ScramHash;
 constexpr std::int32_t kTokenBytesMax = 524288;  // sasl.server.max.receive.size
 constexpr std::int32_t kIterations = 4096;
 
+/// In the order in which Kafka lists them.
 constexpr std::array kMechanisms = {
     Mechanism{"PLAIN", std::nullopt, "org.apache.kafka.common.security.plain.PlainLoginModule"},
     Mechanism{"SCRAM-SHA-512", ScramHash::sha512, "org.apache.kafka.common.security.scram.ScramLoginModule"},
@@ -74,8 +75,6 @@ Login::Step answered(const Response& response, const OpenedRequest& in, std::opt
 Error refused(Text text) { return {ErrorCode::SASL_AUTHENTICATION_FAILED, std::move(text)}; }
 
 }  // namespace
-
-std::span<const Mechanism> mechanisms() { return kMechanisms; }
 
 bool is_user_and_password(std::string_view text) {
   const std::size_t colon = text.find(':');

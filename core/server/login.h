@@ -5,7 +5,6 @@
 #include <map>
 #include <memory>
 #include <optional>
-#include <span>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -23,8 +22,6 @@ struct Mechanism {
   std::optional<remote::ScramHash> scram;  // none: PLAIN
   std::string_view module;                 // what a client's sasl.jaas.config begins with
 };
-/// All that there are, in the order in which Kafka tells them.
-std::span<const Mechanism> mechanisms();
 
 /// Who may log in, and how; all ports share one. Values that do not change.
 struct Logins {

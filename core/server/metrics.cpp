@@ -8,6 +8,7 @@
 #include <boost/asio.hpp>
 #include <fmt/format.h>
 
+#include "core/api/snapshot_lookup.h"
 #include "core/base/printable.h"
 #include "core/server/address.h"
 
@@ -157,9 +158,9 @@ void add_logs(Page& page, const api::Snapshot& s) {
   page.begin("kafka_consumergroup_group_lag", "gauge", "The high watermark minus the group's committed offset.");
   for (const api::GroupView& g : s.groups)
     for (const auto& lag : g.committed_lags) {
-      const auto topic = std::ranges::find(s.topics, lag.first.topic, [](const auto& t) { return t->index; });
-      if (topic == s.topics.end()) continue;
-      page.line(lag.second, fmt::format("group=\"{}\",topic=\"{}\",partition=\"{}\"", quoted(g.id), quoted((*topic)->name), lag.first.partition.v));
+      const api::TopicView* topic = api::topic_in(s, lag.first.topic);
+      if (topic == nullptr) continue;
+      page.line(lag.second, fmt::format("group=\"{}\",topic=\"{}\",partition=\"{}\"", quoted(g.id), quoted(topic->name), lag.first.partition.v));
     }
 }
 

@@ -113,7 +113,8 @@ Result<std::string> with_logins(const SecureOptions& options, ListenOptions& lis
   listen.logins = logins.value();
   const std::string& first = options.users.front();
   const std::string user = first.substr(0, first.find(':')), name = options.mechanisms.empty() ? "PLAIN" : options.mechanisms.front();
-  const auto by = std::find_if(mechanisms().begin(), mechanisms().end(), [&](const Mechanism& m) { return m.name == name; });
+  const std::vector<const Mechanism*>& enabled = listen.logins->mechanisms;
+  const Mechanism* by = *std::find_if(enabled.begin(), enabled.end(), [&](const Mechanism* m) { return m->name == name; });
   return property("sasl.mechanism", name) + property("sasl.jaas.config", fmt::format("{} required username={} password={};", by->module, in_quotes(user),
                                                                                       in_quotes(logins.value()->passwords.at(user))));
 }

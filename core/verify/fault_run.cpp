@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "core/cluster/apis/shared/wire.h"
+#include "core/protocol/generated/data.h"
 #include "core/scenario/words/command_text.h"
 
 namespace hw::verify {
@@ -57,8 +58,9 @@ engine::RequestFilter FaultRun::write_to_hold(const FaultStep& step, const World
   const std::int16_t acks = known_acks_ != -1 ? known_acks_ : weakest_acks(world, subject_);
   if (acks == -1 || !step.weakest) return any;
   // Of several producers, the one that waits for least has most to lose. It may have finished, though.
-  return [any, weak = writes_with_acks(subject_, acks), until = world.now() + kWeakWriteWait](
-             const World& now, const wire::Request& request) { return now.now() < until ? weak(now, request) : any(now, request); };
+  return [any, acks, until = world.now() + kWeakWriteWait](const World& now, const wire::Request& request) {
+    return any(now, request) && (now.now() >= until || request.as<protocol::ProduceRequest>().acks == acks);
+  };
 }
 
 void FaultRun::choose_hold(const FaultStep& step, engine::Engine& engine) {

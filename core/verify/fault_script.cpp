@@ -98,19 +98,17 @@ Status read_directive(const std::string& line, FaultStep step, FaultScript& scri
     script.steps.push_back(step);
     return word.empty() || (step.drop && !(words >> word)) ? Status(Done{}) : invalid_fault("@restart takes only the word drop");
   }
+  if (directive == "@await") return read_await(word, words, std::move(step), script);
   if (directive == "@may-stop") {
     script.may_stop = true;
-    return word.empty() ? Status(Done{}) : invalid_fault(directive + " takes no arguments");
-  }
-  if (directive == "@release" || directive == "@burst") {
+  } else if (directive == "@release" || directive == "@burst") {
     step.kind = directive == "@release" ? FaultStep::Kind::release : FaultStep::Kind::burst;
     script.steps.push_back(step);
-    return word.empty() ? Status(Done{}) : invalid_fault(directive + " takes no arguments");
-  }
-  if (directive != "@await")
+  } else {
     return invalid_fault(fmt::format("unknown directive '{}' (expected: @needs, @await, @release, @burst, @restart, @may-stop)",
                                      printable(directive)));
-  return read_await(word, words, std::move(step), script);
+  }
+  return word.empty() ? Status(Done{}) : invalid_fault(directive + " takes no arguments");
 }
 
 Status read_fault_command(const std::string& line, FaultStep step, FaultScript& script) {

@@ -254,7 +254,7 @@ class Run {
     if (baseline_ == nullptr && doubt_.empty()) doubt_ = unmatched_pattern();
     process_.buffers_output = process_.reports.processed_total > 0 && (was_silent || stops_within_line);
     const bool buffers = process_.buffers_output || (baseline_ != nullptr && baseline_->buffers_output);
-    process_.lost_output = buffers && (process_.killed || process_.crashed || bed_.application().exit_status() != 0);
+    process_.lost_output = buffers && (process_.was_restarted() || bed_.application().exit_status() != 0);
   }
 
   void choose_verdict() {

@@ -4,7 +4,6 @@
 #include <set>
 
 #include "core/cluster/world/views.h"
-#include "core/protocol/generated/data.h"
 #include "core/protocol/generated/offsets.h"
 #include "core/protocol/generated/transactions.h"
 #include "core/verify/own_requests.h"
@@ -57,13 +56,6 @@ engine::RequestFilter partition_requests(const Subject& subject, protocol::ApiKe
   return [subject, api](const World& world, const wire::Request& request) {
     return request.api == api && target_of(world, subject, request).has_value();
   };
-}
-
-engine::RequestFilter writes_with_acks(const Subject& subject, std::int16_t acks) {
-  return
-      [is_write = partition_requests(subject, protocol::ApiKey::produce), acks](const World& world, const wire::Request& request) {
-        return is_write(world, request) && request.as<protocol::ProduceRequest>().acks == acks;
-      };
 }
 
 engine::RequestFilter commits_for(const FaultScript& script, std::size_t step, const Subject& subject, PartitionOffsets floor) {

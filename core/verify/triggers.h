@@ -12,8 +12,6 @@ using PartitionOffsets = std::map<TopicPartition, Offset>;
 
 /// Selects the Produce or Fetch requests that name an existing partition.
 engine::RequestFilter partition_requests(const Subject& subject, protocol::ApiKey api);
-/// Selects those of the Produce requests that have these acks.
-engine::RequestFilter writes_with_acks(const Subject& subject, std::int16_t acks);
 /// Selects the commits that move an offset forward and beyond `floor`, for that step of the fault. If the fault delivers the commit
 /// of a transaction, it is the EndTxn request.
 engine::RequestFilter commits_for(const FaultScript& script, std::size_t step, const Subject& subject, PartitionOffsets floor);
