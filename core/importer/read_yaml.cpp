@@ -63,7 +63,8 @@ bool take(const YAML::Node& doc, const Line& line, Found& found, bool inner = fa
     topic.name = text_of(doc["meta"]["name"]);
     topic.replication = number_of(spec["replicationFactor"]);
     take_placement(spec["placement"], topic);
-    if (const auto minutes = number_of(spec["retentionMinutes"])) topic.settings["retention.ms"] = std::to_string(*minutes * 60000);
+    if (const auto minutes = number_of(spec["retentionMinutes"]))
+      topic.settings["retention.ms"] = std::to_string(std::clamp<std::int64_t>(*minutes, INT64_MIN / 60000, INT64_MAX / 60000) * 60000);
   }
   if (topic.name.empty()) return false;
   if ((spec["partitions"] && !topic.partition_count) || (spec[strimzi ? "replicas" : "replicationFactor"] && !topic.replication))

@@ -99,7 +99,8 @@ std::string tool_text(const cmd::DropBelowMinIsr& c) {
 
 /// Kafka's settings of a client; ours (rate, key, ...) are not theirs to know.
 bool is_ours(const std::string& key) {
-  constexpr std::string_view kOurs[] = {"rate", "partition", "key", "serializer", "record.size", "count", "commit.every.ms"};
+  constexpr std::string_view kOurs[] = {"rate", "partition", "key", "serializer", "record.size", "count", "commit.every.ms",
+                                        "keys", "value", "tombstones", "acknowledge", "commit", "on.poison", "poison", "share", "work.ms"};
   return is_among(kOurs, key);
 }
 
@@ -129,7 +130,7 @@ std::string tool_text(const cmd::Produce& c) {
 }
 
 std::string tool_text(const cmd::ConsumerStart& c) {
-  std::string out = tool("console-consumer");
+  std::string out = tool(setting_or(c.settings, "share", "") == "true" ? "console-share-consumer" : "console-consumer");
   if (c.topics.size() == 1) {
     out += " --topic " + shell_word(c.topics.front());
   } else {
@@ -138,7 +139,8 @@ std::string tool_text(const cmd::ConsumerStart& c) {
     out += " --include " + shell_word(names);
   }
   out += " --group " + shell_word(c.group);
-  for (const auto& [key, value] : c.settings) out += " --consumer-property " + shell_word(key + '=' + value);
+  for (const auto& [key, value] : c.settings)
+    if (!is_ours(key)) out += " --consumer-property " + shell_word(key + '=' + value);
   return out;
 }
 
