@@ -8,6 +8,7 @@
 #include "core/base/words.h"
 #include "core/cluster/controller/controller.h"
 #include "core/cluster/groups/coordinator.h"
+#include "core/cluster/world/coordinator_topics.h"
 
 namespace hw::history {
 namespace {
@@ -25,7 +26,7 @@ Text why_no_topic(const World& world) {
 Text why_stuck(const World& world, const std::string& group) {
   const Topic* offsets = world.meta.find(coordinator::kOffsetsTopic);
   if (offsets == nullptr) return why_no_topic(world);
-  const std::int32_t number = coordinator::partition_for(group, static_cast<std::int32_t>(offsets->slots.size()));
+  const std::int32_t number = coordinator_partition(world, group, offsets->slots.size());
   const Partition& home = world.meta.partition(offsets->slots[static_cast<std::size_t>(number)]);
   const std::string name = world.meta.name_of(home.tp);
   const PartitionState& state = home.now();

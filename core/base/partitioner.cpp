@@ -2,6 +2,8 @@
 
 #include <cstddef>
 
+#include "core/base/text_lines.h"
+
 namespace hw {
 
 std::int32_t murmur2(std::string_view bytes) {
@@ -23,6 +25,18 @@ std::int32_t murmur2(std::string_view bytes) {
   h *= m;
   h ^= h >> 15;
   return static_cast<std::int32_t>(h);
+}
+
+std::uint32_t java_hash_code(std::string_view utf8) {
+  std::uint32_t hash = 0;
+  while (!utf8.empty()) {
+    const auto [code_point, length] = first_character(utf8);
+    const bool is_surrogate_pair = code_point > 0xffff;
+    if (is_surrogate_pair) hash = hash * 31 + 0xd800 + ((code_point - 0x10000) >> 10);
+    hash = hash * 31 + (is_surrogate_pair ? 0xdc00 + (code_point & 0x3ff) : code_point);
+    utf8.remove_prefix(length);
+  }
+  return hash;
 }
 
 std::int32_t partition_for_key(std::string_view key, std::int32_t partitions) { return (murmur2(key) & 0x7fffffff) % partitions; }

@@ -13,6 +13,7 @@
 #include "core/cluster/model/streams_state.h"
 #include "core/cluster/top/client_waits.h"
 #include "core/analysis/stuck.h"
+#include "core/cluster/world/coordinator_topics.h"
 #include "core/picture/lag_picture.h"
 #include "core/picture/member_picture.h"
 
@@ -293,7 +294,7 @@ std::vector<GroupView> group_pictures(const World& world) {
     v.id = c.group;
     v.standing = GroupState::dead;  // as far as anybody can tell
     if (topic != nullptr)
-      v.offsets_partition = coordinator::partition_for(c.group, static_cast<std::int32_t>(topic->slots.size()));
+      v.offsets_partition = coordinator_partition(world, c.group, topic->slots.size());
     show_group_lag(world, nullptr, v);
     found[c.group] = std::move(v);
   }

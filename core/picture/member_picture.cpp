@@ -4,6 +4,7 @@
 
 #include "core/api/client_views.h"
 #include "core/cluster/top/client_waits.h"
+#include "core/cluster/world/coordinator_topics.h"
 #include "core/picture/lag_picture.h"
 
 namespace hw::api {
@@ -17,10 +18,8 @@ bool was_killed(const World& world, const Consumer& consumer) {
 }  // namespace
 
 const Broker* coordinator_of(const World& world, const std::string& group) {
-  const Topic* offsets = world.meta.find(coordinator::kOffsetsTopic);
-  if (offsets == nullptr) return nullptr;
-  const std::int32_t number = coordinator::partition_for(group, static_cast<std::int32_t>(offsets->slots.size()));
-  const Broker* broker = world.broker(world.meta.partition(offsets->slots[static_cast<std::size_t>(number)]).now().leader);
+  const Partition* home = offsets_partition_of(world, group);
+  const Broker* broker = home == nullptr ? nullptr : world.broker(home->now().leader);
   return broker != nullptr && broker->process_alive() ? broker : nullptr;
 }
 

@@ -168,6 +168,9 @@ TEST(Coordinator, PartitionOfAGroupIsJavasHash) {
   // Computed by the definition s[0]*31^(n-1) + ... modulo 2^32: 627841412 and -109829509.
   EXPECT_EQ(coordinator::partition_for("test-group", 50), 12);
   EXPECT_EQ(coordinator::partition_for("billing", 50), 9);
+  // Java hashes UTF-16 units, not bytes.
+  EXPECT_EQ(coordinator::partition_for("訂單", 50), 14);
+  EXPECT_EQ(coordinator::partition_for("g😀", 50), 32);
 }
 
 }  // namespace clients_settings_test

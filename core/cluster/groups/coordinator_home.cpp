@@ -9,6 +9,7 @@
 #include "core/cluster/model/consumer_protocol.h"
 #include "core/cluster/settings/former_rules.h"
 #include "core/cluster/world/causes.h"
+#include "core/cluster/world/coordinator_topics.h"
 #include "core/cluster/world/reply.h"
 #include "core/cluster/world/real_groups.h"
 #include "core/cluster/world/views.h"
@@ -21,14 +22,9 @@ constexpr Duration kAskTopicAgain = secs(1);
 // Reading a log takes time: so much, and so much for each of its batches.
 constexpr Duration kLoad = millis(1), kLoadEach = micros(10);
 
-std::int32_t home_of(const Topic& topic, const std::string& group) {
-  return partition_for(group, static_cast<std::int32_t>(topic.slots.size()));
-}
-
 EventReason reason_of_group_event(const World& world, const Broker& broker, const Group& group) {
-  const Topic* offsets = world.meta.find(kOffsetsTopic);
-  const bool has_moved =
-      offsets != nullptr && world.meta.partition(offsets->slots[static_cast<std::size_t>(home_of(*offsets, group.id))]).now().leader != broker.id;
+  const Partition* home = offsets_partition_of(world, group.id);
+  const bool has_moved = home != nullptr && home->now().leader != broker.id;
   return has_moved ? EventReason::former_coordinator : EventReason::unspecified;
 }
 
@@ -78,7 +74,7 @@ ErrorCode find_coordinator(World& world, Broker& broker, const std::string& grou
     create_offsets_topic(world, broker);
     return ErrorCode::COORDINATOR_NOT_AVAILABLE;
   }
-  const PartitionState* s = seen(world, broker, {topic->index, PartitionIndex{home_of(*topic, group)}});
+  const PartitionState* s = seen(world, broker, {topic->index, PartitionIndex{coordinator_partition(world, group, topic->slots.size())}});
   if (s == nullptr || s->leader.v < 0 || !world.meta.alive_seen(s->leader, broker.applied))
     return ErrorCode::COORDINATOR_NOT_AVAILABLE;
   *coordinator = s->leader;
@@ -88,7 +84,7 @@ ErrorCode find_coordinator(World& world, Broker& broker, const std::string& grou
 ErrorCode check_owner(const World& world, const Broker& broker, const std::string& group) {
   const Topic* topic = find_topic(world, broker, kOffsetsTopic);
   if (topic == nullptr) return ErrorCode::NOT_COORDINATOR;
-  const std::int32_t home = home_of(*topic, group);
+  const std::int32_t home = coordinator_partition(world, group, topic->slots.size());
   if (broker.groups.loaded.contains(home)) return ErrorCode::NONE;
   return broker.groups.loading.contains(home) ? ErrorCode::COORDINATOR_LOAD_IN_PROGRESS : ErrorCode::NOT_COORDINATOR;
 }
@@ -116,7 +112,7 @@ Group* find_group(Broker& broker, const std::string& id) {
 
 TopicPartition home_of(const World& world, const std::string& group) {
   const Topic* topic = world.meta.find(kOffsetsTopic);
-  return topic == nullptr ? TopicPartition{} : TopicPartition{topic->index, PartitionIndex{home_of(*topic, group)}};
+  return topic == nullptr ? TopicPartition{} : TopicPartition{topic->index, PartitionIndex{coordinator_partition(world, group, topic->slots.size())}};
 }
 
 Group& make_group(World& world, Broker& broker, const std::string& id) {

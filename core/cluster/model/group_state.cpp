@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/partitioner.h"
 #include "core/cluster/model/streams_state.h"
 
 namespace hw::coordinator {
@@ -62,9 +63,7 @@ std::vector<TopicPartition> assignment_told(const Member& member, bool with_revo
 
 std::int32_t partition_for(const std::string& group, std::int32_t partitions) {
   if (partitions <= 0) return -1;
-  std::uint32_t hash = 0;
-  for (unsigned char c : group) hash = hash * 31 + c;
-  const auto h = static_cast<std::int32_t>(hash);
+  const auto h = static_cast<std::int32_t>(java_hash_code(group));
   return (h == INT32_MIN ? 0 : (h < 0 ? -h : h)) % partitions;
 }
 

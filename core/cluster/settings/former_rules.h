@@ -57,6 +57,7 @@ enum class FormerRule : std::uint8_t {
   close_discards_requests,
   metadata_at_resume,
   date_expires_offsets,
+  coordinator_by_bytes,
   count
 };
 
@@ -155,7 +156,10 @@ inline constexpr auto kFormerRules = std::to_array<FormerRuleRow>({
     {FormerRule::close_discards_requests, "close-discards-requests", "0.5",
      "A broker reads no further request from a connection that a simulated producer has closed"},
     {FormerRule::metadata_at_resume, "metadata-at-resume", "0.5", "A resumed KRaft broker learns at once that it no longer leads"},
-    {FormerRule::date_expires_offsets, "date-expires-offsets", "0.5", "Committed offsets expire when the cluster's date jumps to today"},
+    {FormerRule::date_expires_offsets, "date-expires-offsets", "0.5",
+     "Committed offsets expire when the cluster's date jumps to today"},
+    {FormerRule::coordinator_by_bytes, "coordinator-by-bytes", "0.5",
+     "The UTF-8 bytes of a group id or transactional id choose its coordinator"},
 });
 
 static_assert(

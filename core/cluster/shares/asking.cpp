@@ -2,6 +2,7 @@
 #include "core/api/settings.h"
 #include "core/cluster/model/group_state.h"
 #include "core/cluster/shares/parts.h"
+#include "core/cluster/world/coordinator_topics.h"
 #include "core/cluster/world/ports.h"
 #include "core/cluster/world/views.h"
 
@@ -67,7 +68,7 @@ bool may_help_later(const Told* told) {
 // SharePartitionKey.asCoordinatorKey
 std::int32_t home_of(const World& world, const Key& key, const Topic& state_topic) {
   const std::string name = key.first + ":" + world.meta.topic(key.second.topic).id + ":" + std::to_string(key.second.partition.v);
-  return coordinator::partition_for(name, static_cast<std::int32_t>(state_topic.slots.size()));
+  return coordinator_partition(world, name, state_topic.slots.size());
 }
 
 ErrorCode find_coordinator(World& world, Broker& broker, const Key& key, BrokerId* coordinator) {

@@ -9,6 +9,7 @@
 #include "core/cluster/top/follower_conditions.h"
 #include "core/cluster/world/broker_settings.h"
 #include "core/cluster/world/causes.h"
+#include "core/cluster/world/coordinator_topics.h"
 #include "core/cluster/zookeeper/zookeeper.h"
 
 namespace hw::obstacles {
@@ -152,7 +153,7 @@ Obstacle to_group(const World& world, const Consumer& consumer) {
         std::ranges::count_if(world.meta.brokers, &BrokerRegistration::active) < world.config.offsets_replication;
     return lacks_brokers || missing.reason == StallReason::quorum ? missing : Obstacle{};
   }
-  const auto number = coordinator::partition_for(consumer.group, static_cast<std::int32_t>(offsets->slots.size()));
+  const auto number = coordinator_partition(world, consumer.group, offsets->slots.size());
   Route route = direct_route(world, offsets->slots[static_cast<std::size_t>(number)], node(consumer.index));
   if (consumer.coordinator.v >= 0 && !consumer.real) route.leader = consumer.coordinator;
   const Obstacle obstacle = to_writes(world, route, true);

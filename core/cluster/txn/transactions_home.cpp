@@ -158,7 +158,7 @@ void defer(World& world, Broker& broker, Duration after, Then what) {
 
 std::int32_t home_of(const World& world, const Broker& broker, const std::string& id) {
   const Topic* topic = find_topic(world, broker, kStateTopic);
-  return topic == nullptr ? -1 : coordinator::partition_for(id, static_cast<std::int32_t>(topic->slots.size()));
+  return topic == nullptr ? -1 : coordinator_partition(world, id, topic->slots.size());
 }
 
 Place place_of(World& world, Broker& broker, const std::string& id) {

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "core/cluster/world/causes.h"
+#include "core/cluster/world/coordinator_topics.h"
 
 namespace hw::causes {
 namespace {
@@ -18,18 +19,11 @@ EventSeq connection(const World& world, std::int32_t id) {
   return gone == world.external.gone.end() ? EventSeq{0} : gone->second;
 }
 
-const Partition* offsets_partition_of(const World& world, const Consumer& consumer) {
-  const Topic* offsets = world.meta.find(coordinator::kOffsetsTopic);
-  if (offsets == nullptr) return nullptr;
-  const auto number = coordinator::partition_for(consumer.group, static_cast<std::int32_t>(offsets->slots.size()));
-  return &world.meta.partition(offsets->slots[static_cast<std::size_t>(number)]);
-}
-
 /// What has happened to the member since its last assignment, or else the last command to it.
 EventSeq reason_to_join(const World& world, const Consumer& consumer) {
   constexpr std::ptrdiff_t kEventsToSearch = 1000;
   if (consumer.assignor.empty()) return consumer.event;
-  const Partition* home = offsets_partition_of(world, consumer);
+  const Partition* home = offsets_partition_of(world, consumer.group);
   EventSeq moved = consumer.event;
   for (auto at = world.events.rbegin(); at != world.events.rend() && at - world.events.rbegin() < kEventsToSearch; ++at) {
     const Event& event = **at;
@@ -65,9 +59,9 @@ Causes silence_of_member(const World& world, const Broker& coordinator, const st
     out.add(held_since(world.broker(connection.broker)->outages, since));
     out.add(link_faults_since(world, c->net.self, node(connection.broker), since));
   }
-  if (const Partition* home = offsets_partition_of(world, *c); home != nullptr &&
-                                                               (c->running || c->coordinator != coordinator.id) &&
-                                                               home->leader_event > world.meta.topic(home->tp.topic).event)
+  if (const Partition* home = offsets_partition_of(world, c->group); home != nullptr &&
+                                                                     (c->running || c->coordinator != coordinator.id) &&
+                                                                     home->leader_event > world.meta.topic(home->tp.topic).event)
     out.add(home->leader_event);
   return out.first().v > 0 ? out : c->event;
 }

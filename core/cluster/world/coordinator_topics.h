@@ -1,4 +1,4 @@
-// The topics in which coordinators keep their state can be deleted under them, as any other.
+// Finds the partitions in which coordinators keep their state. Their topics can be deleted under them, as any other.
 #pragma once
 
 #include <string>
@@ -14,5 +14,10 @@ inline Slot last_slot_of(const World& world, const std::string& topic, std::int3
     if (it->name == topic) return world.meta.slot_of({it->index, PartitionIndex{partition}});
   return Slot{-1};
 }
+
+/// The number of the partition whose leader coordinates that group id or transactional id.
+std::int32_t coordinator_partition(const World& world, const std::string& id, std::size_t partitions);
+/// A group's partition of __consumer_offsets, or null without that topic.
+const Partition* offsets_partition_of(const World& world, const std::string& group);
 
 }  // namespace hw

@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "core/cluster/world/coordinator_topics.h"
 #include "core/tool_text/group_text.h"
 #include "core/tool_text/share_group_text.h"
 #include "core/tool_text/streams_text.h"
@@ -31,7 +32,7 @@ Home find_home(const World& world, const std::string& id) {
   Home home;
   const Topic* offsets = world.meta.find(coordinator::kOffsetsTopic);
   const auto partitions = offsets != nullptr ? static_cast<std::int32_t>(offsets->slots.size()) : world.config.offsets_partitions;
-  home.partition = coordinator::partition_for(id, partitions);
+  home.partition = coordinator_partition(world, id, static_cast<std::size_t>(partitions));
   if (offsets == nullptr) return home;
   const BrokerId leader = world.meta.partition(offsets->slots[static_cast<std::size_t>(home.partition)]).now().leader;
   const Broker* broker = leader.v < 0 ? nullptr : world.broker(leader);

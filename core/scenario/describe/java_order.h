@@ -8,14 +8,14 @@
 #include <string_view>
 #include <vector>
 
+#include "core/base/partitioner.h"
 #include "core/base/sort.h"
 
 namespace hw::scenario {
 
-/// String.hashCode, spread as HashMap does. Names in Kafka are ASCII, so bytes are UTF-16 units.
+/// String.hashCode, spread as HashMap does.
 inline std::uint32_t java_spread_hash(std::string_view text) {
-  std::uint32_t hash = 0;
-  for (const char c : text) hash = hash * 31 + static_cast<unsigned char>(c);
+  const std::uint32_t hash = java_hash_code(text);
   return hash ^ (hash >> 16);
 }
 

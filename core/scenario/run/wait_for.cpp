@@ -4,6 +4,7 @@
 
 #include "core/base/printable.h"
 #include "core/cluster/groups/coordinator.h"
+#include "core/cluster/world/coordinator_topics.h"
 
 namespace hw::scenario {
 namespace {
@@ -20,8 +21,7 @@ const Replica* serving_leader(const World& world, const Topic& topic, std::int32
 const coordinator::Group* served_group(const World& world, const std::string& id) {
   const Topic* offsets = world.meta.find(coordinator::kOffsetsTopic);
   if (offsets == nullptr) return nullptr;
-  const Replica* leader =
-      serving_leader(world, *offsets, coordinator::partition_for(id, static_cast<std::int32_t>(offsets->slots.size())));
+  const Replica* leader = serving_leader(world, *offsets, coordinator_partition(world, id, offsets->slots.size()));
   if (leader == nullptr) return nullptr;
   const auto& groups = world.broker(world.meta.state(leader->tp).leader)->groups.groups;
   const auto found = groups.find(id);

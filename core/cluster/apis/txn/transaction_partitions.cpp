@@ -5,6 +5,7 @@
 
 #include "core/cluster/apis/txn/transaction.h"
 #include "core/cluster/groups/coordinator.h"
+#include "core/cluster/world/coordinator_topics.h"
 #include "core/cluster/world/views.h"
 #include "core/cluster/world/world.h"
 #include "core/protocol/generated/transactions.h"
@@ -173,7 +174,7 @@ static void add_offsets_to_txn(World& world, Broker& broker, const Caller& calle
     (void)coordinator::find_coordinator(world, broker, request.group_id, &nobody_yet);
     return tell(world, broker, to, {ErrorCode::COORDINATOR_NOT_AVAILABLE});
   }
-  const std::int32_t home = coordinator::partition_for(request.group_id, static_cast<std::int32_t>(offsets->slots.size()));
+  const std::int32_t home = coordinator_partition(world, request.group_id, offsets->slots.size());
   txn::add_partitions(world, broker, request.transactional_id, request.producer_id, request.producer_epoch,
                       {{offsets->index, PartitionIndex{home}}}, 0, txn::Reply{to});
 }
