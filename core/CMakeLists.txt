@@ -80,9 +80,11 @@ hw_unit(verify COLD verify)
 hw_component(real DEPENDS server LIBRARIES LibArchive::LibArchive)
 hw_unit(real COLD
   attach lab
-  replay/bundle.cpp replay/clock_steps.cpp replay/controller_gaps.cpp replay/events.cpp replay/failed_starts.cpp replay/host.cpp
-  replay/impact.cpp replay/input_limits.cpp replay/moments.cpp replay/narrative.cpp replay/other_clusters.cpp replay/outputs.cpp
-  replay/player.cpp replay/questions.cpp replay/read_describe.cpp replay/replay_file.cpp replay/report_page.cpp
-  replay/setting_history.cpp replay/simulation.cpp replay/statements.cpp replay/successive_clusters.cpp replay/summary.cpp
-  replay/tool.cpp)
+  replay/broker_history.cpp replay/bundle.cpp replay/clock_steps.cpp replay/clocks.cpp replay/controller_gaps.cpp
+  replay/covered_periods.cpp replay/episodes.cpp replay/events.cpp replay/failed_starts.cpp replay/host.cpp replay/impact.cpp
+  replay/incident_periods.cpp replay/input_limits.cpp replay/logged_topics.cpp replay/moments.cpp replay/narrative.cpp
+  replay/other_clusters.cpp replay/outputs.cpp replay/player.cpp replay/questions.cpp replay/read_describe.cpp
+  replay/replay_file.cpp replay/report_page.cpp replay/setting_history.cpp replay/silences.cpp replay/simulation.cpp
+  replay/statements.cpp replay/story.cpp replay/successive_clusters.cpp replay/summary.cpp replay/symptoms.cpp replay/tool.cpp
+  replay/truncations.cpp replay/writers.cpp)
 hw_unit(real HOT replay)

@@ -4,6 +4,7 @@
 #include <limits>
 
 #include "core/analysis/what_if_copy.h"
+#include "core/base/search.h"
 #include "core/cluster/quorum/quorum.h"
 #include "core/cluster/top/obstacles.h"
 #include "core/cluster/world/causes.h"
@@ -34,13 +35,13 @@ bool controller_agrees_with(const World& world, const Broker& broker) {
 bool is_quiet(const World& world) {
   if (!quorum::can_decide(world)) return world.quorum.active < 0 && !quorum::can_elect(world);
   if (!zookeeper::can_decide(world)) return !zookeeper::can_elect(world);
-  return std::ranges::all_of(world.brokers, [&world](const Broker& broker) { return controller_agrees_with(world, broker); });
+  return all_of(world.brokers, [&world](const Broker& broker) { return controller_agrees_with(world, broker); });
 }
 
 /// Whether no replica is about to join or leave the ISR, or to be elected.
 bool stays_as_it_is(const World& world, Slot slot) {
   const PartitionState& state = world.meta.partition(slot).now();
-  return std::ranges::all_of(state.replicas, [&](BrokerId id) {
+  return all_of(state.replicas, [&](BrokerId id) {
     const Broker* broker = world.broker(id);
     if (broker == nullptr || !broker->working()) return true;
     const Replica* replica = broker->replica(slot);
@@ -51,8 +52,8 @@ bool stays_as_it_is(const World& world, Slot slot) {
 
 bool is_steady(const World& world, const std::vector<Slot>& slots) {
   const auto is_stopping = [](const Broker& broker) { return broker.state == ProcessState::shutting_down; };
-  return is_quiet(world) && std::ranges::none_of(world.brokers, is_stopping) && !causes::has_link_fault(world) &&
-         std::ranges::all_of(slots, [&world](Slot slot) { return stays_as_it_is(world, slot); });
+  return is_quiet(world) && none_of(world.brokers, is_stopping) && !causes::has_link_fault(world) &&
+         all_of(slots, [&world](Slot slot) { return stays_as_it_is(world, slot); });
 }
 
 /// A follower that lags leaves the ISR only if records arrive, so the clients must then run in the copy.
@@ -62,17 +63,17 @@ bool needs_traffic(const World& world) {
   const auto writes = [](const Producer& producer) { return producer.running && !producer.real; };
   const auto is_unconfirmed = [&writes](const Producer& producer) { return writes(producer) && producer.settings->acks == 0; };
   if (world.meta.replicas() > kReplicasMax || !world.external.connections.empty()) return false;
-  if (std::ranges::none_of(world.producers, writes) || std::ranges::any_of(world.producers, is_unconfirmed)) return false;
+  if (none_of(world.producers, writes) || any_of(world.producers, is_unconfirmed)) return false;
   const auto has_fault = [](const Broker& broker) {
-    return broker.faults.any() || std::ranges::any_of(broker.replicas, [](const Replica& r) { return r.frozen || r.slow.us > 0; });
+    return broker.faults.any() || any_of(broker.replicas, [](const Replica& r) { return r.frozen || r.slow.us > 0; });
   };
-  return causes::has_link_fault(world) || std::ranges::any_of(world.brokers, has_fault);
+  return causes::has_link_fault(world) || any_of(world.brokers, has_fault);
 }
 
 /// A lost quorum also holds up the elections that the failures of other brokers need.
 std::vector<BrokerId> brokers_affected(const World& world, const FailedNodes& nodes) {
   const auto fails = [&nodes](const ControllerNode& controller) { return contains(nodes.brokers, BrokerId{controller.id}); };
-  const bool takes_voter = !nodes.controllers.empty() || std::ranges::any_of(world.quorum.controllers, fails);
+  const bool takes_voter = !nodes.controllers.empty() || any_of(world.quorum.controllers, fails);
   if (!takes_voter || (is_quiet(world) && !needs_traffic(world))) return nodes.brokers;
   std::vector<BrokerId> all;
   all.reserve(world.brokers.size());

@@ -6,6 +6,7 @@
 #include <string>
 #include <utility>
 
+#include "core/base/search.h"
 #include "core/base/sort.h"
 #include "core/cluster/world/batch_bytes.h"
 
@@ -45,7 +46,7 @@ api::TransactionOutcome outcome_of(const PartitionLog& log, const LogEntry& entr
   const ProducerState* producer = log.producers().find(producer_id);
   if (producer != nullptr && producer->transaction_start.v >= 0 && producer->transaction_start <= entry.base) return open;
   const auto is_its_own = [&](const AbortedTransaction& t) { return t.producer_id == producer_id; };
-  return std::ranges::any_of(log.aborted(entry.base, entry.end()), is_its_own) ? aborted : committed;
+  return any_of(log.aborted(entry.base, entry.end()), is_its_own) ? aborted : committed;
 }
 
 }  // namespace

@@ -1,7 +1,6 @@
 #include "core/analysis/if_controller_died.h"
 
-#include <algorithm>
-
+#include "core/base/search.h"
 #include "core/cluster/quorum/quorum.h"
 #include "core/cluster/world/controllers.h"
 #include "core/analysis/failure_run.h"
@@ -26,7 +25,7 @@ Result<IfControllerDied> if_controller_died(const Cluster& cluster, std::int32_t
   out.decides = quorum::can_decide(world).ok();
   const msg::QuorumLog& log = controllers::newest_log(world);
   out.voters = std::ssize(log.voters);
-  out.left = std::count_if(world.quorum.controllers.begin(), world.quorum.controllers.end(),
+  out.left = count_if(world.quorum.controllers,
                            [&](const ControllerNode& c) { return c.state == ProcessState::running && controllers::votes(log, c.id); });
   return out;
 }

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "core/base/search.h"
 #include "core/cluster/quorum/quorum.h"
 #include "core/cluster/world/causes.h"
 #include "core/cluster/world/topic_rules.h"
@@ -92,11 +93,11 @@ std::string restore_command(const Broker& broker) {
 }
 
 void add_once(const std::string& command, std::vector<std::string>& commands) {
-  if (!command.empty() && std::ranges::find(commands, command) == commands.end()) commands.push_back(command);
+  if (!command.empty() && !is_among(commands, command)) commands.push_back(command);
 }
 
 std::string line_of(std::vector<std::string> commands) {
-  if (std::ranges::find(commands, kRepairEverything) == commands.end()) return fmt::format("{}", fmt::join(commands, "; "));
+  if (!is_among(commands, kRepairEverything)) return fmt::format("{}", fmt::join(commands, "; "));
   std::erase_if(commands, [](const std::string& command) {
     return !command.starts_with("set ") && !command.starts_with("elect ") && !command.starts_with("producer ");
   });
@@ -129,7 +130,7 @@ bool has_link_fault(const World& world, ClientIndex client, const std::vector<Br
     if (end.kind == NodeKind::broker) return hosts_controller || contains(brokers, BrokerId{end.id});
     return end.kind != NodeKind::consumer || end == node(client.consumer);
   };
-  return std::ranges::any_of(world.links.faults(), [&](const auto& link) {
+  return any_of(world.links.faults(), [&](const auto& link) {
     const auto [from, to] = link.first;
     // Any broker that does not hear from the controller may send clients to a former leader.
     const bool spreads_stale_metadata = from.kind == NodeKind::controller && to.kind == NodeKind::broker && !is_repaired(to);
@@ -151,8 +152,7 @@ void add_controllers(const World& world, std::vector<std::string>& commands) {
 /// "Restore a broker in the ISR or ELR" is enough only if any one of them will do.
 bool any_member_is_elected(const World& world, const PartitionState& state) {
   const auto is_clean = [&world](BrokerId id) { return !world.broker(id)->had_unclean_shutdown() || !world.preset.has(Rule::elr); };
-  return state.isr.size() + state.elr.size() > 0 && std::ranges::all_of(state.isr, is_clean) &&
-         std::ranges::all_of(state.elr, is_clean);
+  return state.isr.size() + state.elr.size() > 0 && all_of(state.isr, is_clean) && all_of(state.elr, is_clean);
 }
 
 }  // namespace

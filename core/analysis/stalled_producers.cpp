@@ -1,7 +1,6 @@
 #include "core/analysis/stalled_producers.h"
 
-#include <algorithm>
-
+#include "core/base/search.h"
 #include "core/cluster/top/client_waits.h"
 
 namespace hw::history {
@@ -19,9 +18,8 @@ bool has_recovered(const World& world, const Producer& producer) {
     return obstacle.detail == api::StallReason::follower || (obstacle.blocks && obstacle.reason != api::StallReason::rejected);
   };
   const auto has_stall = [](const auto& gap) { return gap.second.is_stall() && !gap.second.has_failures; };
-  return std::ranges::none_of(client_records::of(world, producer.index).gaps, has_stall) &&
-         std::ranges::none_of(producer.partitions, will_wait) &&
-         std::ranges::none_of(client_waits::of(world, producer.index), waits);
+  return none_of(client_records::of(world, producer.index).gaps, has_stall) && none_of(producer.partitions, will_wait) &&
+         none_of(client_waits::of(world, producer.index), waits);
 }
 
 }  // namespace

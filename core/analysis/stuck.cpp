@@ -1,10 +1,9 @@
 #include "core/analysis/stuck.h"
 
-#include <algorithm>
-
 #include <fmt/format.h>
 
 #include "core/api/event.h"
+#include "core/base/search.h"
 #include "core/base/words.h"
 #include "core/cluster/controller/controller.h"
 #include "core/cluster/groups/coordinator.h"
@@ -15,7 +14,7 @@ namespace {
 
 // Nobody has made __consumer_offsets: a group asks for it, and it cannot be placed.
 Text why_no_topic(const World& world) {
-  const auto alive = std::count_if(world.meta.brokers.begin(), world.meta.brokers.end(), [](const BrokerRegistration& b) { return b.active(); });
+  const auto alive = count_if(world.meta.brokers, [](const BrokerRegistration& b) { return b.active(); });
   if (alive >= world.config.offsets_replication) return {};
   return Text("group.stuck.offsets_topic_not_created"_msg,
                 {std::to_string(world.config.offsets_replication), std::to_string(alive)});

@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "core/base/search.h"
 #include "core/base/sort.h"
 #include "core/base/words.h"
 #include "core/cluster/controller/controller.h"
@@ -25,7 +26,7 @@ std::vector<std::int32_t> controllers_in(const IfDiedRow& row, const World& worl
 }
 
 bool has_leaderless(const FailureRun& failure) {
-  return std::ranges::any_of(failure.slots(), [&failure](Slot slot) {
+  return any_of(failure.slots(), [&failure](Slot slot) {
     const FailureEffect effect = failure.effect_on(slot);
     return effect.leader == kNoBroker || effect.leader_otherwise == kNoBroker;
   });
@@ -156,7 +157,7 @@ std::size_t WhatIf::choose_row(const Cluster& base) {
 bool WhatIf::begin(Cluster& base) {
   const std::size_t row = choose_row(base);
   found_ = rows_[row];
-  found_.alive = std::any_of(base.world().brokers.begin(), base.world().brokers.end(),
+  found_.alive = any_of(base.world().brokers,
                              [&](const Broker& b) { return is_victim(found_, b) && b.process_alive(); }) ||
                  !controllers_in(found_, base.world()).empty();
   if (found_.alive) return start_run(base, row, Rule::clean);
@@ -258,7 +259,7 @@ Result<WhatIfTable> what_if(const Cluster& cluster, const cmd::WhatIf& question)
     const auto& brokers = own.world().brokers;
     IfDiedRow row;
     row.rack = *question.rack;
-    if (std::none_of(brokers.begin(), brokers.end(), [&](const Broker& b) { return b.rack == *question.rack; }) && controllers_in(row, own.world()).empty())
+    if (none_of(brokers, [&](const Broker& b) { return b.rack == *question.rack; }) && controllers_in(row, own.world()).empty())
       return Error{ErrorCode::INVALID_REQUEST, Text::of("broker.error.no_broker_in_rack"_msg, *question.rack)};
     search.rows_ = {std::move(row)};
   }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/search.h"
 #include "core/history/course.h"
 
 namespace hw::history {
@@ -59,9 +60,9 @@ bool is_one_of(const std::vector<BrokerId>& list, BrokerId id) { return std::bin
 
 /// Also by an older version of the metadata: a broker may not know better yet.
 bool on_one_of(const Partition& p, const std::vector<BrokerId>& brokers) {
-  return std::any_of(p.versions.begin(), p.versions.end(), [&](const auto& version) {
+  return any_of(p.versions, [&](const auto& version) {
     const auto& replicas = version.second->replicas;
-    return std::any_of(replicas.begin(), replicas.end(), [&](BrokerId b) { return is_one_of(brokers, b); });
+    return any_of(replicas, [&](BrokerId b) { return is_one_of(brokers, b); });
   });
 }
 
@@ -122,7 +123,7 @@ class Filler {
   bool awaited(NodeId follower, NodeId leader, std::int64_t corr) const {
     if (follower.kind != NodeKind::broker || leader.kind != NodeKind::broker) return false;
     const Broker* b = to_.broker(BrokerId{follower.id});
-    return b != nullptr && std::any_of(b->fetchers.begin(), b->fetchers.end(),
+    return b != nullptr && any_of(b->fetchers,
                                        [&](const Fetcher& f) { return f.leader.v == leader.id && f.corr == corr; });
   }
 

@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "core/base/search.h"
 #include "core/base/words.h"
 #include "core/cluster/clients/consumer.h"
 #include "core/cluster/clients/producer.h"
@@ -54,7 +55,7 @@ Text brokers_or_none(const std::vector<BrokerId>& ids) { return ids.empty() ? Te
 
 void merge(WhySteps& into, WhySteps more) {
   for (WhyStep& step : more) {
-    const bool known = step.event.v > 0 && std::any_of(into.begin(), into.end(), [&](const WhyStep& x) { return x.event == step.event; });
+    const bool known = step.event.v > 0 && any_of(into, [&](const WhyStep& x) { return x.event == step.event; });
     if (known) continue;
     auto at = std::upper_bound(into.begin(), into.end(), step, [](const WhyStep& a, const WhyStep& b) {
       return a.at != b.at ? a.at < b.at : a.event.v > 0 && b.event.v > 0 && a.event < b.event;

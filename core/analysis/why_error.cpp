@@ -103,7 +103,7 @@ bool fails_during_failover(const World& world, const ToldError& told) {
   const auto actions = std::ranges::count_if(chain, &WhyStep::is_action);
   const auto is_crash = [&world](const WhyStep& step) { return step.is_action && world.event(step.event)->reason == EventReason::killed; };
   const std::vector<BrokerId> isr = isr_at(world, told.partition, told.at);
-  return actions == 1 && std::ranges::any_of(chain, is_crash) && std::ssize(isr) > min_isr_of(world, world.meta.topic(told.partition.topic));
+  return actions == 1 && any_of(chain, is_crash) && std::ssize(isr) > min_isr_of(world, world.meta.topic(told.partition.topic));
 }
 bool outlasts_failover(const World& world, const ToldError& told) { return !fails_during_failover(world, told); }
 /// A producer that retries a rejected write sees only that it has expired.
@@ -125,7 +125,7 @@ bool uses_consumer_protocol(const World&, const ToldError& told) { return told.c
 bool has_no_rival(const World& world, const ToldError& told) {
   const ProducerSettings* own = settings_of(told);
   const auto may_use_id = [own](const Producer& p) { return p.real || p.settings->transactional_id == own->transactional_id; };
-  return own != nullptr && !own->transactional_id.empty() && world.transcripts.empty() && std::ranges::count_if(world.producers, may_use_id) == 1;
+  return own != nullptr && !own->transactional_id.empty() && world.transcripts.empty() && count_if(world.producers, may_use_id) == 1;
 }
 bool has_no_committed_offset(const World&, const ToldError& told) { return told.text.starts_with("Undefined offset"); }
 

@@ -1,8 +1,8 @@
 // Why acknowledged records are lost.
-#include <algorithm>
 
 #include <fmt/format.h>
 
+#include "core/base/search.h"
 #include "core/base/words.h"
 #include "core/cluster/broker/broker.h"
 #include "core/cluster/controller/controller.h"
@@ -132,7 +132,7 @@ void add_copies(const Loss& loss, WhySteps& out) {
   std::vector<BrokerId> without;
   for (BrokerId id : now.replicas)
     if (!contains(loss.run.holders, id)) without.push_back(id);
-  const bool some_had_them = std::ranges::any_of(without, [&](BrokerId id) { return cut_of_copy(loss, id, true) != nullptr; });
+  const bool some_had_them = any_of(without, [&](BrokerId id) { return cut_of_copy(loss, id, true) != nullptr; });
   if (!without.empty())
     out.push_back(sentence(loss, WhyRole::copy, loss.cut == nullptr ? loss.run.acked_last : loss.cut->time,
                            some_had_them ? "why.lost.replicas_lacking_records"_msg : "why.lost.replicas_without_records"_msg, "", {join(without)}));
@@ -189,7 +189,7 @@ EventSeq kept_away(const Loss& loss) {
     const bool of_link = link != nullptr && (link->from == node(heir) || link->to == node(heir));
     const bool of_replica = e->kind == EventKind::replica_fault && e->partition == loss.run.tp;
     if (of_broker && (e->kind == EventKind::broker_state || e->kind == EventKind::network_fault || of_replica)) out = e->seq;
-    if (of_link || std::ranges::count(of_rack, e->seq) > 0) out = e->seq;
+    if (of_link || is_among(of_rack, e->seq)) out = e->seq;
   }
   // That it came up, or that a fault was taken away, kept it from nothing.
   return out.v > 0 && loss.world.event(out)->tone == EventTone::good ? EventSeq{0} : out;
@@ -221,7 +221,7 @@ bool eligible_replica_lacked_them(const Loss& loss) {
     const Offset end = cut != nullptr ? cut->knows<fact::Cut>()->from : r != nullptr ? r->log.end() : Offset{};
     return !contains(loss.run.holders, id) || end < loss.run.first + loss.run.count;
   };
-  return loss.run.acks != -1 && (std::ranges::any_of(loss.election()->isr, lacked) || std::ranges::any_of(loss.election()->elr, lacked));
+  return loss.run.acks != -1 && (any_of(loss.election()->isr, lacked) || any_of(loss.election()->elr, lacked));
 }
 
 // What would have kept them: what each sentence claims is tried in tests/unit/history_why_test.cpp.

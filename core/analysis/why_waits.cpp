@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "core/base/search.h"
 #include "core/base/words.h"
 #include "core/cluster/broker/broker.h"
 #include "core/cluster/clients/consumer_progress.h"
@@ -52,7 +53,7 @@ void find_batches(const World& world, const Producer& p, TopicPartition tp, std:
   if (queue == p.partitions.end()) return;
   for (const ClientRequest& r : p.net.pending)
     for (const ProducerBatch& b : queue->second.flying) {
-      if (b.draining || std::ranges::count(r.batches, b.id) == 0) continue;
+      if (b.draining || !is_among(r.batches, b.id)) continue;
       std::vector<HeldUp> written;
       find_in_purgatory(world, [&](const PendingProduce& x) { return x.from == p.net.self && x.corr == r.corr; }, written);
       const auto part = std::ranges::find(written, tp, &HeldUp::tp);

@@ -1,7 +1,6 @@
 #include "core/api/broker_faults.h"
 #include "core/base/duration_text.h"
-
-#include <algorithm>
+#include "core/base/search.h"
 
 #include <fmt/format.h>
 
@@ -31,7 +30,7 @@ std::array<FaultState, kBrokerFaultCount> states_of(const BrokerFaults& faults) 
 
 bool is_slowed(const BrokerFaults& faults, Slows roles) {
   return faults.any() &&
-         std::ranges::any_of(states_of(faults), [roles](const FaultState& fault) { return fault.holds && fault.slows >= roles; });
+         any_of(states_of(faults), [roles](const FaultState& fault) { return fault.holds && fault.slows >= roles; });
 }
 
 Text slowdown_text(BrokerId broker, const BrokerFaults& faults) {

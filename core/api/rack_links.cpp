@@ -8,6 +8,8 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "core/base/search.h"
+
 namespace hw::api {
 namespace {
 
@@ -119,7 +121,7 @@ std::vector<RackLinks::Edit> RackLinks::apply(const cmd::RackLink& command, Time
   for (const NodeId from : nodes) {
     for (const NodeId to : nodes) {
       const auto covers = [&](const RackRule& direction) { return rule_covers(direction, from, to, members); };
-      if (!can_talk(from, to) || std::ranges::none_of(directions, covers)) continue;
+      if (!can_talk(from, to) || none_of(directions, covers)) continue;
       const LinkFaults before = current(from, to);
       LinkFaults faults = before;
       change_faults(command, faults);
@@ -146,7 +148,7 @@ std::vector<Isolation> RackLinks::isolations() const {
 }
 
 bool RackLinks::isolates(NodeId id, const std::string& rack) const {
-  return std::ranges::any_of(rules, [&](const RackRule& rule) {
+  return any_of(rules, [&](const RackRule& rule) {
     return rule.faults.cut && rule.to.is_outside() && (rule.from.node ? *rule.from.node == id : rule.from.rack == rack);
   });
 }

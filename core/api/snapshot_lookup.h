@@ -22,8 +22,6 @@ inline bool is_up(const BrokerView& broker) {
   return broker.state == BrokerState::running && broker.registration == Registration::unfenced;
 }
 
-inline bool is_among(std::span<const BrokerId> ids, BrokerId id) { return std::find(ids.begin(), ids.end(), id) != ids.end(); }
-
 /// Calls visit(topic, partition) for each partition of the topics that are not internal.
 template <class Visit>
 void for_each_user_partition(const Snapshot& snapshot, const Visit& visit) {

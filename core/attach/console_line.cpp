@@ -1,8 +1,7 @@
 #include "core/attach/console_line.h"
 
-#include <algorithm>
-
 #include "core/base/command_input.h"
+#include "core/base/search.h"
 #include "core/base/secret_lines.h"
 #include "core/base/secrets.h"
 #include "core/base/strings.h"
@@ -104,7 +103,7 @@ Status check_bootstrap_servers(const ConsoleLine& line, const std::vector<remote
     }
     const Result<remote::Address> named = remote::read_address(std::string(host_and_port));
     const auto is_named = [&](const remote::Address& own) { return comparable_address(own) == comparable_address(named.value()); };
-    if (named.ok() && std::any_of(addresses.begin(), addresses.end(), is_named)) continue;
+    if (named.ok() && any_of(addresses, is_named)) continue;
     return Error{ErrorCode::INVALID_REQUEST, Text::of("attach.error.other_cluster"_msg, server, cluster_name)};
   }
   return Done{};

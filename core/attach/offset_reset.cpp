@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "core/attach/watcher.h"
+#include "core/base/search.h"
 #include "core/protocol/generated/consumer_groups.h"
 #include "core/protocol/generated/groups.h"
 #include "core/protocol/generated/inspect.h"
@@ -140,7 +141,7 @@ std::string new_offsets_table(const cmd::ResetOffsets& reset, const PartitionOff
   const Result<OffsetTarget> target = scenario::parse_offset_target(reset.to);
   if (!target.ok() || target.value().kind != OffsetTarget::Kind::offset) return out;
   const std::int64_t requested = target.value().value;
-  const auto clamped = std::count_if(offsets.begin(), offsets.end(), [&](const auto& row) { return row.second != requested; });
+  const auto clamped = count_if(offsets, [&](const auto& row) { return row.second != requested; });
   return clamped == 0 ? out : out + '\n' + english("console.offsets_clamped"_msg, requested, clamped);
 }
 

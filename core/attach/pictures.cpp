@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "core/api/metrics.h"
+#include "core/base/search.h"
 #include "core/base/sort.h"
 #include "core/picture/partition_picture.h"
 
@@ -45,7 +46,7 @@ void fill_replicas(PartitionView& view, const remote::SeenPartition& p, const Pa
 }
 
 void fill_controls(PartitionView& view, const std::vector<BrokerId>& alive, bool unlocked) {
-  const bool any = std::any_of(view.replicas.begin(), view.replicas.end(), [](const api::ReplicaView& r) { return r.online && !r.dir_offline; });
+  const bool any = any_of(view.replicas, [](const api::ReplicaView& r) { return r.online && !r.dir_offline; });
   if (view.leader == view.preferred) view.can_elect_preferred = WhyNot::is_preferred;
   else if (!std::ranges::binary_search(alive, view.preferred)) view.can_elect_preferred = WhyNot::preferred_offline;
   else if (!contains(view.isr, view.preferred)) view.can_elect_preferred = WhyNot::preferred_not_in_isr;
@@ -170,7 +171,7 @@ api::Sample sample_of(const api::Snapshot& snapshot) {
     }
   for (const api::GroupView& g : snapshot.groups) out[api::Metric::consumer_lag] += g.lag;
   // Unknown lag leaves a gap in the curve instead of a reassuring 0.
-  const bool lag_known = std::all_of(snapshot.groups.begin(), snapshot.groups.end(), [](const api::GroupView& g) { return g.lag_known; });
+  const bool lag_known = all_of(snapshot.groups, [](const api::GroupView& g) { return g.lag_known; });
   if (!lag_known && out[api::Metric::consumer_lag] == 0) out[api::Metric::consumer_lag] = -1;
   out[api::Metric::produce_p50] = out[api::Metric::produce_p99] = -1;
   return out;

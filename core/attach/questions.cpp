@@ -1,9 +1,8 @@
 #include "core/attach/questions.h"
 
-#include <algorithm>
-
 #include <fmt/format.h>
 
+#include "core/base/search.h"
 #include "core/tool_text/answers.h"
 #include "core/attach/asked.h"
 #include "core/base/printable.h"
@@ -65,7 +64,7 @@ api::GroupTable with_ends(api::GroupTable table, const Numbers& numbers) {
   for (const api::GroupTable::Member& member : table.members)
     for (const auto& [topic, partitions] : member.share)
       for (const std::int32_t p : partitions)
-        if (std::none_of(table.offsets.begin(), table.offsets.end(), [&, name = topic](const auto& place) { return place.topic == name && place.partition == p; }))
+        if (none_of(table.offsets, [&, name = topic](const auto& place) { return place.topic == name && place.partition == p; }))
           table.offsets.push_back({topic, p, Offset{-1}, Offset{-1}});
   for (api::GroupTable::Place& place : table.offsets)
     if (const PartitionNumbers* known = numbers_of(numbers, place.topic, place.partition)) place.log_end = known->high_watermark;
@@ -100,7 +99,7 @@ Answer events(const cmd::Events& what, const Course& course) {
   std::string out;
   for (const auto& e : course.events()) {
     if (what.since && e->time < *what.since) continue;
-    if (!what.kinds.empty() && std::find(what.kinds.begin(), what.kinds.end(), row_of(e->kind).name) == what.kinds.end()) continue;
+    if (!what.kinds.empty() && !is_among(what.kinds, row_of(e->kind).name)) continue;
     out += (out.empty() ? "" : "\n") + line_of(*e);
   }
   return {true, out, {}};

@@ -14,6 +14,7 @@
 #include "core/base/command_input.h"
 #include "core/base/command_reader.h"
 #include "core/base/printable.h"
+#include "core/base/search.h"
 #include "core/base/strings.h"
 #include "core/base/words.h"
 
@@ -69,7 +70,7 @@ class Printer {
     // While the whole cluster is unreachable, its event already names the cause.
     if (source.trouble.empty() && source.answered) {
       for (const Text& item : source.untold)
-        if (std::find(untold_.begin(), untold_.end(), item) == untold_.end()) errors_ << english("console.attach.unavailable"_msg, item) << std::endl;
+        if (!is_among(untold_, item)) errors_ << english("console.attach.unavailable"_msg, item) << std::endl;
       untold_ = source.untold;
     }
     const auto now = std::chrono::steady_clock::now();

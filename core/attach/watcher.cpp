@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "core/attach/follower.h"
+#include "core/base/search.h"
 #include "core/base/words.h"
 #include "core/remote/coroutines.h"
 #include "core/remote/survey.h"
@@ -59,7 +60,7 @@ bool Watcher::due(Clock::time_point& last, std::int64_t ms) const {
 std::vector<Endpoint> Watcher::addresses() const {
   std::vector<Endpoint> out;
   const auto add = [&](const Endpoint& endpoint) {
-    if (std::find(out.begin(), out.end(), endpoint) == out.end()) out.push_back(endpoint);
+    if (!is_among(out, endpoint)) out.push_back(endpoint);
   };
   for (const remote::Address& given : options_.bootstrap)
     for (const Endpoint& endpoint : bootstrap_endpoints(options_.map, given)) add(endpoint);
@@ -335,7 +336,7 @@ awaitable<Status> Watcher::poll_view(Follower& f) {
 
 void Watcher::forget_view(BrokerId id) {
   for (const auto& [name, t] : numbers_.topics)
-    if (std::any_of(t->begin(), t->end(), [](const auto& p) { return !p.second.otherwise.empty(); }))
+    if (any_of(*t, [](const auto& p) { return !p.second.otherwise.empty(); }))
       change_numbers(numbers_, name, [&](TopicNumbers& of) {
         for (auto& [number, p] : of) std::erase_if(p.otherwise, [&](const api::ToldOtherwise& o) { return o.by == id; });
       });
@@ -348,7 +349,7 @@ awaitable<void> Watcher::look_anew() {
 }
 
 bool Watcher::told_since(Clock::time_point from) const {
-  return looked_ >= from && std::all_of(followers_.begin(), followers_.end(), [&](const auto& f) {
+  return looked_ >= from && all_of(followers_, [&](const auto& f) {
     return !is_alive(next_, f.first) || (f.second->offsets >= from && f.second->told >= f.second->offsets);
   });
 }

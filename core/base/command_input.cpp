@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/search.h"
 #include "core/base/strings.h"
 #include "core/base/text_lines.h"
 
@@ -41,8 +42,7 @@ class CommandNormalizer {
 
   std::string run() {
     // Most lines have nothing to replace.
-    if (std::all_of(rest_.begin(), rest_.end(), [](char c) { return static_cast<unsigned char>(c) < 0x80 && c != '\\'; }))
-      return std::string(rest_);
+    if (all_of(rest_, [](char c) { return static_cast<unsigned char>(c) < 0x80 && c != '\\'; })) return std::string(rest_);
     while (!rest_.empty()) {
       const std::uint32_t c = first_character(rest_).code_point;
       if ((c == '#' || c == 0xFF03) && at_word_start()) {

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <array>
 
+#include "core/base/search.h"
 #include "core/base/strings.h"
 
 namespace hw {
@@ -74,7 +75,7 @@ bool is_secret_key(std::string_view key) {
       "password",     "passwords",  "passwd",      "passphrase",  "secret",      "secret.key",     "secretkey",   "jaas.config",
       "keystore.key", "key.pem",    "private.key", "access.key",  "account.key", "encryption.key", "api.key",     "user.info",
       "token",        "master.key", "license",     "license.key", "licensekey",  "licence",        "licence.key", "licencekey"};
-  return std::any_of(kEndings.begin(), kEndings.end(), [&](std::string_view ending) { return name.ends_with(ending); });
+  return any_of(kEndings, [&](std::string_view ending) { return name.ends_with(ending); });
 }
 
 std::string redact_secrets(std::string_view text) {

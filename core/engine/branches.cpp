@@ -1,6 +1,7 @@
 // Branches of what is shown: acting in the past, changing from one to another, two side by side.
 #include <algorithm>
 
+#include "core/base/search.h"
 #include "core/base/words.h"
 #include "core/engine/travel.h"
 
@@ -13,7 +14,7 @@ EventSeq parting(const history::Timeline& timeline, BranchId a, BranchId b) {
   for (BranchId id = a; id.v >= 0 && timeline.has(id); id = timeline.branch(id).parent) line.push_back(id);
   const auto common = [&] {
     for (BranchId id = b; id.v >= 0 && timeline.has(id); id = timeline.branch(id).parent)
-      if (std::find(line.begin(), line.end(), id) != line.end()) return id;
+      if (is_among(line, id)) return id;
     return BranchId{0};
   }();
   EventSeq first{INT64_MAX};

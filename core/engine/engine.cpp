@@ -5,6 +5,7 @@
 #include <cmath>
 #include <utility>
 
+#include "core/base/search.h"
 #include "core/base/words.h"
 #include "core/analysis/record_way.h"
 #include "core/scenario/run/terminal.h"
@@ -62,7 +63,7 @@ void Engine::execute_all(api::CommandId id, std::vector<Command> commands, std::
   if (commands.size() == 1) return execute(id, std::move(commands.front()));
   if (text.empty())
     for (const Command& command : commands) text += (text.empty() ? "" : ", ") + scenario::format_command(command);
-  if (std::any_of(commands.begin(), commands.end(), takes_time))
+  if (any_of(commands, takes_time))
     return answer(id, std::move(text), scenario::Answer{false, "", refused("command.error.timed_command_not_alone"_msg)});
   arrive();
   const scenario::Answer given = act([&] { return session_.execute(commands); });
@@ -87,7 +88,7 @@ void Engine::run(api::CommandId id, std::vector<Command> line, bool watched) {
   arrive();
   if (!paced_) pace_.pause();  // with ports open only a person stops it
   publisher_.touch();
-  const bool changes = std::ranges::any_of(line, [](const Command& c) { return !scenario::is_question(c) && !scenario::is_time(c); });
+  const bool changes = any_of(line, [](const Command& c) { return !scenario::is_question(c) && !scenario::is_time(c); });
   if (line.size() == 1) {
     carry_out(id, line.front(), watched ? As::watched : As::scenario);
   } else {

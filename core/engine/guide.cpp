@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/search.h"
+
 namespace hw::engine {
 namespace {
 
@@ -147,7 +149,7 @@ std::optional<history::Coming> Guide::next(const history::Future& future, Time s
   for (const history::Coming& c : future.coming) {
     if (!c.decisive || c.at <= std::max(shown, told_until_)) continue;
     if (!out) {
-      const bool again = std::any_of(seen_.begin(), seen_.end(), [&](const history::Coming& s) {
+      const bool again = any_of(seen_, [&](const history::Coming& s) {
         return s.kind == c.kind && s.broker == c.broker && c.at - s.at < kAgain;
       });
       if (!again) out = c;

@@ -5,6 +5,7 @@
 #include <iterator>
 #include <vector>
 
+#include "core/base/search.h"
 #include "core/base/types.h"
 
 namespace hw::api {
@@ -16,7 +17,7 @@ std::vector<BrokerId> stopped_for_min_isr(const std::vector<BrokerId>& isr, Brok
   std::vector<BrokerId> living, out;
   std::copy_if(isr.begin(), isr.end(), std::back_inserter(living), lives);
   if (living.empty()) return out;
-  const BrokerId stays = std::find(living.begin(), living.end(), leader) != living.end() ? leader : living.front();
+  const BrokerId stays = is_among(living, leader) ? leader : living.front();
   const auto too_many = static_cast<std::int32_t>(living.size()) - min_isr + 1;
   for (auto it = living.rbegin(); it != living.rend() && static_cast<std::int32_t>(out.size()) < too_many; ++it)
     if (*it != stays) out.push_back(*it);

@@ -21,7 +21,7 @@ std::uint8_t shown_at(const PartitionDifference& d, const api::PartitionView& a,
   std::uint8_t what = 0;
   const bool leads = id == d.leader[0] || id == d.leader[1];
   if ((d.what & differs::leader) && leads) what |= differs::leader;
-  if ((d.what & differs::isr) && api::is_among(a.isr, id) != api::is_among(b.isr, id)) what |= differs::isr;
+  if ((d.what & differs::isr) && is_among(a.isr, id) != is_among(b.isr, id)) what |= differs::isr;
   // A partition without a leader shows its loss where its preferred leader is.
   const bool nobody = d.leader[0].v < 0 && d.leader[1].v < 0;
   if ((d.what & differs::lost) && (leads || (nobody && id == a.preferred))) what |= differs::lost;

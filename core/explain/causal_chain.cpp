@@ -7,6 +7,7 @@
 #include "core/api/client_views.h"
 #include "core/api/snapshot_lookup.h"
 #include "core/api/source.h"
+#include "core/base/search.h"
 #include "core/explain/ancestry.h"
 
 namespace hw::explain {
@@ -154,7 +155,7 @@ const Event* CausalChain::latest(EventKind kind) const {
 }
 
 bool CausalChain::changes_partitions() const {
-  return std::ranges::any_of(effects, [](const Event* event) { return changes_partition(*event); });
+  return any_of(effects, [](const Event* event) { return changes_partition(*event); });
 }
 
 bool CausalChain::starts_with(const Event& root) const {
@@ -174,8 +175,8 @@ const Event& root_of(const Event& event, const RecentEvents& recent) {
 }
 
 bool is_current_action(const Event& event, const RecentEvents& recent) {
-  if (std::ranges::find(recent.actions, &event) == recent.actions.end()) return false;
-  return event.kind != EventKind::broker_state || std::ranges::none_of(recent.all, [&](const Event* later) {
+  if (!is_among(recent.actions, &event)) return false;
+  return event.kind != EventKind::broker_state || none_of(recent.all, [&](const Event* later) {
            return later->kind == event.kind && later->broker == event.broker && later->seq > event.seq &&
                   &root_of(*later, recent) != &event;
          });
@@ -220,7 +221,7 @@ const Event& outcome_of(const Event& action, const RecentEvents& recent) {
 
 Reassignments reassignments_of(const CausalChain& chain, const RecentEvents& recent, const api::Snapshot& snapshot) {
   const auto reassigns = [](const Event* root) { return root->kind == EventKind::reassignment && !root->args.empty(); };
-  if (std::ranges::count_if(chain.roots, reassigns) < 2) return {};
+  if (count_if(chain.roots, reassigns) < 2) return {};
   std::set<std::string> running;
   api::for_each_user_partition(snapshot, [&](const api::TopicView&, const api::PartitionView& partition) {
     if (!partition.adding.empty() || !partition.removing.empty()) running.insert(partition.name);

@@ -67,7 +67,7 @@ std::optional<Aftermath> aftermath_of(const api::Snapshot& snapshot, const Recen
   // The brokers do not see how long a real producer waits.
   const auto is_measured = [](const api::ProducerView& producer) { return producer.running && !producer.real; };
   if (snapshot.experience->writes.is_stalled() || snapshot.experience->reads.is_stalled() ||
-      std::ranges::none_of(snapshot.producers, is_measured) || std::ranges::any_of(snapshot.producers, &api::ProducerView::real))
+      none_of(snapshot.producers, is_measured) || std::ranges::any_of(snapshot.producers, &api::ProducerView::real))
     return std::nullopt;
   Aftermath aftermath{stall_since_action(snapshot.experience->writes), stall_since_action(snapshot.experience->reads),
                       delivery_totals_of(snapshot)};
@@ -132,16 +132,16 @@ ReadProgress read_progress_of(const api::Snapshot& snapshot, const api::Consumer
     if (loss != snapshot.lost.end()) lost += loss->records;
   }
   const auto lags = [&consumer](const api::GroupPartitionView& each) { return each.owner == consumer.index && each.lag > 0; };
-  const bool has_lag = consumer.lag > 0 || (group != snapshot.groups.end() && std::ranges::any_of(group->partitions, lags));
+  const bool has_lag = consumer.lag > 0 || (group != snapshot.groups.end() && any_of(group->partitions, lags));
   if (has_lag && consumer.poll_loop && consumer.poll_loop->work.us > 0) return {Kind::behind};
   if (lost > 0) return {Kind::missed_lost, lost};
   if (group != snapshot.groups.end() && group->processing && group->processing->skipped > 0)
     return {Kind::skipped, group->processing->skipped};
   // A wait is reported only after half a second.
   const auto holds_records_back = [&consumer](const api::ProducerView& producer) {
-    return producer.pending && producer.pending->acked_uncommitted > 0 && std::ranges::count(consumer.topics, producer.topic) > 0;
+    return producer.pending && producer.pending->acked_uncommitted > 0 && is_among(consumer.topics, producer.topic);
   };
-  if (std::ranges::any_of(snapshot.producers, holds_records_back)) return {};
+  if (any_of(snapshot.producers, holds_records_back)) return {};
   if (std::ranges::count(snapshot.consumers, consumer.group, &api::ConsumerView::group) > 1) return {Kind::complete_while_assigned};
   return {consumer.records_read == positions ? Kind::complete : Kind::complete_since_joining};
 }

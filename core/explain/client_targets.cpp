@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/api/snapshot_lookup.h"
+#include "core/base/search.h"
 #include "core/explain/replica_status.h"
 
 namespace hw::explain {
@@ -67,7 +68,7 @@ std::vector<int> partitions_served_by(const api::Snapshot& snapshot, BrokerId br
 int unavailable_partitions(const api::Snapshot& snapshot, const api::ProducerView& producer) {
   const auto topic = std::ranges::find(snapshot.topics, producer.topic, &api::TopicView::name);
   if (topic == snapshot.topics.end()) return 0;
-  return static_cast<int>(std::ranges::count_if((*topic)->partitions, [&producer](const auto& partition) {
+  return static_cast<int>(count_if((*topic)->partitions, [&producer](const auto& partition) {
     return (producer.partition < 0 || producer.partition == partition->id.partition.v) &&
            status_of(*partition) >= PartitionStatus::unreachable_leader;
   }));

@@ -4,11 +4,10 @@
 
 #include "core/api/snapshot_lookup.h"
 #include "core/api/source.h"
+#include "core/base/search.h"
 
 namespace hw::explain {
 namespace {
-
-using api::is_among;
 
 bool is_preferred_election(const Event& event, const fact::Election& election, const api::PartitionView& partition,
                            bool knows_reason) {

@@ -6,6 +6,7 @@
 #include "core/api/client_views.h"
 #include "core/api/settings.h"
 #include "core/api/snapshot_lookup.h"
+#include "core/base/search.h"
 #include "core/base/strings.h"
 #include "core/explain/replica_status.h"
 
@@ -80,14 +81,13 @@ class GoalJudge {
   /// Deleting the topics solves nothing.
   template <class Holds>
   bool each_partition(Holds holds_for) const {
-    return !partitions_.empty() &&
-           std::ranges::all_of(partitions_, [&](const api::PartitionView* each) { return holds_for(*each); });
+    return !partitions_.empty() && all_of(partitions_, [&](const api::PartitionView* each) { return holds_for(*each); });
   }
 
   /// A killed broker stays in the ISR until it is fenced.
   std::int32_t running_isr_size(const api::PartitionView& partition) const {
-    return static_cast<std::int32_t>(std::ranges::count_if(snapshot_.brokers, [&](const auto& broker) {
-      return broker->state == api::BrokerState::running && std::ranges::count(partition.isr, broker->id) > 0;
+    return static_cast<std::int32_t>(count_if(snapshot_.brokers, [&](const auto& broker) {
+      return broker->state == api::BrokerState::running && is_among(partition.isr, broker->id);
     }));
   }
 
@@ -95,7 +95,7 @@ class GoalJudge {
     const auto registers = [&](const Event* event) {
       return event->kind == EventKind::broker_registered && event->broker == broker.id;
     };
-    return api::is_up(broker) && std::ranges::any_of(newest_first_, registers);
+    return api::is_up(broker) && any_of(newest_first_, registers);
   }
 
   bool is_writing(const api::ProducerView& producer) const {
@@ -109,8 +109,7 @@ class GoalJudge {
     const auto runs = [id](const auto& broker) {
       return broker->id == id && broker->state != api::BrokerState::stopped && broker->state != api::BrokerState::killed;
     };
-    return std::ranges::none_of(snapshot_.brokers, runs) && std::ranges::none_of(partitions_, uses) &&
-           std::ranges::none_of(internal_partitions_, uses);
+    return none_of(snapshot_.brokers, runs) && none_of(partitions_, uses) && none_of(internal_partitions_, uses);
   }
 
   bool holds(const api::GoalCondition& condition) const {
@@ -118,17 +117,15 @@ class GoalJudge {
     const std::vector<api::ProducerView>& producers = snapshot_.producers;
     switch (condition.kind) {
       case GoalKind::restarted:
-        return std::ranges::all_of(snapshot_.brokers, [this](const auto& broker) { return has_restarted(*broker); });
+        return all_of(snapshot_.brokers, [this](const auto& broker) { return has_restarted(*broker); });
       case GoalKind::online:
         return each_partition([](Partition p) { return status_of(p) < PartitionStatus::unreachable_leader; });
       case GoalKind::in_sync:
         return each_partition([this](Partition p) { return running_isr_size(p) == std::ssize(p.replicas); });
       case GoalKind::writing:
-        return std::ranges::any_of(producers,
-                                   [&](const api::ProducerView& p) { return p.name == condition.name && is_writing(p); });
+        return any_of(producers, [&](const api::ProducerView& p) { return p.name == condition.name && is_writing(p); });
       case GoalKind::durable:
-        return each_partition([](Partition p) { return p.min_isr >= 2; }) &&
-               std::ranges::all_of(producers, [](const api::ProducerView& p) {
+        return each_partition([](Partition p) { return p.min_isr >= 2; }) && all_of(producers, [](const api::ProducerView& p) {
                  // Records from before a change to acks=all can still be on the leader alone.
                  return (!p.running || p.acks == api::Acks::all) && (!p.pending || p.pending->acked_at_risk == 0);
                });

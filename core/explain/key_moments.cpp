@@ -1,6 +1,6 @@
 #include "core/explain/key_moments.h"
 
-#include <algorithm>
+#include "core/base/search.h"
 
 namespace hw::explain {
 namespace {
@@ -17,7 +17,7 @@ std::vector<KeyMoment> key_moments_of(const EventLog& log, const api::Snapshot& 
   for (std::size_t i = 0; i < log.size; ++i) {
     const Event& event = log.at(i);
     const auto is_its_internal_topic = [&](const auto& topic) { return topic->internal && topic->index == event.partition.topic; };
-    if (!row_of(event.kind).decisive || std::ranges::any_of(snapshot.topics, is_its_internal_topic)) continue;
+    if (!row_of(event.kind).decisive || any_of(snapshot.topics, is_its_internal_topic)) continue;
     if (moments.empty() || event.time - began > kSameMoment) {
       if (moments.size() == kKeyMomentsListed) break;
       moments.push_back({event.time, event.kind});

@@ -3,6 +3,7 @@
 #include <cmath>
 
 #include "core/api/snapshot_lookup.h"
+#include "core/base/search.h"
 
 namespace hw::explain {
 namespace {
@@ -45,7 +46,7 @@ LessonNumber number_in(std::string_view word, std::string_view subject, const ap
 LessonNumber leaders_moved(std::string_view name, const api::Snapshot& now, const api::Snapshot& before) {
   const auto topic = std::ranges::find(before.topics, name, &api::TopicView::name);
   if (topic == before.topics.end()) return std::nullopt;
-  return std::ranges::count_if((*topic)->partitions, [&](const auto& earlier) {
+  return count_if((*topic)->partitions, [&](const auto& earlier) {
     const api::PartitionView* later = api::partition_in(now, earlier->id);
     return later != nullptr && later->leader != earlier->leader;
   });

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "core/base/search.h"
 #include "core/base/sort.h"
 
 namespace hw::api {
@@ -109,7 +110,7 @@ class AxisPlanner {
       return;
     }
     open_until(reached() + static_cast<std::int64_t>((request_.width - used) / record_width_));
-    const auto folds = std::count_if(spans_.begin(), spans_.end(), [](const AxisSpan& span) { return span.folded; });
+    const auto folds = count_if(spans_, [](const AxisSpan& span) { return span.folded; });
     if (folds > 0) fold_width_ += (request_.width - used_width()) / static_cast<double>(folds);
   }
 
@@ -176,8 +177,7 @@ std::int64_t OffsetAxis::offset_at(double position) const {
 }
 
 bool OffsetAxis::is_open(std::int64_t offset) const {
-  return std::any_of(spans_.begin(), spans_.end(),
-                     [offset](const AxisSpan& span) { return !span.folded && span.first <= offset && offset < span.end; });
+  return any_of(spans_, [offset](const AxisSpan& span) { return !span.folded && span.first <= offset && offset < span.end; });
 }
 
 bool OffsetAxis::shares_records_with(const OffsetAxis& other) const {

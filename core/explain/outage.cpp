@@ -5,6 +5,7 @@
 #include "core/api/client_views.h"
 #include "core/api/snapshot_lookup.h"
 #include "core/api/source.h"
+#include "core/base/search.h"
 #include "core/explain/elections.h"
 
 namespace hw::explain {
@@ -48,7 +49,7 @@ void describe_offline(Outage& outage, const PartitionList& partitions, const api
     if (!partition->elr.empty() && !api::has(snapshot, api::Capability::internals)) outage.shutdowns_unknown = true;
   }
   outage.election_pending = api::has(snapshot, api::Capability::incident) &&
-                            std::ranges::any_of(outage.brokers, [&snapshot](BrokerId id) { return is_running(id, snapshot); });
+                            any_of(outage.brokers, [&snapshot](BrokerId id) { return is_running(id, snapshot); });
 }
 
 void describe_unreachable(Outage& outage, const PartitionList& partitions, const api::Snapshot& snapshot,
@@ -78,7 +79,7 @@ bool holds_earlier_writes(const PartitionList& partitions, const api::Snapshot& 
   const auto has_appended = [](const api::ProducerView& producer) {
     return producer.real || producer.ledger.kept_unacked > 0 || (producer.pending && producer.pending->in_log > 0);
   };
-  if (std::ranges::any_of(snapshot.producers, has_expired) && std::ranges::none_of(snapshot.producers, has_appended)) return false;
+  if (any_of(snapshot.producers, has_expired) && none_of(snapshot.producers, has_appended)) return false;
   for (const api::PartitionView* partition : partitions)
     for (const api::ProducerView& producer : snapshot.producers)
       if (waits_in_log(producer, *partition, snapshot)) return true;
@@ -97,7 +98,7 @@ void describe_under_min_isr(Outage& outage, const PartitionList& partitions, con
       const bool of_topic = root->partition.topic.v < 0 || root->partition.topic == partition->id.topic;
       return of_topic && (root->kind == EventKind::topic_created || root->reason == EventReason::min_isr_changed);
     };
-    if (shrunk.contains(partition->id) || std::ranges::any_of(chain.roots, sets_minimum)) ++outage.from_chain;
+    if (shrunk.contains(partition->id) || any_of(chain.roots, sets_minimum)) ++outage.from_chain;
     for (const api::ProducerView& producer : snapshot.producers) {
       if (producer.running && producer.acks != api::Acks::all &&
           api::topic_in(snapshot, partition->id.topic)->name == producer.topic)
@@ -139,10 +140,10 @@ UnderReplication under_replication_of(const api::Snapshot& snapshot, const Causa
   const auto is_outage = [](const api::PartitionView* partition) {
     return status_of(*partition) >= PartitionStatus::under_min_isr;
   };
-  if (std::ranges::all_of(partitions, is_outage)) return {};
+  if (all_of(partitions, is_outage)) return {};
   const std::set<TopicPartition> shrunk = chain.partitions_with(EventKind::isr_shrunk);
   return {static_cast<int>(partitions.size()), brokers_out_of_isr(partitions),
-          std::ranges::all_of(partitions, [&](const api::PartitionView* partition) { return shrunk.contains(partition->id); })};
+          all_of(partitions, [&](const api::PartitionView* partition) { return shrunk.contains(partition->id); })};
 }
 
 }  // namespace hw::explain

@@ -1,11 +1,11 @@
 #include "core/explain/outlook.h"
 
-#include <algorithm>
 #include <map>
 #include <set>
 
 #include "core/api/client_wait.h"
 #include "core/api/snapshot_lookup.h"
+#include "core/base/search.h"
 #include "core/explain/replica_status.h"
 #include "core/explain/replication_factor.h"
 
@@ -53,7 +53,7 @@ bool commits_resume(const api::PartitionView& partition, const std::set<BrokerId
     waits_now = waits_now || (holds_up && replica.behind_since);
   }
   // A broker that is cut off from the controller does not learn of the new ISR.
-  return waits_now && std::ranges::none_of(snapshot.links, [](const api::LinkView& link) {
+  return waits_now && none_of(snapshot.links, [](const api::LinkView& link) {
            return link.cut && link.to.kind == NodeKind::broker && link.from.kind == NodeKind::controller;
          });
 }
@@ -85,7 +85,7 @@ RemainingIsrs remaining_isrs(const Remaining& isrs, const api::Snapshot& snapsho
     const auto is_doomed = [&snapshot, &leaving = isr.leaving](const api::ReplicaView& replica) {
       return replica.in_isr && sends_no_heartbeats(snapshot, replica.broker) && !leaving.contains(replica.broker);
     };
-    if (std::ranges::any_of(partition->replicas, is_doomed)) continue;
+    if (any_of(partition->replicas, is_doomed)) continue;
     sizes_and_minimums.emplace(isr.size, min_isr);
     ++enough;
     if (commits_resume(*partition, isr.leaving, snapshot)) ++unblocked;

@@ -92,12 +92,12 @@ std::vector<RackLink> links_between(const api::Snapshot& snapshot, std::size_t r
 void find_isolated_racks(const api::Snapshot& snapshot, Racks& racks) {
   for (std::size_t i = 0; i < racks.all.size(); ++i) {
     Rack& rack = racks.all[i];
-    rack.isolated = std::ranges::all_of(
-        racks.links, [i](const RackLink& link) { return link.faults.cut || (link.first != i && link.second != i); });
+    rack.isolated =
+        all_of(racks.links, [i](const RackLink& link) { return link.faults.cut || (link.first != i && link.second != i); });
     for (const api::Isolation& isolation : snapshot.isolations)
       if (rack.isolated && isolation.end.rack == rack.name) rack.isolated_since = isolation.since;
   }
-  const auto by_command = std::ranges::count_if(racks.all, [](const Rack& rack) { return rack.isolated_since.has_value(); });
+  const auto by_command = count_if(racks.all, [](const Rack& rack) { return rack.isolated_since.has_value(); });
   if (by_command + 1 < std::ssize(racks.all)) return;
   for (Rack& rack : racks.all) rack.isolated = rack.isolated_since.has_value();
 }
@@ -107,7 +107,7 @@ std::set<BrokerId> find_isolated_brokers(const api::Snapshot& snapshot, const Ra
   for (const api::Isolation& isolation : snapshot.isolations) {
     if (!isolation.end.node) continue;
     const NodeId self = *isolation.end.node;
-    const auto cuts = std::ranges::count_if(snapshot.links, [&](const api::LinkView& link) {
+    const auto cuts = count_if(snapshot.links, [&](const api::LinkView& link) {
       return link.cut && ((link.from == self && servers.contains(link.to)) || (link.to == self && servers.contains(link.from)));
     });
     if (cuts == 2 * (std::ssize(servers) - 1)) brokers.insert(BrokerId{self.id});
@@ -143,7 +143,7 @@ std::vector<api::LinkView> unexplained_links(const api::Snapshot& snapshot, cons
 }
 
 void add_once(std::vector<std::string>& names, const std::string& name) {
-  if (!name.empty() && std::ranges::count(names, name) == 0) names.push_back(name);
+  if (!name.empty() && !is_among(names, name)) names.push_back(name);
 }
 
 void add_quorum(const api::Snapshot& snapshot, Split& split) {
@@ -171,7 +171,7 @@ void add_partition_writes(const api::Snapshot& snapshot, const api::PartitionVie
     const api::ReplicaFault fault = replica.replication.fault;
     return replica.in_isr && (!replica.online || fault == api::ReplicaFault::link_cut || fault == api::ReplicaFault::frozen);
   };
-  if (partition.under_min_isr || std::ranges::any_of(partition.replicas, blocks_commits)) {
+  if (partition.under_min_isr || any_of(partition.replicas, blocks_commits)) {
     split.only_acks_1 += static_cast<int>(stale == partition.replicas.end());
     return;
   }

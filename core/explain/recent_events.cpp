@@ -4,6 +4,7 @@
 
 #include "core/api/snapshot_lookup.h"
 #include "core/api/source.h"
+#include "core/base/search.h"
 
 namespace hw::explain {
 namespace {
@@ -86,7 +87,7 @@ RecentChanges changes_of(const std::vector<const Event*>& events) {
     } else if (const auto* isr = event->knows<fact::Isr>()) {
       const auto note = [&](const std::vector<BrokerId>& members, const std::vector<BrokerId>& others, IsrChange change) {
         for (const BrokerId broker : members)
-          if (!api::is_among(others, broker)) changes.isr[{event->partition, broker}] = change;
+          if (!is_among(others, broker)) changes.isr[{event->partition, broker}] = change;
       };
       note(isr->from, isr->to, IsrChange::left);
       note(isr->to, isr->from, IsrChange::joined);

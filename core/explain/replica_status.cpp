@@ -1,4 +1,5 @@
 #include "core/explain/replica_status.h"
+#include "core/base/search.h"
 #include "core/explain/log_landmarks.h"
 
 #include <algorithm>
@@ -48,7 +49,7 @@ PartitionStatus status_of(const api::PartitionView& partition) {
   using Trouble = api::PartitionTrouble;
   const auto is_unreachable = [](const api::ReplicaView& replica) { return replica.leader && !replica.online; };
   if (partition.trouble == Trouble::offline) return PartitionStatus::offline;
-  if (std::ranges::any_of(partition.replicas, is_unreachable)) return PartitionStatus::unreachable_leader;
+  if (any_of(partition.replicas, is_unreachable)) return PartitionStatus::unreachable_leader;
   if (partition.trouble == Trouble::under_min_isr) return PartitionStatus::under_min_isr;
   if (partition.recovering) return PartitionStatus::unclean;
   if (partition.trouble == Trouble::under_replicated) return PartitionStatus::under_replicated;

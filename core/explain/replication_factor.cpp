@@ -4,6 +4,7 @@
 
 #include "core/api/snapshot_lookup.h"
 #include "core/api/source.h"
+#include "core/base/search.h"
 
 namespace hw::explain {
 
@@ -37,12 +38,12 @@ std::optional<int> capped_min_isr(const api::Snapshot& snapshot, const api::Topi
 RejectedWrites rejected_writes_with(const api::Snapshot& snapshot, const api::TopicView& topic, int replication_factor) {
   const auto cannot_change = [&](const auto& partition) {
     if (partition->leader == kNoBroker) return true;
-    return std::ranges::count_if(snapshot.brokers, [&partition](const auto& broker) {
+    return count_if(snapshot.brokers, [&partition](const auto& broker) {
              return broker->registration == api::Registration::unfenced || api::replica_in(*partition, broker->id) != nullptr;
            }) < replication_factor;
   };
   // Such a change is refused.
-  if (std::ranges::any_of(topic.partitions, cannot_change)) return RejectedWrites::never;
+  if (any_of(topic.partitions, cannot_change)) return RejectedWrites::never;
   for (const auto& partition : topic.partitions) {
     if (partition->under_min_isr) continue;
     const int required = snapshot.caps_min_isr ? std::min(partition->min_isr, replication_factor) : partition->min_isr;

@@ -40,7 +40,7 @@ std::optional<RerunSettings> rerun_settings_of(const api::Snapshot& snapshot) {
                        topic->replication_factor,
                        !std::ranges::all_of(snapshot.consumers, &api::ConsumerView::real),
                        snapshot.producers.size() > 1,
-                       std::ranges::any_of(snapshot.producers, differs)};
+                       any_of(snapshot.producers, differs)};
 }
 
 api::CompareWanted reruns_wanted(const RerunSettings& current) {
@@ -70,7 +70,7 @@ std::vector<RerunRow> rerun_rows_of(const api::CompareTable& table, const RerunS
 }
 
 bool was_lucky(const std::vector<RerunRow>& rows, const RerunSettings& current) {
-  return current.replicas > 1 && std::ranges::all_of(rows, [](const RerunRow& row) {
+  return current.replicas > 1 && all_of(rows, [](const RerunRow& row) {
            return row.acks != "1" || (row.refused.empty() && row.result.acked > 0 && row.result.lost == 0);
          });
 }

@@ -1,8 +1,7 @@
 #include "core/explain/situation.h"
 
-#include <algorithm>
-
 #include "core/api/snapshot_lookup.h"
+#include "core/base/search.h"
 
 namespace hw::explain {
 namespace {
@@ -24,7 +23,7 @@ void prefer_cause_of_outage(Situation& now, const api::Snapshot& snapshot, const
   // A fault that has had no effect yet would read as a second cause of the outage.
   std::erase_if(chain.roots, [&](const Event* root) {
     const bool is_fault = root->kind == EventKind::replica_fault || root->kind == EventKind::network_fault;
-    return is_fault && std::ranges::none_of(chain.effects, [&](const Event* effect) { return &root_of(*effect, recent) == root; });
+    return is_fault && none_of(chain.effects, [&](const Event* effect) { return &root_of(*effect, recent) == root; });
   });
   const Outage outage = outage_of(snapshot, chain, recent);
   if (chain.roots.empty() || outage.from_chain == 0) return;
@@ -52,9 +51,8 @@ bool stall_comes_first(const Situation& now, const api::Snapshot& snapshot, cons
     return event->kind == EventKind::network_fault || event->kind == EventKind::replica_fault;
   };
   // The stall names its fault anyway, and of several faults that were set together, that one matters.
-  const bool is_its_fault =
-      !now.chain.changes_partitions() && std::ranges::all_of(now.chain.roots, is_slowdown) &&
-      std::ranges::any_of(recent.actions, [&now](const Event* action) { return now.stall.fault.was_set_by(*action); });
+  const bool is_its_fault = !now.chain.changes_partitions() && all_of(now.chain.roots, is_slowdown) &&
+                            any_of(recent.actions, [&now](const Event* action) { return now.stall.fault.was_set_by(*action); });
   return is_its_fault || !is_new(now.chain, snapshot.now);
 }
 
@@ -73,7 +71,7 @@ const Event* election_to_explain(const Situation& now) {
 bool joined_while_lagging(const CausalChain& chain, const api::Snapshot& snapshot) {
   const Event* expanded = chain.latest(EventKind::isr_expanded);
   const api::PartitionView* partition = expanded == nullptr ? nullptr : api::partition_in(snapshot, expanded->partition);
-  return partition != nullptr && std::ranges::any_of(partition->replicas, [&snapshot](const api::ReplicaView& replica) {
+  return partition != nullptr && any_of(partition->replicas, [&snapshot](const api::ReplicaView& replica) {
            return replica.in_isr && replica.behind > 0 &&
                   replica.replication.delay >= least_delay_to_leave_isr(snapshot.lag_time_max);
          });

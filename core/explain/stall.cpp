@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/api/snapshot_lookup.h"
+#include "core/base/search.h"
 #include "core/explain/replica_status.h"
 
 namespace hw::explain {
@@ -211,7 +212,7 @@ SoleCopies sole_copies_of(const api::Snapshot& snapshot) {
     if (topic.replication_factor < 2 || partition.acked_on_leader_only == 0) return;
     const auto holder = std::ranges::find(partition.replicas, 0, &api::ReplicaView::behind);
     if (holder == partition.replicas.end()) return;
-    if (has_online_leader(partition) && std::ranges::any_of(partition.replicas, fetches_soon)) return;
+    if (has_online_leader(partition) && any_of(partition.replicas, fetches_soon)) return;
     copies.records += partition.acked_on_leader_only;
     copies.brokers.insert(holder->broker);
   });
@@ -237,9 +238,8 @@ Slowness slowness_of(const api::Snapshot& snapshot) {
   for (const api::ProducerView& producer : snapshot.producers)
     if (slowness.failing_producer == nullptr && has_recent_error(producer, snapshot.now)) slowness.failing_producer = &producer;
   const auto lacks_replicas = [](const auto& partition) { return status_of(*partition) >= PartitionStatus::under_replicated; };
-  slowness.internal_topic_lacks_replicas = std::ranges::any_of(snapshot.topics, [&](const auto& topic) {
-    return topic->internal && std::ranges::any_of(topic->partitions, lacks_replicas);
-  });
+  slowness.internal_topic_lacks_replicas =
+      any_of(snapshot.topics, [&](const auto& topic) { return topic->internal && any_of(topic->partitions, lacks_replicas); });
   return slowness;
 }
 

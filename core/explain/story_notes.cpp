@@ -4,6 +4,8 @@
 #include <array>
 #include <cstdlib>
 
+#include "core/base/search.h"
+
 namespace hw::history {
 namespace {
 
@@ -42,7 +44,7 @@ constexpr auto kSharedLabels = std::to_array<SharedLabel>({
 bool counts_partitions(const Note& note) {
   constexpr std::array kKinds{EventKind::leader_changed, EventKind::leader_unclean, EventKind::leader_none, EventKind::isr_shrunk,
                               EventKind::isr_expanded};
-  return !note.affected.empty() && std::ranges::find(kKinds, note.kind) != kKinds.end();
+  return !note.affected.empty() && is_among(kKinds, note.kind);
 }
 
 }  // namespace

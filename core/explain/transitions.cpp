@@ -3,11 +3,11 @@
 #include <algorithm>
 
 #include "core/api/snapshot_lookup.h"
+#include "core/base/search.h"
 
 namespace hw::explain {
 namespace {
 
-using api::is_among;
 using api::kUnknownBroker;
 
 std::optional<ObservedChange> leader_change(const Transition& transition) {
@@ -42,7 +42,7 @@ std::optional<ObservedChange> reassignment_change(const Transition& transition) 
     if (before.reassigning) return std::nullopt;
     return ObservedChange{EventKind::reassignment, EventTone::notice, "attach.reassignment.started"_msg};
   }
-  const bool cancelled = !std::ranges::all_of(before.adding, [&after](BrokerId id) { return is_among(after.replicas, id); });
+  const bool cancelled = !all_of(before.adding, [&after](BrokerId id) { return is_among(after.replicas, id); });
   // A short reassignment fits between two polls.
   if (transition.evidence == Evidence::polls && !std::ranges::equal(before.replicas, after.replicas) && !cancelled)
     return ObservedChange{EventKind::reassignment, EventTone::good, "reassignment.completed"_msg};
@@ -129,9 +129,9 @@ EventSeq ObservedCauses::cause_of(const Transition& transition, Aspect aspect, T
                                       : recent(after.leader, true, std::max(since, earliest));
   if (!before.isr_known) return cause;
   for (const BrokerId broker : before.isr)
-    if (std::ranges::count(after.isr, broker) == 0) cause = std::max(cause, recent(broker, false, earliest));
+    if (!is_among(after.isr, broker)) cause = std::max(cause, recent(broker, false, earliest));
   for (const BrokerId broker : after.isr)
-    if (std::ranges::count(before.isr, broker) == 0) cause = std::max(cause, recent(broker, true, earliest));
+    if (!is_among(before.isr, broker)) cause = std::max(cause, recent(broker, true, earliest));
   return cause;
 }
 

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/base/search.h"
+
 namespace hw::history {
 namespace {
 
@@ -32,7 +34,7 @@ std::size_t detail_size(const Chapter& chapter) {
 
 ReplicaRole role_in(BrokerId broker, BrokerId leader, const std::vector<BrokerId>& isr) {
   if (broker == leader) return ReplicaRole::leader;
-  return std::find(isr.begin(), isr.end(), broker) != isr.end() ? ReplicaRole::in_sync : ReplicaRole::out_of_isr;
+  return is_among(isr, broker) ? ReplicaRole::in_sync : ReplicaRole::out_of_isr;
 }
 
 void StoryWriter::move_to(Time now) {
@@ -126,12 +128,11 @@ void StoryWriter::set_partition(TopicPartition partition, bool internal, std::sp
   };
   for (const BrokerRole& old : known) {
     if (!internal) count_role(old, -1);
-    if (std::none_of(roles.begin(), roles.end(), [&old](const BrokerRole& role) { return role.broker == old.broker; }))
-      write(old.broker, ReplicaRole::none);
+    if (none_of(roles, [&old](const BrokerRole& role) { return role.broker == old.broker; })) write(old.broker, ReplicaRole::none);
   }
   for (const BrokerRole& role : roles) {
     if (!internal) count_role(role, 1);
-    if (std::find(known.begin(), known.end(), role) == known.end()) write(role.broker, role.role);
+    if (!is_among(known, role)) write(role.broker, role.role);
   }
   known.assign(roles.begin(), roles.end());
 }

@@ -4,6 +4,7 @@
 #include <map>
 #include <set>
 
+#include "core/base/search.h"
 #include "core/cluster/world/world.h"
 #include "core/importer/plan.h"
 
@@ -131,7 +132,7 @@ class Adviser {
   /// Min ISR is capped at the number of replicas, so it rises as soon as a reassignment adds replicas, before they are in sync.
   void look_at_writes(const Place& name, const LayoutPartition& p, const std::vector<BrokerId>& target, std::int64_t min_isr) {
     const std::int64_t now = std::ssize(p.replicas), in_sync = p.isr ? std::ssize(*p.isr) : now;
-    const std::int64_t added = std::ranges::count_if(target, [&](BrokerId id) { return !contains(p.replicas, id); });
+    const std::int64_t added = count_if(target, [&](BrokerId id) { return !contains(p.replicas, id); });
     const std::int64_t needed = std::min(min_isr, now + added);
     if (in_sync >= std::min(min_isr, now) && in_sync < needed)
       add(Advice::About::plan_blocks_writes, name, hw::Text::of("import.advice.plan_blocks_writes"_msg, needed));

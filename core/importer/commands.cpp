@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include "core/base/search.h"
 #include "core/cluster/model/metadata.h"
 #include "core/importer/layout.h"
 
@@ -16,7 +17,7 @@ void add_voters(const Layout& layout, cmd::CreateCluster& out) {
     out.controller_racks.push_back(voter.rack);
     if (voter.down) out.down.push_back(voter.id);
   }
-  if (std::all_of(out.controller_racks.begin(), out.controller_racks.end(), [](const std::string& rack) { return rack.empty(); })) out.controller_racks.clear();
+  if (all_of(out.controller_racks, [](const std::string& rack) { return rack.empty(); })) out.controller_racks.clear();
   // Topics cannot be created without a quorum, so these voters are killed after that.
   if (layout.is_without_quorum()) std::erase_if(out.down, [&](BrokerId id) { return contains(out.voters, id); });
 }

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "core/base/search.h"
 #include "core/base/strings.h"
 #include "core/cluster/world/world.h"
 #include "core/importer/join_parts.h"
@@ -79,8 +80,7 @@ class NodeJoin {
     if (!guessed.empty()) {
       layout_.warn(hw::Text::of("import.brokers_assumed_down"_msg, hw::join(guessed)), place_of(guessed.front()));
     }
-    const bool lag_explained =
-        std::any_of(layout_.voters.begin(), layout_.voters.end(), [](const LayoutVoter& v) { return v.down; });
+    const bool lag_explained = any_of(layout_.voters, [](const LayoutVoter& v) { return v.down; });
     if (voter_lags_at_ && !lag_explained) damage(*voter_lags_at_, "import.quorum.unnamed_voter_lags"_msg);
     check_voters();
     check_racks();
@@ -101,8 +101,7 @@ class NodeJoin {
   void add_broker(const BrokerAccount& account) {
     ImportedNode& out = node(account.id);
     for (const std::string& name : account.names)
-      if (!name.empty() && std::ranges::count(layout_.names, std::pair(name, account.id)) == 0)
-        layout_.names.emplace_back(name, account.id);
+      if (!name.empty() && !is_among(layout_.names, std::pair(name, account.id))) layout_.names.emplace_back(name, account.id);
     if (!account.host.empty()) out.broker.host = account.host;
     if (account.rack) {
       const std::string rack = options_.as_meant && !account.rack_meant.empty() ? account.rack_meant : *account.rack;
@@ -220,9 +219,9 @@ class NodeJoin {
       if (!broker.rack.empty()) continue;
       ++without_rack;
       const auto lists_it = [&](const Account* list) {
-        return std::any_of(list->brokers.begin(), list->brokers.end(), [&](const BrokerAccount& b) { return b.id == broker.id; });
+        return any_of(list->brokers, [&](const BrokerAccount& b) { return b.id == broker.id; });
       };
-      if (!broker.down && !complete_lists_.empty() && std::none_of(complete_lists_.begin(), complete_lists_.end(), lists_it)) {
+      if (!broker.down && !complete_lists_.empty() && none_of(complete_lists_, lists_it)) {
         damage(complete_lists_.front()->line, hw::Text::of("import.broker_not_listed"_msg, broker.id.v), broker.id);
       }
     }

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "core/api/settings.h"
+#include "core/base/search.h"
 #include "core/base/strings.h"
 #include "core/cluster/settings/config.h"
 #include "core/cluster/world/world.h"
@@ -35,7 +36,7 @@ void merge_settings(const cmd::Settings& from, const Line& line, cmd::Settings& 
 void take_common_settings(Layout& layout) {
   if (layout.brokers.empty()) return;
   for (const auto& setting : layout.brokers.front().settings) {
-    const bool common = std::all_of(layout.brokers.begin(), layout.brokers.end(), [&](const LayoutBroker& broker) {
+    const bool common = all_of(layout.brokers, [&](const LayoutBroker& broker) {
       const auto own = broker.settings.find(setting.first);
       return own != broker.settings.end() && own->second == setting.second;
     });
@@ -69,7 +70,7 @@ void take_riskiest_of_files(const std::vector<const Account*>& accounts, cmd::Se
     }
   }
   for (const char* key : {setting::kMinIsr, setting::kUncleanElection}) {
-    if (std::ranges::count_if(files, [key](const auto& file) { return file.second.contains(key); }) < 2) continue;
+    if (count_if(files, [key](const auto& file) { return file.second.contains(key); }) < 2) continue;
     take_riskiest(key, files, layout);
     shared[key] = layout.settings.at(key);
   }
@@ -98,8 +99,7 @@ void check_min_isr_in_force(const NodeSettings& files, const TopicEvidence& evid
 void check_offsets_replication(bool has_files, Layout& layout) {
   constexpr const char* kKey = "offsets.topic.replication.factor";
   const bool is_set = layout.settings.contains(kKey);
-  const bool differs =
-      !is_set && std::ranges::any_of(layout.brokers, [](const LayoutBroker& each) { return each.settings.contains(kKey); });
+  const bool differs = !is_set && any_of(layout.brokers, [](const LayoutBroker& each) { return each.settings.contains(kKey); });
   if (differs || std::ranges::count(layout.topics, "__consumer_offsets", &LayoutTopic::name) > 0) return;
   const std::int64_t factor = is_set ? std::stoll(layout.settings.at(kKey)) : 3;
   if (has_files && factor > std::ssize(layout.brokers)) {

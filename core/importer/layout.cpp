@@ -81,7 +81,7 @@ class Joining {
       else out_.groups.push_back(g);
     }
     if (account.is_plan) return add_plan(account);
-    const bool headers = account.filtered || std::any_of(account.topics.begin(), account.topics.end(), [](const TopicAccount& t) { return t.partition_count && !t.partitions.empty(); });
+    const bool headers = account.filtered || any_of(account.topics, [](const TopicAccount& t) { return t.partition_count && !t.partitions.empty(); });
     for (const TopicAccount& t : account.topics) add_topic(t, account.format == Format::describe, headers);
   }
 
@@ -206,7 +206,7 @@ std::int64_t Layout::min_isr(const LayoutTopic& topic) const {
 bool Layout::has_racks() const { return any_of(brokers, [](const LayoutBroker& b) { return !b.rack.empty(); }); }
 
 bool Layout::is_without_quorum() const {
-  return !voters.empty() && 2 * std::count_if(voters.begin(), voters.end(), [](const LayoutVoter& v) { return v.down; }) >= std::ssize(voters);
+  return !voters.empty() && 2 * count_if(voters, [](const LayoutVoter& v) { return v.down; }) >= std::ssize(voters);
 }
 
 std::size_t Layout::partition_count() const {

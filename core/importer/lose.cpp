@@ -1,11 +1,11 @@
 #include "core/importer/lose.h"
 
-#include <algorithm>
 #include <map>
 #include <set>
 
 #include <fmt/format.h>
 
+#include "core/base/search.h"
 #include "core/cluster/quorum/quorum.h"
 #include "core/cluster/world/controllers.h"
 #include "core/analysis/failure_run.h"
@@ -26,7 +26,7 @@ std::map<BrokerId, Loss::Counts> counts_of(const World& world) {
 }
 
 bool is_controller(const World& world, BrokerId id) {
-  return std::any_of(world.quorum.controllers.begin(), world.quorum.controllers.end(), [&](const ControllerNode& c) { return c.id == id.v; });
+  return any_of(world.quorum.controllers, [&](const ControllerNode& c) { return c.id == id.v; });
 }
 
 }  // namespace

@@ -3,10 +3,10 @@
 
 #include <re2/re2.h>
 
-#include <algorithm>
 #include <array>
 
 #include "core/api/settings.h"
+#include "core/base/search.h"
 #include "core/base/secrets.h"
 #include "core/cluster/model/metadata.h"
 
@@ -90,7 +90,7 @@ std::vector<std::string> columns_of(std::string_view line) {
 bool is_consistent(const PartitionAccount& row) {
   const std::vector<BrokerId>& isr = row.isr ? *row.isr : row.replicas;
   const bool leader_in_sync = !row.leader || row.leader->v < 0 || contains(isr, *row.leader);
-  return leader_in_sync && std::all_of(isr.begin(), isr.end(), [&](BrokerId id) { return contains(row.replicas, id); });
+  return leader_in_sync && all_of(isr, [&](BrokerId id) { return contains(row.replicas, id); });
 }
 
 void check_row_count(const TopicAccount& topic, Found& found) {
@@ -116,7 +116,7 @@ bool decides_verdict(std::string_view key) {
   static constexpr std::array<std::string_view, 7> kKeys = {
       setting::kMinIsr, setting::kUncleanElection, "broker.id", "node.id", "broker.rack",
       "process.roles",  "controller.quorum.voters"};
-  return std::find(kKeys.begin(), kKeys.end(), key) != kKeys.end();
+  return is_among(kKeys, key);
 }
 
 bool is_log_line(std::string_view line) {

@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "core/base/search.h"
 #include "core/planner/replica_planner.h"
 #include "core/base/json.h"
 #include "core/cluster/world/world.h"
@@ -58,7 +59,7 @@ class Planner {
     if (goal_.spread) placement_.spread_over_racks(now);
     if (now == before && !goal_.balance) return {};
     if ((goal_.balance || !without(now, before).empty()) && p.leader && p.leader->v < 0) return "import.plan.no_leader"_msg;
-    const bool keeps_down_broker = std::any_of(now.begin(), now.end(), [&](BrokerId id) { return layout_.broker(id)->down; });
+    const bool keeps_down_broker = any_of(now, [&](BrokerId id) { return layout_.broker(id)->down; });
     return keeps_down_broker ? "import.plan.keeps_down_broker"_msg : TextId{};
   }
 

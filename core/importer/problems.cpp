@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "core/api/settings.h"
+#include "core/base/search.h"
 #include "core/cluster/world/world.h"
 #include "core/importer/join_parts.h"
 
@@ -48,7 +49,7 @@ void report_frozen_rows(Layout& layout) {
   const auto is_absent = [&absent](BrokerId id) { return absent.contains(id); };
   for (std::size_t before = 0; std::exchange(before, absent.size()) != absent.size();) {
     for_each_online(layout, [&](const LayoutTopic&, std::int32_t, const LayoutPartition& p) {
-      if (std::ranges::all_of(*p.isr, is_absent)) return;
+      if (all_of(*p.isr, is_absent)) return;
       for (const BrokerId id : *p.isr) absent.erase(id);
     });
   }

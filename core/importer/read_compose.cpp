@@ -9,6 +9,7 @@
 
 #include "core/base/decode.h"
 #include "core/base/java_properties.h"
+#include "core/base/search.h"
 #include "core/base/strings.h"
 #include "core/cluster/settings/config.h"
 #include "core/cluster/settings/tool_versions.h"
@@ -153,7 +154,7 @@ cmd::Settings broker_settings_of(const std::string& service, const std::string& 
   const auto has_cfg = [](const auto& entry) { return entry.first.starts_with("KAFKA_CFG_"); };
   const bool is_known = RE2::PartialMatch(image, "bitnami|(?:^|/)(?:apache|confluentinc|wurstmeister)/");
   // Nobody writes KAFKA_CFG_ for an image that is not derived from Bitnami's.
-  const bool is_bitnami = is_known ? has_substring(image, "bitnami") : std::any_of(variables.begin(), variables.end(), has_cfg);
+  const bool is_bitnami = is_known ? has_substring(image, "bitnami") : any_of(variables, has_cfg);
   cmd::Settings out;
   std::string ignored;
   bool ignores_decisive = false;
@@ -194,7 +195,7 @@ bool is_kafka_service(const YAML::Node& service, const std::string& image, const
   static const RE2 kOfBroker("KAFKA_(?:CFG_)?(?:NODE_ID|BROKER_ID|PROCESS_ROLES|ADVERTISED_LISTENERS)");
   // The Kafka image also serves for containers that run a command, such as creating topics.
   if (variables.empty() && (!child_of(service, {"command"}).IsNull() || !child_of(service, {"entrypoint"}).IsNull())) return false;
-  return std::any_of(variables.begin(), variables.end(), [](const auto& v) { return RE2::FullMatch(v.first, kOfBroker); }) ||
+  return any_of(variables, [](const auto& v) { return RE2::FullMatch(v.first, kOfBroker); }) ||
          RE2::PartialMatch(image, R"((?:^|/)(?:cp-)?kafka(?:-native)?(?::|$))");
 }
 

@@ -5,6 +5,7 @@
 #include <array>
 
 #include "core/base/java_properties.h"
+#include "core/base/search.h"
 #include "core/base/secrets.h"
 #include "core/base/strings.h"
 #include "core/importer/pieces.h"
@@ -31,7 +32,7 @@ bool is_bitnami_chart(const YAML::Node& values, bool is_named_kafka) {
   if (has({"replicaCount"}) || is_chart_flag(child_of(values, {"enabled"}), false)) return false;
   const bool has_roles = child_of(values, {"controller"}).IsMap() || child_of(values, {"broker"}).IsMap();
   const bool has_image = RE2::PartialMatch(text_of(child_of(values, {"image", "repository"})), "bitnami.*/kafka$");
-  const bool has_settings = std::any_of(kChartSettingKeys.begin(), kChartSettingKeys.end(), [&](const char* key) {
+  const bool has_settings = any_of(kChartSettingKeys, [&](const char* key) {
     return names_decisive_setting(child_of(values, {key})) || names_decisive_setting(child_of(values, {"controller", key})) ||
            names_decisive_setting(child_of(values, {"broker", key}));
   });
@@ -56,7 +57,7 @@ YAML::Node merged_values(const YAML::Node& earlier, const YAML::Node& later) {
 
 /// A later file need not look like the chart's values by itself.
 bool overrides_chart(const YAML::Node& values, const YAML::Node& earlier) {
-  return std::ranges::any_of(entries_of(values), [&earlier](const auto& entry) {
+  return any_of(entries_of(values), [&earlier](const auto& entry) {
     return !child_of(earlier, {entry.first.c_str()}).IsNull() ||
            RE2::FullMatch(entry.first, "controller|broker|kraft|provisioning|listeners|extraConfig(?:Yaml)?|overrideConfiguration");
   });
@@ -86,8 +87,8 @@ class ChartReader {
   /// Reports the keys that replace server.properties, or that change a decisive setting in a way that is not modelled.
   void report_other_sources(const YAML::Node& scope, const std::string& prefix) {
     for (const auto& [key, text] : entries_of(scope)) {
-      const bool is_read = std::find(kChartSettingKeys.begin(), kChartSettingKeys.end(), key) != kChartSettingKeys.end() ||
-                           (prefix.empty() && (key == "controller" || key == "broker" || key == "provisioning"));
+      const bool is_read =
+          is_among(kChartSettingKeys, key) || (prefix.empty() && (key == "controller" || key == "broker" || key == "provisioning"));
       const bool hides_settings = RE2::FullMatch(key, "config|existingConfigmap|existingSecretConfig|extraEnvVars(?:CM|Secret)");
       const YAML::Node value = child_of(scope, {key.c_str()});
       if (!is_read && (hides_settings ? is_chart_value_set(value) : names_decisive_setting(value) || decides_verdict(key)))

@@ -4,6 +4,7 @@
 #include <map>
 
 #include "core/base/json.h"
+#include "core/base/search.h"
 #include "core/base/secrets.h"
 #include "core/importer/pieces.h"
 
@@ -50,7 +51,7 @@ std::vector<BrokerId> ids_of(const Json& list) {
 
 /// Adds the row, or says why it cannot be what Kafka printed or would accept.
 void add_row(PartitionAccount row, TopicAccount& topic, Found& found) {
-  const bool valid_ids = std::all_of(row.replicas.begin(), row.replicas.end(), [](BrokerId id) { return id.v >= 0; });
+  const bool valid_ids = all_of(row.replicas, [](BrokerId id) { return id.v >= 0; });
   const TextId why = row.number < 0         ? "import.describe.no_partition_number"_msg
                      : row.replicas.empty() ? "import.describe.no_replicas"_msg
                      : !valid_ids           ? "import.describe.invalid_replicas"_msg
@@ -154,7 +155,7 @@ Json parse_document(std::string text) {
 /// A log line in JSON can have a `broker` too, but not as an object.
 bool may_be_helm_values(const Json& doc) {
   const auto has_map = [&doc](const char* key) { return doc.contains(key) && doc.at(key).is_object(); };
-  return std::ranges::any_of(std::array{"kafka", "controller", "broker", "kraft", "provisioning", "extraConfigYaml", "overrideConfiguration"}, has_map) ||
+  return any_of(std::array{"kafka", "controller", "broker", "kraft", "provisioning", "extraConfigYaml", "overrideConfiguration"}, has_map) ||
          doc.contains("extraConfig");
 }
 

@@ -1,12 +1,12 @@
 // server.properties, one file or several in one text, as Kafka reads them: `key=value` and `key: value`, comments only at the start of a line, the
 // last of two counts (core/base/java_properties.h).
-#include <algorithm>
 #include <set>
 #include <utility>
 
 #include <re2/re2.h>
 
 #include "core/base/java_properties.h"
+#include "core/base/search.h"
 #include "core/base/secrets.h"
 #include "core/importer/pieces.h"
 
@@ -112,7 +112,7 @@ void add_defaults(const Text& text, const std::vector<JavaProperty>& pairs, Acco
 
 void read_properties(Text& text, Found& found) {
   const std::vector<JavaProperty> pairs = settings_in(text);
-  if (std::none_of(pairs.begin(), pairs.end(), [](const JavaProperty& p) { return decides_verdict(p.key); })) return;
+  if (none_of(pairs, [](const JavaProperty& p) { return decides_verdict(p.key); })) return;
   for (const JavaProperty& pair : pairs) text.take(pair.first_line, pair.last_line - pair.first_line + 1);
   for (std::size_t i = 0; i < text.lines.size(); ++i) text.taken[i] = text.taken[i] || is_comment(text.lines[i]);
   for (const JavaProperty& pair : pairs) {
@@ -123,7 +123,7 @@ void read_properties(Text& text, Found& found) {
     text.taken[next] = true;
   }
   Account& account = add_account(found, Format::server_properties, {text.file, 1});
-  if (std::any_of(pairs.begin(), pairs.end(), names_a_broker)) add_brokers(text, pairs, account, found);
+  if (any_of(pairs, names_a_broker)) add_brokers(text, pairs, account, found);
   else add_defaults(text, pairs, account, found);
 }
 

@@ -6,6 +6,7 @@
 
 #include <re2/re2.h>
 
+#include "core/base/search.h"
 #include "core/importer/pieces.h"
 #include "core/importer/wrapped.h"
 #include "core/remote/seen.h"
@@ -70,7 +71,7 @@ class Groups {
     std::int64_t partition = 0;
     if (!read_number(words[2], partition)) return false;
     GroupAccount& group = group_of(words[0], place);
-    if (std::find(group.topics.begin(), group.topics.end(), words[1]) == group.topics.end()) group.topics.push_back(words[1]);
+    if (!is_among(group.topics, words[1])) group.topics.push_back(words[1]);
     const auto member = columns_.find("CONSUMER-ID");
     if (member != columns_.end() && member->second < words.size() && words[member->second] != "-" && members_[words[0]].insert(words[member->second]).second) ++group.members;
     return true;

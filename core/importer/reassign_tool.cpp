@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <set>
 
+#include "core/base/search.h"
 #include "core/base/strings.h"
 #include "core/cluster/model/metadata.h"
 #include "core/importer/plan.h"
@@ -35,9 +36,7 @@ hw::Text move_refusal(const cmd::Reassign& move, const LayoutPartition* now, con
   const auto will_be_in_sync = [&](BrokerId id) {
     return !now->isr || contains(*now->isr, id) || !contains(now->replicas, id) || contains(now->adding, id);
   };
-  return std::any_of(move.replicas.begin(), move.replicas.end(), will_be_in_sync)
-             ? hw::Text()
-             : hw::Text("import.plan.only_lagging_replicas"_msg);
+  return any_of(move.replicas, will_be_in_sync) ? hw::Text() : hw::Text("import.plan.only_lagging_replicas"_msg);
 }
 
 }  // namespace
@@ -62,9 +61,7 @@ std::vector<Remark> plan_refusals(const Found& found, const Layout& layout) {
 
 bool is_reassigning(const Layout& layout) {
   const auto is_moving = [](const LayoutPartition& p) { return !p.adding.empty() || !p.removing.empty(); };
-  return std::any_of(layout.topics.begin(), layout.topics.end(), [&](const LayoutTopic& topic) {
-    return std::any_of(topic.partitions.begin(), topic.partitions.end(), is_moving);
-  });
+  return any_of(layout.topics, [&](const LayoutTopic& topic) { return any_of(topic.partitions, is_moving); });
 }
 
 std::string ReassignTool::execute(const std::string& file, const std::string& previous) const {

@@ -10,6 +10,7 @@
 #include <fmt/format.h>
 
 #include "core/base/printable.h"
+#include "core/base/search.h"
 #include "core/importer/pieces.h"
 #include "core/importer/read.h"
 #include "core/importer/rows_in_json.h"
@@ -242,7 +243,7 @@ std::optional<std::string> in_same_form(const Found& found, std::string_view for
     files.insert(account.line.file);
     for (const TopicAccount& t : account.topics) topics.insert(t.name);
   }
-  const bool all = std::all_of(before.topics.begin(), before.topics.end(), [&](const LayoutTopic& t) { return topics.contains(t.name); });
+  const bool all = all_of(before.topics, [&](const LayoutTopic& t) { return topics.contains(t.name); });
   if (!all || found.texts.empty()) return std::nullopt;
   const std::map<Name, Change> changes = changes_of(before, after);
   std::set<Name> told;

@@ -1,11 +1,11 @@
 #include "core/importer/session.h"
 
-#include <algorithm>
 #include <set>
 #include <utility>
 
 #include <fmt/format.h>
 
+#include "core/base/search.h"
 #include "core/base/sort.h"
 #include "core/importer/advice.h"
 #include "core/importer/join_parts.h"
@@ -45,7 +45,7 @@ Looked look(const api::ImportWanted& wanted) {
   out.layout = join(out.found, {wanted.take, wanted.as_meant});
   api::Imported& told = out.told;
   told.brokers = out.layout.brokers.size();
-  told.down = static_cast<std::size_t>(std::count_if(out.layout.brokers.begin(), out.layout.brokers.end(), [](const LayoutBroker& b) { return b.down; }));
+  told.down = static_cast<std::size_t>(count_if(out.layout.brokers, [](const LayoutBroker& b) { return b.down; }));
   told.topics = out.layout.topics.size();
   told.partitions = out.layout.partition_count();
   add_quorum_assumption(out.layout, false);

@@ -4,6 +4,7 @@
 #include <map>
 #include <tuple>
 
+#include "core/base/search.h"
 #include "core/cluster/world/world.h"
 
 namespace hw::importer {
@@ -59,7 +60,7 @@ class Placer {
       return refused(hw::Text::of("import.strategy.static_partition_count"_msg, topic_.replicas_wanted.size(), partitions_));
     for (const std::vector<BrokerId>& replicas : topic_.replicas_wanted) {
       const auto twice = [&](BrokerId id) { return std::count(replicas.begin(), replicas.end(), id) > 1; };
-      if (replicas.size() != copies_ || std::any_of(replicas.begin(), replicas.end(), twice))
+      if (replicas.size() != copies_ || any_of(replicas, twice))
         return refused(hw::Text::of("import.strategy.static_invalid_replicas"_msg, copies_, hw::join(replicas)));
     }
     return topic_.replicas_wanted;

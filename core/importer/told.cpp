@@ -1,12 +1,12 @@
 #include "core/importer/told.h"
 
-#include <algorithm>
 #include <set>
 
 #include <fmt/format.h>
 
 #include "core/base/json.h"
 #include "core/base/printable.h"
+#include "core/base/search.h"
 #include "core/base/words.h"
 #include "core/cluster/world/world.h"
 #include "core/importer/plan.h"
@@ -81,7 +81,7 @@ std::string told(const LossSearch& search) {
 static std::string told_without_effects(const Loss& loss, bool complete) {
   std::int64_t replicas = 0;
   for (const auto& [id, counts] : loss.brokers)
-    if (std::ranges::count(loss.lost, id) > 0) replicas += counts.first.replicas;
+    if (is_among(loss.lost, id)) replicas += counts.first.replicas;
   if (replicas == 0) return complete ? "No partitions are affected.\n" : "None of the partitions that were read is affected.\n";
   return fmt::format("{} unavailable, but no partition{} goes offline, falls to min ISR or changes its leader.\n",
                      replicas == 1 ? "1 replica is" : fmt::format("{} replicas are", replicas), complete ? "" : " that was read");
@@ -147,7 +147,7 @@ std::string told_plan(const Layout& layout) {
 std::string as_json(const Layout& layout, const std::vector<Remark>& remarks, const std::vector<Loss>& losses, const std::vector<LossSearch>& searches) {
   using OrderedJson = nlohmann::ordered_json;
   OrderedJson out;
-  out["complete"] = std::none_of(remarks.begin(), remarks.end(), [](const Remark& r) { return r.is_damage(); });
+  out["complete"] = none_of(remarks, [](const Remark& r) { return r.is_damage(); });
   for (const char* list : {"problems", "errors", "warnings", "assumptions", "ignored"}) out[list] = OrderedJson::array();
   for (const Remark& r : remarks)
     out[r.is_damage() ? "errors" : r.kind == Remark::Kind::ignored ? "ignored" : word(r.kind) + std::string("s")].push_back({{"file", r.line.file}, {"line", r.line.number}, {"text", r.text}});

@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include "core/base/printable.h"
+#include "core/base/search.h"
 #include "core/importer/join_parts.h"
 #include "core/importer/plan.h"
 #include "core/importer/read.h"
@@ -105,16 +106,16 @@ class Tool {
     Found plan;
     read_file(options_.plan, plan);
     // `--generate` prints the current assignment before the proposed one.
-    if (std::any_of(plan.accounts.begin(), plan.accounts.end(), [](const Account& a) { return a.is_plan; }))
+    if (any_of(plan.accounts, [](const Account& a) { return a.is_plan; }))
       std::erase_if(plan.accounts, [](const Account& a) { return !a.is_plan; });
-    has_plan_ = std::any_of(plan.accounts.begin(), plan.accounts.end(), [](const Account& a) { return !a.topics.empty() || !a.refusals.empty(); });
+    has_plan_ = any_of(plan.accounts, [](const Account& a) { return !a.topics.empty() || !a.refusals.empty(); });
     if (has_plan_) std::erase_if(found_.accounts, [](const Account& a) { return a.is_plan; });
     for (Account& account : plan.accounts) found_.accounts.emplace_back(std::move(account)).is_plan = true;
     found_.remarks.insert(found_.remarks.end(), plan.remarks.begin(), plan.remarks.end());
   }
 
   void add_loss_assumptions() {
-    const bool of_rack = std::any_of(options_.lose.begin(), options_.lose.end(), [](const std::string& what) { return what.find("rack=") != std::string::npos; });
+    const bool of_rack = any_of(options_.lose, [](const std::string& what) { return what.find("rack=") != std::string::npos; });
     add_quorum_assumption(layout_, of_rack);
     if (of_rack) add_rack_assumption(layout_);
   }
@@ -126,7 +127,7 @@ class Tool {
       const bool matters = r.is_damage() || (!options_.as.empty() && (r.kind == Remark::Kind::warning || r.kind == Remark::Kind::problem));
       if (is_quiet() && matters) errors_ << "highwater: " << told(r);
     }
-    return static_cast<std::size_t>(std::count_if(remarks_.begin(), remarks_.end(), [](const Remark& r) { return r.is_damage(); }));
+    return static_cast<std::size_t>(count_if(remarks_, [](const Remark& r) { return r.is_damage(); }));
   }
 
   int analyse(bool complete) {
@@ -175,7 +176,7 @@ class Tool {
       remarks_.push_back({Remark::Kind::warning, {}, fmt::format("{}: {}", shown(one.partition), one.why)});
     }
     goal_missed_ = !stuck.value().empty();
-    if (std::ranges::count(options_.goals, "racks") > 0) warn_of_too_few_racks();
+    if (is_among(options_.goals, "racks")) warn_of_too_few_racks();
     return 0;
   }
 
@@ -270,8 +271,8 @@ class Tool {
       for (std::size_t i = first; i < losses_.size(); ++i) report += '\n' + told(losses_[i], complete);
     }
     if (!options_.json) out_ << report;
-    if (std::any_of(losses_.begin(), losses_.end(), [](const Loss& l) { return !l.settled; })) return fail("the simulation did not settle, so the result is not reliable");
-    return std::any_of(losses_.begin(), losses_.end(), [](const Loss& l) { return l.is_failure(); }) ? kNotGood : 0;
+    if (any_of(losses_, [](const Loss& l) { return !l.settled; })) return fail("the simulation did not settle, so the result is not reliable");
+    return any_of(losses_, [](const Loss& l) { return l.is_failure(); }) ? kNotGood : 0;
   }
 
   void show_progress(const LossSearch& search, std::size_t done) {

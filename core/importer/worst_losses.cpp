@@ -4,6 +4,7 @@
 #include <array>
 #include <map>
 
+#include "core/base/search.h"
 #include "core/base/sort.h"
 #include "core/cluster/world/topic_rules.h"
 
@@ -26,9 +27,9 @@ struct RankedLoss {
 void count_harm(const World& world, const Partition& partition, BrokerId a, BrokerId b, std::int64_t weight, Harm& harm) {
   const PartitionState& state = partition.now();
   const auto survives = [&](BrokerId id) { return id != a && id != b && world.broker(id)->process_alive(); };
-  std::int64_t in_sync = std::count_if(state.isr.begin(), state.isr.end(), survives);
+  std::int64_t in_sync = count_if(state.isr, survives);
   // An eligible leader replica is elected cleanly, and is then the only member of the ISR.
-  if (in_sync == 0 && std::any_of(state.elr.begin(), state.elr.end(), survives)) in_sync = 1;
+  if (in_sync == 0 && any_of(state.elr, survives)) in_sync = 1;
   const std::int64_t min_isr = effective_min_isr(world, world.meta.topic(partition.tp.topic), state.replicas.size());
   if (in_sync == 0) {
     harm[kOfflineOrUnclean] += weight;

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <vector>
 
+#include "core/base/search.h"
 #include "core/importer/pieces.h"
 
 namespace hw::importer {
@@ -86,7 +87,7 @@ cmd::Settings entries_of(const YAML::Node& node) {
 bool names_decisive_setting(const YAML::Node& node) {
   static const RE2 kName(R"((?i)min.?insync.?replicas|unclean.?leader.?election|broker[._]rack|process[._]roles|quorum[._]voters)");
   if (node.IsScalar()) return RE2::PartialMatch(node.Scalar(), kName);
-  return std::any_of(node.begin(), node.end(), [&](const auto& item) {
+  return any_of(node, [&](const auto& item) {
     return node.IsMap() ? names_decisive_setting(item.first) || names_decisive_setting(item.second) : names_decisive_setting(item);
   });
 }

@@ -1,6 +1,5 @@
 #include "core/lab/allowed_settings.h"
 
-#include <algorithm>
 #include <array>
 #include <optional>
 #include <string>
@@ -47,7 +46,7 @@ Error setting_refused(Text why) { return {ErrorCode::INVALID_CONFIG, std::move(w
 /// passes ${...} to a config provider, which can read files and the environment.
 Status check_literal_value(const std::string& name, std::string_view value) {
   const auto is_special = [](char c) { return static_cast<unsigned char>(c) < ' ' || c == '\x7f' || c == '\\'; };
-  if (std::none_of(value.begin(), value.end(), is_special) && !has_substring(value, "${")) return Done{};
+  if (none_of(value, is_special) && !has_substring(value, "${")) return Done{};
   return setting_refused(Text::of("lab.error.setting_value_not_literal"_msg, name));
 }
 
@@ -63,7 +62,7 @@ Status check_known_setting(const ConfigDef* def, const std::optional<std::string
   if (text != nullptr && text->values != nullptr) {
     const std::vector<std::string> allowed = split_config_list(text->values);
     for (const std::string& word : split_config_list(*value)) {
-      if (std::find(allowed.begin(), allowed.end(), word) != allowed.end()) continue;
+      if (is_among(allowed, word)) continue;
       return setting_refused(Text::of("lab.error.setting_value_not_listed"_msg, name, text->values));
     }
   }

@@ -1,6 +1,5 @@
 #include "core/lab/check.h"
 
-#include <algorithm>
 #include <ostream>
 #include <sstream>
 
@@ -8,6 +7,7 @@
 
 #include "core/api/settings.h"
 #include "core/base/random.h"
+#include "core/base/search.h"
 #include "core/base/words.h"
 #include "core/lab/executor.h"
 #include "core/scenario/words/command_text.h"
@@ -90,7 +90,7 @@ class Run {
   /// One that runs stays: without any broker there is nobody to ask.
   Command harm(cmd::BrokerVerb verb) {
     const BrokerId id = pick_broker();
-    const bool last = std::none_of(world().brokers.begin(), world().brokers.end(), [&](const Broker& b) { return b.id != id && runs(b.id); });
+    const bool last = none_of(world().brokers, [&](const Broker& b) { return b.id != id && runs(b.id); });
     return last ? Command{cmd::BringBack{}} : Command{cmd::BrokerAction{verb, id, 0}};
   }
 
@@ -118,7 +118,7 @@ class Run {
   /// Never both: whether a follower that wakes up is heard before it counts as alive again is a matter of milliseconds, and over a link that brings no
   /// answers back it is not heard twice.
   bool any_paused() const {
-    return std::any_of(world().brokers.begin(), world().brokers.end(), [](const Broker& b) { return b.state == ProcessState::paused; });
+    return any_of(world().brokers, [](const Broker& b) { return b.state == ProcessState::paused; });
   }
   Command pause() { return slow_ ? heal() : harm(cmd::BrokerVerb::pause); }
   Command heal() {
@@ -139,7 +139,7 @@ class Run {
     const auto is_up = [](const ControllerNode& c) { return c.state == ProcessState::running; };
     const ControllerNode& one = all[random_.below(all.size())];
     const std::int32_t id = one.id;
-    const bool is_last = is_up(one) && static_cast<std::size_t>(std::count_if(all.begin(), all.end(), is_up)) == all.size() / 2 + 1;
+    const bool is_last = is_up(one) && static_cast<std::size_t>(count_if(all, is_up)) == all.size() / 2 + 1;
     tell(cmd::ControllerAction{!is_up(one) ? cmd::BrokerVerb::start : random_.chance(0.6) ? cmd::BrokerVerb::kill : cmd::BrokerVerb::stop, id});
     tell(cmd::Advance{kElected});
     if (!is_last) return;

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 #include <re2/re2.h>
 
+#include "core/base/search.h"
 #include "core/scenario/words/reader.h"
 
 namespace hw::lab {
@@ -73,7 +74,7 @@ bool is_same_log(const std::string& simulated, const std::string& real) {
   const std::vector<std::string> one = parts(simulated, '\n'), other = parts(real, '\n');
   return std::equal(one.begin(), one.end(), other.begin(), other.end(), [](const std::string& a, const std::string& b) {
     const std::vector<std::string> known = parts(a, ' '), told = parts(b, ' ');
-    if (std::find(known.begin(), known.end(), "paused") != known.end()) return true;  // it answers nobody
+    if (is_among(known, "paused")) return true;  // it answers nobody
     for (std::size_t i = 0; i < told.size(); ++i)
       if (i >= known.size() || !is_word(told[i], known[i])) return false;
     return !told.empty() && (told.back() == "-" || told.size() == known.size());

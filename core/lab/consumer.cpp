@@ -76,7 +76,7 @@ void Consumer::note(const Error& error) {
   if (!is_well(error)) last_error_ = std::string(error_name(error.code)) + ' ' + error.text;
 }
 
-bool Consumer::cooperative() const { return std::all_of(options_.settings.assignors.begin(), options_.settings.assignors.end(), assignor::is_cooperative); }
+bool Consumer::cooperative() const { return all_of(options_.settings.assignors, assignor::is_cooperative); }
 
 Partitions Consumer::owned() const {
   std::map<std::string, std::vector<std::int32_t>> by_topic;
@@ -227,7 +227,7 @@ std::vector<Consumer::PartRef> Consumer::exchange(const Partitions& share) {
     }
   for (const PartRef& p : parts_) p->owned = is_among(now, p);
   // Cooperative: what is given up is free only now, so the group shares out once more.
-  again_ = std::any_of(parts_.begin(), parts_.end(), [&](const PartRef& p) { return !p->owned; });
+  again_ = any_of(parts_, [&](const PartRef& p) { return !p->owned; });
   parts_ = std::move(now);
   joined_ = true;
   return fresh;

@@ -7,6 +7,7 @@
 
 #include <fmt/format.h>
 
+#include "core/base/search.h"
 #include "core/base/secrets.h"
 #include "core/cluster/settings/rules.h"
 #include "core/lab/allowed_settings.h"
@@ -72,7 +73,7 @@ scenario::Answer LabExecutor::beside(const scenario::ScenarioStep& step, const s
   // A cluster that real brokers cannot be is left to the simulation; one that they failed to become is a failure.
   const auto* made = get_if<cmd::CreateCluster>(&first);
   const bool cannot = made != nullptr ? !options_for(*made).ok() : api::can_do(source().get(), first) != api::WhyNot::possible;
-  const bool allowed = std::all_of(step.commands.begin(), step.commands.end(), [](const Command& c) { return check_allowed_settings(c).ok(); });
+  const bool allowed = all_of(step.commands, [](const Command& c) { return check_allowed_settings(c).ok(); });
   if ((cannot || !allowed) && expected.ok && !given.ok) {
     left_out_ = true;
     errors_ << fmt::format("line {}: `{}`: continuing with the simulation only: {}\n", step.line, redact_secrets(step.text), given.error.text);
@@ -84,7 +85,7 @@ bool LabExecutor::waits_for_a_broker() const {
   if (!host_) return false;
   const std::shared_ptr<const api::Snapshot> now = host_->latest();
   if (now->source && !now->source->trouble.empty()) return true;
-  return std::any_of(now->brokers.begin(), now->brokers.end(), [](const auto& broker) { return broker->state == api::BrokerState::starting; });
+  return any_of(now->brokers, [](const auto& broker) { return broker->state == api::BrokerState::starting; });
 }
 
 std::shared_ptr<const api::SourceView> LabExecutor::source() const { return host_ ? host_->latest()->source : nullptr; }

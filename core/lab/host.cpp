@@ -1,6 +1,5 @@
 #include "core/lab/host.h"
 
-#include <algorithm>
 #include <chrono>
 #include <functional>
 
@@ -71,7 +70,7 @@ class LabHands final : public attach::Hands {
     racks_.add_to(picture);
     if (producers_) producers_->add_to(picture);
     if (consumers_) consumers_->add_to(picture);
-    const bool well = !racks_.has_link_fault() && controllers_run() && std::all_of(picture.brokers.begin(), picture.brokers.end(), [](const auto& b) { return b->lag.us == 0 && b->state == BrokerState::running; });
+    const bool well = !racks_.has_link_fault() && controllers_run() && all_of(picture.brokers, [](const auto& b) { return b->lag.us == 0 && b->state == BrokerState::running; });
     picture.can_bring_back = well ? WhyNot::nothing_to_do : WhyNot::possible;
     std::map<TopicIndex, Controlled> before;
     before.swap(controlled_);
@@ -218,9 +217,9 @@ class LabHands final : public attach::Hands {
   bool is_in_step(const remote::Seen& seen) {
     if (racks_.has_link_fault()) return true;
     const auto runs = [&](BrokerId id) { return has(id) && cluster_->state(id) == BrokerState::running && cluster_->links().lag(id).us == 0; };
-    return std::all_of(seen.topics.begin(), seen.topics.end(), [&](const auto& topic) {
-      return std::all_of(topic.second->partitions.begin(), topic.second->partitions.end(), [&](const remote::SeenPartition& p) {
-        return p.leader.v < 0 || std::all_of(p.replicas.begin(), p.replicas.end(), [&](BrokerId id) { return !runs(id) || contains(p.isr, id); });
+    return all_of(seen.topics, [&](const auto& topic) {
+      return all_of(topic.second->partitions, [&](const remote::SeenPartition& p) {
+        return p.leader.v < 0 || all_of(p.replicas, [&](BrokerId id) { return !runs(id) || contains(p.isr, id); });
       });
     });
   }

@@ -1,6 +1,6 @@
 #include "core/lab/lab_racks.h"
 
-#include <algorithm>
+#include "core/base/search.h"
 
 namespace hw::lab {
 
@@ -40,8 +40,8 @@ void LabRacks::heal_all(bool keeps_distances) {
 }
 
 bool LabRacks::has_link_fault() const {
-  return std::ranges::any_of(cluster_.links().faults(),
-                             [this](const auto& link) { return links_.rules.empty() || !link.second.is_only_distance(); });
+  return any_of(cluster_.links().faults(),
+                [this](const auto& link) { return links_.rules.empty() || !link.second.is_only_distance(); });
 }
 
 Result<remote::Address> LabRacks::address_for(ProducerIndex producer, const std::string& rack, BrokerId broker) {

@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "core/base/search.h"
 #include "core/tool_text/answers.h"
 #include "core/tool_text/produce_output.h"
 #include "core/base/words.h"
@@ -39,7 +40,7 @@ void add(api::LedgerView& to, const api::LedgerView& more) {
 /// As far as can be: a partition without a leader has no log to read.
 bool is_read(const remote::Seen& seen, const ReadLog& log, const LogCopy::Marks& wanted) {
   const remote::SeenPartition* place = place_of(seen, log);
-  return place == nullptr || place->leader.v < 0 || std::all_of(wanted.begin(), wanted.end(), [&](const auto& mark) {
+  return place == nullptr || place->leader.v < 0 || all_of(wanted, [&](const auto& mark) {
            const Lane& lane = log.copy.lanes.at(mark.first);
            return lane.checked >= mark.second && (lane.unconfirmed.empty() || lane.arrived >= mark.second);
          });

@@ -11,6 +11,7 @@
 #include <fmt/format.h>
 
 #include "core/attach/tool.h"
+#include "core/base/search.h"
 #include "core/base/strings.h"
 #include "core/base/words.h"
 #include "core/cluster/model/metadata.h"
@@ -29,7 +30,7 @@ Status assign_voters(const cmd::CreateCluster& command, ClusterOptions& cluster)
   if (voters.empty()) return Done{};
   for (const BrokerId id : voters)
     if (std::count(voters.begin(), voters.end(), id) > 1) return refuse(Text::of("cluster.error.duplicate_voter_id"_msg, id.v));
-  cluster.combined = std::any_of(voters.begin(), voters.end(), [&](BrokerId id) { return contains(command.ids, id); });
+  cluster.combined = any_of(voters, [&](BrokerId id) { return contains(command.ids, id); });
   if (cluster.combined && !std::is_permutation(voters.begin(), voters.end(), command.ids.begin(), command.ids.end())) return refuse("lab.error.voters_mixed"_msg);
   cluster.controllers = static_cast<std::int32_t>(voters.size());
   if (!cluster.combined) cluster.controller_ids = voters;

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "core/api/client_views.h"
+#include "core/base/search.h"
 #include "core/cluster/clients/producer.h"
 #include "core/cluster/model/resends.h"
 #include "core/cluster/model/share_partition.h"
@@ -216,7 +217,7 @@ bool is_clean(const LedgerView& l) { return l.acked_then_lost == 0 && l.unconfir
 static std::vector<ProducerIndex> recent_one_shots(const World& world) {
   constexpr std::size_t kProducersKept = 3, kEventsSearched = 200;
   std::vector<ProducerIndex> out;
-  if (std::none_of(world.producers.begin(), world.producers.end(), [](const Producer& p) { return p.one_shot; })) return out;
+  if (none_of(world.producers, [](const Producer& p) { return p.one_shot; })) return out;
   std::size_t searched = 0;
   for (auto it = world.events.rbegin(); it != world.events.rend() && searched < kEventsSearched && out.size() < kProducersKept; ++it, ++searched) {
     const Event* e = it->get();
@@ -234,7 +235,7 @@ std::vector<ProducerView> producer_pictures(const World& world) {
   out.reserve(world.producers.size());
   for (const Producer& p : world.producers) {
     // Its ledger decides for most; the rest of a one-shot producer is not worth the copy.
-    if (std::find(recent.begin(), recent.end(), p.index) == recent.end() && !worth_showing(world, p, ledger_picture(world.ledger.sums(p.index)))) continue;
+    if (!is_among(recent, p.index) && !worth_showing(world, p, ledger_picture(world.ledger.sums(p.index)))) continue;
     out.push_back(producer_picture(world, p));
   }
   fill_lost(world, out);

@@ -4,6 +4,7 @@
 #include <map>
 #include <set>
 
+#include "core/base/search.h"
 #include "core/cluster/clients/consumer_progress.h"
 #include "core/cluster/world/real_groups.h"
 #include "core/picture/member_picture.h"
@@ -143,7 +144,7 @@ void add_real_owners(const World& world, const coordinator::Group& group, std::m
 
 /// A partition that nobody reads can still belong to a member whose process has ended.
 void show_absent_owners(const World& world, const coordinator::Group& group, std::vector<GroupPartitionView>& rows) {
-  if (std::all_of(rows.begin(), rows.end(), [](const GroupPartitionView& row) { return row.owner.v >= 0; })) return;
+  if (all_of(rows, [](const GroupPartitionView& row) { return row.owner.v >= 0; })) return;
   for (const Consumer& c : world.consumers) {
     const coordinator::Member* member = c.group == group.id ? lingering_member(group, c) : nullptr;
     if (member == nullptr) continue;

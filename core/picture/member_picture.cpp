@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/api/client_views.h"
+#include "core/base/search.h"
 #include "core/cluster/top/client_waits.h"
 #include "core/cluster/world/coordinator_topics.h"
 #include "core/picture/lag_picture.h"
@@ -34,7 +35,7 @@ const coordinator::Member* lingering_member(const coordinator::Group& group, con
   const bool ended = consumer.real ? !consumer.running : consumer.phase == ConsumerPhase::stopped;
   // A restarted dynamic member joins under a new id, while its old id keeps the partitions.
   const auto is_own = [&consumer](const coordinator::Member& member) { return member.client == consumer.name; };
-  const bool has_new_id = !consumer.real && std::count_if(group.members.begin(), group.members.end(), is_own) > 1;
+  const bool has_new_id = !consumer.real && count_if(group.members, is_own) > 1;
   if (!ended && !has_new_id) return nullptr;
   const coordinator::Member* found = nullptr;
   for (const coordinator::Member& member : group.members) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/search.h"
 #include "core/base/sort.h"
 #include "core/cluster/apis/records/data.h"
 #include "core/cluster/world/world.h"
@@ -168,7 +169,7 @@ std::int32_t attempt_of(const World& world, const msg::Message& m, const msg::Pr
   const Producer& producer = world.producers[static_cast<std::size_t>(m.from.id)];
   const auto queue = producer.partitions.find(part.tp.partition.v);
   const auto awaited = [&](const ClientRequest& request) { return request.corr == m.corr; };
-  if (queue == producer.partitions.end() || std::ranges::none_of(producer.net.pending, awaited)) return 0;
+  if (queue == producer.partitions.end() || none_of(producer.net.pending, awaited)) return 0;
   for (const ProducerBatch& batch : queue->second.flying)
     if (batch.id == part.batch->id) return static_cast<std::int32_t>(batch.attempts);
   return 0;

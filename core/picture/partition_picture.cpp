@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "core/base/search.h"
 #include "core/base/words.h"
 #include "core/cluster/controller/controller.h"
 #include "core/cluster/model/group_record.h"
@@ -154,7 +155,7 @@ void fill_controls(const World& world, const std::vector<Standing>& standings, P
   else if (!contains(view.isr, view.preferred))
     view.can_elect_preferred = WhyNot::preferred_not_in_isr;
 
-  const bool live = std::any_of(view.replicas.begin(), view.replicas.end(),
+  const bool live = any_of(view.replicas,
                                 [&](const ReplicaView& r) { return !r.dir_offline && may_lead(world, standings, r.broker); });
   if (view.leader.v >= 0)
     view.can_elect_unclean = WhyNot::has_leader;
@@ -192,7 +193,7 @@ bool commits_with_own_isr(const World& world, BrokerId id, const Replica& leader
     return member == id || (follower != nullptr && world.broker(member)->working() && follower->leader == id && !follower->frozen &&
                             are_linked(world, node(id), node(member)));
   };
-  return std::ssize(leader.isr) >= broker_settings::min_isr(world, *world.broker(id), leader) && std::ranges::all_of(leader.isr, follows);
+  return std::ssize(leader.isr) >= broker_settings::min_isr(world, *world.broker(id), leader) && all_of(leader.isr, follows);
 }
 
 ReplicaView replica_picture(const World& world, const std::vector<Standing>& standings, const PartitionState& s, BrokerId id,

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/api/client_views.h"
+#include "core/base/search.h"
 #include "core/cluster/top/obstacles.h"
 
 namespace hw::api {
@@ -49,7 +50,7 @@ Offset committed_until(const World& world, const PartitionLog& log) {
 bool expects_fast_replication(const World& world, Slot slot) {
   const PartitionState& state = world.meta.partition(slot).now();
   const auto lags = [&](BrokerId id) { return id != state.leader && world.broker(id)->faults.lag >= kLagThatCounts; };
-  return state.isr.size() > 1 && std::none_of(state.isr.begin(), state.isr.end(), lags) &&
+  return state.isr.size() > 1 && none_of(state.isr, lags) &&
          !obstacles::to_writes(world, obstacles::direct_route(world, slot), true).is_known();
 }
 

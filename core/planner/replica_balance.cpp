@@ -100,9 +100,7 @@ class Balancer {
 
   std::ptrdiff_t rack_mates(const Placement& partition, std::size_t broker, std::size_t except) const {
     const int rack = racks_[broker];
-    return rack < 0
-               ? 0
-               : std::ranges::count_if(partition.brokers, [&](std::size_t one) { return one != except && racks_[one] == rack; });
+    return rack < 0 ? 0 : count_if(partition.brokers, [&](std::size_t one) { return one != except && racks_[one] == rack; });
   }
 
   bool move_replicas() {

@@ -7,6 +7,7 @@
 #include <fmt/ranges.h>
 
 #include "core/base/json.h"
+#include "core/base/search.h"
 
 namespace hw::api {
 
@@ -27,7 +28,7 @@ void ReplicaPlanner::release(BrokerId broker) {
 std::int64_t ReplicaPlanner::rack_mates(const Replicas& replicas, BrokerId broker, BrokerId except) const {
   const auto rack = racks_.find(broker);
   if (rack == racks_.end()) return 0;
-  return std::count_if(replicas.begin(), replicas.end(), [&](BrokerId id) {
+  return count_if(replicas, [&](BrokerId id) {
     const auto other = racks_.find(id);
     return id != except && other != racks_.end() && other->second == rack->second;
   });
@@ -37,7 +38,7 @@ BrokerId ReplicaPlanner::best_broker(const Replicas& replicas, BrokerId replaced
   BrokerId best = kNoBroker;
   std::pair<std::int64_t, std::int64_t> lowest;
   for (const auto& [id, load] : load_) {
-    if (std::find(replicas.begin(), replicas.end(), id) != replicas.end()) continue;
+    if (is_among(replicas, id)) continue;
     const std::pair cost{rack_mates(replicas, id, replaced), load};
     if (best != kNoBroker && cost >= lowest) continue;
     best = id;

@@ -99,8 +99,8 @@ void give_each_list_an_item(StructView view) {
 bool items_have_error_code(ViewList& list) {
   list.resize(1);
   StructView item = list.at(0);
-  const bool found = first_where(item.scalars, is_error_code_field) != nullptr ||
-                     std::any_of(item.lists.begin(), item.lists.end(), items_have_error_code);
+  const bool found =
+      first_where(item.scalars, is_error_code_field) != nullptr || first_where(item.lists, items_have_error_code) != nullptr;
   list.resize(0);
   return found;
 }

@@ -1,7 +1,6 @@
 // A generated struct as a list of named fields, for code that searches fields by name.
 #pragma once
 
-#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <initializer_list>
@@ -10,6 +9,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/base/search.h"
 #include "core/protocol/type_table.h"
 #include "core/protocol/wire_types.h"
 
@@ -28,9 +28,7 @@ class StructView {
     std::optional<std::string>* nullable_string = nullptr;
     Uuid* uuid = nullptr;
 
-    bool is_named(std::initializer_list<std::string_view> names) const {
-      return std::find(names.begin(), names.end(), spec.name) != names.end();
-    }
+    bool is_named(std::initializer_list<std::string_view> names) const { return is_among(names, spec.name); }
     bool is_text() const { return string != nullptr || nullable_string != nullptr; }
     std::string text() const { return string != nullptr ? *string : nullable_string->value_or(""); }
     void set_text(const std::string& text) const { (string != nullptr ? *string : nullable_string->emplace()) = text; }

@@ -6,6 +6,7 @@
 #include <cstring>
 #include <fstream>
 
+#include "core/base/search.h"
 #include "core/base/secrets.h"
 #include "core/base/strings.h"
 
@@ -23,7 +24,7 @@ constexpr std::array<std::pair<const char*, const char*>, 4> kSettingAliases = {
 }};
 
 bool has_any_prefix(std::string_view key, std::initializer_list<std::string_view> prefixes) {
-  return std::any_of(prefixes.begin(), prefixes.end(), [&](std::string_view prefix) { return key.starts_with(prefix); });
+  return any_of(prefixes, [&](std::string_view prefix) { return key.starts_with(prefix); });
 }
 
 /// Replaces everything after the first word with an ellipsis.

@@ -1,6 +1,5 @@
 #include "core/remote/oauth_config.h"
 
-#include <algorithm>
 #include <charconv>
 #include <chrono>
 #include <map>
@@ -8,6 +7,7 @@
 #include <string_view>
 #include <utility>
 
+#include "core/base/search.h"
 #include "core/base/strings.h"
 #include "core/remote/tls_config.h"
 #include "core/remote/token_command.h"
@@ -21,7 +21,7 @@ namespace {
 bool is_valid_extension(const std::string& name, const std::string& value) {
   const auto is_printable = [](char c) { return c >= ' ' && c <= '~'; };
   return !name.empty() && name != "auth" && to_lower(name).find_first_not_of("abcdefghijklmnopqrstuvwxyz") == std::string::npos &&
-         !value.empty() && std::all_of(value.begin(), value.end(), is_printable);
+         !value.empty() && all_of(value, is_printable);
 }
 
 Status read_sasl_extensions(ClientConfig& config, const JaasEntry& jaas, Login& login) {

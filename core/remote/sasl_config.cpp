@@ -1,10 +1,10 @@
 #include "core/remote/sasl_config.h"
 
-#include <algorithm>
 #include <initializer_list>
 #include <string_view>
 #include <utility>
 
+#include "core/base/search.h"
 #include "core/base/strings.h"
 #include "core/remote/jaas.h"
 #include "core/remote/oauth_config.h"
@@ -14,7 +14,7 @@ namespace {
 
 /// Compares without the package, because shaded jars rename it.
 bool is_java_class(std::string_view name, std::initializer_list<std::string_view> simple_names) {
-  return std::find(simple_names.begin(), simple_names.end(), name.substr(name.rfind('.') + 1)) != simple_names.end();
+  return is_among(simple_names, name.substr(name.rfind('.') + 1));
 }
 
 Result<Login::By> read_sasl_mechanism(const ClientSetting& mechanism, bool has_token_command) {

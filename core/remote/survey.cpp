@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "core/base/search.h"
 #include "core/base/words.h"
 #include "core/protocol/generated/cluster.h"
 #include "core/protocol/generated/configs.h"
@@ -163,7 +164,7 @@ awaitable<Status> see_settings(Connection& broker, std::vector<std::string> name
 awaitable<Status> see_eligible(Connection& broker, Seen& seen) {
   DescribeTopicPartitionsRequest request;
   for (const auto& [name, t] : seen.topics)
-    if (std::any_of(t->partitions.begin(), t->partitions.end(), [](const SeenPartition& p) { return p.isr.size() < p.replicas.size(); }))
+    if (any_of(t->partitions, [](const SeenPartition& p) { return p.isr.size() < p.replicas.size(); }))
       request.topics.emplace_back().name = name;
   const Status opened = co_await broker.open();
   if (!opened.ok()) co_return opened.error();
@@ -201,7 +202,7 @@ awaitable<Status> see_moving(Connection& broker, Seen& seen) {
   if (answer.value().error_code != 0) co_return told(answer.value().error_code);
   std::map<std::string, SeenTopic> changed;
   for (const auto& [name, t] : seen.topics)
-    if (std::any_of(t->partitions.begin(), t->partitions.end(), [](const SeenPartition& p) { return !p.adding.empty() || !p.removing.empty(); })) {
+    if (any_of(t->partitions, [](const SeenPartition& p) { return !p.adding.empty() || !p.removing.empty(); })) {
       SeenTopic& topic = changed[name] = *t;
       for (SeenPartition& p : topic.partitions) p.adding.clear(), p.removing.clear();
     }

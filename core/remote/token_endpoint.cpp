@@ -12,6 +12,7 @@
 #include <string_view>
 
 #include "core/base/json.h"
+#include "core/base/search.h"
 #include "core/base/strings.h"
 #include "core/remote/coroutines.h"
 #include "core/remote/scram.h"
@@ -169,7 +170,7 @@ Result<TokenEndpoint> parse_token_endpoint_url(const std::string& url) {
   const Error invalid = invalid_config("attach.config.invalid_token_url"_msg);
   const bool secure = to_lower(url).starts_with("https://");
   if (!secure && !to_lower(url).starts_with("http://")) return invalid;
-  if (std::any_of(url.begin(), url.end(), [](char c) { return c <= ' ' || c > '~'; })) return invalid;
+  if (any_of(url, [](char c) { return c <= ' ' || c > '~'; })) return invalid;
   const std::string rest = url.substr(0, url.find('#')).substr(url.find("//") + 2);
   const std::size_t path = std::min(rest.find_first_of("/?"), rest.size());
   std::string authority = rest.substr(0, path);

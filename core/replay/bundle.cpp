@@ -11,6 +11,7 @@
 #include <memory>
 
 #include "core/base/printable.h"
+#include "core/base/search.h"
 
 namespace hw::replay {
 namespace {
@@ -113,7 +114,7 @@ std::string unpack_gzip(InputStream& in, const EntryReader& read) {
 bool is_packed(std::string_view head) {
   constexpr auto kMagics =
       std::to_array<std::string_view>({"PK\x03\x04", "PK\x05\x06", kGzipMagic, "\xfd\x37zXZ", "\x28\xb5\x2f\xfd"});
-  return std::ranges::any_of(kMagics, [head](std::string_view magic) { return head.starts_with(magic); }) ||
+  return any_of(kMagics, [head](std::string_view magic) { return head.starts_with(magic); }) ||
          (head.size() > 3 && head.starts_with("BZh") && head[3] >= '1' && head[3] <= '9') ||
          (head.size() > kTarMagicAt && head.substr(kTarMagicAt).starts_with("ustar"));
 }

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <chrono>
 
+#include "core/base/search.h"
 #include "core/base/sort.h"
 #include "core/replay/joining.h"
 #include "core/replay/wall_time.h"
@@ -80,7 +81,7 @@ void unfold_repeated_hour(Collected& collected, const ClockStep& change) {
 
   const Text text = Text::of("replay.clock.repeated_hour"_msg, wall_time_text(moment.from),
                              collected.incident.place_of({change.file, -1, change.line}));
-  const bool is_certain = !has_whole_hour || std::ranges::all_of(lines_in_hour, [&](const auto& entry) {
+  const bool is_certain = !has_whole_hour || all_of(lines_in_hour, [&](const auto& entry) {
     return std::min(entry.second.to - repeated.from, repeated.to - entry.second.from) < kNearChangeMs;
   });
   is_certain ? collected.add_note(text) : collected.add_clock_doubt(text);

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <cstdlib>
 
+#include "core/base/search.h"
 #include "core/base/sort.h"
 #include "core/replay/joining.h"
 #include "core/replay/text_scan.h"
@@ -47,7 +48,7 @@ std::optional<std::int64_t> offset_from(std::vector<ClockSample> samples) {
     best_count = to - from;
     best = from[best_count / 2].offset_ms;
   }
-  const auto agreeing = std::ranges::count_if(samples, [](const ClockSample& s) { return std::abs(s.offset_ms) <= kToleranceMs; });
+  const auto agreeing = count_if(samples, [](const ClockSample& s) { return std::abs(s.offset_ms) <= kToleranceMs; });
   if (agreeing > 0 && agreeing >= best_count) return 0;
   const std::int64_t offset = best.value_or(samples[samples.size() / 2].offset_ms);
   if (nearest_zone(offset) != 0 && std::abs(offset - nearest_zone(offset)) <= (best ? kToleranceMs : kZoneToleranceMs))
@@ -165,7 +166,7 @@ constexpr std::int64_t kZonesApartMaxMs = 27 * kHourMs;
 void leave_out_logs(Collected& collected, const BrokerList& nodes) {
   std::set<std::int32_t> files;
   collected.for_each_time([&](Writer& writer, const Source& source, UnixMs&) {
-    if (std::ranges::count(nodes, BrokerId{writer}) > 0) files.insert(source.file);
+    if (is_among(nodes, BrokerId{writer})) files.insert(source.file);
   });
   collected.drop_lines([&files](std::int32_t file, UnixMs) { return files.contains(file); });
   collected.add_damage(Text::of("replay.clock.left_out"_msg, list_text(nodes)));
@@ -245,7 +246,7 @@ bool remove_zone_change(Collected& collected, Clocks& clocks, std::int32_t refer
   };
   std::set<std::int32_t> nodes{-1};
   for (const std::int32_t node : clocks.writers())
-    if (node != reference && std::ranges::none_of(clocks.samples(reference, node), contradicts)) nodes.insert(node);
+    if (node != reference && none_of(clocks.samples(reference, node), contradicts)) nodes.insert(node);
   if (nodes.size() == 1) return false;
   const UnixMs moment = moment_of_change(collected, nodes, change->period);
   collected.for_each_time([&](Writer& writer, const Source&, UnixMs& ms) {

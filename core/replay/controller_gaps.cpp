@@ -1,6 +1,7 @@
 // Finds the times in which a KRaft cluster had no active controller. Nothing is recorded then, so the states look unchanged.
 #include <algorithm>
 
+#include "core/base/search.h"
 #include "core/base/sort.h"
 #include "core/replay/joining.h"
 
@@ -56,8 +57,8 @@ class GapFinder {
   bool confirms(const LogMark& doubt) const {
     // Without INFO lines, a log has the controller's resignation, but neither the next election nor a way to compare its clock.
     if (doubt.writer == controller_)
-      return std::ranges::any_of(
-          collected_.spans, [this](const LineSpan& span) { return span.writer == controller_ && span.log != LogKind::any_level; });
+      return any_of(collected_.spans,
+                    [this](const LineSpan& span) { return span.writer == controller_ && span.log != LogKind::any_level; });
     const auto start = std::ranges::find_if(
         collected_.marks, [&](const LogMark& mark) { return mark.is_start() && mark.writer == controller_ && mark.ms > doubt.ms; });
     const UnixMs last_line = last_line_of(controller_, start == collected_.marks.end() ? kLatestTime : start->ms);
@@ -76,9 +77,7 @@ class GapFinder {
     if (doubt.writer != controller_ && (last_doubt_ms_ - doubt.ms < kCoverageSlackMs || end - last_doubt_ms_ > kSilenceMs)) return;
     const Period inner{doubt.ms + kCoverageSlackMs, end - kCoverageSlackMs};
     const auto overlaps = [inner](const Period& period) { return period.overlaps(inner); };
-    if (end - doubt.ms <= kElectionSilenceMs || std::ranges::any_of(recorded_, overlaps) ||
-        std::ranges::any_of(metadata_.periods, overlaps))
-      return;
+    if (end - doubt.ms <= kElectionSilenceMs || any_of(recorded_, overlaps) || any_of(metadata_.periods, overlaps)) return;
     found_.push_back({doubt.ms, doubt.source, controller_, BrokerHappening::no_controller});
     if (election != nullptr && election_at(end, kCoverageSlackMs) == nullptr)
       found_.push_back({end, election->source, election->node, BrokerHappening::became_controller});

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <tuple>
 
+#include "core/base/search.h"
 #include "core/base/sort.h"
 #include "core/replay/joining.h"
 #include "core/replay/wall_time.h"
@@ -109,7 +110,7 @@ class CoverageBuilder {
       const auto is_missed = [&](UnixMs start) {
         return Period{out.back().period.to + kCoverageSlackMs, period.from - kMinuteMs}.has(start);
       };
-      if (out.size() == first || (log == LogKind::server_log && std::ranges::any_of(seen_starts_[node], is_missed)))
+      if (out.size() == first || (log == LogKind::server_log && any_of(seen_starts_[node], is_missed)))
         out.push_back({log, node, period});
       out.back().period.to = period.to;
     }
@@ -141,7 +142,7 @@ class CoverageBuilder {
   }
 
   bool is_restart(std::int32_t node, UnixMs ms) {
-    return std::ranges::any_of(nodes_[node].starts, [ms](const LogMark* start) { return start->ms == ms; });
+    return any_of(nodes_[node].starts, [ms](const LogMark* start) { return start->ms == ms; });
   }
 
   Collected& collected_;

@@ -1,6 +1,7 @@
 // Separates the lines of a process that failed at its start from those of the broker, which may have run beside it all along.
 #include <algorithm>
 
+#include "core/base/search.h"
 #include "core/base/sort.h"
 #include "core/replay/joining.h"
 #include "core/replay/wall_time.h"
@@ -167,7 +168,7 @@ class FailedStarts {
     const auto ends_it = [&](const BrokerChange* line) {
       return Period{*(after - 1), ms}.has(line->ms) && lines.failure_at(line->ms) == nullptr;
     };
-    return after != lines.starts.begin() && std::ranges::none_of(lines.shutdowns, ends_it);
+    return after != lines.starts.begin() && none_of(lines.shutdowns, ends_it);
   }
 
   /// Lines with the node's id before any other start are from an earlier process, and so is the lock of its log directory. `next`
@@ -211,7 +212,7 @@ class FailedStarts {
   void report_anonymous_failure() {
     const auto is_unexplained = [this](const LogMark* mark) {
       const auto has_it = [mark](const auto& node) { return node.second.failure_at(mark->ms) != nullptr; };
-      return mark->is_error() && std::ranges::none_of(nodes_, has_it);
+      return mark->is_error() && none_of(nodes_, has_it);
     };
     const std::vector<const LogMark*>& marks = nodes_[-1].marks;
     if (const auto mark = std::ranges::find_if(marks, is_unexplained); mark != marks.end())

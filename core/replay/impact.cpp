@@ -5,6 +5,7 @@
 #include <set>
 #include <utility>
 
+#include "core/base/search.h"
 #include "core/replay/statements.h"
 #include "core/replay/wall_time.h"
 
@@ -80,7 +81,7 @@ class ImpactTeller {
     for (auto from = changes.begin(); std::next(from) != changes.end(); ++from) {
       const Period part{*from, *std::next(from) - 1};
       const auto is_away = [&](const auto& broker) { return coverage.is_known_down_throughout(broker.first, part); };
-      if (!std::ranges::all_of(incident_.brokers, is_away)) continue;
+      if (!all_of(incident_.brokers, is_away)) continue;
       total += *std::next(from) - *from;
       is_open = *std::next(from) == coverage.end();
     }
@@ -125,7 +126,7 @@ class ImpactTeller {
     const Texts limits = out_.limits.of(Knowledge::truncations, period_);
     if (!limits.empty())
       return out_.add_limited(kImpactSection, limits, "replay.story.loss_unknown"_msg, "replay.story.loss_unknown_again"_msg);
-    const bool has_crash = std::ranges::any_of(incident_.broker_changes, [this](const BrokerChange& change) {
+    const bool has_crash = any_of(incident_.broker_changes, [this](const BrokerChange& change) {
       return period_.has(change.ms) && change.happening == BrokerHappening::unclean_restart;
     });
     out_.add(kImpactSection, has_crash ? EventTone::notice : EventTone::good,
@@ -156,7 +157,7 @@ class ImpactTeller {
       auto [led, followed] = partitions_in_sync_on(silence->broker, silence->period.from);
       if (silence->may_be_frozen && !led.empty()) tell_frozen_leader(*silence, std::exchange(led, {}));
       // The bound ends at the fencing, and the outage that begins there has its own sentence.
-      const bool goes_on = std::ranges::any_of(out_.replay.episodes, [silence](const Episode& episode) {
+      const bool goes_on = any_of(out_.replay.episodes, [silence](const Episode& episode) {
         return (episode.condition == Episode::Condition::offline || episode.condition == Episode::Condition::under_min_isr) &&
                std::abs(episode.from - silence->period.to) < kFencingEffectsMs;
       });

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "core/base/printable.h"
+#include "core/base/search.h"
 #include "core/base/secrets.h"
 #include "core/base/strings.h"
 #include "core/cluster/settings/rules.h"
@@ -55,7 +56,7 @@ std::int32_t setting_value(std::string_view text) {
 }
 
 bool Incident::is_damaged() const {
-  return std::any_of(notes.begin(), notes.end(), [](const Note& note) { return note.is_damage; });
+  return any_of(notes, [](const Note& note) { return note.is_damage; });
 }
 
 bool Incident::is_kraft() const {

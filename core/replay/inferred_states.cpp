@@ -1,6 +1,7 @@
 // Decides for each moment whether a partition's last logged state still held. If the inputs cannot show that, it is unknown.
 #include <algorithm>
 
+#include "core/base/search.h"
 #include "core/replay/joining.h"
 
 namespace hw::replay {
@@ -117,13 +118,13 @@ class StateInference {
 
   bool all_replicas_are_down(UnixMs ms) const {
     if (replicas().empty() || (state_.partial_replicas && incident_.brokers.size() > 1)) return false;
-    return std::ranges::all_of(replicas(), [&](BrokerId broker) { return coverage_.is_known_down(broker.v, ms); });
+    return all_of(replicas(), [&](BrokerId broker) { return coverage_.is_known_down(broker.v, ms); });
   }
 
   /// Whether the next line about the partition comes as soon as that of a broker that has just started would.
   bool leads_soon(UnixMs ms) const {
     const auto is_soon = [ms](const auto& start) { return start.first >= ms && start.first - ms < kSessionMs; };
-    return std::ranges::any_of(logged_.leader_starts, is_soon) ||
+    return any_of(logged_.leader_starts, is_soon) ||
            (next_ != nullptr && next_->ms - ms < kSessionMs && (!next_->seen_late || next_->leader == kNoLeader));
   }
 
@@ -162,15 +163,14 @@ class StateInference {
 
   /// Whether a follower has gone down or come back, although the ISR stays the same.
   bool misses_isr_change(UnixMs ms) const {
-    return std::ranges::any_of(replicas(), [&](BrokerId broker) {
+    return any_of(replicas(), [&](BrokerId broker) {
       const bool is_member = incident_.lists.has(state_.isr, broker.v);
       return broker.v != state_.leader && is_member &&
-             std::ranges::any_of(
-                 coverage_.changes(broker.v, {std::max(led_since(ms), logged_.last_ms), ms}), [&](const BrokerChange& change) {
-                   const bool is_noticed = change.status == BrokerStatus::fenced ||
-                                           (change.status == BrokerStatus::stopped && coverage_.is_watched(change.ms));
-                   return is_noticed && (next_ == nullptr || next_->after_gap || next_->ms - change.ms > kSessionMs);
-                 });
+             any_of(coverage_.changes(broker.v, {std::max(led_since(ms), logged_.last_ms), ms}), [&](const BrokerChange& change) {
+               const bool is_noticed = change.status == BrokerStatus::fenced ||
+                                       (change.status == BrokerStatus::stopped && coverage_.is_watched(change.ms));
+               return is_noticed && (next_ == nullptr || next_->after_gap || next_->ms - change.ms > kSessionMs);
+             });
     });
   }
 
@@ -188,7 +188,7 @@ class StateInference {
     if (next_ != nullptr || !is_healthy() || !incident_.is_kraft() || coverage_.lacks_controller(ms) || logged_.is_recorded)
       return false;
     const auto has_changed = [&](BrokerId broker) { return !coverage_.changes(broker.v, {logged_.last_ms, kLatestTime}).empty(); };
-    return std::ranges::none_of(replicas(), has_changed) && std::ranges::any_of(replicas(), [&](BrokerId broker) {
+    return none_of(replicas(), has_changed) && any_of(replicas(), [&](BrokerId broker) {
              return covers(LogKind::server_log, broker.v, ms) && covers(LogKind::state_change_log, broker.v, logged_.last_ms);
            });
   }
@@ -207,10 +207,9 @@ class StateInference {
     if (state_.isr == kUnknownList && leader_is_closed()) return Inference::as_logged;
     if (misses_isr_change(ms)) return doubted;
     // A missing state can be at any time, unless the end of the leader's process explains why it was not logged.
-    const bool gap_is_explained =
-        next_ == nullptr || !next_->after_gap || ms <= logged_.last_ms ||
-        std::ranges::any_of(coverage_.changes(state_.leader, {ms - 1, period_.to}),
-                            [](const BrokerChange& change) { return change.status != BrokerStatus::running; });
+    const bool gap_is_explained = next_ == nullptr || !next_->after_gap || ms <= logged_.last_ms ||
+                                  any_of(coverage_.changes(state_.leader, {ms - 1, period_.to}),
+                                         [](const BrokerChange& change) { return change.status != BrokerStatus::running; });
     if (gap_is_explained && leader_logs_changes(ms)) return Inference::as_logged;
     return next_ == nullptr && is_healthy() && coverage_.is_watched(ms) ? Inference::as_logged : doubted;
   }

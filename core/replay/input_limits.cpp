@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "core/base/search.h"
 #include "core/replay/wall_time.h"
 
 namespace hw::replay {
@@ -73,15 +74,15 @@ std::vector<Period> InputLimits::without_server_log(std::int32_t broker, Period 
 
 bool InputLimits::has_episode(Period period) const {
   const Period settled{std::min(period.from + kCoverageSlackMs, period.to), period.to};
-  return std::ranges::any_of(episodes_, [&settled](const Episode& episode) { return episode.period().overlaps(settled); });
+  return any_of(episodes_, [&settled](const Episode& episode) { return episode.period().overlaps(settled); });
 }
 
 bool InputLimits::is_calm(Period period) const {
   const auto is_election = [](const Step& step) { return step.kind == Step::Kind::leader; };
   const auto is_long = [](const Period& part) { return part.length() > kCoverageSlackMs; };
-  return std::ranges::none_of(uncovered(period, coverage_.periods(LogKind::metadata_log, -1)), is_long) &&
+  return none_of(uncovered(period, coverage_.periods(LogKind::metadata_log, -1)), is_long) &&
          coverage_.covers(LogKind::metadata_log, -1, period.from) &&
-         std::ranges::none_of(timeline_.steps_in({period.from - kCoverageSlackMs, period.to}), is_election) && !has_episode(period);
+         none_of(timeline_.steps_in({period.from - kCoverageSlackMs, period.to}), is_election) && !has_episode(period);
 }
 
 bool InputLimits::is_idle(std::int32_t broker, Period period) const {
@@ -89,7 +90,7 @@ bool InputLimits::is_idle(std::int32_t broker, Period period) const {
   // A partition that no other log vouches for has an episode in which it is unknown.
   return period.from >= coverage_.periods(LogKind::server_log, broker).back().to && incident_.brokers.size() > 1 &&
          coverage_.status_at(broker, period.from) == BrokerStatus::running && coverage_.changes(broker, period).empty() &&
-         std::ranges::none_of(timeline_.steps_in({period.from + 1, period.to}), is_news) && !has_episode(period);
+         none_of(timeline_.steps_in({period.from + 1, period.to}), is_news) && !has_episode(period);
 }
 
 void InputLimits::add_server_logs(const std::vector<Period>& periods, Texts& limits) const {
@@ -165,8 +166,8 @@ void InputLimits::add_min_isr(Period period, Texts& limits) const {
       return state != nullptr && !state->partial_replicas && min_isr_at(ms) > std::ssize(incident_.lists[state->replicas]) &&
              incident_.static_setting_at(Setting::caps_min_isr, ms) < 0;
     };
-    without_setting += std::ranges::any_of(times, [&](UnixMs ms) { return min_isr_at(ms) < 0; }) ? 1 : 0;
-    without_version += std::ranges::any_of(times, depends_on_version) ? 1 : 0;
+    without_setting += any_of(times, [&](UnixMs ms) { return min_isr_at(ms) < 0; }) ? 1 : 0;
+    without_version += any_of(times, depends_on_version) ? 1 : 0;
   }
   if (without_setting > 0) limits.push_back(Text::of("replay.limit.min_isr"_msg, without_setting));
   if (without_version > 0) limits.push_back(Text::of("replay.limit.version"_msg, without_version));
@@ -201,7 +202,7 @@ Texts InputLimits::of(Knowledge knowledge, Period period) const {
     add_server_logs(unrecorded, limits);
     if (recorded.empty()) add_state_change_logs(limits);
     const auto is_gap = [this](const Period& part) { return coverage_.lacks_controller(part.from + part.length() / 2); };
-    if (!recorded.empty() && limits.size() > before && !std::ranges::all_of(unrecorded, is_gap)) {
+    if (!recorded.empty() && limits.size() > before && !all_of(unrecorded, is_gap)) {
       const Period silence = *std::ranges::max_element(unrecorded, {}, &Period::length);
       limits.insert(
           limits.begin() + static_cast<std::ptrdiff_t>(before),

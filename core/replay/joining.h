@@ -1,12 +1,12 @@
 // The steps that turn what was collected into one history. read_incident.cpp calls them in this order. One thread.
 #pragma once
 
-#include <algorithm>
 #include <cstdint>
 #include <map>
 #include <optional>
 #include <vector>
 
+#include "core/base/search.h"
 #include "core/replay/collected.h"
 #include "core/replay/coverage.h"
 
@@ -34,7 +34,7 @@ struct MetadataCoverage {
   std::vector<Period> silences_before_elections;
 
   bool covers(UnixMs ms, std::int64_t length = 0) const {
-    return std::ranges::any_of(periods, [=](const Period& period) { return period.has(ms) && period.has(ms + length); });
+    return any_of(periods, [=](const Period& period) { return period.has(ms) && period.has(ms + length); });
   }
 };
 

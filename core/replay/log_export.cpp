@@ -8,6 +8,7 @@
 
 #include "core/base/csv.h"
 #include "core/base/json.h"
+#include "core/base/search.h"
 #include "core/base/strings.h"
 #include "core/replay/log_line.h"
 #include "core/replay/text_scan.h"
@@ -50,7 +51,7 @@ std::string_view first_field(const LogExport::Fields& fields, FieldNames names) 
 }
 
 bool has_message(const LogExport::Fields& fields) {
-  return std::ranges::any_of(kMessageFields, [&fields](std::string_view name) { return fields.contains(name); });
+  return any_of(kMessageFields, [&fields](std::string_view name) { return fields.contains(name); });
 }
 
 /// Objects in lists, such as the events of `aws logs filter-log-events`, go to `listed`.

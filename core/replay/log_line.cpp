@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "core/base/search.h"
 #include "core/base/strings.h"
 #include "core/replay/text_scan.h"
 #include "core/replay/wall_time.h"
@@ -111,7 +112,7 @@ std::optional<TimeInLine> find_time(std::string_view line) {
     if (LogLine ignored; take_level(between, ignored)) break;
     found = {*ms, line.substr(0, at), rest};
     // Kafka's own pattern needs no further search.
-    if (rest.starts_with("] ") && std::ranges::find(kLevels, first_word(rest.substr(2))) != kLevels.end()) break;
+    if (rest.starts_with("] ") && is_among(kLevels, first_word(rest.substr(2)))) break;
     at = line.size() - rest.size();
   }
   return found;

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <tuple>
 
+#include "core/base/search.h"
 #include "core/base/sort.h"
 #include "core/replay/coverage.h"
 #include "core/replay/joining.h"
@@ -52,8 +53,8 @@ void add_silences(const FileFacts& file, bool shows_idle_controller, std::vector
 std::optional<UnixMs> add_gaps(Collected& collected, std::vector<Period>& silences, std::vector<Period>& before_elections) {
   std::vector<OffsetRange> ranges;
   // Before Kafka 3.3, or with metadata.max.idle.interval.ms=0, an idle controller writes nothing.
-  const bool shows_idle_controller = std::ranges::any_of(
-      collected.files, [](const FileFacts& file) { return !file.rejected && file.idle_batches >= kIdleBatchesMin; });
+  const bool shows_idle_controller =
+      any_of(collected.files, [](const FileFacts& file) { return !file.rejected && file.idle_batches >= kIdleBatchesMin; });
   for (const FileFacts& file : collected.files) {
     if (file.rejected) continue;
     ranges.insert(ranges.end(), file.ranges.begin(), file.ranges.end());

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <set>
 
+#include "core/base/search.h"
 #include "core/base/sort.h"
 #include "core/replay/statements.h"
 #include "core/replay/wall_time.h"
@@ -168,7 +169,7 @@ class Narrator {
 
   /// A leader can drop a dead follower for its lag before the controller has fenced it.
   bool drops_silent_broker(const Step& shrink) const {
-    return std::ranges::any_of(timeline_.silences(), [&](const Silence& silence) {
+    return any_of(timeline_.silences(), [&](const Silence& silence) {
       return silence.period.has(shrink.ms) && incident_.lists.has(timeline_.state_before(shrink).isr, silence.broker) &&
              !incident_.lists.has(timeline_.state_of(shrink).isr, silence.broker);
     });
@@ -216,7 +217,7 @@ class Narrator {
     }
     const bool all_left_all = exits.size() == brokers.size() * std::set(partitions.begin(), partitions.end()).size();
     const Text names = out_.names_of(partitions);
-    const bool lagged = std::ranges::all_of(shrinks, [this](const Step* step) { return timeline_.state_of(*step).lagging; });
+    const bool lagged = all_of(shrinks, [this](const Step* step) { return timeline_.state_of(*step).lagging; });
     out_.add_about(
         kStory, EventTone::trouble,
         Text::of(lagged ? "replay.story.fell_behind"_msg : "replay.story.left_isr"_msg, list_text({brokers.begin(), brokers.end()}),
@@ -256,7 +257,7 @@ class Narrator {
     if (incident_.setting_at(topic, Setting::unclean_election, ms) != 0) return false;
     const bool is_dynamic = latest_value(topic.settings, Setting::unclean_election, ms) == 0 ||
                             latest_value(incident_.cluster_settings, Setting::unclean_election, ms) == 0;
-    return is_dynamic || std::ranges::any_of(incident_.coverage, [&](const CoveredPeriod& covered) {
+    return is_dynamic || any_of(incident_.coverage, [&](const CoveredPeriod& covered) {
              return covered.log == LogKind::active_controller && covered.period.from <= ms &&
                     !coverage_.periods(LogKind::server_log, covered.node).empty();
            });
@@ -346,7 +347,7 @@ class Narrator {
       const auto is_unclean = [](const BrokerChange& change) { return change.happening == BrokerHappening::unclean_restart; };
       if (elected == states.end() || elected == states.begin() || elected->unclean || elected->after_gap ||
           (elected - 1)->leader != kNoLeader || !incident_.lists.has((elected - 1)->isr, elected->leader) ||
-          std::ranges::none_of(coverage_.changes(elected->leader, {period_.from - 1, elected->ms}), is_unclean))
+          none_of(coverage_.changes(elected->leader, {period_.from - 1, elected->ms}), is_unclean))
         continue;
       const Text text = Text::of("replay.story.shorter_leader"_msg, elected->leader, partition_name(topic, truncation.partition),
                                  truncation.first);

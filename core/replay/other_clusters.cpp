@@ -3,6 +3,7 @@
 #include <cstdlib>
 #include <numeric>
 
+#include "core/base/search.h"
 #include "core/replay/joining.h"
 #include "core/replay/wall_time.h"
 
@@ -16,8 +17,7 @@ class ClusterIdentity {
     for (std::size_t key = 0; key < collected.observations.size(); ++key) {
       const auto& lines = collected.observations[key];
       const std::string& name = collected.partition_names[static_cast<std::int32_t>(key)];
-      if (std::any_of(lines.begin(), lines.end(),
-                      [](const Observation& line) { return line.kind == Observation::Kind::log_deleted; }))
+      if (any_of(lines, [](const Observation& line) { return line.kind == Observation::Kind::log_deleted; }))
         deleted_topics_.insert(name.substr(0, name.rfind('-')));
     }
     for (const LogMark& mark : collected.marks)
@@ -120,7 +120,7 @@ std::map<std::string, Text> foreign_cluster_ids(const Collected& collected, cons
     const FileFacts& file = collected.files[index];
     if (!conflicts[index].empty()) {
       rejected_folders.insert(file.folder);
-    } else if (std::any_of(file.topic_ids.begin(), file.topic_ids.end(), [&](const auto& id) { return recorded.contains(id); })) {
+    } else if (any_of(file.topic_ids, [&](const auto& id) { return recorded.contains(id); })) {
       confirmed_folders.insert(file.folder);
     }
   }

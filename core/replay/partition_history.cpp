@@ -1,6 +1,7 @@
 // Puts the log lines about partitions into the history, beside what the metadata log says.
 #include <algorithm>
 
+#include "core/base/search.h"
 #include "core/base/sort.h"
 #include "core/replay/joining.h"
 #include "core/replay/text_scan.h"
@@ -128,7 +129,7 @@ class PartitionJoiner {
     const auto is_trouble = [](const Observation& line) {
       return line.kind >= Observation::Kind::truncation && line.kind != Observation::Kind::fetcher_truncation;
     };
-    if (std::ranges::any_of(about_replicas, is_trouble)) troubled_.push_back({index, number, std::move(about_replicas)});
+    if (any_of(about_replicas, is_trouble)) troubled_.push_back({index, number, std::move(about_replicas)});
   }
 
   /// Whether records had been committed depends on settings, which depend on when each topic was created.

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <tuple>
 
+#include "core/base/search.h"
 #include "core/replay/joining.h"
 
 namespace hw::replay {
@@ -115,7 +116,7 @@ bool leads_again(const std::vector<PartitionState>& states, std::size_t index, c
   while (index > 0 && states[index - 1].leader < 0) --index;
   const auto is_crash = [](const BrokerChange& change) { return change.happening == BrokerHappening::unclean_restart; };
   return index > 0 && states[index - 1].leader == state.leader &&
-         std::ranges::none_of(coverage.changes(state.leader, {states[index - 1].ms, state.ms}), is_crash);
+         none_of(coverage.changes(state.leader, {states[index - 1].ms, state.ms}), is_crash);
 }
 
 /// Marks the unclean election that a new leader's "marked as RECOVERING" line is about. A partition with one replica stays
@@ -136,8 +137,7 @@ ListId replicas_after(const PartitionState& before, const PartitionState& state,
   const auto is_reassigning = [](const PartitionState& each) { return each.adding != kEmptyList || each.removing != kEmptyList; };
   if (!is_reassigning(before) || is_reassigning(state) || state.start_offset < 0 || state.after_gap) return before.replicas;
   const auto is_in_sync = [&](BrokerId id) { return lists.has(state.isr, id.v); };
-  const bool is_completed =
-      std::ranges::all_of(lists[before.adding], is_in_sync) && std::ranges::none_of(lists[before.removing], is_in_sync);
+  const bool is_completed = all_of(lists[before.adding], is_in_sync) && none_of(lists[before.removing], is_in_sync);
   BrokerList replicas = lists[before.replicas];
   std::erase_if(replicas, [&](BrokerId id) { return lists.has(is_completed ? before.removing : before.adding, id.v); });
   return lists.add(replicas);
@@ -160,7 +160,7 @@ void fill_replicas(std::vector<PartitionState>& states, const std::vector<Observ
     }
     const BrokerList& isr = lists[state.isr];
     // A member that the assignment lacks shows a reassignment.
-    const bool has_all = std::all_of(isr.begin(), isr.end(), [&](BrokerId id) { return lists.has(state.replicas, id.v); });
+    const bool has_all = all_of(isr, [&](BrokerId id) { return lists.has(state.replicas, id.v); });
     if (!has_all || (state.leader >= 0 && !lists.has(state.replicas, state.leader))) add_seen_replicas(state, lists);
     known = state;
   }

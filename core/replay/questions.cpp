@@ -1,12 +1,12 @@
 #include "core/replay/questions.h"
 
-#include <algorithm>
 #include <deque>
 
 #include <fmt/format.h>
 
 #include "core/attach/event_line.h"
 #include "core/attach/questions.h"
+#include "core/base/search.h"
 #include "core/explain/ancestry.h"
 #include "core/replay/moments.h"
 #include "core/scenario/words/command_text.h"
@@ -24,7 +24,7 @@ scenario::Answer list_events(const Timeline& timeline, UnixMs ms, const cmd::Eve
   for (std::size_t i = wanted.since ? timeline.steps_until(timeline.ms_of(*wanted.since) - 1) : 0; i < timeline.steps_until(ms);
        ++i) {
     const std::string_view kind = row_of(timeline.steps()[i].event_kind).name;
-    if (!wanted.kinds.empty() && std::find(wanted.kinds.begin(), wanted.kinds.end(), kind) == wanted.kinds.end()) continue;
+    if (!wanted.kinds.empty() && !is_among(wanted.kinds, kind)) continue;
     if (++lines > kEventLinesMax) return rejection(Text::of("replay.error.too_many_events"_msg, kEventLinesMax));
     answer.output += fmt::format("{}{}", lines == 1 ? "" : "\n", attach::event_line(timeline.event(i)));
   }

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <cstdlib>
 
+#include "core/base/search.h"
 #include "core/base/strings.h"
 #include "core/replay/line_tracker.h"
 #include "core/replay/log_export.h"
@@ -230,8 +231,7 @@ class BrokerLogReader {
     if (found.partition.starts_with("__cluster_metadata")) return;
     const std::size_t dash = found.partition.rfind('-');
     const std::string_view number = dash == std::string_view::npos ? "" : found.partition.substr(dash + 1);
-    const bool is_named =
-        dash != 0 && !number.empty() && std::all_of(number.begin(), number.end(), is_digit) && leading_int(number);
+    const bool is_named = dash != 0 && !number.empty() && all_of(number, is_digit) && leading_int(number);
     // An incomplete last line can end in the middle of a number.
     const bool is_cut = may_be_cut_ && is_digit(line.text.back());
     if (!found.is_whole || !is_named || is_cut || collected_.partition_names.size() >= kPartitionsMax)

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "core/base/printable.h"
+#include "core/base/search.h"
 #include "core/importer/read.h"
 #include "core/replay/readers.h"
 
@@ -39,8 +40,7 @@ class DescribeJoiner {
     const ListId replicas = lists.add(partition.replicas);
     for (PartitionState& state : states) {
       const BrokerList& seen = lists[state.replicas];
-      if (!state.partial_replicas || !std::all_of(seen.begin(), seen.end(), [&](BrokerId id) { return lists.has(replicas, id.v); }))
-        continue;
+      if (!state.partial_replicas || !all_of(seen, [&](BrokerId id) { return lists.has(replicas, id.v); })) continue;
       state.replicas = replicas;
       state.partial_replicas = false;
     }

@@ -5,6 +5,7 @@
 
 #include "core/base/embedded.h"
 #include "core/base/printable.h"
+#include "core/base/search.h"
 #include "core/base/strings.h"
 #include "core/cluster/settings/rules.h"
 #include "core/replay/bundle.h"
@@ -291,7 +292,7 @@ Incident read_incident(const std::vector<std::string>& paths, ReadProgress& prog
       reader.collected().add_damage(Text::of("replay.input.cannot_open"_msg, printable(file), cause));
       continue;
     }
-    const bool was_named = std::find(paths.begin(), paths.end(), file) != paths.end();
+    const bool was_named = is_among(paths, file);
     const std::string folder = fs::path(file).parent_path().string();
     std::vector<FileFacts>& facts = reader.collected().files;
     const std::size_t count = facts.size();

@@ -4,6 +4,7 @@
 #include <type_traits>
 
 #include "core/base/json.h"
+#include "core/base/search.h"
 #include "core/base/strings.h"
 #include "core/protocol/batch_build.h"
 #include "core/protocol/type_table.h"
@@ -159,7 +160,7 @@ class DumpReader {
   bool read_payload(std::string_view payload) {
     const std::string_view type = leading_name(text_after(payload.substr(0, 80), "{\"type\":\""));
     if (type.empty() || !payload.ends_with('}')) return false;
-    if (std::find(kIgnoredTypes.begin(), kIgnoredTypes.end(), type) != kIgnoredTypes.end()) return true;
+    if (is_among(kIgnoredTypes, type)) return true;
     const auto known = std::ranges::find(kRecordTypes<DumpReader>, type, &RecordType<DumpReader>::name);
     if (known == kRecordTypes<DumpReader>.end()) {
       sink_.count_unknown_type(std::string(type));

@@ -5,6 +5,7 @@
 
 #include "core/base/json.h"
 #include "core/base/printable.h"
+#include "core/base/search.h"
 #include "core/base/strings.h"
 #include "core/replay/names.h"
 #include "core/system/output_file.h"
@@ -183,7 +184,7 @@ class ReplayFileReader {
             include(states[i].ms);
     }
     if (whole.length() < 0) return;
-    if (std::ranges::any_of(incident.files, [](const InputFile& file) { return file.kind <= InputKind::metadata_dump; }))
+    if (any_of(incident.files, [](const InputFile& file) { return file.kind <= InputKind::metadata_dump; }))
       incident.coverage.push_back({LogKind::metadata_log, -1, whole});
     for (const LogKind log : {LogKind::any_level, LogKind::server_log, LogKind::state_change_log})
       for (const std::int32_t broker : server_logs_) incident.coverage.push_back({log, broker, whole});

@@ -1,6 +1,7 @@
 // A node that is formatted again keeps writing to the same logs. Most of their lines have no cluster id, so time decides.
 #include <algorithm>
 
+#include "core/base/search.h"
 #include "core/base/sort.h"
 #include "core/replay/joining.h"
 #include "core/replay/wall_time.h"
@@ -27,7 +28,7 @@ bool is_concurrent(const Succession& succession, const std::vector<const LogMark
     const auto next = succession.upper_bound(span.period.from);
     return next != succession.end() && span.period.to > next->first + kUntilClusterIdMs && !ids->second.contains(next->second);
   };
-  return std::ranges::any_of(collected.spans, outlasts_its_cluster);
+  return any_of(collected.spans, outlasts_its_cluster);
 }
 
 /// Returns nothing if the folder has one cluster, or several at the same time. The marks are ordered by time.

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <numeric>
 
+#include "core/base/search.h"
 #include "core/base/sort.h"
 #include "core/replay/statements.h"
 #include "core/replay/wall_time.h"
@@ -141,7 +142,7 @@ class SummaryWriter {
     const auto is_other_failure = [&](const Step& step) {
       return step.kind == Step::Kind::broker && timeline_.broker_change(step).node != change.node && timeline_.is_failure(step);
     };
-    if (start != nullptr && std::ranges::any_of(timeline_.steps_in({change.ms, start->ms}), is_other_failure))
+    if (start != nullptr && any_of(timeline_.steps_in({change.ms, start->ms}), is_other_failure))
       add_more_possible(Section::first_failure, "replay.summary.other_failure_first"_msg,
                         {Text::of("replay.limit.crash_time"_msg, change.node, timeline_.clock_text(start->ms))});
   }
@@ -196,7 +197,7 @@ class SummaryWriter {
     const auto is_fencing = [this](const BrokerChange& change) {
       return change.status == BrokerStatus::fenced && period_.has(change.ms);
     };
-    if (std::ranges::any_of(incident_.broker_changes, is_fencing))
+    if (any_of(incident_.broker_changes, is_fencing))
       out_.add(Section::availability, EventTone::quiet, "replay.summary.detection_delay"_msg);
   }
 
@@ -319,8 +320,7 @@ class SummaryWriter {
   void add_coverage() {
     std::size_t partitions = 0;
     for (const TopicHistory& topic : incident_.topics)
-      partitions +=
-          static_cast<std::size_t>(std::ranges::count_if(topic.partitions, [](const auto& states) { return !states.empty(); }));
+      partitions += static_cast<std::size_t>(count_if(topic.partitions, [](const auto& states) { return !states.empty(); }));
     out_.add(Section::inputs, EventTone::quiet,
              Text::of("replay.summary.coverage"_msg, incident_.brokers.size(), partitions, timeline_.zoned_text(timeline_.begin()),
                       span_text(timeline_.covered().length())));

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <cstdlib>
 
+#include "core/base/search.h"
 #include "core/base/sort.h"
 #include "core/replay/joining.h"
 #include "core/replay/wall_time.h"
@@ -93,7 +94,7 @@ void add_symptoms(const std::vector<Observation>& lines, std::int32_t topic_inde
       return truncation.topic == symptom.topic && truncation.partition == symptom.partition &&
              std::abs(truncation.ms - symptom.ms) < kWithTruncationMs;
     };
-    if (symptom.kind == Symptom::Kind::high_watermark_drop && std::ranges::any_of(incident.truncations, explains)) continue;
+    if (symptom.kind == Symptom::Kind::high_watermark_drop && any_of(incident.truncations, explains)) continue;
     incident.symptoms.push_back(symptom);
     if (symptom.kind == Symptom::Kind::rejected_write)
       apply_rejections(*line, last_ms, topic, topic.partitions[static_cast<std::size_t>(partition)], incident);

@@ -1,5 +1,6 @@
 #include "core/replay/timeline.h"
 
+#include "core/base/search.h"
 #include "core/replay/wall_time.h"
 
 namespace hw::replay {
@@ -160,7 +161,7 @@ bool Timeline::is_failure(const Step& step) const {
            coverage_.status_at(broker.v, step.ms) == BrokerStatus::running &&
            coverage_.changes(broker.v, {step.ms, step.ms + kCoverageSlackMs}).empty();
   };
-  return before.removing == kEmptyList && !std::ranges::all_of(incident_.lists[before.isr], was_reassigned);
+  return before.removing == kEmptyList && !all_of(incident_.lists[before.isr], was_reassigned);
 }
 
 const PartitionState& Timeline::state_of(const Step& step) const {

@@ -3,6 +3,7 @@
 #include <cstdlib>
 #include <tuple>
 
+#include "core/base/search.h"
 #include "core/replay/joining.h"
 
 namespace hw::replay {
@@ -34,7 +35,7 @@ std::vector<const Observation*> lines_around(const std::vector<Observation>& lin
 /// The warning about the high watermark is the only line of a truncation in a log without INFO lines.
 bool is_truncation(const std::vector<Observation>& lines, const Observation& line) {
   if (line.kind != OffsetLineKind::below_high_watermark) return line.kind == OffsetLineKind::truncation && line.log_end >= 0;
-  return line.log_end >= 0 && std::ranges::none_of(lines_around(lines, line), [&line](const Observation* nearby) {
+  return line.log_end >= 0 && none_of(lines_around(lines, line), [&line](const Observation* nearby) {
            return nearby->kind == OffsetLineKind::truncation && nearby->log_end == line.log_end;
          });
 }
@@ -53,8 +54,8 @@ class TruncationJudge {
       return state->leader_epoch > offsets.leader_epoch && state->ms < truncation.ms - kOneTruncationMs;
     };
     const auto is_start = [](const BrokerChange& change) { return change.status == BrokerStatus::starting; };
-    return std::ranges::any_of(states_, is_newer) ||
-           std::ranges::any_of(coverage_.changes(truncation.broker, {offsets.ms + kOneTruncationMs, truncation.ms}), is_start);
+    return any_of(states_, is_newer) ||
+           any_of(coverage_.changes(truncation.broker, {offsets.ms + kOneTruncationMs, truncation.ms}), is_start);
   }
 
   /// A killed broker has only an old checkpoint of its high watermark, so the history has to decide about the other offsets.

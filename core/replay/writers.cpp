@@ -3,6 +3,7 @@
 #include <cstdlib>
 #include <tuple>
 
+#include "core/base/search.h"
 #include "core/base/sort.h"
 #include "core/replay/joining.h"
 
@@ -181,7 +182,7 @@ void resolve_writers(Collected& collected) {
   for (std::deque<Observation>& lines : collected.observations) {
     sort_by_time(lines);
     drop_repeated_lines(lines, false);
-    if (std::ranges::none_of(lines, [](const Observation& line) { return line.writer < 0; })) continue;
+    if (none_of(lines, [](const Observation& line) { return line.writer < 0; })) continue;
     attribute_truncations(lines);
     drop_repeated_lines(lines, true);
   }

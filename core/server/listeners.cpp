@@ -10,6 +10,7 @@
 #include <boost/asio/steady_timer.hpp>
 #include <fmt/format.h>
 
+#include "core/base/search.h"
 #include "core/base/words.h"
 #include "core/server/address.h"
 #include "core/server/connection.h"
@@ -162,7 +163,7 @@ struct Listeners::Impl {
     for (std::size_t i = 0; i < world.brokers.size(); ++i) {
       const BrokerId id = world.brokers[i].id;
       if (i < ports.size() && ports[i]->broker == id) continue;
-      if (std::any_of(ports.begin(), ports.end(), [&](const PortRef& p) { return p->broker == id; })) continue;
+      if (any_of(ports, [&](const PortRef& p) { return p->broker == id; })) continue;
       const std::int32_t wanted = options.port == 0 || ports.empty() ? 0 : ports.back()->port + 1;
       ports.push_back(std::make_shared<Port>(Port{id, tcp::acceptor(io), 0, Mode::refusing, 0, false, {}, asio::steady_timer(io)}));
       if (const Status found = find_port(*ports.back(), wanted); !found) ports.back()->trouble = found.error().text;

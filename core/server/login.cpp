@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 #include <openssl/rand.h>
 
+#include "core/base/search.h"
 #include "core/base/words.h"
 #include "core/protocol/generated/access.h"
 
@@ -44,7 +45,7 @@ std::vector<std::string_view> parts_of(std::string_view text, char between) {
 bool is_attribute(std::string_view part) {
   const std::size_t equals = part.find('=');
   return equals != std::string_view::npos && equals > 0 && equals + 1 < part.size() &&
-         std::all_of(part.begin(), part.end(), [](char c) { return c > 0 && c != ','; });
+         all_of(part, [](char c) { return c > 0 && c != ','; });
 }
 
 /// A name as SCRAM writes it: =2C is a comma, =3D an equals sign. Nothing where it is none.
@@ -84,10 +85,10 @@ bool is_user_and_password(std::string_view text) {
 Result<LoginsRef> make_logins(const std::vector<std::string>& users, const std::vector<std::string>& names) {
   auto out = std::make_shared<Logins>();
   for (const std::string& name : names)
-    if (std::none_of(kMechanisms.begin(), kMechanisms.end(), [&](const Mechanism& m) { return m.name == name; }))
+    if (none_of(kMechanisms, [&](const Mechanism& m) { return m.name == name; }))
       return Error{ErrorCode::UNSUPPORTED_SASL_MECHANISM, english("console.sasl.error.unknown_mechanism"_msg, name)};
   for (const Mechanism& m : kMechanisms)
-    if (names.empty() || std::find(names.begin(), names.end(), m.name) != names.end()) out->mechanisms.push_back(&m);
+    if (names.empty() || is_among(names, m.name)) out->mechanisms.push_back(&m);
   for (const std::string& user : users) {
     const std::size_t colon = user.find(':');
     // The error does not repeat the argument, because any part of a malformed one may be the password.

@@ -1,6 +1,5 @@
 #include "core/server/metrics.h"
 
-#include <algorithm>
 #include <functional>
 #include <thread>
 #include <utility>
@@ -10,6 +9,7 @@
 
 #include "core/api/snapshot_lookup.h"
 #include "core/base/printable.h"
+#include "core/base/search.h"
 #include "core/server/address.h"
 
 namespace hw::server {
@@ -19,8 +19,8 @@ void Counts::add(const std::vector<Event>& events) {
     if (e.seq.v == 1) all_.clear(), missed_ = 0;  // another cluster
     ++all_[{e.kind, -1}];
     if (const auto* isr = e.knows<fact::Isr>()) {
-      for (const BrokerId id : isr->from) all_[{EventKind::isr_shrunk, id.v}] += std::ranges::count(isr->to, id) == 0 ? 1 : 0;
-      for (const BrokerId id : isr->to) all_[{EventKind::isr_expanded, id.v}] += std::ranges::count(isr->from, id) == 0 ? 1 : 0;
+      for (const BrokerId id : isr->from) all_[{EventKind::isr_shrunk, id.v}] += !is_among(isr->to, id) ? 1 : 0;
+      for (const BrokerId id : isr->to) all_[{EventKind::isr_expanded, id.v}] += !is_among(isr->from, id) ? 1 : 0;
     } else if (e.broker.v >= 0) {
       ++all_[{e.kind, e.broker.v}];
     }

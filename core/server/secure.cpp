@@ -9,6 +9,7 @@
 
 #include <fmt/format.h>
 
+#include "core/base/search.h"
 #include "core/server/address.h"
 #include "core/server/login.h"
 #include "core/server/tls.h"
@@ -20,6 +21,7 @@ namespace {
 Error faulty(const std::string& option, const std::string& why) { return {ErrorCode::INVALID_CONFIG, fmt::format("{}: {}", option, why)}; }
 
 Result<std::string> text_of(const std::string& option, const std::string& path) {
+  errno = 0;
   std::ifstream file(path, std::ios::binary);
   std::ostringstream text;
   if (file) text << file.rdbuf();
@@ -74,7 +76,7 @@ Result<std::string> with_tls(const SecureOptions& options, ListenOptions& listen
   if (!maker.ok()) return faulty("--tls", maker.error().text);
   if (options.certificate.empty()) {
     std::vector<std::string> hosts = {"localhost", "127.0.0.1", "::1"};
-    if (const std::string told = host_told(listen); std::find(hosts.begin(), hosts.end(), told) == hosts.end()) hosts.push_back(told);
+    if (const std::string told = host_told(listen); !is_among(hosts, told)) hosts.push_back(told);
     Result<Certificate> made = maker.value().for_server(hosts);
     if (!made.ok()) return faulty("--tls", made.error().text);
     tls->own = std::move(made.value());

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "core/base/command_input.h"
+#include "core/base/search.h"
 #include "core/base/secrets.h"
 #include "core/base/strings.h"
 #include "core/cluster/settings/rules.h"
@@ -36,7 +37,7 @@ std::size_t count_settings(const std::string& text) {
   Result<std::vector<scenario::Word>> read = scenario::split_words(text + std::string(kNextOption));
   if (!read || read.value().empty() || read.value().back().column != text.size() + 2) return 0;
   const std::vector<scenario::Word> words = scenario::with_canonical_settings(std::move(read.value()));
-  return std::all_of(words.begin(), words.end(), [](const scenario::Word& word) { return word.is_setting(); }) ? words.size() - 1 : 0;
+  return all_of(words, [](const scenario::Word& word) { return word.is_setting(); }) ? words.size() - 1 : 0;
 }
 
 // A setting of an option, as part of a command. Well-formed settings stay as they are, so that units and quotes keep their meaning.
@@ -104,7 +105,7 @@ ServeOptions with_room(ServeOptions options) {
   constexpr std::string_view kName = "highwater.log.max.bytes=";
   constexpr std::int64_t kSmallestCap = 1 << 20;
   const std::optional<std::int64_t> bytes = os::usable_memory_bytes(os::memory_bytes());
-  const bool told = std::any_of(options.settings.begin(), options.settings.end(), [&](const std::string& s) { return s.starts_with(kName); });
+  const bool told = any_of(options.settings, [&](const std::string& s) { return s.starts_with(kName); });
   if (bytes && !told) options.settings.push_back(fmt::format("{}{}", kName, std::max(*bytes / 2, kSmallestCap)));
   return options;
 }
@@ -124,7 +125,7 @@ Result<std::vector<std::string>> serve_lines(const ServeOptions& options) {
   std::string ids, racks = racks_in_command(options.racks), settings;
   const auto unless_given = [&](std::string_view name, std::string_view value) {
     const std::string begin = fmt::format("{}=", name);
-    if (std::none_of(options.settings.begin(), options.settings.end(), [&](const std::string& s) { return s.starts_with(begin); }))
+    if (none_of(options.settings, [&](const std::string& s) { return s.starts_with(begin); }))
       settings += fmt::format(" {}{}", begin, value);
   };
   unless_given("highwater.link.delay.us", "200");

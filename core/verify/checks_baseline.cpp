@@ -1,9 +1,9 @@
 // Compares a run's output with the baseline's, for an application whose records ids do not account for.
 #include <fmt/format.h>
 
-#include <algorithm>
 #include <set>
 
+#include "core/base/search.h"
 #include "core/base/words.h"
 #include "core/verify/checks.h"
 #include "core/verify/own_requests.h"
@@ -13,7 +13,7 @@ namespace {
 
 /// Some consumers commit the last offset instead of the next.
 bool has_committed_feed(const RunEvidence& evidence) {
-  return std::ranges::all_of(evidence.fed, [&](const StoredRecord& record) {
+  return all_of(evidence.fed, [&](const StoredRecord& record) {
     return record.offset.v >= 0 && record.offset <= committed_offset(evidence.world, record.tp);
   });
 }
@@ -99,7 +99,7 @@ void check_against_baseline(const RunEvidence& evidence, const OutputSummary& ou
       result.gaps.push_back(
           {.hides_losses = false,
            .reason = "the restarted application wrote to the topic of --feed again, which looks like duplicates"});
-  } else if (surplus > 0 && std::ranges::none_of(result.findings, counts_copies)) {
+  } else if (surplus > 0 && none_of(result.findings, counts_copies)) {
     result.findings.push_back(repeated_output_finding(evidence, surplus, against(surplus, "too many")));
   }
   if (difference.replaced && baseline.needs_reference)

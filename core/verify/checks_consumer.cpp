@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "core/base/search.h"
 #include "core/cluster/world/real_groups.h"
 #include "core/verify/checks.h"
 #include "core/verify/fixes.h"
@@ -38,7 +39,7 @@ std::optional<std::vector<std::int64_t>> processed_counts(const RunEvidence& evi
 
 /// Whether a group has moved past the record without fetching it, or by an offset reset.
 bool is_passed_over(const World& world, const StoredRecord& record, bool is_unprocessed) {
-  return std::ranges::any_of(Subject{}.groups(world), [&](const auto& group) {
+  return any_of(Subject{}.groups(world), [&](const auto& group) {
     const auto partition = group.second->partitions.find(record.tp);
     if (!group.second->fetches_known() || partition == group.second->partitions.end()) return false;
     const PartitionProgress& fetched = partition->second.fetched;
@@ -145,7 +146,7 @@ void check_repeated(const RunEvidence& evidence, const std::vector<std::int64_t>
 bool is_explained_by_interruption(const RunEvidence& evidence) {
   if (evidence.shape && evidence.shape->has_unexplained_reports) return false;
   const auto rebalanced = [](const auto& group) { return group.second->joins_after_fetch > 0; };
-  return evidence.process.was_restarted() || std::ranges::any_of(Subject{}.groups(evidence.world), rebalanced);
+  return evidence.process.was_restarted() || any_of(Subject{}.groups(evidence.world), rebalanced);
 }
 
 Finding consumer_finding(const World& world, Finding finding) {
@@ -174,14 +175,14 @@ bool check_consumer(const RunEvidence& evidence, const OutputCounts& outputs, Ru
       result.gaps.push_back({.reason = "the application also consumes, and that was not checked. Add --feed TOPIC"});
     return false;
   }
-  result.counts->fed = std::ranges::count_if(evidence.fed, [](const StoredRecord& record) { return record.offset.v >= 0; });
+  result.counts->fed = count_if(evidence.fed, [](const StoredRecord& record) { return record.offset.v >= 0; });
   const std::optional<std::vector<std::int64_t>> processed =
       evidence.process.lost_output ? std::nullopt : processed_counts(evidence);
-  if (processed) result.counts->processed = std::ranges::count_if(*processed, [](std::int64_t count) { return count > 0; });
+  if (processed) result.counts->processed = count_if(*processed, [](std::int64_t count) { return count > 0; });
   check_skipped(evidence, outputs ? outputs : processed, outputs.has_value(), result);
   // Work in an aborted transaction is repeated by design, and the output shows whether that had any effect.
   const auto transactional = [](const auto& group) { return group.second->transactional_commits > 0; };
-  if (processed && !(outputs && std::ranges::any_of(Subject{}.groups(evidence.world), transactional)))
+  if (processed && !(outputs && any_of(Subject{}.groups(evidence.world), transactional)))
     check_repeated(evidence, *processed, result);
   return processed || outputs;
 }

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "core/base/printable.h"
+#include "core/base/search.h"
 #include "core/base/words.h"
 #include "core/cluster/model/resends.h"
 #include "core/verify/checks.h"
@@ -41,7 +42,7 @@ class OutputCheck {
                       "transactional.id after a restart, so that the new producer aborts it.",
                       fmt::join(blocked, ", ")));
     }
-    shape_.has_unexplained_reports = std::ranges::any_of(result_.findings, [](const Finding& finding) {
+    shape_.has_unexplained_reports = any_of(result_.findings, [](const Finding& finding) {
       return finding.cause == Cause::unknown && (finding.check == Check::skipped || finding.check == Check::processed_twice);
     });
     check_progress(evidence_, result_);
@@ -82,7 +83,7 @@ class OutputCheck {
     const auto uncertain = [&](const Producer* producer) {
       return world_.ledger.resends() != nullptr && world_.ledger.resends()->is_uncertain(producer->index);
     };
-    if (!has_ids_ && !outputs_ && !has_reference() && std::ranges::any_of(Subject{}.producers(world_), uncertain)) {
+    if (!has_ids_ && !outputs_ && !has_reference() && any_of(Subject{}.producers(world_), uncertain)) {
       result_.not_checked.insert(
           "Some retries could not be told from new records with equal content, so duplicates may be missed. "
           "Give each record a unique id.");
@@ -185,7 +186,7 @@ class OutputCheck {
 
   void compare_with_input() {
     const TopicIndex input = evidence_.fed.front().tp.topic;
-    shape_.feeds_itself = std::ranges::any_of(stored_, [input](const StoredRecord& record) { return record.tp.topic == input; });
+    shape_.feeds_itself = any_of(stored_, [input](const StoredRecord& record) { return record.tp.topic == input; });
     const auto [fed_ids, ids] = match_input();
     shape_.output = summary_of(world_, stored_, ids);
     IdCounts inputs;
@@ -205,7 +206,7 @@ class OutputCheck {
     extra_ = extra_copies(ids, false, [&](const std::string& id) { return inputs.contains(id) ? inputs.at(id) * ratio : 0; });
     const std::int64_t rejected = rejected_records(evidence_);
     if (rejected > 0 && confirmed().empty() && !evidence_.process.was_restarted() && !traffic_.has_transactions &&
-        std::ranges::count(*outputs_, 0) > 0)
+        is_among(*outputs_, 0))
       result_.findings.push_back(dropped_finding(world_, {}, rejected));
   }
 
@@ -242,7 +243,7 @@ class OutputCheck {
     finding.evidence = fmt::format("{} confirmed but never stored{}", counted(static_cast<std::uint64_t>(count), "record"),
                                    lost == 0 ? ids_text(missing) : "");
     const auto without_acks = [](const Producer* producer) { return producer->settings->acks == 0; };
-    if (std::ranges::any_of(Subject{}.producers(world_), without_acks)) {
+    if (any_of(Subject{}.producers(world_), without_acks)) {
       finding.cause = Cause::weak_acks;
       finding.explanation = "With acks=0, the producer never learns that a write failed.";
     } else if (traffic_.records.failed > traffic_.records.kept_unacked && !evidence_.process.killed) {
@@ -280,9 +281,9 @@ Finding repeated_output_finding(const RunEvidence& run, std::int64_t count, std:
                   "The application sent them again, for an unknown reason."};
   const auto repeats_input = [](const auto& group) {
     const auto fetched_again = [](const auto& entry) { return entry.second.fetched.processed_twice > 0; };
-    return group.second->transactional_commits == 0 && std::ranges::any_of(group.second->partitions, fetched_again);
+    return group.second->transactional_commits == 0 && any_of(group.second->partitions, fetched_again);
   };
-  if (std::ranges::any_of(Subject{}.groups(run.world), repeats_input)) {
+  if (any_of(Subject{}.groups(run.world), repeats_input)) {
     finding.cause = Cause::no_transactions;
     finding.explanation =
         "The output was written, but its input's offsets were not committed with it, so the input was read again.";

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <mutex>
 
+#include "core/base/search.h"
 #include "core/scenario/describe/describe.h"
 #include "core/server/core_thread.h"
 #include "core/verify/checks.h"
@@ -58,8 +59,7 @@ class ClientFaultState {
     result_.findings = ledger_findings(world, subject_, before_, first_batch_);
     const std::int64_t rejected = traffic.has_transactions ? 0 : records.failed - records.kept_unacked;
     const std::optional<std::string> missed = fault_.why_missed(traffic);
-    if (std::ranges::any_of(result_.findings,
-                            [](const Finding& finding) { return violates(finding.check, Guarantee::at_least_once); })) {
+    if (any_of(result_.findings, [](const Finding& finding) { return violates(finding.check, Guarantee::at_least_once); })) {
       result_.verdict = RunResult::Verdict::failed;
     } else if (!fault_.error().empty()) {
       result_.reason = fault_.error();

@@ -12,6 +12,7 @@
 #include "core/base/command_input.h"
 #include "core/base/embedded.h"
 #include "core/base/printable.h"
+#include "core/base/search.h"
 #include "core/base/strings.h"
 #include "core/base/text_lines.h"
 #include "core/scenario/run/play.h"
@@ -135,7 +136,7 @@ std::string fault_name(const std::string& path) {
 }  // namespace
 
 bool FaultScript::restarts_application() const {
-  return std::ranges::any_of(steps, [](const FaultStep& step) { return step.kind == FaultStep::Kind::restart; });
+  return any_of(steps, [](const FaultStep& step) { return step.kind == FaultStep::Kind::restart; });
 }
 
 Result<std::string> substitute(const std::string& line, const Variables& variables) {

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <array>
 
+#include "core/base/search.h"
+
 namespace hw::verify {
 
 std::string_view name_of(Guarantee guarantee) {
@@ -44,7 +46,7 @@ bool Report::has_passed_a_fault() const {
   const auto passed = [this](const RunResult& run) {
     return run.verdict == RunResult::Verdict::passed || (allows_unjudged && run.unchecked);
   };
-  return std::ranges::count_if(runs, passed) >= (runs.size() > 1 ? 2 : 1);
+  return count_if(runs, passed) >= (runs.size() > 1 ? 2 : 1);
 }
 
 RunResult::Verdict Report::verdict() const {

@@ -2,10 +2,10 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
 #include <array>
 #include <optional>
 
+#include "core/base/search.h"
 #include "core/base/strings.h"
 
 namespace hw::verify {
@@ -169,7 +169,7 @@ bool names_a_setting(Cause cause) {
                                Cause::poll_interval_exceeded,
                                Cause::no_transactions,
                                Cause::commit_before_delivery};
-  return std::ranges::count(kCauses, cause) > 0;
+  return is_among(kCauses, cause);
 }
 
 }  // namespace

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/search.h"
 #include "core/protocol/batch.h"
 
 namespace hw::verify {
@@ -36,7 +37,7 @@ OutputDifference difference_of(const OutputSummary& reference, const OutputSumma
   if (level == Likeness::number) return by_number;
   const OutputSummary::Counts& expected = level == Likeness::ids ? reference.ids : reference.contents;
   OutputSummary::Counts change = level == Likeness::ids ? output.ids : output.contents;
-  const bool has_new = std::ranges::any_of(change, [&](const auto& entry) { return !expected.contains(entry.first); });
+  const bool has_new = any_of(change, [&](const auto& entry) { return !expected.contains(entry.first); });
   for (const auto& [checksum, count] : expected) change[checksum] -= count;
   OutputDifference difference;
   for (const auto& [checksum, count] : change) (count < 0 ? difference.missing : difference.surplus) += std::abs(count);

@@ -10,6 +10,7 @@
 #include "core/base/html_writer.h"
 #include "core/base/json.h"
 #include "core/base/printable.h"
+#include "core/base/search.h"
 #include "core/base/sort.h"
 #include "core/base/strings.h"
 #include "core/scenario/run/junit.h"
@@ -168,7 +169,7 @@ std::string_view without_unknown_library(std::string_view line) {
 
 bool has_unknown_library(const Report& report) {
   const auto says_so = [](const std::string& text) { return text.ends_with(kUnknownLibrary); };
-  return std::ranges::any_of(report.warnings, says_so) || std::ranges::any_of(report.runs, [&says_so](const RunResult& run) {
+  return any_of(report.warnings, says_so) || any_of(report.runs, [&says_so](const RunResult& run) {
            return std::ranges::any_of(run.findings, says_so, &Finding::fix);
          });
 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <memory>
 
+#include "core/base/search.h"
 #include "core/cluster/world/views.h"
 #include "core/picture/lag_picture.h"
 #include "core/protocol/batch_build.h"
@@ -124,18 +125,17 @@ void Feed::step(engine::Engine& engine) {
 }
 
 bool Feed::is_complete() const {
-  return std::ranges::all_of(lanes_, [](const Lane& lane) { return lane.committed == lane.records.size(); });
+  return all_of(lanes_, [](const Lane& lane) { return lane.committed == lane.records.size(); });
 }
 
 bool Feed::has_written_released() const {
-  return std::ranges::all_of(lanes_, [this](const Lane& lane) {
+  return all_of(lanes_, [this](const Lane& lane) {
     return lane.committed == lane.records.size() || lane.records[lane.committed] >= released_;
   });
 }
 
 std::size_t Feed::partitions_fetched(const World& world) const {
-  return static_cast<std::size_t>(
-      std::ranges::count_if(lanes_, [&](const Lane& lane) { return fetch_position(world, lane.tp).v >= 0; }));
+  return static_cast<std::size_t>(count_if(lanes_, [&](const Lane& lane) { return fetch_position(world, lane.tp).v >= 0; }));
 }
 
 std::int64_t Feed::records_from(const Lane& lane, Offset offset) const {

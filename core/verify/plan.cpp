@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "core/base/search.h"
 #include "core/base/secrets.h"
 #include "core/base/strings.h"
 #include "core/base/text_lines.h"
@@ -65,7 +66,7 @@ Status add_feed(const ToolOptions& options, RunPlan& plan) {
     plan.feed = std::move(records.value());
   }
   std::vector<std::string>& topics = plan.cluster.topics;
-  if (std::ranges::none_of(topics, [&](const std::string& topic) { return topic.starts_with(plan.feed_topic + ':'); }))
+  if (none_of(topics, [&](const std::string& topic) { return topic.starts_with(plan.feed_topic + ':'); }))
     topics.push_back(plan.feed_topic + ":3:3");
   return Done{};
 }
@@ -118,10 +119,10 @@ Result<std::vector<FaultScript>> chosen_faults(const ToolOptions& options) {
         return invalid_option(fmt::format("there is no fault named '{}'. `verify --list` shows the names", name));
     }
   }
-  if (std::ranges::count(options.skip, kBaseline) > 0) return invalid_option("--skip: every fault needs the baseline");
+  if (is_among(options.skip, kBaseline)) return invalid_option("--skip: every fault needs the baseline");
   std::erase_if(faults, [&](const FaultScript& fault) {
-    const bool wanted = options.only.empty() || std::ranges::count(options.only, fault.name) > 0;
-    return fault.name != kBaseline && (!wanted || std::ranges::count(options.skip, fault.name) > 0);
+    const bool wanted = options.only.empty() || is_among(options.only, fault.name);
+    return fault.name != kBaseline && (!wanted || is_among(options.skip, fault.name));
   });
   return faults;
 }

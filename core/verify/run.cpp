@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "core/base/search.h"
 #include "core/verify/fault_run.h"
 #include "core/verify/outputs.h"
 #include "core/verify/progress.h"
@@ -260,7 +261,7 @@ class Run {
   void choose_verdict() {
     RunResult& result = outcome_.result;
     const auto fails = [this](const Finding& finding) { return violates(finding.check, plan_.guarantee); };
-    if (std::ranges::any_of(result.findings, fails)) {
+    if (any_of(result.findings, fails)) {
       result.verdict = RunResult::Verdict::failed;
     } else if (!fault_.error().empty()) {
       give_up(fault_.error());

@@ -8,6 +8,7 @@
 #include <tuple>
 
 #include "core/base/json.h"
+#include "core/base/search.h"
 #include "core/picture/lag_picture.h"
 #include "core/protocol/batch.h"
 #include "core/verify/traffic.h"
@@ -115,7 +116,7 @@ IdPlaces places_in(const StoredRecord& record) {
 /// Kafka Streams names its own topics after the application id, which is also its group.
 bool belongs_to_streams(const World& world, const std::string& topic) {
   return (topic.ends_with("-changelog") || topic.ends_with("-repartition")) &&
-         std::ranges::any_of(world.group_traffic, [&](const auto& group) { return topic.starts_with(group.first + "-"); });
+         any_of(world.group_traffic, [&](const auto& group) { return topic.starts_with(group.first + "-"); });
 }
 
 }  // namespace

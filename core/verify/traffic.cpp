@@ -2,10 +2,10 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
 #include <array>
 #include <optional>
 
+#include "core/base/search.h"
 #include "core/cluster/apis/shared/clients.h"
 #include "core/cluster/model/resends.h"
 #include "core/cluster/world/topic_rules.h"
@@ -188,8 +188,8 @@ Traffic observe(const World& world, const Subject& subject) {
     traffic.rebalances_without_progress += group->rebalances_without_progress;
     for (const auto& [error, count] : group->rejected_commits) traffic.rejected_commits += count;
   }
-  traffic.connected = std::ranges::any_of(
-      world.external.connections, [&](const auto& entry) { return subject.includes(wire::clients::name_of(entry.second)); });
+  traffic.connected =
+      any_of(world.external.connections, [&](const auto& entry) { return subject.includes(wire::clients::name_of(entry.second)); });
   traffic.has_transactions = transaction_coordinator(world).has_value();
   return traffic;
 }

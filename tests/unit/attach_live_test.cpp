@@ -161,6 +161,7 @@ TEST_F(AttachLive, NothingChangesUntilItIsUnlockedByName) {
   EXPECT_TRUE(ask(host, "unlock test").ok);
   EXPECT_EQ(ask(host, "topic create more partitions=2 replication=3 retention.ms=1000").output, "Created topic more.");
   EXPECT_THAT(ask(host, "topic create more").error.english(), HasSubstr("already exists"));
+  EXPECT_EQ(ask(host, "topic create more if-not-exists").output, "");
   EXPECT_TRUE(ask(host, "set topic more min.insync.replicas=2").ok);
   EXPECT_TRUE(ask(host, "topic alter more partitions=3").ok);
   EXPECT_TRUE(ask(host, "reassign more-0 replicas=2,3").ok);

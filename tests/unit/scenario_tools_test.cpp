@@ -141,6 +141,8 @@ TEST(KafkaTools, ToolLinesOfToolsReadBackAsTheCommand) {
 
 TEST(KafkaTools, TopicIsEscapedWhereKafkaReadsARegularExpression) {
   const auto tool = [](const std::string& line) { return tool_line(parse_command(line).value()); };
+  EXPECT_EQ(tool("consumer start c group=g topic=t work.ms=5"), tool("consumer start c group=g topic=t"));
+  EXPECT_TRUE(tool("consumer start c group=g topic=t share=true").starts_with("kafka-console-share-consumer"));
   for (const char* line : {"topic delete a.b", "topic alter a.b partitions=2", "describe a.b", "offsets a.b"}) {
     EXPECT_THAT(tool(line), HasSubstr(R"(--topic 'a\.b')"));
     EXPECT_EQ(ours(tool(line)), line);

@@ -5,6 +5,7 @@
 
 #include "core/api/client_views.h"
 #include "core/api/source.h"
+#include "core/base/search.h"
 #include "core/explain/elections.h"
 #include "ui/language/core_text.h"
 #include "ui/shared/coming.h"
@@ -62,7 +63,7 @@ QString brokerPattern(const Event& root, bool current, const explain::CausalChai
   const auto stops_at_once = [&root](const Event* event) {
     return event->reason == EventReason::stopped && event->broker == root.broker && event->time - root.time < secs(1);
   };
-  if (!current && root.reason == EventReason::shutting_down && std::ranges::none_of(chain.effects, stops_at_once))
+  if (!current && root.reason == EventReason::shutting_down && none_of(chain.effects, stops_at_once))
     return CaptionWords::tr("%1 began to shut down at %2.").replace(QLatin1String("%2"), canvas::wholeSeconds(root.time));
   if (!current) return pastBrokerPattern(root.reason).replace(QLatin1String("%2"), canvas::wholeSeconds(root.time));
   const auto latest = std::find_if(chain.effects.rbegin(), chain.effects.rend(), [&root](const Event* event) {
@@ -156,7 +157,7 @@ QString rootSentences(const explain::CausalChain& chain, const explain::RecentEv
   if (moves.complete > 0) sentences << CaptionWords::tr("%n partition(s) reassigned.", nullptr, moves.complete);
   if (moves.running > 0) sentences << CaptionWords::tr("Reassigning %n partition(s).", nullptr, moves.running);
   for (const Event* root : chain.roots) {
-    if (std::ranges::find(moves.roots, root) != moves.roots.end()) continue;
+    if (is_among(moves.roots, root)) continue;
     if (root->reason == EventReason::automatic_rebalance) return CaptionWords::tr("Automatic leader rebalance.");
     // A requested election is described by its result.
     if (root == omitted || explain::changes_partition(*root) || root->kind == EventKind::elr_changed) continue;
@@ -182,7 +183,7 @@ QString downSentence(BrokerId id, const api::Snapshot& snapshot) {
   if (!broker) return {};
   QString pattern;
   // A broker that halts by itself has the state "killed" too.
-  const bool halted = std::ranges::any_of(broker->log_dirs, [](const api::LogDirView& dir) { return dir.offline; });
+  const bool halted = any_of(broker->log_dirs, [](const api::LogDirView& dir) { return dir.offline; });
   if (broker->state == api::BrokerState::killed && !halted) pattern = pastBrokerPattern(EventReason::killed);
   if (broker->state == api::BrokerState::stopped) pattern = pastBrokerPattern(EventReason::stopped);
   if (broker->state == api::BrokerState::paused) pattern = pastBrokerPattern(EventReason::paused);

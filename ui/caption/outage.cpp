@@ -1,8 +1,8 @@
 #include "ui/caption/outage.h"
 
-#include <algorithm>
 #include <set>
 
+#include "core/base/search.h"
 #include "ui/caption/cause_words.h"
 #include "ui/caption/wait_words.h"
 
@@ -16,7 +16,7 @@ QString otherBrokerDown(const std::set<BrokerId>& ids, const explain::Situation&
   const auto names_it = [&ids](const Event* root) {
     return root->kind == EventKind::rack_state || (root->kind == EventKind::broker_state && ids.contains(root->broker));
   };
-  if (ids.size() != 1 || (!now.stall_comes_first && std::ranges::any_of(now.chain.roots, names_it))) return {};
+  if (ids.size() != 1 || (!now.stall_comes_first && any_of(now.chain.roots, names_it))) return {};
   return downSentence(*ids.begin(), snapshot);
 }
 

@@ -8,6 +8,7 @@
 #include <cmath>
 
 #include "core/api/settings.h"
+#include "core/base/search.h"
 #include "ui/language/language.h"
 #include "ui/shared/style.h"
 
@@ -157,7 +158,7 @@ void CompareChart::paintEvent(QPaintEvent*) {
   write(axisLabels(), Tone::text_dim);
   write(labels(), Tone::text);
   for (const Point& point : points_) {
-    const bool chosen = std::find(point.places.begin(), point.places.end(), chosen_) != point.places.end();
+    const bool chosen = is_among(point.places, chosen_);
     p.setPen(QPen(theme.color(chosen ? Tone::selection : Tone::panel), chosen ? 3 : 1));
     p.setBrush(theme.color(point.lost > 0 ? Tone::loss : Tone::good));
     p.drawEllipse(placeOf(point), scaled(point.present ? 7 : 5), scaled(point.present ? 7 : 5));

@@ -10,6 +10,7 @@
 
 #include "core/base/command_input.h"
 #include "core/base/printable.h"
+#include "core/base/search.h"
 #include "core/base/secret_lines.h"
 #include "core/scenario/run/next_words.h"
 #include "ui/language/language.h"
@@ -38,7 +39,7 @@ QStringList commandsOfInput(const QString& input, bool at_prompt) {
   std::vector<std::string> commands = stream.feed(input.toStdString());
   for (std::string& command : stream.finish()) commands.push_back(std::move(command));
   // The lines under ---- are expected output and must not run. The parser explains that.
-  if (std::find(commands.begin(), commands.end(), "----") != commands.end()) return {QStringLiteral("----")};
+  if (is_among(commands, "----")) return {QStringLiteral("----")};
   QStringList out;
   for (const std::string& command : commands) {
     // The lines after a secret may be the rest of it. As one line, they are refused and stay hidden.

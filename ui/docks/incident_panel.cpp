@@ -10,6 +10,7 @@
 #include <QTextBrowser>
 #include <QVBoxLayout>
 
+#include "core/base/search.h"
 #include "ui/language/core_text.h"
 #include "ui/language/language.h"
 #include "ui/shared/style.h"
@@ -150,8 +151,7 @@ void IncidentPanel::scrollToPicked() {
   const QString link = QStringLiteral("#%1").arg(picked_);
   for (QTextBlock block = summary_->document()->begin(); block.isValid(); block = block.next()) {
     const auto formats = block.textFormats();
-    if (std::none_of(formats.begin(), formats.end(), [&link](const auto& range) { return range.format.anchorHref() == link; }))
-      continue;
+    if (none_of(formats, [&link](const auto& range) { return range.format.anchorHref() == link; })) continue;
     const QRect rect = summary_->document()->documentLayout()->blockBoundingRect(block).toAlignedRect();
     QScrollBar* bar = summary_->verticalScrollBar();
     bar->setValue(std::min(rect.top(), std::max(bar->value(), rect.bottom() - summary_->viewport()->height())));

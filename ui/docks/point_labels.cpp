@@ -4,6 +4,8 @@
 #include <numeric>
 #include <utility>
 
+#include "core/base/search.h"
+
 namespace hw::ui {
 
 namespace {
@@ -49,7 +51,7 @@ std::vector<PointLabel> placeInOrder(const std::vector<LabelledPoint>& points, c
       return other.rect.intersects(place.rect) || leaderCrosses(place.leader, other.rect) ||
              leaderCrosses(other.leader, place.rect);
     };
-    return std::none_of(points.begin(), points.end(), covers) && std::none_of(out.begin(), out.end(), collides);
+    return none_of(points, covers) && none_of(out, collides);
   };
   for (const std::size_t i : order) {
     const std::vector<PointLabel> places = placesAround(points[i], room);
@@ -66,7 +68,7 @@ std::vector<PointLabel> placeInOrder(const std::vector<LabelledPoint>& points, c
 
 std::vector<PointLabel> placePointLabels(const std::vector<LabelledPoint>& points, const QRectF& room) {
   const auto placed = [](const std::vector<PointLabel>& labels) {
-    return std::count_if(labels.begin(), labels.end(), [](const PointLabel& label) { return !label.rect.isEmpty(); });
+    return count_if(labels, [](const PointLabel& label) { return !label.rect.isEmpty(); });
   };
   std::vector<std::size_t> order(points.size());
   std::iota(order.begin(), order.end(), 0);

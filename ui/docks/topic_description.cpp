@@ -1,11 +1,11 @@
 #include "ui/docks/topic_description.h"
 
-#include <algorithm>
 #include <array>
 #include <map>
 
 #include "core/api/settings.h"
 #include "core/base/printable.h"
+#include "core/base/search.h"
 #include "ui/shared/text.h"
 #include "ui/shared/words.h"
 
@@ -65,7 +65,7 @@ void appendDescription(const api::TopicView& topic, std::vector<DescriptionLine>
   std::vector<OptionalColumn> columns;
   for (const OptionalColumn& column : kOptionalColumns) {
     const auto has_brokers = [&](const auto& partition) { return !((*partition).*column.brokers).empty(); };
-    if (std::ranges::any_of(topic.partitions, has_brokers)) columns.push_back(column);
+    if (any_of(topic.partitions, has_brokers)) columns.push_back(column);
   }
   for (const auto& partition : topic.partitions) {
     DescriptionLine& line = lines.emplace_back();

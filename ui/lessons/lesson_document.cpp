@@ -5,6 +5,7 @@
 #include <QRegularExpression>
 #include <algorithm>
 
+#include "core/base/search.h"
 #include "ui/language/core_text.h"
 #include "ui/shared/write_output.h"
 
@@ -73,7 +74,7 @@ QString LessonDocument::problem() const {
   // The file would take such a line for the text of another language.
   static const QRegularExpression language(QStringLiteral("\\n\\s*(en|zh_TW|zh_CN):(\\s|$)"));
   const auto has_language = [](const api::LessonText& text) {
-    return std::ranges::any_of(text.in, [](const std::string& words) { return QString::fromStdString(words).contains(language); });
+    return any_of(text.in, [](const std::string& words) { return QString::fromStdString(words).contains(language); });
   };
   for (const api::LessonStep& step : steps) {
     if (has_language(step.text) || std::ranges::any_of(step.pauses, has_language, &api::LessonPause::text))

@@ -1,6 +1,6 @@
 // LessonPlayer: a step with goals, which the learner solves on the running cluster.
-#include <algorithm>
 
+#include "core/base/search.h"
 #include "ui/lessons/lesson_player.h"
 
 namespace hw::ui {
@@ -42,7 +42,7 @@ void LessonPlayer::updateHiddenAnswer() {
 
 bool LessonPlayer::offersHints() const {
   return phase_ == Phase::exercise && !shows_hints_ && !solved() &&
-         std::ranges::any_of(current().goals, [](const api::LessonGoal& goal) { return goal.hint.has_value(); });
+         any_of(current().goals, [](const api::LessonGoal& goal) { return goal.hint.has_value(); });
 }
 
 void LessonPlayer::showHints(bool shown) {

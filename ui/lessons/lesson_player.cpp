@@ -6,6 +6,7 @@
 #include <utility>
 #include <variant>
 
+#include "core/base/search.h"
 #include "core/scenario/run/host_words.h"
 #include "ui/bridge/key_moments.h"
 
@@ -295,7 +296,7 @@ void LessonPlayer::enqueuePauseAfter(std::size_t command) {
 
 void LessonPlayer::begin(Phase phase) {
   phase_ = phase;
-  scripted_ = std::any_of(queue_.begin(), queue_.end(), [](const Item& item) { return item.pause != nullptr; });
+  scripted_ = any_of(queue_, [](const Item& item) { return item.pause != nullptr; });
   proceed();
   if (phase == Phase::entering) emit entered();
 }

@@ -2,10 +2,10 @@
 
 #include <QRegularExpression>
 #include <QStringList>
-#include <algorithm>
 #include <utility>
 #include <vector>
 
+#include "core/base/search.h"
 #include "core/explain/lesson_numbers.h"
 #include "ui/language/language.h"
 #include "ui/shared/html.h"
@@ -90,7 +90,7 @@ QString withNumbers(QString words, const api::Snapshot& now, const api::Snapshot
   static const QRegularExpression place(QStringLiteral("\\{(\\w+) ([^{}]+)\\}(?=( (?:acked |acknowledged )?(?:record|write|leader)s\\b)?)"));
   for (auto found = place.match(words); found.hasMatch(); found = place.match(words, found.capturedStart() + 1)) {
     // Any other braces are text.
-    if (std::ranges::count(api::kLessonNumbers, found.captured(1).toStdString()) == 0) continue;
+    if (!is_among(api::kLessonNumbers, found.captured(1).toStdString())) continue;
     const auto number = explain::lesson_number(found.captured(1).toStdString(), found.captured(2).toStdString(), now, at_pause);
     QString value = number ? text::number(*number) : QStringLiteral("…");
     if (number && found.captured(1) == QLatin1String("wait")) {

@@ -1,9 +1,9 @@
 #include "ui/lessons/results.h"
 
 #include <QCoreApplication>
-#include <algorithm>
 #include <tuple>
 
+#include "core/base/search.h"
 #include "ui/shared/html.h"
 #include "ui/shared/text.h"
 
@@ -43,7 +43,7 @@ std::vector<LessonResult> resultsOf(const api::Snapshot& s, int step, bool own) 
 
 void keepResults(std::vector<LessonResult>& kept, const std::vector<LessonResult>& more) {
   for (const LessonResult& r : more)
-    if (std::find(kept.begin(), kept.end(), r) == kept.end()) kept.push_back(r);
+    if (!is_among(kept, r)) kept.push_back(r);
   if (kept.size() > kMost) kept.erase(kept.begin(), kept.end() - static_cast<std::ptrdiff_t>(kMost));
 }
 
@@ -52,8 +52,8 @@ QString resultsTable(const std::vector<LessonResult>& results) {
     const LessonResult& first = results.front();
     return std::tie(r.acks, r.min_isr, r.lost, r.refused) == std::tie(first.acks, first.min_isr, first.lost, first.refused);
   };
-  if (std::all_of(results.begin(), results.end(), alike)) return {};
-  const bool one = std::all_of(results.begin(), results.end(), [&](const LessonResult& r) { return r.producer == results.front().producer; });
+  if (all_of(results, alike)) return {};
+  const bool one = all_of(results, [&](const LessonResult& r) { return r.producer == results.front().producer; });
   Html rows = row("th", {LessonResults::tr("Step"), QStringLiteral("acks"), LessonResults::tr("min ISR"), LessonResults::tr("sent"), LessonResults::tr("lost"), LessonResults::tr("failed")});
   for (const LessonResult& r : results) {
     const QString step = r.own ? LessonResults::tr("%1 (yours)").arg(r.step) : QString::number(r.step);

@@ -1,8 +1,7 @@
 #include "ui/lessons/turn.h"
 
-#include <algorithm>
-
 #include "core/base/overloaded.h"
+#include "core/base/search.h"
 #include "core/explain/racks.h"
 #include "ui/shared/text.h"
 
@@ -46,8 +45,8 @@ std::optional<bool> seen(const Command& wanted, BrokerId leader, const api::Snap
                 if (v.id == c.controller.value_or(-1)) out = isIn(v.state, c.verb);
             },
             [&](const cmd::RackAction& c) {
-              out = std::ranges::all_of(now.brokers, [&](const auto& b) { return b->rack != c.rack || isIn(b->state, c.verb); }) &&
-                    std::ranges::all_of(now.controllers, [&](const api::ControllerView& v) { return v.rack != c.rack || isIn(v.state, c.verb); });
+              out = all_of(now.brokers, [&](const auto& b) { return b->rack != c.rack || isIn(b->state, c.verb); }) &&
+                    all_of(now.controllers, [&](const api::ControllerView& v) { return v.rack != c.rack || isIn(v.state, c.verb); });
             },
             [&](const cmd::RackLink& c) {
               const explain::Racks racks = explain::racks_of(now);
@@ -98,7 +97,7 @@ Turn::Turn(std::vector<Command> wanted, const api::Snapshot& before) {
 bool Turn::done(const api::Snapshot& now, const std::string& said, const std::string& wanted_text) const {
   if (parts_.empty()) return false;
   if (said == wanted_text) return true;
-  return std::all_of(parts_.begin(), parts_.end(), [&](const Part& p) { return seen(p.command, p.leader, now).value_or(false); });
+  return all_of(parts_, [&](const Part& p) { return seen(p.command, p.leader, now).value_or(false); });
 }
 
 }  // namespace hw::ui

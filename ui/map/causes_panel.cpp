@@ -5,6 +5,7 @@
 #include <QVBoxLayout>
 #include <algorithm>
 
+#include "core/base/search.h"
 #include "core/explain/elections.h"
 #include "ui/shared/broker_words.h"
 #include "ui/shared/other_failures.h"
@@ -40,7 +41,7 @@ QStringList wordsOfOne(const api::Snapshot& s, const api::PartitionView& part, c
     words << (whole ? CausesPanel::tr("Broker %1 recovers it without loss.") : CausesPanel::tr("Broker %1 recovers it, but records may be lost.")).arg(one.broker.v);
   }
   for (const BrokerId id : away)
-    if (std::none_of(cause.alone.begin(), cause.alone.end(), [&](const explain::BrokerReturn& one) { return one.broker == id; }))
+    if (none_of(cause.alone, [&](const explain::BrokerReturn& one) { return one.broker == id; }))
       words << CausesPanel::tr("Broker %1 cannot lead: it was not in the ISR.").arg(id.v);
   return words;
 }

@@ -4,9 +4,9 @@
 #include <QScrollBar>
 #include <QSlider>
 #include <QVBoxLayout>
-#include <algorithm>
 #include <utility>
 
+#include "core/base/search.h"
 #include "core/explain/client_targets.h"
 #include "ui/canvas/layout/broker_menu.h"
 #include "ui/canvas/layout/layout.h"
@@ -87,8 +87,7 @@ void ClusterMap::showFocus() {
   picture_->outline(broker);
   clients_->apply(snapshot_, broker);
   const std::vector<ClientList::Row>& rows = clients_->rows();
-  const auto linked =
-      static_cast<int>(std::count_if(rows.begin(), rows.end(), [](const ClientList::Row& row) { return row.linked; }));
+  const auto linked = static_cast<int>(count_if(rows, [](const ClientList::Row& row) { return row.linked; }));
   client_title_->setText(broker == kNoBroker ? tr("Clients")
                          : linked == 0       ? tr("No client uses broker %1").arg(broker.v)
                                              : tr("%n client(s) use broker %1", nullptr, linked).arg(broker.v));

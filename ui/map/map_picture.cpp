@@ -9,6 +9,7 @@
 #include <cmath>
 #include <utility>
 
+#include "core/base/search.h"
 #include "ui/canvas/layout/control.h"
 #include "ui/canvas/layout/layout.h"
 #include "ui/shared/plain_text.h"
@@ -41,7 +42,7 @@ void MapPicture::setRecentChanges(std::shared_ptr<const explain::RecentChanges> 
 void MapPicture::show(std::shared_ptr<const api::Snapshot> snapshot, Census census) {
   const bool other = !snapshot_ || snapshot_->cluster != snapshot->cluster;
   // Where names stand offsets stand too, and those go on.
-  const bool chips = layout_ && std::any_of(layout_->tiles.begin(), layout_->tiles.end(), [](const TileBox& t) { return t.look >= MarkLook::chips; });
+  const bool chips = layout_ && any_of(layout_->tiles, [](const TileBox& t) { return t.look >= MarkLook::chips; });
   const bool same = snapshot_ && !other && census.look == census_.look && !chips;
   snapshot_ = std::move(snapshot);
   census_ = std::move(census);
@@ -156,7 +157,7 @@ std::vector<QRectF> MapPicture::otherNamedMarks(BrokerId broker, const std::vect
   std::vector<QRectF> out;
   const std::vector<Mark>& marks = census_.tiles[static_cast<std::size_t>(tile->broker)];
   for (std::size_t i = 0; i < marks.size(); ++i)
-    if (std::find(partitions.begin(), partitions.end(), marks[i].partition->id) == partitions.end()) out.push_back(tile->markRect(i));
+    if (!is_among(partitions, marks[i].partition->id)) out.push_back(tile->markRect(i));
   return out;
 }
 

@@ -1,3 +1,4 @@
+#include "core/base/search.h"
 #include "core/explain/log_landmarks.h"
 #include "ui/models/cluster_models.h"
 #include "ui/shared/other_failures.h"
@@ -165,7 +166,7 @@ QVariant TopicModel::cell(int at, int column, int role) const {
   const auto& t = *row(at);
   if (role == SubjectRole) return t.index.v;
   const auto count = [&](auto&& holds) {
-    return static_cast<std::int64_t>(std::count_if(t.partitions.begin(), t.partitions.end(), holds));
+    return static_cast<std::int64_t>(count_if(t.partitions, holds));
   };
   switch (column) {
     case name: return textCell(role, t.name, true);

@@ -1,8 +1,8 @@
 #include "ui/models/compare_model.h"
 
-#include <algorithm>
 #include <cmath>
 
+#include "core/base/search.h"
 #include "ui/language/core_text.h"
 #include "ui/shared/text.h"
 
@@ -22,7 +22,7 @@ std::size_t faredColumnOf(int column) {
     std::vector<std::size_t> order;
     const auto add = [&](const auto& wanted) {
       for (std::size_t i = 0; i < api::kFaredColumns.size(); ++i)
-        if (wanted(api::kFaredColumns[i]) && std::find(order.begin(), order.end(), i) == order.end()) order.push_back(i);
+        if (wanted(api::kFaredColumns[i]) && !is_among(order, i)) order.push_back(i);
     };
     for (const auto field : kLossAndOutage) add([field](const api::FaredColumn& c) { return c.field == field; });
     add([](const api::FaredColumn& c) { return c.harm; });
@@ -80,7 +80,7 @@ void CompareModel::show(const api::CompareTable* table) {
 bool CompareModel::isIdle(int column) const {
   if (column < kFirstSum) return false;
   const std::size_t i = faredColumnOf(column);
-  return !api::kFaredColumns[i].always && std::all_of(rows_.begin(), rows_.end(), [i](const CompareRow& r) { return r.worst[i] == 0; });
+  return !api::kFaredColumns[i].always && all_of(rows_, [i](const CompareRow& r) { return r.worst[i] == 0; });
 }
 
 QVariant CompareModel::cell(int at, int column, int role) const {

@@ -1,5 +1,6 @@
 #include "ui/models/table_proxy.h"
 
+#include "core/base/search.h"
 #include "ui/models/event_model.h"
 
 namespace hw::ui {
@@ -19,7 +20,7 @@ bool TableProxy::filterAcceptsRow(int row, const QModelIndex& parent) const {
   QString all;
   for (int column = 0; column < sourceModel()->columnCount(parent); ++column)
     all += sourceModel()->index(row, column, parent).data().toString() + QLatin1Char('\n');
-  return std::all_of(words_.begin(), words_.end(), [&](const QString& word) { return all.contains(word, Qt::CaseInsensitive); });
+  return all_of(words_, [&](const QString& word) { return all.contains(word, Qt::CaseInsensitive); });
 }
 
 bool TableProxy::lessThan(const QModelIndex& left, const QModelIndex& right) const {

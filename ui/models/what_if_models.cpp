@@ -4,6 +4,7 @@
 #include <map>
 #include <tuple>
 
+#include "core/base/search.h"
 #include "ui/models/cluster_models.h"
 #include "ui/shared/other_failures.h"
 #include "ui/shared/text.h"
@@ -120,7 +121,7 @@ void IfDiedPartitionModel::show(const api::IfDiedRow* row) {
   for (auto& [id, entry] : all) {
     entry.id = id;
     entry.name = entry.clean.name.empty() ? entry.unclean.name : entry.clean.name;
-    entry.possible_loss = std::find(row->unclean.possible_loss.begin(), row->unclean.possible_loss.end(), entry.name) != row->unclean.possible_loss.end();
+    entry.possible_loss = is_among(row->unclean.possible_loss, entry.name);
     next.push_back(std::move(entry));
   }
   setRows(std::move(next));

@@ -4,6 +4,7 @@
 
 #include "core/api/client_views.h"
 #include "core/api/source.h"
+#include "core/base/search.h"
 #include "ui/shared/incident_words.h"
 #include "ui/shared/lag_text.h"
 #include "ui/shared/words.h"
@@ -48,9 +49,8 @@ QString lagRecordsText(Lag lag) {
 }
 
 QString partitionNumbersText(const std::vector<api::AssignedPartition>& partitions) {
-  const bool several_topics = std::any_of(partitions.begin(), partitions.end(), [&](const api::AssignedPartition& each) {
-    return each.partition.topic != partitions.front().partition.topic;
-  });
+  const bool several_topics = any_of(
+      partitions, [&](const api::AssignedPartition& each) { return each.partition.topic != partitions.front().partition.topic; });
   QString text;
   TopicIndex topic{-1};
   for (const api::AssignedPartition& each : partitions) {

@@ -98,8 +98,8 @@ const api::GroupView* findGroup(const api::Snapshot& snapshot, const std::string
 }
 
 bool hasActiveInjection(const api::Snapshot& snapshot, const std::string& client) {
-  return std::any_of(snapshot.injections.begin(), snapshot.injections.end(),
-                     [&client](const api::InjectionView& rule) { return rule.active && !client.empty() && rule.client == client; });
+  return any_of(snapshot.injections,
+                [&client](const api::InjectionView& rule) { return rule.active && !client.empty() && rule.client == client; });
 }
 
 QString injectionText(const api::InjectionView& rule) {

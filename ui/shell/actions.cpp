@@ -248,7 +248,7 @@ QString Actions::changeKeys(const std::string& id, const QKeySequence& keys) {
     parts_.settings->remove(at);
   } else {
     for (const Action& row : rows_) {
-      const bool plain = keys.count() == 1 && std::find(row.plain.begin(), row.plain.end(), keys[0].toCombined()) != row.plain.end();
+      const bool plain = keys.count() == 1 && is_among(row.plain, keys[0].toCombined());
       if (row.id != id && (row.keys == keys || plain))
         return tr("%1 is already the shortcut for \"%2\".").arg(keys.toString(QKeySequence::NativeText), nameOf(row).isEmpty() ? keysOf(row) : nameOf(row));
     }

@@ -14,6 +14,7 @@
 #include "core/api/source.h"
 #include "core/api/story.h"
 #include "core/base/printable.h"
+#include "core/base/search.h"
 #include "ui/export/shot.h"
 #include "ui/export/without_window.h"
 #include "ui/language/language.h"
@@ -72,7 +73,7 @@ bool foundOut(const api::Snapshot& s) {
   if (s.time.story && s.time.story->incomplete) return false;
   const auto due = [](const api::IfDiedRow& row) { return row.alive && !row.known; };
   if (s.what_if && s.what_if->failed) return true;
-  return s.what_if && !s.what_if->rows.empty() && std::none_of(s.what_if->rows.begin(), s.what_if->rows.end(), due);
+  return s.what_if && !s.what_if->rows.empty() && none_of(s.what_if->rows, due);
 }
 
 }  // namespace

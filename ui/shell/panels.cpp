@@ -12,6 +12,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/search.h"
 #include "ui/bridge/host_bridge.h"
 #include "ui/docks/compare_panel.h"
 #include "ui/docks/console_panel.h"
@@ -217,7 +218,7 @@ void Panels::raise(const QWidget& panel) {
 }
 
 bool Panels::anyShownIn(Qt::DockWidgetArea area) const {
-  return std::any_of(docks_.begin(), docks_.end(), [&](Dock* dock) { return !dock->isHidden() && !dock->isFloating() && window_.dockWidgetArea(dock) == area; });
+  return any_of(docks_, [&](Dock* dock) { return !dock->isHidden() && !dock->isFloating() && window_.dockWidgetArea(dock) == area; });
 }
 
 void Panels::rememberSize(const Dock& dock) {

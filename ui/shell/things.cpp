@@ -3,6 +3,7 @@
 #include <QCoreApplication>
 #include <algorithm>
 
+#include "core/base/search.h"
 #include "ui/bridge/host_bridge.h"
 #include "ui/canvas/widget/cluster_canvas.h"
 #include "ui/docks/console_panel.h"
@@ -109,7 +110,7 @@ namespace {
 QString wordsOf(const QString& form) {
   QString out;
   for (const QString& part : form.split(QLatin1Char(' '))) {
-    const bool word = std::all_of(part.begin(), part.end(), [](QChar c) { return c.isLower() || c == QLatin1Char('-'); });
+    const bool word = all_of(part, [](QChar c) { return c.isLower() || c == QLatin1Char('-'); });
     if (!word) break;
     out += part + QLatin1Char(' ');
   }

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "core/base/search.h"
 #include "ui/language/language.h"
 #include "ui/shared/cost_words.h"
 #include "ui/shared/style.h"
@@ -177,8 +178,8 @@ void ClientChart::paintLabels(QPainter& painter, const std::vector<Mark>& marks)
       return other.rect.contains(QPointF(other.rect.left(), rect.center().y())) && other.rect.intersects(rect) &&
              (other.is_loss || (!mark.is_loss && &other != &mark));
     };
-    if (left < rowRect(0).left() || rect.right() > width() || std::ranges::any_of(marks, is_covered) ||
-        std::ranges::any_of(taken, [&rect](const QRectF& other) { return other.intersects(rect); }))
+    if (left < rowRect(0).left() || rect.right() > width() || any_of(marks, is_covered) ||
+        any_of(taken, [&rect](const QRectF& other) { return other.intersects(rect); }))
       return false;
     taken.push_back(rect);
     painter.fillRect(rect.adjusted(0, 2, 0, -1), toned(Tone::panel, 0.8));
@@ -197,8 +198,7 @@ void ClientChart::paintLabels(QPainter& painter, const std::vector<Mark>& marks)
     const bool is_told =
         is_newest && (place(*mark, mark->distant_label, end) || place(*mark, mark->distant_label, end + scaled(64)));
     const QString& shortest = mark->labels.back();
-    if (is_told ? placeInside(shortest) || end - mark->rect.right() < scaled(64) : std::ranges::any_of(mark->labels, placeInside))
-      continue;
+    if (is_told ? placeInside(shortest) || end - mark->rect.right() < scaled(64) : any_of(mark->labels, placeInside)) continue;
     if (!place(*mark, shortest, mark->rect.right() + 1)) place(*mark, shortest, mark->rect.left() - widthOf(shortest) - 1);
   }
 }

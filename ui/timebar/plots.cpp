@@ -14,6 +14,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "core/base/search.h"
 #include "ui/language/language.h"
 #include "ui/shared/save_path.h"
 #include "ui/shared/signs.h"
@@ -64,7 +65,7 @@ Plots::Plots(TimeTrack& track, QSettings* settings, QWidget* parent) : QWidget(p
 void Plots::choose(const std::vector<api::Metric>& metrics) {
   shown_.clear();
   for (Curve& c : Curves::all())
-    if (std::find(metrics.begin(), metrics.end(), c.metric) != metrics.end()) shown_.push_back(std::move(c));
+    if (is_among(metrics, c.metric)) shown_.push_back(std::move(c));
   updateGeometry();
   update();
 }
@@ -252,7 +253,7 @@ void Plots::openMenu(QPoint global) {
     auto* entry = menu->addAction(QLatin1String(c.name));
     entry->setToolTip(c.says);
     entry->setCheckable(true);
-    entry->setChecked(std::any_of(shown_.begin(), shown_.end(), [&](const Curve& other) { return other.metric == c.metric; }));
+    entry->setChecked(any_of(shown_, [&](const Curve& other) { return other.metric == c.metric; }));
     connect(entry, &QAction::toggled, this, [this, metric = c.metric](bool on) {
       std::vector<api::Metric> now;
       for (const Curve& other : shown_)

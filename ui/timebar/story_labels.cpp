@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "core/base/search.h"
 #include "core/base/sort.h"
 #include "core/explain/story_notes.h"
 #include "ui/shared/style.h"
@@ -105,7 +106,7 @@ class LabelPlacer {
 
   bool isFree(const QRectF& rect, const StoryMarker& own) const {
     if (rect.left() < area_.left() || rect.right() > area_.right()) return false;
-    return std::none_of(markers_.begin(), markers_.end(), [&](const StoryMarker& other) {
+    return none_of(markers_, [&](const StoryMarker& other) {
       if (&other == &own || other.rect.isEmpty()) return false;
       return other.rect.adjusted(-kLabelGap, 1, kLabelGap, -1).intersects(rect) ||
              (hasStem(other.x, other.rect) && stemOf(other.x, other.rect).adjusted(0, 0, 0, -1).intersects(rect)) ||

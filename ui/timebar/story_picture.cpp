@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "core/base/search.h"
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"
 #include "ui/shared/words.h"
@@ -312,7 +313,7 @@ void StoryPicture::paintSpanText(QPainter& painter, const StoryRow& row, const h
   painter.setPen(toned(on_solid ? Tone::text_on_accent : from > rows_.recordedUntil() ? Tone::text_dim : Tone::text));
   QRectF painted;
   painter.drawText(room, Qt::AlignLeft | Qt::AlignVCenter | Qt::TextDontClip, *fits, &painted);
-  if (std::ranges::find(lane_texts_, painted) == lane_texts_.end()) lane_texts_.push_back(painted);
+  if (!is_among(lane_texts_, painted)) lane_texts_.push_back(painted);
 }
 
 void StoryPicture::paintMarker(QPainter& painter, const StoryMarker& marker) const {

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/api/source.h"
+#include "core/base/search.h"
 #include "ui/shared/text.h"
 #include "ui/timebar/story_text.h"
 
@@ -26,10 +27,9 @@ bool isAboutSubject(const history::Note& note, const StorySubject& subject) {
     case StorySubject::Kind::brokers:
       return note.kind != EventKind::group_rebalance;
     case StorySubject::Kind::partition:
-      return note.affected.empty() ? note.group.empty()
-                                   : std::any_of(note.affected.begin(), note.affected.end(), [&subject](const auto& affected) {
-                                       return affected.partition == subject.partition;
-                                     });
+      return note.affected.empty()
+                 ? note.group.empty()
+                 : any_of(note.affected, [&subject](const auto& affected) { return affected.partition == subject.partition; });
     case StorySubject::Kind::group:
       return note.is_action || note.group == subject.group || note.kind == EventKind::processing || note.tone == EventTone::loss;
   }
@@ -62,7 +62,7 @@ std::vector<history::StoryLane> StoryRows::readLanes() {
   for (const history::StoryLane& lane : lanes) {
     for (const history::Span& span : lane.spans) {
       if (span.state.owner.empty() || owners_.size() >= kOwnerColours) continue;
-      if (std::find(owners_.begin(), owners_.end(), span.state.owner) == owners_.end()) owners_.push_back(span.state.owner);
+      if (!is_among(owners_, span.state.owner)) owners_.push_back(span.state.owner);
     }
   }
   if (!lanes.empty()) return lanes;
@@ -75,7 +75,7 @@ void StoryRows::arrange(const api::Snapshot& snapshot, std::vector<history::Stor
     return !lane.partitions.empty() && (lane.partitions.front().topic != lanes.front().partitions.front().topic ||
                                         lane.partitions.back().topic != lanes.front().partitions.front().topic);
   };
-  const bool names_topics = std::any_of(lanes.begin(), lanes.end(), differs_in_topic);
+  const bool names_topics = any_of(lanes, differs_in_topic);
   const bool collapsed = key_.rows_max <= 1;
   std::vector<history::StoryLane> others =
       collapsed ? std::exchange(lanes, {})

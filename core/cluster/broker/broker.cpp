@@ -134,7 +134,7 @@ TextId stop_reason(const World& world, const Broker& b, bool led_nothing) {
   // The response that says so is lost if the broker is cut off from the controller.
   if (const Event* begun = world.event(b.state_event); begun != nullptr && begun->because == "broker.shutting_down.no_leaders"_msg)
     return "broker.stopped.confirmed"_msg;
-  const bool left_offline = std::ranges::any_of(world.meta.partitions(), [&b](const Partition& p) {
+  const bool left_offline = any_of(world.meta.partitions(), [&b](const Partition& p) {
     return !p.deleted && p.last_leader == b.id && p.now().leader == kNoBroker;
   });
   return left_offline ? "broker.stopped.left_offline"_msg : "broker.stopped.leadership_moved"_msg;

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/search.h"
 #include "core/cluster/broker/broker.h"
 #include "core/cluster/broker/broker_parts.h"
 #include "core/cluster/replica/replica.h"
@@ -18,7 +19,7 @@ constexpr Since<bool> kSurvivesLogDirFailure[] = {{true, {1, 0}}};
 bool lost_metadata_log(const World& world, const Broker& b) {
   const auto path = world.static_settings.find("metadata.log.dir");
   return world.preset.has(Rule::kraft) && path != world.static_settings.end() &&
-         std::ranges::any_of(b.disks.dirs, [&](const LogDir& dir) { return dir.offline && dir.path == path->second; });
+         any_of(b.disks.dirs, [&](const LogDir& dir) { return dir.offline && dir.path == path->second; });
 }
 
 /// The controller must learn of the failure. If no heartbeat gets through, halting makes it move the leaders.

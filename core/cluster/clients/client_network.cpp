@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/search.h"
 #include "core/cluster/settings/former_rules.h"
 #include "core/cluster/world/producer_requests.h"
 #include "core/cluster/world/world.h"
@@ -107,7 +108,7 @@ std::vector<ClientRequest> close_drained(World& world, ClientNetwork& net, const
   for (auto c = net.draining.begin(); c != net.draining.end();) {
     const auto is_on_it = [&c](const ClientRequest& r) { return r.to == c->broker && r.instance == c->instance; };
     const auto has_timed_out = [&](const ClientRequest& r) { return is_on_it(r) && r.deadline <= world.now(); };
-    if (std::ranges::none_of(net.pending, is_on_it) || std::ranges::any_of(net.pending, has_timed_out) || (broken != nullptr && is_on_it(*broken))) {
+    if (none_of(net.pending, is_on_it) || any_of(net.pending, has_timed_out) || (broken != nullptr && is_on_it(*broken))) {
       producer_requests::on_closed(world, net, *c);
       give_up_all(net, c->broker, c->instance, lost);
       c = net.draining.erase(c);
@@ -187,12 +188,12 @@ void give_up(ClientNetwork& net, ClientRequest request) {
 }
 
 bool asking(const ClientNetwork& net, ClientAsk what) {
-  return std::any_of(net.pending.begin(), net.pending.end(), [what](const ClientRequest& r) { return r.what == what; });
+  return any_of(net.pending, [what](const ClientRequest& r) { return r.what == what; });
 }
 
 std::size_t in_flight(const ClientNetwork& net, BrokerId broker) {
   return static_cast<std::size_t>(
-      std::count_if(net.pending.begin(), net.pending.end(), [&](const ClientRequest& r) { return r.to == broker && r.instance == net.instance; }));
+      count_if(net.pending, [&](const ClientRequest& r) { return r.to == broker && r.instance == net.instance; }));
 }
 
 void connected_now(const World& world, ClientNetwork& net, BrokerId broker) {
@@ -221,7 +222,7 @@ std::vector<ClientRequest> disconnect(World& world, ClientNetwork& net, BrokerId
 std::vector<BrokerId> timed_out(const World& world, const ClientNetwork& net) {
   std::vector<BrokerId> out;
   for (const ClientRequest& r : net.pending)
-    if (r.deadline <= world.now() && std::find(out.begin(), out.end(), r.to) == out.end()) out.push_back(r.to);
+    if (r.deadline <= world.now() && !is_among(out, r.to)) out.push_back(r.to);
   if (!net.uses_socket_buffers) return out;
   for (const ClientConnection& c : net.connections)
     if (c.socket.deadline <= world.now() && !contains(out, c.broker)) out.push_back(c.broker);
@@ -230,7 +231,7 @@ std::vector<BrokerId> timed_out(const World& world, const ClientNetwork& net) {
 
 BrokerId any_broker(World& world, ClientNetwork& net) {
   // Without any of the listed brokers, the client returns to its bootstrap servers (KIP-899).
-  if (std::ranges::all_of(net.connections, [](const ClientConnection& c) { return !c.listed || (c.state == State::down && c.failures > 0); }))
+  if (all_of(net.connections, [](const ClientConnection& c) { return !c.listed || (c.state == State::down && c.failures > 0); }))
     for (ClientConnection& c : net.connections) c.listed = true;
   const std::size_t n = net.connections.size();
   BrokerId best{-1};
@@ -274,7 +275,7 @@ bool learn(World& world, ClientNetwork& net, const msg::MetadataAnswer& answer) 
   }
   bool changed = false, incomplete = false;
   for (const msg::TopicMetadata& t : answer.topics) {
-    if (std::find(net.topics.begin(), net.topics.end(), t.name) == net.topics.end()) continue;
+    if (!is_among(net.topics, t.name)) continue;
     auto known = net.known.find(t.name);
     if (t.error != ErrorCode::NONE || t.topic.v < 0) {
       incomplete |= is_retriable(t.error);

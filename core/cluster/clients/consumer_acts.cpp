@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "core/base/search.h"
 #include "core/base/words.h"
 #include "core/cluster/clients/client_network.h"
 #include "core/cluster/clients/consumer_parts.h"
@@ -125,7 +126,7 @@ Status check_change(const World& world, const Consumer& c, const ConsumerSetting
   if (world.preset.has(FormerRule::ignored_client_settings)) return Done{};
   if (next.share && next.max_poll_interval != c.settings.max_poll_interval) return refused("consumer.error.share_poll_interval"_msg);
   const std::string& poisoned = next.poison_partition;
-  if (poisoned.empty() || poisoned == c.settings.poison_partition || std::ranges::count(c.topics, poisoned.substr(0, poisoned.rfind('-'))) > 0) return Done{};
+  if (poisoned.empty() || poisoned == c.settings.poison_partition || is_among(c.topics, poisoned.substr(0, poisoned.rfind('-')))) return Done{};
   return refused(Text::of("consumer.error.poison_not_subscribed"_msg, c.name, poisoned, fmt::format("{}", fmt::join(c.topics, ", "))));
 }
 
@@ -283,7 +284,7 @@ ConsumedPartition* assigned(Consumer& c, TopicPartition tp) {
 }
 
 bool is_asking(const Consumer& c, ClientAsk what, BrokerId to) {
-  return std::any_of(c.net.pending.begin(), c.net.pending.end(),
+  return any_of(c.net.pending,
                      [&](const ClientRequest& r) { return r.what == what && r.to == to; });
 }
 

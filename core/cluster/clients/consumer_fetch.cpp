@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "core/base/search.h"
 #include "core/base/sort.h"
 #include "core/cluster/clients/client_network.h"
 #include "core/cluster/clients/consumer_parts.h"
@@ -268,7 +269,7 @@ Time next_fetch_step(const World& world, const Consumer& c) {
     if (t > world.now()) when = std::min(when, t);
   };
   bool unasked = false;
-  const bool backs_off = std::ranges::any_of(c.net.connections, [&](const ClientConnection& each) { return each.not_before > world.now(); });
+  const bool backs_off = any_of(c.net.connections, [&](const ClientConnection& each) { return each.not_before > world.now(); });
   for (const ConsumedPartition& p : c.assigned) {
     unasked |= !p.asked_committed;
     at(p.not_before);

@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "core/base/search.h"
 #include "core/cluster/clients/client_network.h"
 #include "core/cluster/clients/consumer_parts.h"
 #include "core/cluster/clients/consumer_progress.h"
@@ -17,7 +18,7 @@ constexpr Duration kJoinSlack = secs(5);  // AbstractCoordinator.JOIN_GROUP_TIME
 
 // A consumer may keep its partitions during a rebalance only if all its assignors agree (the default list does not).
 bool cooperative(const Consumer& c) {
-  return std::all_of(c.settings.assignors.begin(), c.settings.assignors.end(), assignor::is_cooperative);
+  return all_of(c.settings.assignors, assignor::is_cooperative);
 }
 
 std::vector<std::pair<TopicPartition, Offset>> uncommitted(const Consumer& c) {
@@ -153,7 +154,7 @@ std::vector<msg::MemberAssignment> share_out(const World& world, Consumer& c, co
   std::vector<assignor::Member> members;
   for (const auto& [id, s] : answer.members) members.push_back({id, s.topics, s.owned, s.generation, s.rack});
   std::vector<assignor::TopicSize> topics = sizes_of(c);
-  if (assigns_by_rack(world) && std::ranges::any_of(members, [](const assignor::Member& m) { return !m.rack.empty(); })) {
+  if (assigns_by_rack(world) && any_of(members, [](const assignor::Member& m) { return !m.rack.empty(); })) {
     for (assignor::TopicSize& topic : topics)
       for (const msg::TopicMetadata::Part& part : client::topic(c.net, topic.name)->parts) {
         std::set<std::string>& racks = topic.racks.emplace_back();
@@ -199,14 +200,14 @@ bool take_share(Consumer& c, std::vector<TopicPartition> share) {
     now.push_back(had == nullptr ? p : *had);
   }
   const auto kept = [&](const ConsumedPartition& p) { return std::binary_search(share.begin(), share.end(), p.tp); };
-  const bool revoked = !std::all_of(c.assigned.begin(), c.assigned.end(), kept);
+  const bool revoked = !all_of(c.assigned, kept);
   c.assigned = std::move(now);
   return revoked;
 }
 
 bool revokes_any(const Consumer& c, const std::vector<TopicPartition>& assignment) {
-  return std::any_of(c.assigned.begin(), c.assigned.end(), [&](const ConsumedPartition& p) {
-    return std::find(assignment.begin(), assignment.end(), p.tp) == assignment.end();
+  return any_of(c.assigned, [&](const ConsumedPartition& p) {
+    return !is_among(assignment, p.tp);
   });
 }
 

@@ -2,6 +2,7 @@
 // Kafka's Java client). While it is outside poll(), only the heartbeats go on, and max.poll.interval.ms runs down.
 #include <algorithm>
 
+#include "core/base/search.h"
 #include "core/cluster/clients/client_network.h"
 #include "core/cluster/clients/consumer_parts.h"
 #include "core/cluster/clients/consumer_progress.h"
@@ -186,8 +187,8 @@ void take_fetched(World& world, Consumer& c, ConsumedPartition& p) {
 bool poll_records(World& world, Consumer& c) {
   if (!may_return_records(c)) return false;
   c.loop.batch_records = 0;
-  const auto first = static_cast<std::size_t>(
-      std::count_if(c.assigned.begin(), c.assigned.end(), [&](const ConsumedPartition& p) { return p.tp < c.loop.draining; }));
+  const auto first =
+      static_cast<std::size_t>(count_if(c.assigned, [&](const ConsumedPartition& p) { return p.tp < c.loop.draining; }));
   for (std::size_t i = 0; i < c.assigned.size(); ++i) take_fetched(world, c, c.assigned[(first + i) % c.assigned.size()]);
   if (c.loop.batch.empty()) return false;
   c.loop.polled_at = world.now();

@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "core/base/search.h"
 #include "core/cluster/clients/client_network.h"
 #include "core/cluster/clients/consumer_parts.h"
 #include "core/cluster/world/client_records.h"
@@ -99,7 +100,7 @@ bool send(World& world, Consumer& c, std::map<BrokerId, msg::ShareFetch> request
     }
     request.group = c.group;
     request.member = c.name;
-    request.reads = !last && std::any_of(request.parts.begin(), request.parts.end(), [](const auto& p) { return p.reads; });
+    request.reads = !last && any_of(request.parts, [](const auto& p) { return p.reads; });
     request.closes = last;
     request.max_wait = last ? Duration{} : c.settings.fetch_max_wait;
     request.min_bytes = c.settings.fetch_min_bytes;

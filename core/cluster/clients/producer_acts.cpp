@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "core/base/search.h"
 #include "core/tool_text/answers.h"
 #include "core/base/words.h"
 #include "core/cluster/clients/client_network.h"
@@ -158,7 +159,7 @@ bool busy(const World&, const Producer& p) { return (p.one_shot && make_more(p))
 void wake_now(World& world, Producer& p) { wake_at(world, p, world.now()); }
 
 bool has_batches(const Producer& p) {
-  return std::any_of(p.active.begin(), p.active.end(), [&](std::int32_t n) {
+  return any_of(p.active, [&](std::int32_t n) {
     const ProducerPartition& q = p.partitions.at(n);
     return !q.waiting.empty() || !q.flying.empty();
   });

@@ -1,6 +1,7 @@
 // Chooses the partition of a record, as Kafka's BuiltInPartitioner and the earlier DefaultPartitioner do.
 #include <algorithm>
 
+#include "core/base/search.h"
 #include "core/cluster/clients/producer_parts.h"
 #include "core/cluster/settings/former_rules.h"
 
@@ -9,7 +10,7 @@ namespace {
 
 /// The partitions that have a leader, or all if none has.
 std::vector<std::int32_t> available_partitions(const msg::TopicMetadata& topic) {
-  const bool any_leader = std::ranges::any_of(topic.parts, [](const auto& part) { return part.leader.v >= 0; });
+  const bool any_leader = any_of(topic.parts, [](const auto& part) { return part.leader.v >= 0; });
   std::vector<std::int32_t> out;
   for (std::size_t i = 0; i < topic.parts.size(); ++i)
     if (!any_leader || topic.parts[i].leader.v >= 0) out.push_back(static_cast<std::int32_t>(i));

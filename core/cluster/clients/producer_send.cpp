@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "core/base/search.h"
 #include "core/tool_text/answers.h"
 #include "core/cluster/clients/producer_parts.h"
 #include "core/cluster/settings/former_rules.h"
@@ -28,7 +29,7 @@ Time ready_time(const World& world, const Producer& p, std::int32_t partition, c
 
 bool has_sequenced(const ProducerPartition& q) {
   const auto sequenced = [](const ProducerBatch& b) { return b.has_sequence(); };
-  return std::any_of(q.flying.begin(), q.flying.end(), sequenced) || std::any_of(q.waiting.begin(), q.waiting.end(), sequenced);
+  return any_of(q.flying, sequenced) || any_of(q.waiting, sequenced);
 }
 
 std::int32_t first_sequence(const ProducerPartition& q) {
@@ -181,9 +182,9 @@ void set_aside(const World& world, Producer& p) {
 void ask_producer_id(World& world, Producer& p) {
   if (is_transactional(p)) return begin_transactions(world, p);
   if (p.producer_id >= 0 || world.now() < p.init_not_before || client::asking(p.net, ClientAsk::init_producer_id)) return;
-  const bool needed = p.settings->idempotence || std::ranges::any_of(p.unparked, [&](std::int32_t n) {
+  const bool needed = p.settings->idempotence || any_of(p.unparked, [&](std::int32_t n) {
     const ProducerPartition& q = p.partitions.at(n);
-    return std::any_of(q.waiting.begin(), q.waiting.end(),
+    return any_of(q.waiting,
                        [](const ProducerBatch& b) { return b.settings->idempotence && !b.sealed; });
   });
   if (!needed) return;
@@ -271,7 +272,7 @@ void expire(World& world, Producer& p) {
 }
 
 void resolve_sequences(World& world, Producer& p) {
-  if (std::ranges::none_of(p.unparked, [&p](std::int32_t n) { return p.partitions.at(n).unresolved >= 0; })) return;
+  if (none_of(p.unparked, [&p](std::int32_t n) { return p.partitions.at(n).unresolved >= 0; })) return;
   for (std::int32_t partition : std::vector(p.unparked)) {
     ProducerPartition& q = p.partitions.at(partition);
     if (q.unresolved < 0 || has_sequenced(q)) continue;

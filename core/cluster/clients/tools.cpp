@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "core/base/search.h"
 #include "core/cluster/clients/consumer.h"
 #include "core/cluster/clients/producer.h"
 #include "core/cluster/clients/refusals.h"
@@ -16,7 +17,7 @@ namespace {
 
 using Kind = ToolProcess::Kind;
 
-bool is_listed(std::string_view key, std::initializer_list<std::string_view> keys) { return std::ranges::count(keys, key) > 0; }
+bool is_listed(std::string_view key, std::initializer_list<std::string_view> keys) { return is_among(keys, key); }
 
 Status check_option(const cmd::ToolStart& command, const std::string& key, const std::string& value) {
   const bool consumes = command.name == kConsoleConsumer;

@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "core/base/search.h"
 #include "core/base/words.h"
 #include "core/cluster/controller/controller.h"
 #include "core/cluster/controller/controller_parts.h"
@@ -54,7 +55,7 @@ Result<Assignment> place(World& world, std::int32_t partitions, std::int32_t rep
   Result<Assignment> placed = place_striped(brokers, partitions, replication, world.random, world.preset.has(Rule::speaks_of_cordons));
   if (!placed) return placed;
   for (const auto& replicas : placed.value())
-    if (std::none_of(replicas.begin(), replicas.end(), [&](BrokerId b) { return world.meta.active(b); }))
+    if (none_of(replicas, [&](BrokerId b) { return world.meta.active(b); }))
       return Error{ErrorCode::INVALID_REPLICATION_FACTOR,
                    fmt::format("Unable to replicate the partition {} time(s): All brokers are currently fenced or in controlled shutdown.",
                                replication)};

@@ -7,6 +7,7 @@
 #include "core/api/settings.h"
 #include "core/base/iso_duration.h"
 #include "core/base/pattern.h"
+#include "core/base/search.h"
 #include "core/base/secrets.h"
 #include "core/cluster/controller/controller.h"
 #include "core/cluster/controller/controller_parts.h"
@@ -307,7 +308,7 @@ Status check_group_names(const World& world, const cmd::Settings& own) {
                                             "'latest' or of the format 'by_duration:<PnDTnHnMn.nS>'.", reset->second));
   if (const auto named = own.find("streams.assignor.name"); named != own.end()) {
     const std::vector<std::string> known = split_config_list(broker_setting(world, kNoBroker, "group.streams.assignors"));
-    if (std::ranges::find(known, named->second) == known.end())
+    if (!is_among(known, named->second))
       return refuse_for_group(fmt::format("streams.assignor.name '{}' is not a registered task assignor. Registered assignors are: [{}].", named->second,
                                           fmt::join(known, ", ")));
   }

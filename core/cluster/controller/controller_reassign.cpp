@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include "core/base/search.h"
 #include "core/planner/replica_planner.h"
 #include "core/base/check.h"
 #include "core/base/words.h"
@@ -171,7 +172,7 @@ Result<std::size_t> set_replication_factor(World& world, const cmd::TopicReplica
     if (!planner.resize(replicas, static_cast<std::size_t>(how.replication), [&](BrokerId id) { return !contains(s.isr, id) && !contains(s.elr, id); }))
       return Error{ErrorCode::INVALID_REPLICATION_FACTOR,
                    Text::of("topic.replication.error.too_few_brokers"_msg, world.meta.name_of(p.tp),
-                            std::count_if(world.meta.brokers.begin(), world.meta.brokers.end(), is_available), how.replication)};
+                            count_if(world.meta.brokers, is_available), how.replication)};
     if (replicas == s.replicas) continue;
     if (s.leader == kNoBroker) return Error{ErrorCode::LEADER_NOT_AVAILABLE, Text::of("partition.error.no_leader"_msg, how.name, p.tp.partition.v)};
     if (Status fine = check_manual_assignment(world, replicas, std::nullopt); !fine) return fine.error();

@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "core/base/search.h"
 #include "core/base/words.h"
 #include "core/cluster/world/views.h"
 
@@ -363,7 +364,7 @@ ErrorCode leave_consumer_group(World& world, Broker& broker, Group& group, std::
       leaver.error = ErrorCode::UNKNOWN_MEMBER_ID;
     else if (!leaver.member.empty() && member->id != leaver.member)
       leaver.error = ErrorCode::FENCED_INSTANCE_ID;
-    if (leaver.error != ErrorCode::NONE || std::find(gone.begin(), gone.end(), member->id) != gone.end()) continue;
+    if (leaver.error != ErrorCode::NONE || is_among(gone, member->id)) continue;
     // Its own client says so of a classic member; of the others only somebody who administers the group.
     const bool left = member->consumer.classic;
     cause = report_member(world, broker, group, *member, left ? "group.member.left"_msg : "group.member.removed"_msg);

@@ -1,9 +1,9 @@
 // The life of a classic group between rebalances: shares, heartbeats, leaving, silence (GroupMetadataManager.classicGroupSync,
 // classicGroupHeartbeat, classicGroupLeave).
-#include <algorithm>
 
 #include <fmt/format.h>
 
+#include "core/base/search.h"
 #include "core/base/words.h"
 #include "core/cluster/groups/coordinator_consumer.h"
 #include "core/cluster/groups/coordinator_parts.h"
@@ -28,7 +28,7 @@ ErrorCode check_sync(Group* group, const SyncRequest& request) {
 
 void came_for_its_share(Group& group, Member& member) {
   member.sync_due = false;
-  if (std::none_of(group.members.begin(), group.members.end(), [](const Member& m) { return m.sync_due; })) group.sync_timer = 0;
+  if (none_of(group.members, [](const Member& m) { return m.sync_due; })) group.sync_timer = 0;
 }
 
 ErrorCode leave_one(World& world, Broker& broker, Group& group, const Leaver& leaver, Text& because, EventSeq& cause) {

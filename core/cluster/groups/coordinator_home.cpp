@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "core/base/search.h"
 #include "core/cluster/groups/coordinator_streams.h"
 #include "core/cluster/model/consumer_protocol.h"
 #include "core/cluster/settings/former_rules.h"
@@ -35,7 +36,7 @@ void create_offsets_topic(World& world, Broker& broker) {
   std::int32_t replication = world.config.offsets_replication;
   if (!world.preset.has(Rule::strict_offsets_replication)) {
     const auto live = static_cast<std::int32_t>(
-        std::count_if(world.brokers.begin(), world.brokers.end(),
+        count_if(world.brokers,
                       [&](const Broker& b) { return world.meta.alive_seen(b.id, broker.applied); }));
     replication = std::max(1, std::min(replication, live));
   }
@@ -208,7 +209,7 @@ bool subscribed_to(const World& world, const Group& group, const std::string& to
   if (group.type == GroupType::streams)
     return !group.members.empty() && group.streams->topology && reader_of(*group.streams->topology, topic) != nullptr;
   if (group.type != GroupType::classic)
-    return std::any_of(group.counted.begin(), group.counted.end(), [&](const auto& t) { return t.first == topic; });
+    return any_of(group.counted, [&](const auto& t) { return t.first == topic; });
   if (group.protocol_type != kConsumerProtocol) return false;
   for (const Member& m : group.members)
     for (const Protocol& p : m.protocols) {
@@ -216,7 +217,7 @@ bool subscribed_to(const World& world, const Group& group, const std::string& to
       const auto topics = consumer_protocol::subscribed_topics(p.metadata);
       // Whose subscription cannot be read may use any topic.
       if (!topics || (world.preset.has(FormerRule::whole_subscription) && !consumer_protocol::decode_subscription(p.metadata))) return true;
-      if (std::find(topics->begin(), topics->end(), topic) != topics->end()) return true;
+      if (is_among(*topics, topic)) return true;
     }
   return !group.members.empty() && group.assignor.empty();
 }

@@ -35,10 +35,10 @@ std::string select_protocol(const Group& group) {
   for (const std::string& name : all) {
     const auto votes_for = [&](const Member& m) {
       auto first = std::find_if(m.protocols.begin(), m.protocols.end(),
-                                [&](const Protocol& p) { return std::find(all.begin(), all.end(), p.name) != all.end(); });
+                                [&](const Protocol& p) { return is_among(all, p.name); });
       return first != m.protocols.end() && first->name == name;
     };
-    const auto votes = std::count_if(group.members.begin(), group.members.end(), votes_for);
+    const auto votes = count_if(group.members, votes_for);
     if (votes > best_votes) best = name, best_votes = votes;
   }
   return best;
@@ -68,7 +68,7 @@ bool has_room(const Group& group, const JoinRequest& request, std::int32_t most)
   if (group.state == GroupState::empty) return true;
   if (group.state != GroupState::preparing_rebalance)
     return member != nullptr || static_cast<std::int32_t>(group.members.size()) < most;
-  const auto waiting = std::count_if(group.members.begin(), group.members.end(), [](const Member& m) { return m.joining.has_value(); });
+  const auto waiting = count_if(group.members, [](const Member& m) { return m.joining.has_value(); });
   return (member != nullptr && member->joining) || waiting < most;
 }
 
@@ -243,7 +243,7 @@ void refuse_join(World& world, const Broker& broker, const Asker& asker, ErrorCo
 
 bool all_joined(const Group& group) {
   return group.pending.empty() &&
-      std::all_of(group.members.begin(), group.members.end(), [](const Member& m) { return m.joining.has_value(); });
+      all_of(group.members, [](const Member& m) { return m.joining.has_value(); });
 }
 
 void complete_join(World& world, Broker& broker, Group& group) {

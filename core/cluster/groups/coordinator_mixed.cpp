@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "core/base/search.h"
 #include "core/base/words.h"
 #include "core/cluster/model/consumer_protocol.h"
 #include "core/cluster/groups/coordinator_consumer.h"
@@ -34,9 +35,9 @@ std::string share_of(const World& world, const std::vector<TopicPartition>& part
 // ConsumerGroup.supportsClassicProtocols: one protocol at least that all others of its kind know.
 bool supports(const Group& group, const JoinRequest& request) {
   if (request.protocol_type != kConsumerProtocol) return false;
-  return std::any_of(request.protocols.begin(), request.protocols.end(), [&](const Protocol& p) {
-    return std::all_of(group.members.begin(), group.members.end(), [&](const Member& m) {
-      return !m.consumer.classic || std::any_of(m.protocols.begin(), m.protocols.end(), [&](const Protocol& x) { return x.name == p.name; });
+  return any_of(request.protocols, [&](const Protocol& p) {
+    return all_of(group.members, [&](const Member& m) {
+      return !m.consumer.classic || any_of(m.protocols, [&](const Protocol& x) { return x.name == p.name; });
     });
   });
 }
@@ -137,7 +138,7 @@ Draft upgrade(World& world, const Broker& broker, Group& group) {
 bool may_downgrade(const Broker& broker, const Group& group, const std::vector<std::string>& leaving, std::int32_t coming) {
   std::int32_t left = coming;
   for (const Member& m : group.members) {
-    if (std::find(leaving.begin(), leaving.end(), m.id) != leaving.end()) continue;
+    if (is_among(leaving, m.id)) continue;
     if (!m.consumer.classic) return false;
     ++left;
   }

@@ -1,6 +1,6 @@
 // Committed offsets: who may commit, what is kept, when it goes (OffsetMetadataManager).
-#include <algorithm>
 
+#include "core/base/search.h"
 #include "core/cluster/groups/coordinator_consumer.h"
 #include "core/cluster/groups/coordinator_parts.h"
 #include "core/cluster/groups/coordinator_share.h"
@@ -48,7 +48,7 @@ ErrorCode check_by_epoch(const World& world, const Group& group, const CommitReq
   if (!transactional && !classic && r.old_version) return ErrorCode::UNSUPPORTED_VERSION;
   if (r.generation == member->consumer.epoch) return ErrorCode::NONE;
   const auto had = [&](const auto& offset) { return held_since(world, group, *member, offset.first).value_or(INT32_MAX) <= r.generation; };
-  if (r.generation < member->consumer.epoch && std::ranges::all_of(r.offsets, had)) return ErrorCode::NONE;
+  if (r.generation < member->consumer.epoch && all_of(r.offsets, had)) return ErrorCode::NONE;
   return (transactional && r.old_version) || classic ? ErrorCode::ILLEGAL_GENERATION : ErrorCode::STALE_MEMBER_EPOCH;
 }
 
@@ -89,7 +89,7 @@ bool may_expire(const Group& group) {
 }
 
 bool has_undecided(const State& s, const Group& group) {
-  return std::any_of(s.undecided.begin(), s.undecided.end(),
+  return any_of(s.undecided,
                      [&](const auto& entry) { return entry.first.first == group.partition && entry.second.contains(group.id); });
 }
 

@@ -1,10 +1,9 @@
 // The life of a streams group: heartbeats, joining, leaving, silence (GroupMetadataManager.streamsGroupHeartbeat).
 #include "core/cluster/groups/coordinator_streams.h"
 
-#include <algorithm>
-
 #include <fmt/format.h>
 
+#include "core/base/search.h"
 #include "core/base/words.h"
 #include "core/cluster/world/group_settings.h"
 #include "core/cluster/world/reply.h"
@@ -51,7 +50,7 @@ Refusal find_draft(const World& world, const Broker& broker, const StreamsBeat& 
 }
 
 bool owns_no_other(const std::optional<Tasks>& owned, const Tasks& assigned) {
-  const auto within = [](const auto& a, const auto& b) { return std::all_of(a.begin(), a.end(), [&](const TaskId& t) { return b.contains(t); }); };
+  const auto within = [](const auto& a, const auto& b) { return all_of(a, [&](const TaskId& t) { return b.contains(t); }); };
   return owned && within(active_of(*owned), assigned.active) && within(owned->standby, assigned.standby) && within(owned->warmup, assigned.warmup);
 }
 

@@ -1,6 +1,7 @@
 // Which tasks the members of a streams group are to have (StickyTaskAssignor), and how they get there (CurrentAssignmentBuilder).
 #include <algorithm>
 
+#include "core/base/search.h"
 #include "core/base/sort.h"
 #include "core/cluster/groups/coordinator_streams.h"
 #include "core/cluster/world/group_settings.h"
@@ -214,7 +215,7 @@ Owners owners_of(const Group& group, const std::string& process) {
 
 bool still_has(const std::optional<Tasks>& owned, const Tasks& revoking) {
   if (!owned) return true;
-  const auto meets = [](const auto& a, const auto& b) { return std::any_of(a.begin(), a.end(), [&](const TaskId& t) { return b.contains(t); }); };
+  const auto meets = [](const auto& a, const auto& b) { return any_of(a, [&](const TaskId& t) { return b.contains(t); }); };
   return meets(active_of(revoking), owned->active) || meets(revoking.standby, owned->standby) || meets(revoking.warmup, owned->warmup);
 }
 

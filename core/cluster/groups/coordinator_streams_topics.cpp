@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "core/base/search.h"
 #include "core/base/sort.h"
 #include "core/cluster/groups/coordinator_streams.h"
 #include "core/cluster/world/reply.h"
@@ -144,7 +145,7 @@ class Plan {
     std::map<std::string, std::int32_t> inner, outer;
     for (const std::string& topic : topics) (fixed_.contains(topic) || flexible_.contains(topic) ? inner : outer)[topic] = count(topic).value_or(0);
     const auto equal = [&](const std::map<std::string, std::int32_t>& counts, const std::map<std::string, std::int32_t>& told) {
-      return std::all_of(counts.begin(), counts.end(), [&](const auto& c) { return c.second == counts.begin()->second; }) ||
+      return all_of(counts, [&](const auto& c) { return c.second == counts.begin()->second; }) ||
           misfits(StreamsStatus::incorrectly_partitioned_topics, fmt::format("Following topics do not have the same number of partitions: [{}]", shown(told)));
     };
     std::int32_t n = 0;
@@ -268,7 +269,7 @@ NamedPartitions sources_of(const World& world, const Broker& broker, const Topol
 
 const std::string* reader_of(const Topology& topology, const std::string& topic) {
   for (const auto& [id, part] : topology.parts) {
-    if (std::find(part.sources.begin(), part.sources.end(), topic) != part.sources.end()) return &id;
+    if (is_among(part.sources, topic)) return &id;
     for (const InternalTopic& inner : part.repartition_sources)
       if (inner.name == topic) return &id;
   }

@@ -5,6 +5,7 @@
 #include <set>
 
 #include "core/base/pattern.h"
+#include "core/base/search.h"
 #include "core/cluster/groups/coordinator_share.h"
 #include "core/cluster/model/assignor.h"
 #include "core/cluster/model/share_assignor.h"
@@ -64,14 +65,14 @@ void assign_uniform(Group& group, const std::vector<TopicPartition>& all) {
 }
 
 bool is_owned(const Group& group, TopicPartition tp) {
-  return std::any_of(group.members.begin(), group.members.end(), [&](const Member& m) {
+  return any_of(group.members, [&](const Member& m) {
     return std::binary_search(m.assignment.begin(), m.assignment.end(), tp) || m.consumer.revoking.contains(tp);
   });
 }
 
 bool still_owns(const std::optional<std::vector<TopicPartition>>& owned, const std::set<TopicPartition>& revoking) {
   if (!owned) return true;
-  return std::any_of(owned->begin(), owned->end(), [&](TopicPartition tp) { return revoking.contains(tp); });
+  return any_of(*owned, [&](TopicPartition tp) { return revoking.contains(tp); });
 }
 
 // CurrentAssignmentBuilder.computeNextAssignment: give back first, then take what is free.
@@ -108,7 +109,7 @@ void next_assignment(const Group& group, Member& m, const std::set<TopicPartitio
 }  // namespace
 
 std::int32_t partitions_seen(const World& world, const Broker& broker, const Topic& topic) {
-  return static_cast<std::int32_t>(std::count_if(topic.slots.begin(), topic.slots.end(), [&](Slot slot) {
+  return static_cast<std::int32_t>(count_if(topic.slots, [&](Slot slot) {
     return world.meta.state_seen(slot, broker.applied) != nullptr;
   }));
 }
@@ -194,7 +195,7 @@ void make_target(const World& world, Group& group) {
   group.assignor = preferred_assignor(group);
   if (group.members.empty()) return;
   const auto& first = group.members.front().consumer.wanted;
-  const bool equal = std::all_of(group.members.begin(), group.members.end(), [&](const Member& m) { return m.consumer.wanted == first; });
+  const bool equal = all_of(group.members, [&](const Member& m) { return m.consumer.wanted == first; });
   if (group.assignor == "uniform" && equal) return assign_uniform(group, all_partitions(world, group));
   std::vector<assignor::Member> members;
   for (const Member& m : group.members)
@@ -206,7 +207,7 @@ void make_target(const World& world, Group& group) {
 }
 
 bool waits_for_others(const Group& group, const Member& m) {
-  return std::any_of(m.consumer.target.begin(), m.consumer.target.end(), [&](TopicPartition tp) {
+  return any_of(m.consumer.target, [&](TopicPartition tp) {
     return !std::binary_search(m.assignment.begin(), m.assignment.end(), tp) && is_owned(group, tp);
   });
 }
@@ -215,7 +216,7 @@ bool has_unassigned(const World& world, const Group& group) {
   if (group.generation != group.assignment_epoch) return false;  // the assignment that is due will cover them
   for (const TopicPartition tp : all_partitions(world, group))
     if (group.initialized.contains(tp) &&
-        std::none_of(group.members.begin(), group.members.end(), [&](const Member& m) { return m.consumer.target.contains(tp); }))
+        none_of(group.members, [&](const Member& m) { return m.consumer.target.contains(tp); }))
       return true;
   return false;
 }

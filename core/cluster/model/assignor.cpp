@@ -79,7 +79,7 @@ Shares round_robin(const std::vector<Member>& members, const std::vector<TopicSi
   const std::vector<const Member*> circle = by_id(members);
   std::size_t turn = 0;
   for (const TopicSize& topic : by_name(topics)) {
-    if (std::none_of(circle.begin(), circle.end(), [&](const Member* m) { return wants(*m, topic.name); })) continue;
+    if (none_of(circle, [&](const Member* m) { return wants(*m, topic.name); })) continue;
     for (std::int32_t p = 0; p < topic.partitions; ++p) {
       while (!wants(*circle[turn % circle.size()], topic.name)) ++turn;
       shares[circle[turn++ % circle.size()]->id].push_back({topic.index, PartitionIndex{p}});
@@ -119,7 +119,7 @@ std::vector<TopicPartition> not_shared_out(const Shares& shares, const std::vect
   for (const auto& [id, share] : shares) taken.insert(share.begin(), share.end());
   std::vector<TopicPartition> rest;
   for (const TopicSize& topic : topics) {
-    if (std::none_of(members.begin(), members.end(), [&](const Member* m) { return wants(*m, topic.name); })) continue;
+    if (none_of(members, [&](const Member* m) { return wants(*m, topic.name); })) continue;
     for (std::int32_t p = 0; p < topic.partitions; ++p)
       if (const TopicPartition tp{topic.index, PartitionIndex{p}}; !taken.contains(tp)) rest.push_back(tp);
   }
@@ -208,7 +208,7 @@ Shares sticky(const std::vector<Member>& members, const std::vector<TopicSize>& 
   const std::vector<const Member*> sorted = by_id(members);
   const std::vector<TopicSize> topics = by_name(all_topics);
   const auto topics_of = [](const Member& m) { return std::set<std::string>(m.topics.begin(), m.topics.end()); };
-  const bool equal = std::all_of(sorted.begin(), sorted.end(),
+  const bool equal = all_of(sorted,
                                  [&](const Member* m) { return topics_of(*m) == topics_of(*sorted.front()); });
   return equal ? constrained(sorted, topics) : general(sorted, topics);
 }
@@ -217,8 +217,8 @@ Shares sticky(const std::vector<Member>& members, const std::vector<TopicSize>& 
 void hold_back(const std::vector<Member>& members, Shares& shares) {
   for (const Member& m : members) {
     std::erase_if(shares[m.id], [&](TopicPartition tp) {
-      const auto owns = [tp](const Member& x) { return std::find(x.owned.begin(), x.owned.end(), tp) != x.owned.end(); };
-      return !owns(m) && std::any_of(members.begin(), members.end(), owns);
+      const auto owns = [tp](const Member& x) { return is_among(x.owned, tp); };
+      return !owns(m) && any_of(members, owns);
     });
   }
 }

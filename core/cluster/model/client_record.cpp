@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/base/search.h"
+
 namespace hw {
 namespace {
 
@@ -18,8 +20,8 @@ void add_reason(ClientStall& stall, const api::Obstacle& obstacle) {
   };
   const auto is_same = [&](const api::Obstacle& other) { return is_alike(other) && other.brokers == obstacle.brokers; };
   // Many brokers with one reason must not crowd out another reason.
-  const bool has_room = stall.reasons.size() < kReasonsKept || std::ranges::none_of(stall.reasons, is_alike);
-  if (obstacle.is_known() && has_room && std::ranges::none_of(stall.reasons, is_same)) stall.reasons.push_back(obstacle);
+  const bool has_room = stall.reasons.size() < kReasonsKept || none_of(stall.reasons, is_alike);
+  if (obstacle.is_known() && has_room && none_of(stall.reasons, is_same)) stall.reasons.push_back(obstacle);
 }
 
 }  // namespace

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/partitioner.h"
+#include "core/base/search.h"
 #include "core/cluster/model/streams_state.h"
 
 namespace hw::coordinator {
@@ -50,7 +51,7 @@ GroupState state_of(const Group& group) {
   if (group.type == GroupType::streams && !has_valid_topology(group)) return GroupState::not_ready;
   if (group.type == GroupType::share) return GroupState::stable;
   if (group.generation > group.assignment_epoch) return GroupState::assigning;
-  const bool all = std::all_of(group.members.begin(), group.members.end(), [&](const Member& m) { return is_current(group, m); });
+  const bool all = all_of(group.members, [&](const Member& m) { return is_current(group, m); });
   return all ? GroupState::stable : GroupState::reconciling;
 }
 

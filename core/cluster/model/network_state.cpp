@@ -1,11 +1,11 @@
 #include "core/cluster/model/network_state.h"
 
-#include <algorithm>
+#include "core/base/search.h"
 
 namespace hw::client {
 
 bool connected(const ClientNetwork& net, BrokerId broker) {
-  return std::any_of(net.connections.begin(), net.connections.end(),
+  return any_of(net.connections,
                      [&](const ClientConnection& c) { return c.broker == broker && c.state == ClientConnection::State::up; });
 }
 

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/base/search.h"
+
 namespace hw {
 namespace {
 
@@ -162,7 +164,7 @@ Ids all_except(const Ids& list, const Ids& gone) {
 }
 
 bool has_all(const Ids& list, const Ids& wanted) {
-  return std::all_of(wanted.begin(), wanted.end(), [&](BrokerId b) { return contains(list, b); });
+  return all_of(wanted, [&](BrokerId b) { return contains(list, b); });
 }
 
 std::optional<ChangedPartition> change_partition(const PartitionState& old, const PartitionChange& change, const Preset& preset,

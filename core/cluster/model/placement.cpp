@@ -6,6 +6,8 @@
 
 #include <fmt/format.h>
 
+#include "core/base/search.h"
+
 namespace hw {
 namespace {
 
@@ -109,7 +111,7 @@ class Stripes {
 /// Orders the brokers as the first of each rack, then the second of each, and so on. Returns the number of racks. Racks count only if
 /// every broker has one.
 std::size_t alternate_racks(std::vector<UsableBroker>& brokers) {
-  const bool all_have_one = std::ranges::none_of(brokers, [](const UsableBroker& b) { return b.rack.empty(); });
+  const bool all_have_one = none_of(brokers, [](const UsableBroker& b) { return b.rack.empty(); });
   std::map<std::string, std::set<BrokerId>> racks;
   for (const UsableBroker& b : brokers) racks[all_have_one ? b.rack : std::string()].insert(b.id);
   for (std::size_t placed = 0; placed < brokers.size();)
@@ -151,7 +153,7 @@ Result<std::vector<std::vector<BrokerId>>> place_shifted(std::vector<UsableBroke
     for (std::size_t j = 0; std::ssize(replicas) < replication; ++j) {
       const UsableBroker& next = brokers[(first + 1 + (shift * racks + j) % (n - 1)) % n];
       // A rack gets a second replica only when every rack has one.
-      if (std::ranges::count(replicas, next.id) == 0 && (used.size() == racks || used.insert(next.rack).second)) replicas.push_back(next.id);
+      if (!is_among(replicas, next.id) && (used.size() == racks || used.insert(next.rack).second)) replicas.push_back(next.id);
     }
     out.push_back(std::move(replicas));
   }

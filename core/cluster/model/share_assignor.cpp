@@ -1,7 +1,8 @@
 #include "core/cluster/model/share_assignor.h"
 
-#include <algorithm>
 #include <cstdint>
+
+#include "core/base/search.h"
 
 namespace hw::share {
 namespace {
@@ -62,7 +63,7 @@ void assign(std::vector<Sharer>& members, const std::set<TopicPartition>& partit
       if (m.topics.contains(topic)) out.push_back(&m);
     return out;
   };
-  const bool alike = std::all_of(members.begin(), members.end(), [&](const Sharer& m) { return m.topics == members.front().topics; });
+  const bool alike = all_of(members, [&](const Sharer& m) { return m.topics == members.front().topics; });
   if (alike) {
     Members all;
     for (Sharer& m : members) all.push_back(&m);

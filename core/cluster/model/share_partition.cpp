@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "core/base/search.h"
 #include "core/cluster/model/share_runs.h"
 
 namespace hw::share {
@@ -47,7 +48,7 @@ RecordState becomes(const Run& r, const Limits& limits, Answer answer) {
 }
 
 bool are_types(const std::vector<std::int8_t>& types) {
-  return !types.empty() && std::all_of(types.begin(), types.end(), [](std::int8_t t) { return t >= 0 && t <= static_cast<std::int8_t>(Answer::renew); });
+  return !types.empty() && all_of(types, [](std::int8_t t) { return t >= 0 && t <= static_cast<std::int8_t>(Answer::renew); });
 }
 
 class Answering {

@@ -31,7 +31,7 @@ std::size_t reached_voters(const World& world, const ControllerNode& leader) {
 
 void lead_on(World& world, ControllerNode& c) {
   const Time limit = world.now() - world.config.quorum.fetch_timeout * 3 / 2;
-  const auto heard = std::count_if(c.followers.begin(), c.followers.end(), [&](const QuorumFollower& f) { return f.heard > limit && votes(c.log, f.id); });
+  const auto heard = count_if(c.followers, [&](const QuorumFollower& f) { return f.heard > limit && votes(c.log, f.id); });
   if (static_cast<std::size_t>(heard) + (votes(c) ? 1 : 0) < majority(c.log)) return resign(world, c);
   write_due(world, c);
   if (world.now() >= c.next_record && c.writing.empty()) append(world, c, {});
@@ -286,7 +286,7 @@ Status can_decide(const World& world) {
   if (const ControllerNode* c = controllers::deciding(world); c != nullptr && runs(*c) && reached_voters(world, *c) >= majority(c->log)) return Done{};
   const msg::QuorumLog& log = controllers::newest_log(world);
   const auto alive = static_cast<std::size_t>(
-      std::count_if(world.quorum.controllers.begin(), world.quorum.controllers.end(), [&](const ControllerNode& c) { return runs(c) && votes(log, c.id); }));
+      count_if(world.quorum.controllers, [&](const ControllerNode& c) { return runs(c) && votes(log, c.id); }));
   return Error{ErrorCode::REQUEST_TIMED_OUT, alive < majority(log)
                    ? Text::of("quorum.error.no_majority"_msg, alive, log.voters.size(), majority(log))
                    : "quorum.error.no_active_controller_retry"_msg};
@@ -312,7 +312,7 @@ Reach reach_in(const World& world, const std::vector<std::int32_t>& without) {
   const msg::QuorumLog& log = controllers::newest_log(world);
   std::vector<const ControllerNode*> voters;
   for (const ControllerNode& c : world.quorum.controllers)
-    if (runs(c) && votes(log, c.id) && std::ranges::find(without, c.id) == without.end()) voters.push_back(&c);
+    if (runs(c) && votes(log, c.id) && !is_among(without, c.id)) voters.push_back(&c);
   Reach reach{(1U << voters.size()) - 1, std::vector<unsigned>(voters.size()), static_cast<int>(majority(log))};
   for (std::size_t i = 0; i < voters.size(); ++i)
     for (std::size_t k = 0; k < voters.size(); ++k)
@@ -331,7 +331,7 @@ bool reaches_majority(const World& world, const ControllerNode& controller) {
   const auto is_reached = [&](const ControllerNode& other) {
     return runs(other) && votes(log, other.id) && (&other == &controller || are_linked(world, node(controller), node(other)));
   };
-  return runs(controller) && std::cmp_greater_equal(std::ranges::count_if(world.quorum.controllers, is_reached), majority(log));
+  return runs(controller) && std::cmp_greater_equal(count_if(world.quorum.controllers, is_reached), majority(log));
 }
 
 std::int32_t failures_tolerated(const World& world) {

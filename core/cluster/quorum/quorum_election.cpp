@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <tuple>
 
+#include "core/base/search.h"
 #include "core/base/sort.h"
 #include "core/cluster/quorum/quorum_parts.h"
 #include "core/cluster/settings/former_rules.h"
@@ -188,7 +189,7 @@ void on_vote_answer(World& world, ControllerNode& c, const msg::Message& m, cons
   if (asked && !answer.granted && !answer.pre && answer.epoch == c.epoch && !world.preset.has(Rule::asks_before_it_stands) &&
       static_cast<std::size_t>(++c.refusals) == c.log.voters.size() - majority(c.log) + 1)
     back_off(world, c);
-  if (!asked || !answer.granted || std::count(c.votes.begin(), c.votes.end(), from) > 0) return;
+  if (!asked || !answer.granted || is_among(c.votes, from)) return;
   c.votes.push_back(from);
   if (c.votes.size() < majority(c.log)) return;
   if (answer.pre) run_for_it(world, c);

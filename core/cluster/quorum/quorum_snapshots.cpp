@@ -1,5 +1,6 @@
 // Snapshots of the metadata: each controller writes its own, loses the log before an older one, and gives one to who is too far behind
 // (SnapshotGenerator, KafkaMetadataLog.maybeClean, KafkaRaftClient.handleFetchSnapshotRequest).
+#include "core/base/search.h"
 #include "core/cluster/quorum/quorum_parts.h"
 
 namespace hw::quorum {
@@ -40,7 +41,7 @@ void fetch_snapshot(World& world, ControllerNode& c, std::int32_t from, std::int
 void on_fetch_snapshot(World& world, ControllerNode& c, const msg::Message& m, const msg::FetchSnapshot& request) {
   // It may be gone by now, or another leads: who asked fetches anew then, and is told.
   const bool there = c.role == QuorumRole::leader && request.epoch == c.epoch &&
-                     std::any_of(c.snapshots.begin(), c.snapshots.end(), [&](const QuorumSnapshot& s) { return s.end == request.end; });
+                     any_of(c.snapshots, [&](const QuorumSnapshot& s) { return s.end == request.end; });
   if (!there) return answer(world, m, msg::FetchSnapshotAnswer{c.epoch, {}});
   for (QuorumFollower& f : c.followers)
     if (controller_node(f.id) == m.from) f.heard = world.now();

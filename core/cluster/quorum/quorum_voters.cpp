@@ -46,7 +46,7 @@ Status can_join(World& world, const ControllerNode& leader, const VoterChange& h
 /// The voters after the change, or why it cannot be.
 Result<std::vector<std::int32_t>> changed(World& world, const ControllerNode& leader, const VoterChange& how) {
   const msg::QuorumLog& log = leader.log;
-  const bool is_written = std::any_of(leader.writing.begin(), leader.writing.end(), [](const auto& w) { return w.second && w.second->what == msg::Decision::What::voters; });
+  const bool is_written = any_of(leader.writing, [](const auto& w) { return w.second && w.second->what == msg::Decision::What::voters; });
   if (log.voters_from >= leader.high_watermark || is_written) return timed_out("Request timed out waiting for leader to handle previous voter change request");
   if (!world.preset.has(Rule::voters_change))
     return Error{ErrorCode::UNSUPPORTED_VERSION, fmt::format("Cluster doesn't support {} voter because the kraft.version feature is 0", how.add ? "adding" : "removing")};
@@ -123,7 +123,7 @@ Status add(World& world, std::int32_t id, bool votes_too) {
   if (old == nullptr || old->left) {
     if (id < 0) return refused(Text::of("quorum.error.negative_controller_id"_msg, id));
     if (world.broker(BrokerId{id}) != nullptr) return refused(Text::of("quorum.error.id_used_by_broker"_msg, id));
-    const auto all = std::count_if(world.quorum.controllers.begin(), world.quorum.controllers.end(), [](const ControllerNode& c) { return !c.left; });
+    const auto all = count_if(world.quorum.controllers, [](const ControllerNode& c) { return !c.left; });
     if (static_cast<std::size_t>(all) >= kControllersMax) return refused(Text::of("quorum.error.too_many_controllers"_msg, kControllersMax));
     ControllerNode& c = place_for(world, id);
     c.joins = votes_too;
@@ -158,7 +158,7 @@ Result<std::string> remove(World& world, std::int32_t id) {
   const Result<std::vector<std::int32_t>> voters = changed(world, *leader, {false, id, directory});
   if (!voters) return voters.error();
   // Those who are left decide it, also without who is dead and shall go.
-  const auto heard = std::count_if(voters.value().begin(), voters.value().end(), [&](std::int32_t one) {
+  const auto heard = count_if(voters.value(), [&](std::int32_t one) {
     const ControllerNode* other = find(world, one);
     return one == leader->id || (runs(*other) && are_linked(world, node(*other), node(*leader)));
   });

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <string>
 
+#include "core/base/search.h"
 #include "core/cluster/replica/cleaning.h"
 #include "core/cluster/replica/idle.h"
 #include "core/cluster/replica/retention.h"
@@ -67,7 +68,7 @@ void clean(World& world, Broker& broker, Replica& r) {
 void plan(World& world, Broker& broker) {
   if (!broker.config.cleaner || !broker.working()) return;
   const auto may_be_cleaned = [&](const Replica& r) { return is_dirty(world, r) && config_of(world, broker, r).compact; };
-  if (std::none_of(broker.replicas.begin(), broker.replicas.end(), may_be_cleaned)) return;
+  if (none_of(broker.replicas, may_be_cleaned)) return;
   // Its thread has looked every so often since the process began.
   const std::int64_t each = std::max<std::int64_t>(broker.config.cleaner_backoff.us, millis(1).us), since = (world.now() - broker.state_since).us;
   const Time when = broker.state_since + micros((since / each + 1) * each);

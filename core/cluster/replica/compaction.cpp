@@ -5,6 +5,7 @@
 #include <string_view>
 #include <tuple>
 
+#include "core/base/search.h"
 #include "core/cluster/model/group_record.h"
 #include "core/cluster/model/transaction_record.h"
 
@@ -44,7 +45,7 @@ class Survey {
       if (at.tombstone && at.entry->end() <= everywhere_) release(at.place);
   }
   bool is_dead(std::size_t place) const { return dead_[place]; }
-  bool any() const { return std::find(dead_.begin(), dead_.end(), true) != dead_.end(); }
+  bool any() const { return is_among(dead_, true); }
 
  private:
   struct Newest {

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "core/base/search.h"
 #include "core/cluster/replica/retention.h"
 #include "core/cluster/world/broker_settings.h"
 #include "core/cluster/world/reply.h"
@@ -61,7 +62,7 @@ void answer_deletes(World& world, const PendingDelete& pending) {
 }
 
 bool all_done(const PendingDelete& pending) {
-  return std::all_of(pending.parts.begin(), pending.parts.end(), [](const auto& part) { return part.done; });
+  return all_of(pending.parts, [](const auto& part) { return part.done; });
 }
 
 void look_again(const World& world, const Broker& broker, PendingDelete::Part& part) {

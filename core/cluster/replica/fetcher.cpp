@@ -5,6 +5,7 @@
 
 #include "core/base/check.h"
 #include "core/base/overloaded.h"
+#include "core/base/search.h"
 #include "core/cluster/replica/cleaner.h"
 #include "core/cluster/replica/idle.h"
 #include "core/cluster/replica/log_dirs.h"
@@ -214,7 +215,7 @@ void on_answer(World& world, Broker& broker, const msg::Message& m, const msg::F
     // What was asked under an older role or epoch does not count any more.
     if (r == nullptr || r->role != Replica::Role::follower || r->leader != f->leader || r->epoch != part.current_epoch || r->frozen) continue;
     // A broker in controlled shutdown has removed the partition from its fetcher.
-    if (broker.state == ProcessState::shutting_down && std::ranges::find(f->slots, r->slot) == f->slots.end()) continue;
+    if (broker.state == ProcessState::shutting_down && !is_among(f->slots, r->slot)) continue;
     take(world, broker, *r, part);
   }
   kick(world, broker, BrokerId{m.from.id});

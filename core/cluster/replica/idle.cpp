@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/search.h"
 #include "core/cluster/replica/fetcher.h"
 #include "core/cluster/replica/replica_leader.h"
 
@@ -113,7 +114,7 @@ bool rest(World& world, const Broker& leader, const msg::Fetch& request, std::in
   if (!leader.working() || !follower.working() || follower.faults.lag.us != 0) return false;
   if (!world.links.is_plain(asks, answers, world.now()) || !world.links.is_plain(answers, asks, world.now())) return false;
   const auto& parts = request.parts;
-  if (!std::all_of(parts.begin(), parts.end(), [&](const msg::FetchPart& part) { return is_quiet(world, leader, follower, part); })) return false;
+  if (!all_of(parts, [&](const msg::FetchPart& part) { return is_quiet(world, leader, follower, part); })) return false;
   f->resting_since = world.now();
   return true;
 }
@@ -143,8 +144,8 @@ void wake_sender(World& world, MessageId id) {
 }
 
 bool any_rests(const World& world) {
-  return std::any_of(world.brokers.begin(), world.brokers.end(), [](const Broker& b) {
-    return std::any_of(b.fetchers.begin(), b.fetchers.end(), [](const Fetcher& f) { return f.resting_since != kNever; });
+  return any_of(world.brokers, [](const Broker& b) {
+    return any_of(b.fetchers, [](const Fetcher& f) { return f.resting_since != kNever; });
   });
 }
 

@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "core/base/search.h"
 #include "core/cluster/replica/cleaner.h"
 #include "core/cluster/replica/compaction.h"
 #include "core/cluster/replica/log_dirs.h"
@@ -183,7 +184,7 @@ void await(World& world, Broker& broker, PendingProduce pending) {
 // recorded-rules/isolated-leader.txt).
 bool waits_for_isr_write(const World& world, const Broker& broker, const msg::Produce& request) {
   if (world.preset.has(Rule::isr_through_controller) || world.preset.has(FormerRule::writes_during_isr_update)) return false;
-  return std::ranges::any_of(request.parts, [&](const msg::ProducePart& part) {
+  return any_of(request.parts, [&](const msg::ProducePart& part) {
     const Replica* r = broker.replica(world.meta.slot_of(part.tp));
     return r != nullptr && r->pending_isr && r->pending_isr->corr > 0;
   });
@@ -251,7 +252,7 @@ void produce_verified(World& world, Broker& broker, NodeId from, std::int64_t co
   const auto refused = [](const PendingProduce::Part& p) { return p.answer.error != ErrorCode::NONE; };
   if (request.acks != 0) {
     respond(world, broker, pending);
-  } else if (std::any_of(pending.parts.begin(), pending.parts.end(), refused)) {
+  } else if (any_of(pending.parts, refused)) {
     // acks=0 expects no answer, so an error closes the connection: the client then asks for new metadata.
     answer(world, node(broker.id), from, corr, msg::Disconnected{});
   }

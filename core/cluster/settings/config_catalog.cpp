@@ -9,6 +9,7 @@
 
 #include "core/api/settings.h"
 #include "core/base/parse_double.h"
+#include "core/base/search.h"
 #include "core/base/strings.h"
 #include "core/cluster/settings/config.h"
 
@@ -188,7 +189,7 @@ Status check_choices(const ConfigDef& def, std::string_view value) {
   std::vector<std::string> words{std::string(value)};
   if (def.type == T::list) words = split_config_list(value);
   for (const std::string& word : words)
-    if (std::find(choices.begin(), choices.end(), word) == choices.end())
+    if (!is_among(choices, word))
       return invalid_config_value(def.name, word, fmt::format("String must be one of: {}", def.choices));
   return Done{};
 }
@@ -315,7 +316,7 @@ std::vector<std::string> broker_config_synonyms(std::string_view name) {
       {"log.retention.ms", "log.retention.minutes", "log.retention.hours"},
   };
   for (const auto& set : kSets)
-    if (std::find(set.begin(), set.end(), name) != set.end()) return set;
+    if (is_among(set, name)) return set;
   if (name == "log.flush.interval.ms") return {"log.flush.interval.ms", "log.flush.scheduler.interval.ms"};
   return {std::string(name)};
 }

@@ -7,6 +7,7 @@
 
 #include "core/api/client_views.h"
 #include "core/base/parse_double.h"
+#include "core/base/search.h"
 #include "core/base/strings.h"
 #include "core/cluster/settings/client_settings.h"
 #include "core/cluster/settings/config_catalog.h"
@@ -131,7 +132,7 @@ Status read_assignors(C& s, const ConfigDef& def, const std::string& value) {
       if (name == std::string("org.apache.kafka.clients.consumer.") + java) name = ours;
     if (!is_known_assignor(name))
       return invalid_config_value(def.name, value, "List must be of: range, roundrobin, cooperative-sticky");
-    if (std::find(names.begin(), names.end(), name) == names.end()) names.push_back(name);
+    if (!is_among(names, name)) names.push_back(name);
   }
   s.assignors = names;
   return Done{};

@@ -1,13 +1,13 @@
 // tests/program/ignored_settings_test.py compares these lists with the settings that the code reads.
-#include <algorithm>
 
+#include "core/base/search.h"
 #include "core/cluster/settings/config_catalog.h"
 #include "core/cluster/settings/ignored_settings.h"
 
 namespace hw {
 namespace {
 
-bool is_among(std::string_view name, std::initializer_list<std::string_view> names) { return std::ranges::count(names, name) > 0; }
+bool is_named(std::string_view name, std::initializer_list<std::string_view> names) { return is_among(names, name); }
 
 /// The code looks these up by name, so their rows have no field.
 bool is_looked_up(const std::string& name) {
@@ -16,7 +16,7 @@ bool is_looked_up(const std::string& name) {
       name.starts_with("group.") && (has(".min.") || has(".max.")) && !has(".coordinator.") && !has(".sessions");
   return is_group_bound || has("errors.deadletterqueue.") || has(".replication.throttled.") ||
          name.starts_with("replication.quota.") ||
-         is_among(name, {"connections.max.idle.ms", "cordoned.log.dirs", "log.dir", "log.dir.failure.timeout.ms", "log.dirs",
+         is_named(name, {"connections.max.idle.ms", "cordoned.log.dirs", "log.dir", "log.dir.failure.timeout.ms", "log.dirs",
                          "max.request.partition.size.limit", "metadata.log.dir", "replica.selector.class"});
 }
 
@@ -28,10 +28,10 @@ bool acts_on_brokers(std::span<const ConfigDef> rows, const std::string& name) {
 
 bool acts_on_client(const std::string& name, const cmd::Settings& all, const Preset& preset) {
   if (name == "retry.backoff.max.ms") return preset.has(Rule::backoff_grows);
-  if (is_among(name, {"commit.every.ms", "transaction.timeout.ms"})) return all.contains("transactional.id");
+  if (is_named(name, {"commit.every.ms", "transaction.timeout.ms"})) return all.contains("transactional.id");
   const auto share = all.find("share");
   return share == all.end() || share->second != "true" ||
-         !is_among(name, {"auto.commit.interval.ms", "max.partition.fetch.bytes", "max.poll.interval.ms"});
+         !is_named(name, {"auto.commit.interval.ms", "max.partition.fetch.bytes", "max.poll.interval.ms"});
 }
 
 }  // namespace
@@ -50,7 +50,7 @@ std::map<std::string, bool> setting_effects(const Command& command, const Preset
   if (const auto* c = get_if<cmd::SetTopic>(&command); c != nullptr && c->value) of_brokers(topic_configs(), {{c->key, ""}});
   if (const auto* c = get_if<cmd::SetGroup>(&command); c != nullptr && c->value)
     effects[c->key] =
-        !is_among(c->key, {"share.renew.acknowledge.enable", "streams.assignor.name", "streams.rack.aware.assignment.tags"});
+        !is_named(c->key, {"share.renew.acknowledge.enable", "streams.assignor.name", "streams.rack.aware.assignment.tags"});
   if (const auto* c = get_if<cmd::ProducerStart>(&command)) of_client(c->settings);
   if (const auto* c = get_if<cmd::Produce>(&command)) of_client(c->settings);
   if (const auto* c = get_if<cmd::ToolStart>(&command)) of_client(c->settings);

@@ -7,6 +7,7 @@
 #include <fmt/ranges.h>
 
 #include "core/base/iso_duration.h"
+#include "core/base/search.h"
 #include "core/cluster/shares/parts.h"
 #include "core/cluster/world/group_settings.h"
 #include "core/cluster/world/views.h"
@@ -68,7 +69,7 @@ Partition* opened(World& world, Broker& broker, const Key& key, const Replica& r
 void leave_out_aborted(const PartitionLog& log, Partition& p, msg::ShareFetchAnswer::Part& out) {
   const std::vector<AbortedTransaction> aborted = log.aborted(out.entries.front().base, out.entries.back().end());
   for (const LogEntry& e : out.entries) {
-    const bool in = std::any_of(aborted.begin(), aborted.end(), [&](const AbortedTransaction& a) {
+    const bool in = any_of(aborted, [&](const AbortedTransaction& a) {
       return a.producer_id == e.batch->producer_id && e.batch->transactional && e.base >= a.first && e.base <= a.last;
     });
     if (in && !e.batch->control) withhold(p, e.base, e.end() + -1, out.acquired);
@@ -161,7 +162,7 @@ void look_again(World& world, Broker& broker, const Key& key) {
   for (const auto& [tag, waiting] : broker.shares.waiting) {
     const auto& parts = waiting.request.parts;
     if (!waiting.read && waiting.request.group == key.first &&
-        std::any_of(parts.begin(), parts.end(), [&](const msg::ShareFetch::Part& p) { return p.tp == key.second; }))
+        any_of(parts, [&](const msg::ShareFetch::Part& p) { return p.tp == key.second; }))
       tags.push_back(tag);
   }
   for (const std::int64_t tag : tags) {
@@ -231,7 +232,7 @@ void close_idle(Broker& broker, const std::string& group) {
   std::erase_if(broker.shares.partitions, [&](const auto& entry) {
     const auto& runs = entry.second.runs;
     const auto busy = [](const auto& run) { return run.second.writing != 0 || run.second.state == RecordState::archiving; };
-    return entry.first.first == group && std::none_of(runs.begin(), runs.end(), busy);
+    return entry.first.first == group && none_of(runs, busy);
   });
 }
 
@@ -335,7 +336,7 @@ void on_opened(World& world, Broker& broker, const Asking& asked, const Told& to
   if (it == broker.shares.partitions.end() || r == nullptr || it->second.epoch.v != asked.ask.kept.leader_epoch) return;
   // The share coordinator stores any number as a delivery state. As in Kafka, it is the leader that fails to load it.
   const auto undefined = [](const StateBatch& b) { return b.state < RecordState::available || b.state > RecordState::archived; };
-  const ErrorCode error = std::ranges::any_of(told.kept.batches, undefined) ? ErrorCode::UNKNOWN_SERVER_ERROR : told.error;
+  const ErrorCode error = any_of(told.kept.batches, undefined) ? ErrorCode::UNKNOWN_SERVER_ERROR : told.error;
   if (error == ErrorCode::NONE) {
     Kept kept = told.kept;
     if (kept.start.v < 0) kept.start = first_offset(world, key.first, r->log);

@@ -1,6 +1,7 @@
 // What share coordinators keep in __share_group_state (ShareCoordinatorShard, ShareCoordinatorRecordHelpers).
 #include <algorithm>
 
+#include "core/base/search.h"
 #include "core/cluster/model/share_record.h"
 #include "core/cluster/replica/replica.h"
 #include "core/cluster/settings/former_rules.h"
@@ -109,7 +110,7 @@ Told check(const Preset& preset, const Ask& ask, const Kept* known) {
   if (ask.what != What::summary && known->leader_epoch > ask.kept.leader_epoch) return refuse(ErrorCode::FENCED_LEADER_EPOCH);
   if (ask.what == What::write && ask.kept.state_epoch >= 0 && known->state_epoch > ask.kept.state_epoch) return refuse(ErrorCode::FENCED_STATE_EPOCH);
   // Kafka fails with an internal exception when it merges such a batch, and keeps the state that it had.
-  if (std::ranges::any_of(ask.kept.batches, [](const StateBatch& b) { return b.last < b.first || b.last.v == INT64_MAX; }))
+  if (any_of(ask.kept.batches, [](const StateBatch& b) { return b.last < b.first || b.last.v == INT64_MAX; }))
     return refuse(ErrorCode::UNKNOWN_SERVER_ERROR, "Unable to write share group state: a state batch has an invalid offset range.");
   return {};
 }

@@ -5,6 +5,8 @@
 
 #include <fmt/format.h>
 
+#include "core/base/search.h"
+
 namespace hw {
 namespace {
 
@@ -29,8 +31,8 @@ std::int64_t sealed_records(const Producer& p) {
 
 // Records of acks=0 may be on their way, or the sign that they never arrived.
 bool quiet(const World& world) {
-  if (std::ranges::any_of(world.brokers, [](const Broker& b) { return !b.blocked_produces.empty(); })) return false;
-  return std::none_of(world.messages.begin(), world.messages.end(), [](const msg::Message& m) {
+  if (any_of(world.brokers, [](const Broker& b) { return !b.blocked_produces.empty(); })) return false;
+  return none_of(world.messages, [](const msg::Message& m) {
     const auto* produce = get_if<msg::Produce>(&m.body);
     return (produce != nullptr && produce->acks == 0) || (m.id.v > 0 && holds_alternative<msg::Disconnected>(m.body));
   });

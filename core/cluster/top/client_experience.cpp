@@ -1,5 +1,6 @@
 #include "core/cluster/top/client_experience.h"
 
+#include "core/base/search.h"
 #include "core/cluster/top/client_waits.h"
 
 #include <algorithm>
@@ -120,8 +121,7 @@ void add_stalls(const Records& records, Time now, api::RecordFlow& flow) {
     period.end = std::max(period.end, stall.end);
     period.longest_gap = std::max(period.longest_gap, stall.longest_gap);
     const auto extends_it = [&stall](const auto& gap) { return gap.second.is_stall() && gap.second.end > stall.start; };
-    period.continues =
-        period.continues || (now - stall.end <= kBlockedLimit && std::ranges::any_of(entry.record->gaps, extends_it));
+    period.continues = period.continues || (now - stall.end <= kBlockedLimit && any_of(entry.record->gaps, extends_it));
     is_whole = is_whole || stall.partitions.empty() || stall.partitions.size() >= entry.record->progress.size();
     if (!is_whole) std::ranges::set_union(std::exchange(partitions, {}), stall.partitions, std::back_inserter(partitions));
     period.partitions = is_whole ? 0 : partitions.size();
@@ -137,7 +137,7 @@ void add_stalls(const Records& records, Time now, api::RecordFlow& flow) {
     const auto was_active = [&period](const auto& each) {
       return each.second->first_active < period.end && each.second->last_active > period.start;
     };
-    if (!has_one_cause || period.client.consumer.v >= 0 || std::ranges::count_if(records, was_active) > 1) period.partitions = 0;
+    if (!has_one_cause || period.client.consumer.v >= 0 || count_if(records, was_active) > 1) period.partitions = 0;
   }
 }
 

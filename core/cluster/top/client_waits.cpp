@@ -4,6 +4,7 @@
 #include <set>
 
 #include "core/api/client_views.h"
+#include "core/base/search.h"
 #include "core/cluster/clients/consumer_progress.h"
 #include "core/cluster/clients/producer_parts.h"
 #include "core/cluster/top/obstacles.h"
@@ -65,7 +66,7 @@ class WaitList {
   bool is_still_delay(const ProgressGap& gap, const Obstacle& obstacle) const {
     const auto has_just_changed = [this](BrokerId id) { return now_ - last_fault_of(world_, id) <= kBlockedLimit; };
     return obstacle.detail == StallReason::follower && gap.obstacle.detail == StallReason::follower && !gap.obstacle.blocks &&
-           std::ranges::any_of(obstacle.brokers, has_just_changed);
+           any_of(obstacle.brokers, has_just_changed);
   }
 
   const World& world_;
@@ -332,8 +333,7 @@ std::optional<api::ClientWait> longest(const World& world, ClientIndex client, c
       .brokers = {brokers.begin(), brokers.end()},
       .is_stall = first->gap.is_stall(),
       .stalled_since = stalled_since,
-      .had_other_reason =
-          std::ranges::any_of(brokers, failed_later) || (extends_stall && std::ranges::any_of(stalls.back().reasons, is_other)),
+      .had_other_reason = any_of(brokers, failed_later) || (extends_stall && any_of(stalls.back().reasons, is_other)),
       .is_partial = client.consumer.v >= 0 && client_records::of(world, client).progress_of({}) > stalled_since + kBlockedLimit};
 }
 

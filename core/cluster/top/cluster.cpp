@@ -9,6 +9,7 @@
 
 #include "core/api/settings.h"
 #include "core/base/overloaded.h"
+#include "core/base/search.h"
 #include "core/base/words.h"
 #include "core/cluster/apis/gate/external.h"
 #include "core/cluster/apis/gate/injection.h"
@@ -48,7 +49,7 @@ Status check_shape(const cmd::CreateCluster& how) {
     if (!contains(how.ids, id) && !contains(how.voters, id)) return bad(Text::of("cluster.error.down_unknown_broker"_msg, id.v));
   for (BrokerId id : how.voters)
     if (std::count(how.voters.begin(), how.voters.end(), id) > 1) return bad(Text::of("cluster.error.duplicate_voter_id"_msg, id.v));
-  const auto voters_down = std::count_if(how.voters.begin(), how.voters.end(), [&](BrokerId id) { return contains(how.down, id); });
+  const auto voters_down = count_if(how.voters, [&](BrokerId id) { return contains(how.down, id); });
   if (voters_down > 0 && voters_down * 2 >= std::ssize(how.voters)) return bad("cluster.error.majority_of_voters_down"_msg);
   if (how.racks.size() > how.ids.size())
     return bad(Text::of("cluster.error.too_many_racks"_msg, how.racks.size(), how.ids.size()));

@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "core/base/search.h"
 #include "core/explain/below_min_isr.h"
 #include "core/api/event.h"
 #include "core/base/printable.h"
@@ -390,7 +391,7 @@ Ok Execute::operator()(const cmd::ClientLink& c) {
   const Producer* producer = producer::find(world_, c.client);
   const Consumer* consumer = consumer::find(world_, c.client);
   // A simulated client has a node of its own, whose links the window draws. An id that is in use as a link end stays one.
-  const bool by_id = std::ranges::count(world_.injections.linked_clients, c.client) > 0;
+  const bool by_id = is_among(world_.injections.linked_clients, c.client);
   const NodeId client = !by_id && producer != nullptr && !producer->real   ? node(producer->index)
                         : !by_id && consumer != nullptr && !consumer->real ? node(consumer->index)
                                                                            : injected::node_of_client(world_, c.client);

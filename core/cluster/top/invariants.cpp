@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "core/base/search.h"
 #include "core/cluster/controller/controller.h"
 #include "core/cluster/world/controllers.h"
 
@@ -185,8 +186,8 @@ std::optional<std::string> check_quorum(const World& world, Memory& memory) {
     memory.in_force = world.quorum.in_force;
     memory.in_force_epoch = *newest;
     const auto have = [&](const std::vector<std::int32_t>& voters) {
-      return std::count_if(all.begin(), all.end(), [&](const ControllerNode& c) {
-        return std::find(voters.begin(), voters.end(), c.id) != voters.end() && c.log.end >= world.quorum.in_force && epoch_at(c.log, world.quorum.in_force - 1) == *newest;
+      return count_if(all, [&](const ControllerNode& c) {
+        return is_among(voters, c.id) && c.log.end >= world.quorum.in_force && epoch_at(c.log, world.quorum.in_force - 1) == *newest;
       });
     };
     // While the voters change, either majority may have decided.

@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include "core/base/search.h"
 #include "core/cluster/model/share_partition.h"
 #include "core/cluster/model/share_runs.h"
 #include "core/cluster/top/invariants.h"
@@ -34,7 +35,7 @@ std::optional<std::string> check_runs(const World& world, const share::State& le
       return bad_share(world, key, fmt::format("offset {} is {} by '{}'", first.v, run.state == RecordState::acquired ? "held" : "not held", run.member));
     const auto posts = [&, &at = first](const auto& entry) { return entry.second.key == key && entry.second.of.first <= at && at <= entry.second.of.last; };
     const auto writes = [&](const auto& entry) { return entry.second.key == key && entry.second.lock_over; };
-    if (run.state == RecordState::archiving && std::ranges::none_of(leader.postings, posts) && std::ranges::none_of(leader.writes, writes))
+    if (run.state == RecordState::archiving && none_of(leader.postings, posts) && none_of(leader.writes, writes))
       return bad_share(world, key, fmt::format("offset {} waits for a dead letter that nobody writes", first.v));
     end = run.last + 1;
   }

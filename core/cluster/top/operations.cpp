@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <span>
 
+#include "core/base/search.h"
 #include "core/cluster/broker/broker.h"
 #include "core/cluster/controller/controller.h"
 #include "core/cluster/controller/controller_parts.h"
@@ -32,7 +33,7 @@ void poll_later(World& world) {
 }
 
 bool are_all_isrs_full(const World& world) {
-  return std::ranges::all_of(world.meta.partitions(), [](const Partition& partition) {
+  return all_of(world.meta.partitions(), [](const Partition& partition) {
     if (partition.deleted) return true;
     const PartitionState& state = partition.now();
     return state.leader != kNoBroker && state.isr.size() == state.replicas.size();
@@ -98,7 +99,7 @@ bool continue_balance(World& world, BalanceProgress& balance) {
     return true;
   }
   const auto is_running = [&world](const PartitionMove& move) { return is_reassigning(world.meta.partition(move.slot)); };
-  if (std::ranges::any_of(running_moves(balance), is_running)) return false;
+  if (any_of(running_moves(balance), is_running)) return false;
   for (const PartitionMove& move : running_moves(balance)) {
     const Partition& partition = world.meta.partition(move.slot);
     if (partition.deleted || partition.now().replicas != move.to) {
@@ -147,7 +148,7 @@ std::size_t moved_partitions(const World& world, const BalanceProgress& balance)
     const Partition& partition = world.meta.partition(move.slot);
     return !partition.deleted && !is_reassigning(partition) && partition.now().replicas == move.to;
   };
-  const auto in_batch = static_cast<std::size_t>(std::ranges::count_if(running_moves(balance), is_complete));
+  const auto in_batch = static_cast<std::size_t>(count_if(running_moves(balance), is_complete));
   return std::min(balance.done + in_batch, balance.counted);
 }
 
@@ -190,7 +191,7 @@ Status check_movable(const World& world, const cmd::ReassignPlan& scope, const P
     return refusal(Text::of("topic.replication.error.reassignment_in_progress"_msg, world.meta.name_of(partition.tp)));
   // A reassignment completes only when its replicas are in sync.
   const auto is_ready = [&](BrokerId id) { return !is_in_scope(scope, id) || world.meta.active(id); };
-  if (partition.now().leader != kNoBroker && std::ranges::all_of(partition.now().replicas, is_ready)) return Done{};
+  if (partition.now().leader != kNoBroker && all_of(partition.now().replicas, is_ready)) return Done{};
   return refusal(Text::of("balance.error.replica_down"_msg, world.meta.name_of(partition.tp)));
 }
 
@@ -206,7 +207,7 @@ Result<std::vector<PartitionMove>> plan_balance(const World& world, const cmd::R
   std::vector<api::PlannedPartition> partitions;
   std::vector<Slot> slots;
   for (const Topic& topic : world.meta.topics()) {
-    if (topic.deleted || (!scope.topics.empty() && std::ranges::count(scope.topics, topic.name) == 0)) continue;
+    if (topic.deleted || (!scope.topics.empty() && !is_among(scope.topics, topic.name))) continue;
     for (const Slot slot : topic.slots) {
       const Partition& partition = world.meta.partition(slot);
       if (const Status movable = check_movable(world, scope, partition); !movable) return movable.error();
@@ -232,8 +233,8 @@ Result<std::vector<PartitionMove>> plan_balance(const World& world, const cmd::R
 std::string nothing_to_move(const World& world, const cmd::ReassignPlan& scope) {
   std::int64_t led_elsewhere = 0;
   for (const Topic& topic : world.meta.topics()) {
-    if (topic.deleted || (!scope.topics.empty() && std::ranges::count(scope.topics, topic.name) == 0)) continue;
-    led_elsewhere += std::ranges::count_if(topic.slots, [&world](Slot slot) {
+    if (topic.deleted || (!scope.topics.empty() && !is_among(scope.topics, topic.name))) continue;
+    led_elsewhere += count_if(topic.slots, [&world](Slot slot) {
       const PartitionState& state = world.meta.partition(slot).now();
       return state.leader != state.replicas.front();
     });
@@ -264,7 +265,7 @@ Result<std::string> balance(World& world, const cmd::Balance& command) {
   begun.counted = internal == begun.moves.size() ? internal : begun.moves.size() - internal;
   std::int64_t copies = 0;
   for (const PartitionMove& move : std::span(begun.moves).first(begun.counted))
-    copies += std::ranges::count_if(move.to, [&move](BrokerId id) { return !contains(move.from, id); });
+    copies += count_if(move.to, [&move](BrokerId id) { return !contains(move.from, id); });
   const Text title(begun.counted < begun.moves.size() ? "balance.started_with_internal"_msg : "balance.started"_msg,
                    {std::to_string(begun.counted), std::to_string(copies), std::to_string(internal)});
   begun.event = report_step(world, EventTone::notice, title.id(), title.args());

@@ -1,9 +1,9 @@
 // Records of a transaction are written to a partition only while its coordinator knows the partition to be part of it (KIP-890;
 // ReplicaManager.maybeSendPartitionsToTransactionCoordinator, AddPartitionsToTxnManager).
-#include <algorithm>
 
 #include <fmt/format.h>
 
+#include "core/base/search.h"
 #include "core/cluster/replica/replica.h"
 #include "core/cluster/txn/transactions_parts.h"
 
@@ -38,7 +38,7 @@ bool ended_meanwhile(const World& world, const Broker& broker, const Asking& ask
 }
 
 void answered(World& world, Broker& broker, Asking asking, const PartErrors& parts) {
-  const bool busy = std::any_of(parts.begin(), parts.end(), [](const auto& p) { return p.second == ErrorCode::CONCURRENT_TRANSACTIONS; });
+  const bool busy = any_of(parts, [](const auto& p) { return p.second == ErrorCode::CONCURRENT_TRANSACTIONS; });
   if (busy && asking.what.support == Support::add && world.now() + kAgain <= asking.retry_until) {
     defer(world, broker, kAgain, AskAgain{std::move(asking)});
     return;

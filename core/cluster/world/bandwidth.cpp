@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/search.h"
+
 namespace hw::bandwidth {
 namespace {
 
@@ -127,7 +129,7 @@ void on_timer(World& world, Broker& broker) {
 }
 
 void on_limit_changed(World& world, Broker& broker) {
-  world.bandwidth_limited = std::ranges::any_of(world.brokers, [](const Broker& b) { return b.faults.bandwidth.v > 0; });
+  world.bandwidth_limited = any_of(world.brokers, [](const Broker& b) { return b.faults.bandwidth.v > 0; });
   for (const Direction direction : {Direction::sending, Direction::receiving}) {
     end_transfers(world, broker, direction);
     plan_transfer(world, broker, queue_of(broker, direction));

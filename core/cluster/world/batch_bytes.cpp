@@ -7,6 +7,7 @@
 #include <fmt/chrono.h>
 #include <fmt/format.h>
 
+#include "core/base/search.h"
 #include "core/cluster/world/views.h"
 #include "core/protocol/batch.h"
 #include "core/protocol/batch_build.h"
@@ -104,7 +105,7 @@ std::vector<std::pair<std::string, std::string>> shown_records(const RecordBatch
 std::string shown_text(const std::optional<std::string_view>& bytes) {
   if (!bytes) return {};
   std::string_view text = bytes->substr(0, kShownTextMax);
-  const bool plain = std::all_of(text.begin(), text.end(), [](unsigned char c) { return c >= 0x20 && c != 0x7f; });
+  const bool plain = all_of(text, [](unsigned char c) { return c >= 0x20 && c != 0x7f; });
   // What is no text is shown byte by byte.
   std::string out = plain ? std::string(text) : protocol::quoted(text);
   if (bytes->size() > kShownTextMax) out += "...";

@@ -1,4 +1,5 @@
 #include "core/cluster/world/bookkeeping.h"
+#include "core/base/search.h"
 #include "core/cluster/settings/former_rules.h"
 #include "core/cluster/world/causes.h"
 #include "core/cluster/world/client_records.h"
@@ -36,7 +37,7 @@ std::string span_of(const std::vector<LostRun>& runs, bool unconfirmed) {
 fact::Loss loss_of(const std::vector<LostRun>& runs, bool unconfirmed) {
   fact::Loss out{{}, !unconfirmed};
   for (const LostRun& run : runs)
-    if ((run.acks == 0) == unconfirmed && std::find(out.of.begin(), out.of.end(), run.producer) == out.of.end()) out.of.push_back(run.producer);
+    if ((run.acks == 0) == unconfirmed && !is_among(out.of, run.producer)) out.of.push_back(run.producer);
   return out;
 }
 

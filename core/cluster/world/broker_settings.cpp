@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/check.h"
+#include "core/base/search.h"
 #include "core/cluster/settings/config_catalog.h"
 #include "core/cluster/settings/former_rules.h"
 #include "core/cluster/world/throttles.h"
@@ -17,8 +18,7 @@ template <class Settings>
 void keep(const World& world, Replaced<Settings>& replaced, Settings current) {
   if (world.preset.has(FormerRule::shared_settings)) return;
   std::erase_if(replaced, [&world](const auto& entry) {
-    return std::ranges::none_of(world.brokers,
-                                [&entry](const Broker& b) { return b.process_alive() && b.settings_applied <= entry.first; });
+    return none_of(world.brokers, [&entry](const Broker& b) { return b.process_alive() && b.settings_applied <= entry.first; });
   });
   replaced.emplace_back(world.meta.offset(), std::move(current));
 }

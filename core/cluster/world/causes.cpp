@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/search.h"
 #include "core/cluster/world/client_records.h"
 #include "core/cluster/world/controllers.h"
 #include "core/cluster/world/injected.h"
@@ -65,7 +66,7 @@ Causes link_faults_since(const World& world, NodeId a, NodeId b, Time since) {
   return out;
 }
 
-bool Causes::has(EventSeq cause) const { return std::ranges::find(all_, cause) != all_.end(); }
+bool Causes::has(EventSeq cause) const { return is_among(all_, cause); }
 
 void Causes::add(EventSeq cause) {
   if (cause.v > 0 && !has(cause)) all_.push_back(cause);
@@ -113,7 +114,7 @@ bool link_is_faulty(const World& world, NodeId a, NodeId b) {
 }
 
 bool has_link_fault(const World& world) {
-  return std::ranges::any_of(world.link_faults, [](const auto& link) { return link.second.holds(); });
+  return any_of(world.link_faults, [](const auto& link) { return link.second.holds(); });
 }
 
 namespace {

@@ -1,6 +1,7 @@
 // The causes of a client's requests and of its silence.
 #include <algorithm>
 
+#include "core/base/search.h"
 #include "core/cluster/world/causes.h"
 #include "core/cluster/world/coordinator_topics.h"
 
@@ -31,7 +32,7 @@ EventSeq reason_to_join(const World& world, const Consumer& consumer) {
     if (event.title == "group.member.evicted"_msg && event.args[1].english() == consumer.name) return event.seq;
     const bool adds_partitions =
         event.kind == EventKind::topic_changed && event.partition.topic.v >= 0 && event.partition.partition.v < 0;
-    if (adds_partitions && std::ranges::count(consumer.topics, world.meta.topic(event.partition.topic).name) > 0) return event.seq;
+    if (adds_partitions && is_among(consumer.topics, world.meta.topic(event.partition.topic).name)) return event.seq;
     if (home != nullptr && event.seq == home->leader_event) moved = event.seq;
   }
   return moved;

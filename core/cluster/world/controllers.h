@@ -3,8 +3,7 @@
 // Functions over World; core thread.
 #pragma once
 
-#include <algorithm>
-
+#include "core/base/search.h"
 #include "core/cluster/world/world.h"
 #include "core/protocol/wire_types.h"
 
@@ -23,7 +22,7 @@ MetadataOffset told(const World& world);
 /// Who takes a broker for alive hears it: the controller, or ZooKeeper. Both ways are open.
 bool is_heard(const World& world, BrokerId broker);
 
-inline bool votes(const msg::QuorumLog& log, std::int32_t id) { return std::find(log.voters.begin(), log.voters.end(), id) != log.voters.end(); }
+inline bool votes(const msg::QuorumLog& log, std::int32_t id) { return is_among(log.voters, id); }
 /// It takes part in elections and in deciding; all others are observers.
 inline bool votes(const ControllerNode& c) { return votes(c.log, c.id); }
 inline std::size_t majority(const msg::QuorumLog& log) { return log.voters.size() / 2 + 1; }

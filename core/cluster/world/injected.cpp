@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/base/search.h"
+
 namespace hw::injected {
 namespace {
 
@@ -30,7 +32,7 @@ bool has_seen_client(const World& world, const std::string& client) {
 
 NodeId node_of_client(World& world, const std::string& client) {
   std::vector<std::string>& linked = world.injections.linked_clients;
-  if (std::ranges::count(linked, client) == 0) linked.push_back(client);
+  if (!is_among(linked, client)) linked.push_back(client);
   return linked_node(std::find(linked.begin(), linked.end(), client) - linked.begin());
 }
 

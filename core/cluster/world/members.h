@@ -1,9 +1,9 @@
 // Which brokers a cluster has. One that was taken out keeps its place in State::brokers, as timers and numbers name that.
 #pragma once
 
-#include <algorithm>
 #include <cstdint>
 
+#include "core/base/search.h"
 #include "core/cluster/world/world.h"
 
 namespace hw {
@@ -17,7 +17,7 @@ inline bool belongs(const World& world, const Broker& b) {
 }
 
 inline std::int64_t member_count(const World& world) {
-  return std::count_if(world.brokers.begin(), world.brokers.end(), [&](const Broker& b) { return belongs(world, b); });
+  return count_if(world.brokers, [&](const Broker& b) { return belongs(world, b); });
 }
 
 }  // namespace hw

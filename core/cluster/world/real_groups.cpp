@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/base/printable.h"
+#include "core/base/search.h"
 
 namespace hw::real_groups {
 namespace {
@@ -38,10 +39,9 @@ void add_fetched(GroupTraffic& traffic, Offset position, const msg::FetchedPart&
 }
 
 bool is_assigned(const World& world, const std::string& group, const std::string& client, TopicPartition tp) {
-  return std::ranges::any_of(world.brokers, [&](const Broker& broker) {
+  return any_of(world.brokers, [&](const Broker& broker) {
     const auto found = broker.groups.groups.find(group);
-    return found != broker.groups.groups.end() &&
-           std::ranges::any_of(found->second.members, [&](const coordinator::Member& member) {
+    return found != broker.groups.groups.end() && any_of(found->second.members, [&](const coordinator::Member& member) {
              return member.client == client && std::ranges::binary_search(member.assignment, tp);
            });
   });
@@ -86,7 +86,7 @@ void note_join(World& world, const std::string& group, const std::string& client
     traffic->ambiguous_fetches = true;
   }
   ++traffic->joins;
-  if (std::ranges::any_of(traffic->partitions, [](const auto& entry) { return entry.second.fetched.processed > 0; }))
+  if (any_of(traffic->partitions, [](const auto& entry) { return entry.second.fetched.processed > 0; }))
     ++traffic->joins_after_fetch;
   for (MemberDeparture& departure : traffic->departures)
     departure.rejoined = departure.rejoined || departure.connection == connection;
@@ -119,7 +119,7 @@ void note_fetch(World& world, const std::string& client, Offset position, const 
     // A member that seeks to a position of its own need not ask for the group's offsets.
     return entry.second->partitions.contains(part.tp) || is_assigned(world, entry.first, client, part.tp);
   };
-  const bool ambiguous = std::ranges::count_if(world.group_traffic, reads) > 1;
+  const bool ambiguous = count_if(world.group_traffic, reads) > 1;
   for (auto& entry : world.group_traffic) {
     if (!reads(entry)) continue;
     GroupTraffic& traffic = unshared(entry.second);

@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "core/base/search.h"
 #include "core/cluster/settings/config_catalog.h"
 #include "core/cluster/settings/former_rules.h"
 #include "core/cluster/world/broker_settings.h"
@@ -66,7 +67,7 @@ bool has_expired(const ReplicationQuotas& quotas, const ReplicationQuota::Sample
 }
 
 bool has_in_sync_follower(const Broker& broker) {
-  return std::ranges::any_of(broker.replicas, [](const Replica& r) { return r.role == Replica::Role::leader && r.isr.size() > 1; });
+  return any_of(broker.replicas, [](const Replica& r) { return r.role == Replica::Role::leader && r.isr.size() > 1; });
 }
 
 /// The measured rate is the bytes of the samples divided by the age of the oldest one, which counts as at least one window.
@@ -97,7 +98,7 @@ bool is_exceeded_by_empty_responses(const World& world, const Broker& leader, To
   if (has_in_sync_follower(leader)) return true;
   const Duration longest_pause = leader.quotas.window * leader.quotas.windows + config.fetch_backoff + config.fetch_wait_max;
   const Replica* replica = leader.replica(world.meta.slot_of(tp));
-  return replica != nullptr && std::ranges::any_of(replica->remotes, [&](const RemoteReplica& remote) {
+  return replica != nullptr && any_of(replica->remotes, [&](const RemoteReplica& remote) {
            return remote.broker == follower && world.now() - remote.last_fetch <= longest_pause;
          });
 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/api/settings.h"
+#include "core/base/search.h"
 #include "core/cluster/settings/config_catalog.h"
 
 namespace hw {
@@ -61,14 +62,14 @@ std::string joined_log_dirs(const Broker& broker) {
 
 bool is_cordoned(const World& world, BrokerId broker) {
   const Broker* b = world.broker(broker);
-  return b != nullptr && std::ranges::all_of(b->disks.dirs, [&](const LogDir& dir) { return is_cordoned(world, broker, dir.path); });
+  return b != nullptr && all_of(b->disks.dirs, [&](const LogDir& dir) { return is_cordoned(world, broker, dir.path); });
 }
 
 bool is_cordoned(const World& world, BrokerId broker, const std::string& path) {
   // Asked for each replica of an import.
   static const std::string kKey = setting::kCordoned;
   if (!world.meta.dynamic_brokers.contains(broker) && !world.static_settings.contains(kKey)) return false;
-  return std::ranges::any_of(split_config_list(broker_setting(world, broker, kKey)), [&](const std::string& dir) { return dir == "*" || dir == path; });
+  return any_of(split_config_list(broker_setting(world, broker, kKey)), [&](const std::string& dir) { return dir == "*" || dir == path; });
 }
 
 std::int64_t wall_ms(const World& world) { return wall_ms(world, world.now()); }

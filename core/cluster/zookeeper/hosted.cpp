@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "core/base/search.h"
 #include "core/base/words.h"
 #include "core/cluster/controller/controller.h"
 #include "core/cluster/world/causes.h"
@@ -19,7 +20,7 @@ constexpr Duration kReadsAnyway = millis(200), kReadsPartition = micros(280), kR
 constexpr Duration kRebalanceAfter = secs(5);  // KafkaController.onControllerFailover: auto-leader-rebalance-task
 
 std::int64_t partitions_there(const World& world) {
-  return std::count_if(world.meta.partitions().begin(), world.meta.partitions().end(), [](const Partition& p) { return !p.deleted; });
+  return count_if(world.meta.partitions(), [](const Partition& p) { return !p.deleted; });
 }
 
 Time next_due(const HostedController& h) { return std::min({h.ready, h.rebalance, h.tell_isr, h.retry}); }
@@ -182,7 +183,7 @@ Status can_decide(const World& world) {
 
 bool can_elect(const World& world) {
   const auto& all = world.zookeeper.sessions;
-  return world.zookeeper.exists && world.zookeeper.runs && std::any_of(all.begin(), all.end(), [&](const ZookeeperSession& s) {
+  return world.zookeeper.exists && world.zookeeper.runs && any_of(all, [&](const ZookeeperSession& s) {
     const Broker& b = *world.broker(s.broker);
     return b.process_alive() ? b.state != ProcessState::paused && reaches_zookeeper(world, b.id) : s.alive;
   });

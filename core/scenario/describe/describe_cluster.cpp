@@ -253,7 +253,7 @@ std::string show_events(const World& world, const cmd::Events& what) {
   for (const auto& event : world.events) {
     if (what.since && event->time < *what.since) continue;
     const std::string kind(row_of(event->kind).name);
-    if (!what.kinds.empty() && std::find(what.kinds.begin(), what.kinds.end(), kind) == what.kinds.end()) continue;
+    if (!what.kinds.empty() && !is_among(what.kinds, kind)) continue;
     out += fmt::format("{:>9}  {:<17}  {}", format_moment(event->time), kind, render(event->title, event->args));
     if (const std::string because = render(event->because, event->args); !because.empty()) out += "; " + because;
     out += '\n';
@@ -331,7 +331,7 @@ std::string show_found(const std::vector<api::FoundRecord>& found) {
   const auto is_in_doubt = [](const api::FoundRecord& r) {
     return r.transaction != api::TransactionOutcome::none && r.transaction != api::TransactionOutcome::committed;
   };
-  if (std::any_of(found.begin(), found.end(), is_in_doubt)) {
+  if (any_of(found, is_in_doubt)) {
     rows.front().emplace_back("TRANSACTION");
     for (std::size_t i = 0; i < found.size(); ++i) {
       const std::string_view word = api::outcome_word(found[i].transaction);

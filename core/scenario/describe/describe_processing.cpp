@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "core/base/printable.h"
+#include "core/base/search.h"
 #include "core/cluster/clients/consumer_progress.h"
 #include "core/cluster/world/real_groups.h"
 #include "core/scenario/describe/describe.h"
@@ -83,8 +84,7 @@ std::string real_group_lines(const World& world, const std::string& name, bool n
 
 std::string show_processing(const World& world, const std::optional<std::string>& only) {
   // A name that a producer has too keeps meaning the producer, unless the group uses the poll loop.
-  const bool names_producer =
-      only && std::any_of(world.producers.begin(), world.producers.end(), [&](const Producer& p) { return p.name == *only; });
+  const bool names_producer = only && any_of(world.producers, [&](const Producer& p) { return p.name == *only; });
   std::set<std::string> groups;
   for (const Consumer& c : world.consumers) {
     if (only && c.name == *only) groups.insert(c.group);

@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include "core/base/search.h"
 #include "core/tool_text/answers.h"
 #include "core/planner/replica_planner.h"
 #include "core/base/printable.h"
@@ -180,7 +181,7 @@ Result<std::string> describe_topics(const World& world, const cmd::Describe& wha
     for (std::size_t p = 0; p < topic->slots.size(); ++p) {
       const PartitionState& state = world.meta.partition(topic->slots[p]).now();
       const auto selects = [&](cmd::DescribeFilter filter) { return passes(world, *topic, state, filter); };
-      if (what.filters.empty() || std::ranges::any_of(what.filters, selects)) append_row(world, *topic, p, state, out);
+      if (what.filters.empty() || any_of(what.filters, selects)) append_row(world, *topic, p, state, out);
     }
   }
   drop_last_newline(out);

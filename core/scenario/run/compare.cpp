@@ -10,6 +10,7 @@
 
 #include "core/base/command_input.h"
 #include "core/base/json.h"
+#include "core/base/search.h"
 #include "core/base/secret_lines.h"
 #include "core/cluster/settings/config_catalog.h"
 #include "core/cluster/settings/ignored_settings.h"
@@ -123,7 +124,7 @@ bool may_use_poll_loop(const Scenario& scenario) {
     const auto* start = get_if<cmd::ConsumerStart>(&command);
     return holds_alternative<cmd::ConsumerSet>(command) || (start != nullptr && needs_poll_loop(start->settings));
   };
-  return std::ranges::any_of(scenario.steps, [&](const ScenarioStep& step) { return std::ranges::any_of(step.commands, asks_for_it); });
+  return any_of(scenario.steps, [&](const ScenarioStep& step) { return any_of(step.commands, asks_for_it); });
 }
 
 Ran run(const Scenario& scenario, const Combination& how, std::uint64_t seed, Comparison::Produce produce) {
@@ -196,7 +197,7 @@ Text assignment_warning_of(const Scenario& scenario, const std::vector<Vary>& se
   const auto is_shorter = [most](const std::vector<BrokerId>& replicas) { return replicas.size() < most; };
   std::set<std::string> topics;
   for (const Command& command : all_commands(scenario))
-    if (const auto* create = get_if<cmd::TopicCreate>(&command); create != nullptr && std::ranges::any_of(create->assignment, is_shorter))
+    if (const auto* create = get_if<cmd::TopicCreate>(&command); create != nullptr && any_of(create->assignment, is_shorter))
       topics.insert(create->name);
   return topics.empty() ? Text() : Text::of("compare.warning.short_assignment"_msg, most, fmt::format("{}", fmt::join(topics, ", ")));
 }
@@ -227,7 +228,7 @@ Text warning_of(const Scenario& scenario, const std::vector<Vary>& settings) {
 /// Replaces each terminal line by the commands and waits that it comes to, so that their settings can be varied.
 Status expand_terminal_lines(Scenario& scenario) {
   const auto is_terminal = [](const ScenarioStep& step) { return !step.commands.empty() && holds_alternative<cmd::Terminal>(step.commands.front()); };
-  if (std::ranges::none_of(scenario.steps, is_terminal)) return Done{};
+  if (none_of(scenario.steps, is_terminal)) return Done{};
   Session session;
   for (ScenarioStep& step : scenario.steps) {
     Time clock = session.has_cluster() ? session.cluster().now() : Time{};
@@ -351,7 +352,7 @@ Result<CompareTable> compare(const Scenario& scenario, const std::vector<Vary>& 
 std::string show_compared(const CompareTable& compared) {
   std::vector<const api::FaredColumn*> columns;
   for (const api::FaredColumn& c : api::kFaredColumns)
-    if (c.always || std::any_of(compared.rows.begin(), compared.rows.end(), [&](const Compared& r) { return r.worst.*c.field != 0; }))
+    if (c.always || any_of(compared.rows, [&](const Compared& r) { return r.worst.*c.field != 0; }))
       columns.push_back(&c);
   std::vector<std::vector<std::string>> rows(1);
   for (const Vary& v : compared.settings) rows[0].push_back(v.name);
@@ -371,7 +372,7 @@ std::string show_compared(const CompareTable& compared) {
 
 std::string compared_json(const CompareTable& compared) {
   // The first assignment counts as a rebalance.
-  const bool has_groups = std::ranges::any_of(compared.rows, [](const Compared& r) { return r.worst.rebalances > 0; });
+  const bool has_groups = any_of(compared.rows, [](const Compared& r) { return r.worst.rebalances > 0; });
   nlohmann::ordered_json out;
   out["seeds"] = compared.seeds;
   out["rows"] = nlohmann::ordered_json::array();

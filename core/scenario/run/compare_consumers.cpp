@@ -1,9 +1,8 @@
 #include "core/scenario/run/compare_consumers.h"
 
-#include <algorithm>
-
 #include <fmt/format.h>
 
+#include "core/base/search.h"
 #include "core/cluster/clients/consumer_progress.h"
 #include "core/cluster/settings/config_catalog.h"
 
@@ -64,7 +63,7 @@ bool uses_poll_loop(const World& world) {
 
 void add_group_outcomes(const World& world, Duration stopped, api::Fared& out) {
   out.stopped_s = stopped.seconds();
-  out.rebalances = static_cast<double>(std::count_if(world.events.begin(), world.events.end(), [&](const auto& e) {
+  out.rebalances = static_cast<double>(count_if(world.events, [&](const auto& e) {
     return e->kind == EventKind::group_rebalance && e->reason != EventReason::former_coordinator && !e->args.empty() &&
            consumer::find_progress(world, e->args.front().english()) != nullptr;
   }));

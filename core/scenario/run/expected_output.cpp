@@ -1,10 +1,10 @@
 #include "core/scenario/run/expected_output.h"
 
-#include <algorithm>
 #include <cstddef>
 
 #include "core/base/command_input.h"
 #include "core/base/printable.h"
+#include "core/base/search.h"
 #include "core/base/strings.h"
 #include "core/base/text_lines.h"
 #include "core/scenario/run/play.h"
@@ -19,7 +19,7 @@ std::vector<std::string> block_lines(const std::string& output) {
   if (output.empty()) return {};
   std::vector<std::string> lines = split_list(printable_lines(output), '\n');
   const auto ends_block = [](const std::string& line) { return with_plain_spaces(line).empty() || is_markdown_fence(line); };
-  if (is_output_separator(lines.front()) || std::any_of(lines.begin(), lines.end(), ends_block)) {
+  if (is_output_separator(lines.front()) || any_of(lines, ends_block)) {
     lines.insert(lines.begin(), "----");
     lines.insert(lines.end(), {"----", "----"});
   }

@@ -1,8 +1,8 @@
 #include "core/scenario/run/fresh_start.h"
 
-#include <algorithm>
 #include <set>
 
+#include "core/base/search.h"
 #include "core/cluster/world/controllers.h"
 #include "core/cluster/world/members.h"
 
@@ -27,7 +27,7 @@ cmd::CreateCluster with_nodes_of(const World& world, cmd::CreateCluster made_by)
     if (!contains(cluster.ids, cluster.voters.back())) cluster.controller_racks.push_back(controller.rack);
   }
   for (std::vector<std::string>* racks : {&cluster.racks, &cluster.controller_racks})
-    if (std::ranges::all_of(*racks, [](const std::string& rack) { return rack.empty(); })) racks->clear();
+    if (all_of(*racks, [](const std::string& rack) { return rack.empty(); })) racks->clear();
   return cluster;
 }
 
@@ -68,15 +68,14 @@ void add_topics(const World& world, const history::Timeline& timeline, std::vect
   const auto was_reassigned = [&world](Slot slot) { return world.meta.partition(slot).reassign_event.v > 0; };
   for (const Topic& topic : world.meta.topics()) {
     if (topic.deleted) continue;
-    if (!topic.internal || created.contains(topic.name) || topic.config_event.v > 0 ||
-        std::ranges::any_of(topic.slots, was_reassigned))
+    if (!topic.internal || created.contains(topic.name) || topic.config_event.v > 0 || any_of(topic.slots, was_reassigned))
       commands.emplace_back(creation_of(world, topic));
   }
 }
 
 void add_dynamic_settings(const World& world, const World& fresh, std::vector<Command>& commands) {
   for (const auto& setting : world.meta.dynamic_defaults) {
-    if (std::ranges::count(fresh.meta.dynamic_defaults, setting) == 0)
+    if (!is_among(fresh.meta.dynamic_defaults, setting))
       commands.emplace_back(cmd::SetBroker{std::nullopt, setting.first, setting.second});
   }
   for (const Broker& broker : fresh.brokers) {

@@ -1,7 +1,6 @@
 #include "core/base/json.h"
+#include "core/base/search.h"
 #include "core/scenario/run/junit.h"
-
-#include <algorithm>
 
 #include <fmt/format.h>
 
@@ -26,7 +25,7 @@ std::string xml_text(const std::string& text) {
 }  // namespace
 
 std::string junit_xml(const std::string& suite, const std::vector<Verdict>& verdicts) {
-  const auto count = [&](Verdict::Kind kind) { return std::count_if(verdicts.begin(), verdicts.end(), [&](const Verdict& v) { return v.kind == kind; }); };
+  const auto count = [&](Verdict::Kind kind) { return count_if(verdicts, [&](const Verdict& v) { return v.kind == kind; }); };
   std::string out = fmt::format("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites>\n  <testsuite name=\"{}\" tests=\"{}\" failures=\"{}\" errors=\"{}\">\n", suite,
                                 verdicts.size(), count(Verdict::Kind::failed), count(Verdict::Kind::faulty));
   for (const Verdict& v : verdicts) {

@@ -9,6 +9,7 @@
 
 #include "core/base/command_input.h"
 #include "core/base/parse_double.h"
+#include "core/base/search.h"
 #include "core/base/strings.h"
 #include "core/base/text_lines.h"
 #include "core/base/words.h"
@@ -128,7 +129,7 @@ std::size_t LessonReader::directive(std::size_t line) {
     if (!is_blank(lines[i])) end = i + 1;
   const std::string cleaned = clean_command(lines[line]);
   const auto [word, rest] = word_and_rest(trimmed(without_comment(cleaned)));
-  if (std::find(kDirectives.begin(), kDirectives.end(), word) == kDirectives.end()) {
+  if (!is_among(kDirectives, word)) {
     say_(line, fmt::format("unknown directive '{}'", word) + suggestion_or_all(word, kDirectives));
     return end;
   }
@@ -296,7 +297,7 @@ void LessonReader::read_reveal(std::size_t line, std::size_t end) {
   if (part_ != Part::asked) return say_(line, "'@reveal' must come after an @ask and its choices");
   LessonQuestion& question = *scenario_.lesson->steps.back().question;
   question.reveal = std::move(text);
-  const auto right = std::count_if(question.choices.begin(), question.choices.end(), [](const LessonChoice& c) { return c.right; });
+  const auto right = count_if(question.choices, [](const LessonChoice& c) { return c.right; });
   if (question.choices.size() < 2)
     say_(question.line - 1, fmt::format("this question has {}, but needs at least 2", counted(question.choices.size(), "choice")));
   else if (right == 0) say_(question.line - 1, "none of this question's choices is marked right (@choice right)");
@@ -334,7 +335,7 @@ void LessonReader::end_step() {
     const std::size_t line = step.goals.front().line - 1;
     const auto needs_action = [](const LessonGoal& goal) { return !api::forbids_an_event(goal.condition.kind); };
     if (step.question || step.turn) say_(line, "a step with a @goal cannot have an @ask or a @turn. Begin another @step for it");
-    else if (std::ranges::none_of(step.goals, needs_action)) say_(line, "these goals are met from the start. Add one to reach, such as @goal online");
+    else if (none_of(step.goals, needs_action)) say_(line, "these goals are met from the start. Add one to reach, such as @goal online");
     else if (step.reveal == step.end) say_(line, "the commands of a solution must follow the goals");
   }
   if (step.turn) {
@@ -393,7 +394,7 @@ LessonText LessonReader::read_text(std::size_t line, std::string_view directive,
     if (seen[place] && out.in[place].empty())
       say_(line, fmt::format("the text of this {} in {} is empty", directive, kLessonLanguages[place]));
   }
-  if (std::ranges::count(seen, true) == 0) say_(line, fmt::format("this {} has no text in {}", directive, fmt::join(kLessonLanguages, " or ")));
+  if (!is_among(seen, true)) say_(line, fmt::format("this {} has no text in {}", directive, fmt::join(kLessonLanguages, " or ")));
   return out;
 }
 

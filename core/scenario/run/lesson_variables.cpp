@@ -7,6 +7,7 @@
 
 #include "core/api/snapshot_lookup.h"
 #include "core/api/source.h"
+#include "core/base/search.h"
 
 namespace hw::scenario {
 namespace {
@@ -18,8 +19,7 @@ std::string free_producer_suffix(const api::Snapshot& snapshot) {
   for (int number = 1;; ++number) {
     std::string suffix = number > 1 ? fmt::format("-{}", number) : "";
     const RE2 names("acks-(0|1|all)" + suffix);
-    if (std::ranges::none_of(snapshot.producers, [&](const api::ProducerView& each) { return RE2::FullMatch(each.name, names); }))
-      return suffix;
+    if (none_of(snapshot.producers, [&](const api::ProducerView& each) { return RE2::FullMatch(each.name, names); })) return suffix;
   }
 }
 

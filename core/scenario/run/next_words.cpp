@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/search.h"
 #include "core/cluster/settings/setting_views.h"
 #include "core/scenario/words/command_text.h"
 #include "core/scenario/words/reader.h"
@@ -33,7 +34,7 @@ struct Part {
   /// Whether this word may stand here; a name may be any.
   bool takes(const std::string& word) const {
     const Strings known = words();
-    return known.size() < split_at(text, '|').size() || std::find(known.begin(), known.end(), word) != known.end();
+    return known.size() < split_at(text, '|').size() || is_among(known, word);
   }
 };
 

@@ -1,8 +1,7 @@
 #include "core/scenario/run/older_rules.h"
 
-#include <algorithm>
-
 #include "core/base/catalog.h"
+#include "core/base/search.h"
 #include "core/cluster/settings/former_rules.h"
 #include "core/scenario/run/former_output.h"
 
@@ -26,8 +25,7 @@ bool advance_within(Cluster& cluster, Duration span, std::int64_t step_limit) {
 }
 
 bool has_just_happened(const World& world, EventKind kind) {
-  return std::ranges::any_of(world.events,
-                             [&](const auto& event) { return event->kind == kind && world.now() - event->time <= secs(1); });
+  return any_of(world.events, [&](const auto& event) { return event->kind == kind && world.now() - event->time <= secs(1); });
 }
 
 Trial try_rules(Scenario scenario, std::string_view release, std::uint64_t corrected, const std::vector<LessonPause>& pauses,
@@ -83,8 +81,7 @@ std::vector<LessonPause> pauses_of(const Scenario& scenario) {
 std::vector<std::string> release_names() { return {kReleases.begin(), kReleases.end()}; }
 
 Text fall_back_to_older_rules(Scenario& scenario) {
-  const bool expects_output =
-      std::ranges::any_of(scenario.steps, [](const ScenarioStep& step) { return step.expected.has_value(); });
+  const bool expects_output = any_of(scenario.steps, [](const ScenarioStep& step) { return step.expected.has_value(); });
   if (!leaves_rules_open(scenario) || (!expects_output && !scenario.lesson)) return {};
   // An author may put a pause long after its event, so the output alone decides if no rules fit the pauses.
   for (std::vector<LessonPause> pauses = pauses_of(scenario);; pauses.clear()) {

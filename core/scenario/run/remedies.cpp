@@ -8,6 +8,7 @@
 
 #include <fmt/format.h>
 
+#include "core/base/search.h"
 #include "core/base/sort.h"
 #include "core/base/words.h"
 #include "core/cluster/quorum/quorum.h"
@@ -48,7 +49,7 @@ bool lacks_writes(const World& world) {
     has_producer = true;
     if (const auto wait = client_waits::present(world, p.index); wait && wait->is_stall) return true;
   }
-  return !has_producer && std::ranges::any_of(world.meta.partitions(), [&world](const Partition& p) {
+  return !has_producer && any_of(world.meta.partitions(), [&world](const Partition& p) {
     return !p.deleted && !world.meta.topic(p.tp.topic).internal && obstacles::to_writes(world, obstacles::direct_route(world, world.meta.slot_of(p.tp)), true).blocks;
   });
 }
@@ -170,7 +171,7 @@ bool RemedySearch::work(std::int64_t events) {
   while (events > 0 && at_ < tries_.size()) {
     if (!course_) {
       Cluster copy = start_;
-      const bool taken = std::all_of(tries_[at_].commands.begin(), tries_[at_].commands.end(), [&](const Command& c) { return copy.execute(c).ok(); });
+      const bool taken = all_of(tries_[at_].commands, [&](const Command& c) { return copy.execute(c).ok(); });
       looked_ = copy.now();
       no_writes_s_ = 0;
       if (!taken) {

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "core/base/java_properties.h"
+#include "core/base/search.h"
 #include "core/base/strings.h"
 #include "core/cluster/clients/producer.h"
 #include "core/cluster/clients/tools.h"
@@ -104,9 +105,8 @@ void end_consumer(Run& run, std::int64_t tool) {
 
 bool has_caught_up(const Consumer& client) {
   return client.phase == ConsumerPhase::stable && !client.assigned.empty() &&
-         std::ranges::all_of(client.assigned, [](const ConsumedPartition& each) {
-           return each.high_watermark.v >= 0 && each.position >= each.high_watermark;
-         });
+         all_of(client.assigned,
+                [](const ConsumedPartition& each) { return each.high_watermark.v >= 0 && each.position >= each.high_watermark; });
 }
 
 std::string what_blocks(const World& world, const Consumer& client) {

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "core/base/search.h"
 #include "core/base/strings.h"
 #include "core/cluster/world/members.h"
 #include "core/scenario/run/terminal.h"
@@ -85,7 +86,7 @@ void act_on(Run& run, NodeIds ids, Verb verb, std::optional<Duration> grace = st
   signal_nodes(run, ids, verb);
   if (run.world().inputs == inputs) return;
   run.then_wait(grace.value_or(verb == Verb::start ? secs(20) : kProcessPatience), [ids, verb](const World& world) {
-    return std::ranges::none_of(ids, [&](BrokerId id) {
+    return none_of(ids, [&](BrokerId id) {
       return state_of(world, id) == (verb == Verb::start ? ProcessState::starting : ProcessState::shutting_down);
     });
   });

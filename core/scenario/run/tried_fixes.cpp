@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/analysis/repairs.h"
+#include "core/base/search.h"
 #include "core/cluster/top/client_waits.h"
 #include "core/cluster/top/obstacles.h"
 #include "core/history/course.h"
@@ -97,7 +98,7 @@ class Trials {
                obstacles::to_group(world, world.consumers[static_cast<std::size_t>(client_.consumer.v)]).blocks) {
       return false;
     }
-    return std::ranges::none_of(client_waits::of(world, client_), [this](const client_waits::PartitionWait& wait) {
+    return none_of(client_waits::of(world, client_), [this](const client_waits::PartitionWait& wait) {
       const bool is_same = wait.gap.partition == wait_.partition || wait.key == TopicPartition{};
       return is_same && (wait.gap.start <= start_.now() || (client_.consumer.v >= 0 && wait.obstacle.blocks));
     });
@@ -164,7 +165,7 @@ void try_fixes(const Cluster& cluster, history::WhySteps& steps) {
   const bool needs_isr = client.producer.v < 0 || world.producers[static_cast<std::size_t>(client.producer.v)].settings->acks == -1;
   for (const std::string& line : {history::repairs_of_partition(world, client, partition, needs_isr),
                                   std::string(unaided_end != kNever ? "" : "bring-back")}) {
-    const bool has_fix = std::ranges::any_of(steps, [](const WhyStep& step) { return !step.commands.empty(); });
+    const bool has_fix = any_of(steps, [](const WhyStep& step) { return !step.commands.empty(); });
     if (has_fix || line.empty()) continue;
     // A delay is worth removing even if the present request gains nothing.
     if (trials.end_after(line).value_or(kNever) < (wait->obstacle.blocks ? unaided_end : kNever)) add_commands(added, line, steps);

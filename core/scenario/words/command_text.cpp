@@ -57,10 +57,10 @@ void Syntax::read(Reader& reader, Commands& out) const {
   for (const Form& form : forms) {
     if (reader.peek() != nullptr && !form.second.empty() && reader.peek()->is_in_any_case(form.second)) return form.read(reader, out);
     if (form.second.empty()) other = &form;
-    if (std::ranges::find(expected, form.expected) == expected.end()) expected.push_back(form.expected);
+    if (!is_among(expected, form.expected)) expected.push_back(form.expected);
   }
   // Forms of one command alone: it says best what is missing.
-  if (other == nullptr && std::all_of(forms.begin(), forms.end(), [&](const Form& f) { return f.read == forms.front().read; })) other = &forms.front();
+  if (other == nullptr && all_of(forms, [&](const Form& f) { return f.read == forms.front().read; })) other = &forms.front();
   if (other != nullptr) return other->read(reader, out);
   reader.keyword(expected);
 }

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "core/base/json.h"
+#include "core/base/search.h"
 #include "core/base/strings.h"
 #include "core/scenario/words/command_text.h"
 #include "core/scenario/words/grammar.h"
@@ -132,7 +133,7 @@ std::vector<std::string> read_topics_to_move(const std::string& text) {
   const nlohmann::json list = parse_json(text);
   const auto is_topic = [](const nlohmann::json& one) { return one.is_object() && one.contains("topic") && one["topic"].is_string(); };
   if (!list.is_object() || !list.contains("topics") || !list["topics"].is_array() || list["topics"].empty() ||
-      !std::all_of(list["topics"].begin(), list["topics"].end(), is_topic))
+      !all_of(list["topics"], is_topic))
     throw ParseFault{R"(the topics are not JSON of the form {"version":1,"topics":[{"topic":...}]})"};
   std::vector<std::string> out;
   for (const nlohmann::json& one : list["topics"]) out.push_back(one["topic"].get<std::string>());

@@ -7,6 +7,7 @@
 
 #include "core/base/command_input.h"
 #include "core/base/printable.h"
+#include "core/base/search.h"
 #include "core/base/strings.h"
 #include "core/base/text_lines.h"
 #include "core/scenario/words/spelling.h"
@@ -152,7 +153,7 @@ Result<std::vector<Word>> split_words(std::string_view line) { return Lexer(line
 
 std::string in_quotes(std::string_view text, const std::vector<std::string_view>& keywords) {
   const bool odd = needs_quotes(text) || text.front() == '#' || text.starts_with("--") || has_substring(text, "=") ||
-                   std::any_of(keywords.begin(), keywords.end(), [&](std::string_view keyword) { return keyword == to_lower(text); });
+                   any_of(keywords, [&](std::string_view keyword) { return keyword == to_lower(text); });
   return odd ? '"' + escaped_for_quotes(text) + '"' : std::string(text);
 }
 
@@ -163,7 +164,7 @@ std::string quoted_setting(std::string_view key, std::string_view value) {
 }
 
 std::string quoted_list(std::string_view key, const std::vector<std::string>& items) {
-  if (std::none_of(items.begin(), items.end(), [](const std::string& item) { return has_substring(item, ","); }))
+  if (none_of(items, [](const std::string& item) { return has_substring(item, ","); }))
     return quoted_setting(key, fmt::format("{}", fmt::join(items, ",")));
   std::string out = in_quotes(key) + "=\"";
   for (const std::string& item : items) out += escaped_for_quotes(item, true) + ',';

@@ -1,10 +1,10 @@
 // Reads questions; and what may stand behind step, listen and events.
-#include <algorithm>
 #include <limits>
 
 #include <fmt/format.h>
 
 #include "core/api/event.h"
+#include "core/base/search.h"
 #include "core/scenario/words/command_text.h"
 #include "core/scenario/words/grammar.h"
 #include "core/scenario/words/offset_target.h"
@@ -48,7 +48,7 @@ void check(const cmd::ResetOffsets& command) {
 void check(const cmd::PreviewOffsets& command) { check(cmd::ResetOffsets{command.group, command.topic, command.to}); }
 void check(const cmd::Events& command) {
   for (const std::string& kind : command.kinds) {
-    if (std::find(event_kind_names().begin(), event_kind_names().end(), kind) != event_kind_names().end()) continue;
+    if (is_among(event_kind_names(), kind)) continue;
     throw ParseFault{fmt::format("kind: '{}' is not an event kind", kind) +
                      suggestion(kind, event_kind_names(), fmt::format(" (expected: {})", fmt::join(event_kind_names(), ", ")))};
   }

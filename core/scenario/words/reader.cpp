@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "core/base/parse_double.h"
+#include "core/base/search.h"
 #include "core/base/strings.h"
 #include "core/scenario/words/command_text.h"
 
@@ -14,7 +15,7 @@ namespace hw::scenario {
 namespace {
 
 bool all_digits(std::string_view text) {
-  return !text.empty() && std::all_of(text.begin(), text.end(), [](char c) { return c >= '0' && c <= '9'; });
+  return !text.empty() && all_of(text, [](char c) { return c >= '0' && c <= '9'; });
 }
 
 struct Unit {

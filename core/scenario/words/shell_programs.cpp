@@ -2,10 +2,10 @@
 
 #include <re2/re2.h>
 
-#include <algorithm>
 #include <array>
 
 #include "core/base/command_input.h"
+#include "core/base/search.h"
 #include "core/scenario/words/tool_options.h"
 
 namespace hw::scenario {
@@ -64,7 +64,7 @@ bool is_shell_line(const std::string& line) {
 
 Equivalent equivalent_of(std::string_view program) {
   for (const EquivalentRow& row : kEquivalents)
-    if (std::ranges::count(split_list(row.programs, ' '), program) > 0) return {render(row.sentence), row.is_unneeded};
+    if (is_among(split_list(row.programs, ' '), program)) return {render(row.sentence), row.is_unneeded};
   return {};
 }
 

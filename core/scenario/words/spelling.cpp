@@ -9,6 +9,7 @@
 
 #include <fmt/format.h>
 
+#include "core/base/search.h"
 #include "core/base/strings.h"
 #include "core/cluster/settings/config_catalog.h"
 #include "core/scenario/words/command_text.h"
@@ -25,7 +26,7 @@ const ConfigDef* find_any_config(std::string_view key) {
 }
 
 bool is_command_option(const std::string& key) {
-  return std::any_of(all_syntax().begin(), all_syntax().end(), [&](const Syntax& syntax) {
+  return any_of(all_syntax(), [&](const Syntax& syntax) {
     return has_substring(syntax.usage, ' ' + key + '=') || has_substring(syntax.usage, '[' + key + '=');
   });
 }
@@ -33,8 +34,7 @@ bool is_command_option(const std::string& key) {
 bool is_size_key(std::string_view key) {
   static constexpr std::array<std::string_view, 8> kEndings = {".bytes",       "buffer.size",   "batch.size",     "record.size",
                                                                "request.size", "buffer.memory", "throttled.rate", "throttle"};
-  return has_substring(key, ".bytes.") ||
-         std::any_of(kEndings.begin(), kEndings.end(), [&](std::string_view ending) { return key.ends_with(ending); });
+  return has_substring(key, ".bytes.") || any_of(kEndings, [&](std::string_view ending) { return key.ends_with(ending); });
 }
 
 /// Every unit is a power of 1024, as in the defaults of Kafka's settings. `unit` is in lowercase.

@@ -155,7 +155,7 @@ std::string ToolOptions::single_topic() const {
 
 std::string ToolOptions::action(const std::vector<std::string>& actions, std::string_view otherwise) const {
   const auto is_chosen = [this](const std::string& action) { return has(action); };
-  if (std::ranges::count_if(actions, is_chosen) != 1) throw ParseFault{std::string(otherwise)};
+  if (count_if(actions, is_chosen) != 1) throw ParseFault{std::string(otherwise)};
   return *std::ranges::find_if(actions, is_chosen);
 }
 
@@ -173,10 +173,9 @@ std::vector<std::string> ToolOptions::unused() const {
 }
 
 bool ToolOptions::has_variables() const {
-  return std::ranges::any_of(values_, [](const auto& given) {
-    return given.first != "bootstrap-server" && std::ranges::any_of(given.second, [](const std::string& text) {
-             return has_substring(text.substr(0, text.size() - 1), "$");
-           });
+  return any_of(values_, [](const auto& given) {
+    return given.first != "bootstrap-server" &&
+           any_of(given.second, [](const std::string& text) { return has_substring(text.substr(0, text.size() - 1), "$"); });
   });
 }
 

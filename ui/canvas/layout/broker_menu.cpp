@@ -4,6 +4,7 @@
 #include <limits>
 #include <map>
 
+#include "core/base/search.h"
 #include "ui/language/core_text.h"
 #include "ui/shared/incident_words.h"
 #include "ui/shared/why_not.h"
@@ -49,8 +50,7 @@ Command newBroker(const api::Snapshot& snapshot) {
     if (!broker->rack.empty()) ++brokers_in_rack[broker->rack];
   }
   // Brokers and controllers share one range of node ids.
-  while (std::any_of(snapshot.controllers.begin(), snapshot.controllers.end(), [&id](const auto& other) { return other.id == id; }))
-    ++id;
+  while (any_of(snapshot.controllers, [&id](const auto& other) { return other.id == id; })) ++id;
   const auto smallest = std::min_element(brokers_in_rack.begin(), brokers_in_rack.end(),
                                          [](const auto& a, const auto& b) { return a.second < b.second; });
   return cmd::BrokerAdd{BrokerId{id}, smallest == brokers_in_rack.end() ? std::string() : smallest->first};

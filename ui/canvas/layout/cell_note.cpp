@@ -1,7 +1,6 @@
 #include "ui/canvas/layout/cell_note.h"
 
-#include <algorithm>
-
+#include "core/base/search.h"
 #include "ui/canvas/layout/layout.h"
 #include "ui/shared/words.h"
 
@@ -31,7 +30,7 @@ CellNote cellNoteOf(const api::Snapshot& snapshot, const ViewState& view, const 
   CellNote note;
   note.details = view.details;
   note.lagging = replica.status() == api::ReplicaStatus::lagging;
-  note.commits_wait = partition.under_min_isr || std::ranges::any_of(partition.replicas, explain::is_awaited);
+  note.commits_wait = partition.under_min_isr || any_of(partition.replicas, explain::is_awaited);
   const api::BrokerView* broker = findBroker(snapshot, replica.broker);
   note.waits_to_register = replicaState(replica) == ReplicaState::offline && broker != nullptr && broker->previous_session_ends;
   note.alone_from = explain::first_offset_only_on(partition, replica);

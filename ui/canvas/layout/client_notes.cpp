@@ -7,6 +7,7 @@
 
 #include "core/api/client_views.h"
 #include "core/api/source.h"
+#include "core/base/search.h"
 #include "core/base/sort.h"
 #include "ui/language/language.h"
 #include "ui/shared/client_words.h"
@@ -24,9 +25,8 @@ constexpr std::size_t kPartitionLines = 8;
 /// A group that waits for its first assignment has not stopped.
 bool hasReadRecords(const api::Snapshot& snapshot, const api::GroupView& group) {
   if (group.processing && group.processing->processed_once + group.processing->processed_twice > 0) return true;
-  return std::any_of(snapshot.consumers.begin(), snapshot.consumers.end(), [&group](const api::ConsumerView& consumer) {
-    return consumer.group == group.id && consumer.records_read > 0;
-  });
+  return any_of(snapshot.consumers,
+                [&group](const api::ConsumerView& consumer) { return consumer.group == group.id && consumer.records_read > 0; });
 }
 
 /// The consumer whose card lists the partition, or -1 for the group's heading.
@@ -76,7 +76,7 @@ void ClientNotes::addConsumer(const api::Snapshot& snapshot, const api::Consumer
   const api::GroupView* group = findGroup(snapshot, consumer.group);
   if (!group || group->share) return;
   const auto any_owned = [&](auto predicate) {
-    return std::any_of(group->partitions.begin(), group->partitions.end(), [&](const api::GroupPartitionView& partition) {
+    return any_of(group->partitions, [&](const api::GroupPartitionView& partition) {
       return listedUnder(partition) == consumer.index && predicate(partition);
     });
   };
@@ -91,7 +91,7 @@ void ClientNotes::addConsumer(const api::Snapshot& snapshot, const api::Consumer
 
 void ClientNotes::addStoppedPartitions(const api::Snapshot& snapshot, const api::GroupView& group) {
   const auto stopped = [](const api::GroupPartitionView& partition) { return listedUnder(partition).v < 0; };
-  if (!group.share && std::any_of(group.partitions.begin(), group.partitions.end(), stopped) && hasReadRecords(snapshot, group))
+  if (!group.share && any_of(group.partitions, stopped) && hasReadRecords(snapshot, group))
     addPartitions(group, ConsumerIndex{-1}, snapshot.now);
 }
 

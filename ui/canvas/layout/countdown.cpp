@@ -1,8 +1,8 @@
 #include "ui/canvas/layout/countdown.h"
 
-#include <algorithm>
 #include <set>
 
+#include "core/base/search.h"
 #include "core/explain/outlook.h"
 #include "ui/canvas/layout/cell_layout.h"
 #include "ui/canvas/layout/scene.h"
@@ -51,7 +51,7 @@ QStringList comingLeaderTexts(Duration left) {
 
 std::optional<Duration> untilOutOfIsr(const api::Snapshot& s, TopicPartition partition, BrokerId broker) {
   for (const api::Coming* c : explain::expected_events(s))
-    if (c->kind == EventKind::isr_shrunk && c->broker == broker && std::find(c->out_of_isr.begin(), c->out_of_isr.end(), partition) != c->out_of_isr.end())
+    if (c->kind == EventKind::isr_shrunk && c->broker == broker && is_among(c->out_of_isr, partition))
       return c->at - s.now;
   return std::nullopt;
 }

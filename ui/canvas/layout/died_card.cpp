@@ -1,8 +1,7 @@
 #include "ui/canvas/layout/died_card.h"
 
-#include <algorithm>
-
 #include "core/api/source.h"
+#include "core/base/search.h"
 #include "core/explain/outlook.h"
 #include "core/explain/recovery.h"
 #include "ui/shared/other_failures.h"
@@ -45,8 +44,7 @@ void addRecordLines(std::vector<DiedLine>& lines, const api::IfDiedNow& died, Br
   // Other records are lost already, or will be.
   const bool more = explain::outlook_of(snapshot).loss != nullptr || !snapshot.lost.empty();
   // The counts include records that were sent with acks=0.
-  const bool all_acked =
-      std::ranges::all_of(snapshot.producers, [](const auto& producer) { return producer.ledger.unconfirmed == 0; });
+  const bool all_acked = all_of(snapshot.producers, [](const auto& producer) { return producer.ledger.unconfirmed == 0; });
   // A zero would reassure, although the records of an offline partition are lost as soon as a replica without them is elected.
   if (died.acked_records_lost > 0 || died.acked_at_risk == 0) {
     const QString count = countText(died.acked_records_lost);

@@ -2,11 +2,13 @@
 
 #include <algorithm>
 
+#include "core/base/search.h"
+
 namespace hw::ui::canvas {
 namespace {
 
 void holdPartition(api::PartitionView& partition, const LogHold& hold) {
-  const auto lacks = [&](BrokerId broker) { return std::ranges::find(hold.lacking, broker) != hold.lacking.end(); };
+  const auto lacks = [&](BrokerId broker) { return is_among(hold.lacking, broker); };
   std::int64_t held_on_leader = 0;
   for (const api::ReplicaView& replica : partition.replicas)
     if (replica.leader && lacks(replica.broker)) held_on_leader = std::max<std::int64_t>(0, replica.leo.v - hold.first.v);

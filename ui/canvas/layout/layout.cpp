@@ -176,7 +176,7 @@ Layout makeLayout(const api::Snapshot& s, ViewState view, const Fonts& f) {
   placeColumns(l, f, x0, x1);
   double y = kMargin;
   // Above the brokers, the topic's settings cannot be mistaken for those of a broker.
-  if (std::count_if(l.rows.begin(), l.rows.end(), [](const Row& r) { return r.partition < 0; }) == 1) {
+  if (count_if(l.rows, [](const Row& r) { return r.partition < 0; }) == 1) {
     const double left = l.left.right() + l.left_lane;
     l.heading = QRectF(left, y - 3, x1 + 6 - left, std::ceil(28 * f.scale()));
     y = l.heading.bottom() + 5;

@@ -5,6 +5,7 @@
 
 #include "core/api/settings.h"
 #include "core/api/source.h"
+#include "core/base/search.h"
 #include "core/explain/replication_factor.h"
 #include "ui/canvas/layout/broker_menu.h"
 #include "ui/canvas/layout/client_menu.h"
@@ -108,7 +109,7 @@ Entries controllerMenu(const api::Snapshot& s, NodeId of) {
     if (o.id < std::numeric_limits<std::int32_t>::max()) next = std::max(next, o.id + 1);
   for (const auto& b : s.brokers)
     if (b->id.v < std::numeric_limits<std::int32_t>::max()) next = std::max(next, b->id.v + 1);
-  const bool fixed = std::any_of(s.controllers.begin(), s.controllers.end(), [](const api::ControllerView& c) { return c.can_join == api::WhyNot::fixed_voters; });
+  const bool fixed = any_of(s.controllers, [](const api::ControllerView& c) { return c.can_join == api::WhyNot::fixed_voters; });
   e.push_back(entry(CanvasText::tr("Add controller %1").arg(next), cmd::ControllerAdd{next, "voter"}, fixed ? api::WhyNot::fixed_voters : api::WhyNot::possible));
   Entries cuts;
   for (const api::ControllerView& o : s.controllers)
@@ -342,7 +343,7 @@ Entries packetMenu(const api::Snapshot& s, MessageId id) {
 std::string freeName(const std::string& stem, const auto& taken) {
   for (int i = 1;; ++i) {
     std::string name = stem + std::to_string(i);
-    if (std::none_of(taken.begin(), taken.end(), [&](const auto& x) { return x.name == name; })) return name;
+    if (none_of(taken, [&](const auto& x) { return x.name == name; })) return name;
   }
 }
 
@@ -377,7 +378,7 @@ std::optional<Command> newConsumer(const api::Snapshot& s, const QString& topic,
   const std::string t = firstTopic(s, topic);
   if (t.empty()) return std::nullopt;
   const std::string g = !group.isEmpty() ? group.toStdString() : s.groups.empty() ? std::string("g1") : s.groups.front().id;
-  const bool share = std::any_of(s.groups.begin(), s.groups.end(), [&](const api::GroupView& v) { return v.id == g && v.share; });
+  const bool share = any_of(s.groups, [&](const api::GroupView& v) { return v.id == g && v.share; });
   // Without a topic, a new member reads what its group reads.
   std::vector<std::string> topics{t};
   for (const api::ConsumerView& member : s.consumers) {

@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "core/api/source.h"
+#include "core/base/search.h"
 #include "ui/shared/words.h"
 
 namespace hw::ui::canvas {
@@ -25,7 +26,7 @@ struct LinkLane {
 };
 
 std::size_t racksWithoutBrokers(const explain::Racks& racks) {
-  return static_cast<std::size_t>(std::ranges::count_if(racks.all, [](const explain::Rack& rack) { return rack.brokers.empty(); }));
+  return static_cast<std::size_t>(count_if(racks.all, [](const explain::Rack& rack) { return rack.brokers.empty(); }));
 }
 
 /// The racks without brokers come last in the list, and first in the picture.
@@ -154,8 +155,8 @@ void addRackLine(RackBand& band, const Layout& layout, const LinkLane& lane, con
 
 bool racksHoldControllers(const api::Snapshot& snapshot, const explain::Racks& racks) {
   const auto has_rack = [](const api::ControllerView& controller) { return !controller.rack.empty(); };
-  return std::ranges::all_of(snapshot.controllers, has_rack) &&
-         std::ranges::any_of(racks.all, [](const explain::Rack& rack) { return !rack.controllers.empty(); });
+  return all_of(snapshot.controllers, has_rack) &&
+         any_of(racks.all, [](const explain::Rack& rack) { return !rack.controllers.empty(); });
 }
 
 double rackBandHeight(const api::Snapshot& snapshot, const explain::Racks& racks, const Fonts& fonts) {

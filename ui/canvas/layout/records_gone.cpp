@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "core/base/search.h"
 #include "ui/canvas/layout/records_parts.h"
 #include "ui/canvas/layout/records_words.h"
 
@@ -55,7 +56,7 @@ void layoutGoneBoxes(const RecordsInput& input, const QRectF& lane, RecordsLayou
       const auto is_lost_in_box = [&](const api::GoneRecord& gone) {
         return gone.offset.v >= first && gone.offset.v < first + box.count && !is_safe(gone);
       };
-      if (std::ranges::count_if(left_out.seen, is_lost_in_box) == box.count) box.look = RecordBox::Look::lost;
+      if (count_if(left_out.seen, is_lost_in_box) == box.count) box.look = RecordBox::Look::lost;
       out.gone_boxes.push_back(std::move(box));
     }
   }

@@ -174,7 +174,7 @@ UncommittedWords uncommittedWords(const api::Snapshot& s, const api::PartitionVi
   }
   const QString count = countText(n), brokers = brokersPhrase(awaited);
   // Since Kafka 3.7, the high watermark also stands still below min ISR, although every member of the ISR has the records.
-  const bool all_have_more = std::none_of(p.replicas.begin(), p.replicas.end(), [&](const api::ReplicaView& r) { return r.in_isr && r.leo.v <= marks.high_watermark; });
+  const bool all_have_more = none_of(p.replicas, [&](const api::ReplicaView& r) { return r.in_isr && r.leo.v <= marks.high_watermark; });
   if (!awaited.empty())
     out = {{CanvasText::tr("Uncommitted: %1 record(s) wait for %2", nullptr, pluralOf(n)).arg(count, brokers), CanvasText::tr("Waiting for %1").arg(brokers), out.forms.back()}, Tone::trouble};
   else if (p.under_min_isr && all_have_more && api::has(s, api::Capability::internals) && (p.isr.size() == 1 || n >= 3))
@@ -195,7 +195,7 @@ ReplicaWords replicaWords(const api::Snapshot& s, const api::PartitionView& p, c
 bool hasAlone(const api::PartitionView& p, const api::ReplicaView& r, const api::CloseReplica& close) {
   if (close.only_from.v < 0 || close.only_from >= r.leo) return false;
   // A follower that is in sync has each record a few milliseconds later.
-  return !r.online || std::ranges::none_of(p.replicas, [](const api::ReplicaView& other) { return other.status() == api::ReplicaStatus::in_sync; });
+  return !r.online || none_of(p.replicas, [](const api::ReplicaView& other) { return other.status() == api::ReplicaStatus::in_sync; });
 }
 
 QString aloneText(const api::PartitionView& p, const api::ReplicaView& r, const api::CloseReplica& close) {
@@ -272,7 +272,7 @@ Html recordTip(const api::Snapshot& s, const api::PartitionView& p, const api::R
   QStringList others{line(CanvasText::tr("key %1"), c.key), value, line(CanvasText::tr("headers %1"), v.headers),
                 producerLine(s, c.producer), CanvasText::tr("leader epoch %1, written %2").arg(c.epoch.v).arg(clockText(v.written)),
                 toldWord(v.told, true),
-                std::any_of(p.replicas.begin(), p.replicas.end(), [&](const api::ReplicaView& r) { return r.leader && c.offset < r.hw; })
+                any_of(p.replicas, [&](const api::ReplicaView& r) { return r.leader && c.offset < r.hw; })
                     ? CanvasText::tr("below the high watermark: visible to consumers")
                     : CanvasText::tr("not below the leader's high watermark: not visible to consumers")};
   if (const api::RecordsView* seen = recordsOf(s, p))

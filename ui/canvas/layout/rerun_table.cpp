@@ -1,9 +1,9 @@
 #include "ui/canvas/layout/rerun_table.h"
 
-#include <algorithm>
 #include <cmath>
 #include <set>
 
+#include "core/base/search.h"
 #include "ui/language/core_text.h"
 #include "ui/shared/cost_words.h"
 
@@ -38,8 +38,7 @@ class RerunTableLayout {
     if (table_.playing >= 0) {
       addText(tr("This is a rerun. Click its row again to return."), FontRole::small, Tone::accent);
     } else if (table_.was_lucky) {
-      const bool has_failed =
-          std::ranges::any_of(table_.rows, [](const auto& row) { return row.acks == "1" && row.result.no_writes_s > 0; });
+      const bool has_failed = any_of(table_.rows, [](const auto& row) { return row.acks == "1" && row.result.no_writes_s > 0; });
       addText(has_failed ? tr("acks=1 was lucky so far. It loses records if a leader fails while its followers lag.")
                          : tr("acks=1 loses records if a leader fails while its followers lag."),
               FontRole::small, Tone::notice);
@@ -98,9 +97,9 @@ class RerunTableLayout {
     y_ = std::ceil(y_) + 2;
     for (int index = 0; const explain::RerunRow& row : table_.rows) addRow(row, index++);
     addText(tr("• current settings   > still stalled   – not comparable"), FontRole::tiny, Tone::text_dim);
-    if (std::ranges::any_of(table_.rows, [](const auto& row) { return row.refused.empty() && row.result.refused > 0; }))
+    if (any_of(table_.rows, [](const auto& row) { return row.refused.empty() && row.result.refused > 0; }))
       addText(tr("† Some sends failed with an error."), FontRole::tiny, Tone::notice);
-    if (std::ranges::any_of(table_.rows, [](const auto& row) { return row.refused.empty() && row.result.undelivered > 0; }))
+    if (any_of(table_.rows, [](const auto& row) { return row.refused.empty() && row.result.undelivered > 0; }))
       addText(tr("‡ Includes sent records that no broker has yet."), FontRole::tiny, Tone::notice);
     if (table_.has_several_stalls)
       addText(tr("Each time is the sum of all stalls, partial ones too."), FontRole::tiny, Tone::text_dim);

@@ -100,7 +100,7 @@ void addCorner(Scene& s, const Fonts& f) {
     s.add_topic = QRectF(l.gutter.left() + 2, l.headers.top() + 8, side + s.corner.back().rect.width() + 7, side);
     s.controls.push_back({QStringLiteral("add/topic"), ControlKind::add_topic, s.add_topic, {}});
   }
-  if (std::ranges::any_of(s.labels, [](const RowLabel& label) { return !label.replicas.empty(); }))
+  if (any_of(s.labels, [](const RowLabel& label) { return !label.replicas.empty(); }))
     s.corner.push_back(textEndingAt(f, FontRole::small, Tone::text_dim, f.first(FontRole::small, {CanvasText::tr("Replicas, in order"), CanvasText::tr("Replicas")}, l.gutter.width()),
                                     l.gutter.right() - 4, l.gutter.top() - line - 1, l.gutter.width(), line));
 }
@@ -130,7 +130,7 @@ TopicHeading layoutTopicHeading(const api::Snapshot& s, const Layout& l, int row
   if (const std::optional<int> capped = explain::capped_min_isr(s, t)) troubles << CanvasText::tr("min ISR capped at %1").arg(*capped);
   // With many brokers, the rows do not show that at a glance.
   const auto is_led = [](const auto& p) { return explain::status_of(*p) < explain::PartitionStatus::unreachable_leader && explain::status_of(*p) != explain::PartitionStatus::unknown; };
-  if (!troubles.isEmpty() && l.header_mode != HeaderMode::full && std::ranges::all_of(t.partitions, is_led)) troubles << CanvasText::tr("none offline");
+  if (!troubles.isEmpty() && l.header_mode != HeaderMode::full && all_of(t.partitions, is_led)) troubles << CanvasText::tr("none offline");
   const auto together = [&] { return troubles.join(QStringLiteral(" · ")); };
   while (troubles.size() > 1 && f.width(FontRole::small_bold, together()) > right - x) troubles.removeLast();
   const QString trouble = together();

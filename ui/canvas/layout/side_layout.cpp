@@ -10,6 +10,7 @@
 
 #include "core/api/client_views.h"
 #include "core/api/source.h"
+#include "core/base/search.h"
 #include "ui/canvas/layout/client_notes.h"
 #include "ui/canvas/layout/died_card.h"
 #include "ui/language/core_text.h"
@@ -205,7 +206,7 @@ bool showsLag(const api::ConsumerView& v) {
 bool showsTotalLag(const api::Snapshot& s, const api::GroupView& g) {
   if (g.coordinator.v < 0) return false;
   const auto is_member = [&g](const api::ConsumerView& v) { return v.group == g.id && (v.running || v.lingering); };
-  if (g.share || std::ranges::count_if(s.consumers, is_member) != 1) return true;
+  if (g.share || count_if(s.consumers, is_member) != 1) return true;
   // A real group can have offsets for topics that its member does not read.
   return !api::has(s, api::Capability::internals) && groupLag(s, g).records != std::ranges::find_if(s.consumers, is_member)->lag;
 }
@@ -274,7 +275,7 @@ ConsumerCard layoutConsumer(const api::Snapshot& s, int index, double x, double 
             {is_fetching ? CanvasText::tr("Lag: fetching %1 new").arg(countText(behind.records)) : CanvasText::tr("Lag: %1").arg(lagRecordsText(behind))});
     const QRectF lag = c.texts.back().rect;
     // An open transaction holds it back before the high watermark.
-    const bool held = std::any_of(v.assigned.begin(), v.assigned.end(), [](const api::AssignedPartition& a) { return a.last_stable.v >= 0; });
+    const bool held = any_of(v.assigned, [](const api::AssignedPartition& a) { return a.last_stable.v >= 0; });
     const QString reads = CanvasText::tr("reads ≤ LSO");
     if (held && f.width(FontRole::small, reads) < right - lag.right() - 8)
       c.texts.push_back(textEndingAt(f, FontRole::small, Tone::text_dim, reads, right, lag.top(), right - left, line));
@@ -352,7 +353,7 @@ double layoutRight(SideLayout& out, const api::Snapshot& s, const Layout& l, con
     }
     // Without a heading of their own, these would seem to belong to the last group.
     const auto has_no_id = [](const api::GroupView& g) { return g.id.empty(); };
-    if (!s.groups.empty() && std::none_of(s.groups.begin(), s.groups.end(), has_no_id) && std::count(placed.begin(), placed.end(), false) > 0) {
+    if (!s.groups.empty() && none_of(s.groups, has_no_id) && is_among(placed, false)) {
       out.groups.push_back(layoutGroup(s, {}, x, y, w, f));
       y = out.groups.back().rect.bottom() + 5;
     }

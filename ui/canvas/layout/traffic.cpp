@@ -30,7 +30,7 @@ bool isShown(const api::PacketView& p, const api::Snapshot& snapshot, const std:
   // The line between two racks stands for everything that waits at it.
   const bool waits_between_racks = p.held && p.records == 0 && drawn_links.size() < snapshot.links.size();
   const auto carries = [&](const api::LinkView& link) { return link.from == p.from && link.to == p.to; };
-  return !(isIdlePacket(p) || waits_between_racks) || std::ranges::any_of(drawn_links, carries);
+  return !(isIdlePacket(p) || waits_between_racks) || any_of(drawn_links, carries);
 }
 
 /// A jump in time brings messages that arrived long before the moment shown.
@@ -166,19 +166,19 @@ bool Traffic::refresh(const api::PacketView& packet, const api::PacketPart& part
     }
     return true;
   }
-  return std::ranges::any_of(
+  return any_of(
       tracks_, [&](const Track& track) { return track.packet.id == packet.id && track.part.partition == part.partition; });
 }
 
 void Traffic::add(Track track) {
   const auto same_kind = [&](const Track& other) { return other.packet.kind == track.packet.kind; };
-  if (track.journey < 0 && std::ranges::count_if(tracks_, same_kind) >= kMostOfAKind) return;
+  if (track.journey < 0 && count_if(tracks_, same_kind) >= kMostOfAKind) return;
   // A stream of dots would hide the labelled record, so a connection replays one routine message of a kind at a time.
   const auto takes_its_turn = [&](const Track& other) {
     return same_kind(other) && other.packet.from == track.packet.from && other.packet.to == track.packet.to &&
            other.packet.id != track.packet.id && landsAt(other) > track.start_ms;
   };
-  if (isRoutine(track) && std::ranges::any_of(tracks_, takes_its_turn)) return;
+  if (isRoutine(track) && any_of(tracks_, takes_its_turn)) return;
   if (Journey* journey = journeyOf(track.journey)) journey->end_ms = std::max(journey->end_ms, landsAt(track));
   track.started = track.start_ms <= real_ms_;
   tracks_.push_back(std::move(track));
@@ -228,7 +228,7 @@ void Traffic::addRequest(Track track, const api::Snapshot& snapshot) {
   const auto moves = [&](const Journey& journey) { return journey.end_ms > real_ms_; };
   const auto blocks = [&](const Journey& journey) { return moves(journey) && journey.producer == track.packet.from; };
   const Journey* own = journeyOf(batch);
-  const bool free = std::ranges::none_of(journeys_, blocks) && std::ranges::count_if(journeys_, moves) < kMostMovingJourneys;
+  const bool free = none_of(journeys_, blocks) && count_if(journeys_, moves) < kMostMovingJourneys;
   if (tempo_ <= kFastestFollowed && (calm || free || (own != nullptr && moves(*own)))) {
     Journey& journey = follow(track.packet, track.part);
     journey.arrival_ms = landsAt(track);
@@ -311,7 +311,7 @@ void Traffic::addResponse(Track track) {
   const auto named = [&](const Journey& other) {
     return &other != journey && other.producer == track.packet.to && other.error == track.part.error && other.error_until_ms > real_ms_;
   };
-  if (tempo_ > kFastestFollowed || std::ranges::any_of(journeys_, named)) {
+  if (tempo_ > kFastestFollowed || any_of(journeys_, named)) {
     if (request != tracks_.end()) track.journey = request->journey;
     return add(std::move(track));
   }
@@ -358,7 +358,7 @@ bool Traffic::advance(double real_ms) {
   const double now_us = static_cast<double>(now_.us) + since * 1000.0 * tempo_;
   const double before = std::exchange(real_ms_, real_ms);
   ++revision_;
-  bool moving = std::ranges::any_of(journeys_, [&](const Journey& journey) {
+  bool moving = any_of(journeys_, [&](const Journey& journey) {
     return journey.end_ms > before || journey.error_until_ms > before;
   });
   for (Track& track : tracks_) {
@@ -376,7 +376,7 @@ void Traffic::dropFinished() {
   std::erase_if(tracks_, [&](const Track& track) { return track.gone && (track.packet.held || real_ms_ >= landsAt(track)); });
   std::erase_if(journeys_, [&](const Journey& journey) {
     if (journey.end_ms > real_ms_ || journey.error_until_ms > real_ms_) return false;
-    if (std::ranges::any_of(tracks_, [&](const Track& track) { return track.journey == journey.part.batch; })) return false;
+    if (any_of(tracks_, [&](const Track& track) { return track.journey == journey.part.batch; })) return false;
     // An appended batch may wait a long time for a lagging follower.
     const bool answered = journey.acknowledged || journey.bounce_ms || journey.acks == api::Acks::none;
     return journey.part.first.v < 0 || (journey.crossing_ms && answered);

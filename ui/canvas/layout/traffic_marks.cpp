@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "core/base/error_code.h"
+#include "core/base/search.h"
 #include "ui/canvas/layout/records_layout.h"
 #include "ui/shared/words.h"
 
@@ -151,7 +152,7 @@ class TrafficPlacer {
     const QRectF rect = label(text, above - QPointF(0, lift), false);
     // When the high watermark passes many records at once, one word is enough.
     const auto covers = [&](const TrafficMark& mark) { return mark.kind == MarkKind::note && mark.rect.intersects(rect); };
-    if (std::ranges::any_of(marks_, covers)) return;
+    if (any_of(marks_, covers)) return;
     addMark(MarkKind::note, rect, journey);
     marks_.back().text = text;
     marks_.back().failed = failed;

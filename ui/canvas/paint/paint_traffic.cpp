@@ -5,6 +5,7 @@
 #include <map>
 #include <optional>
 
+#include "core/base/search.h"
 #include "ui/canvas/paint/icons.h"
 #include "ui/canvas/paint/paint_packets.h"
 #include "ui/canvas/paint/paint_racks.h"
@@ -32,7 +33,7 @@ std::optional<QRectF> roomForChip(const QRectF& bus, double middle, QSizeF size,
   for (int i = 0; i < kTries; ++i) {
     const double away = kHeldRoom + i / 2 * (size.width() + 8);
     const QRectF chip(QPointF(i % 2 == 0 ? middle + away : middle - away - size.width(), bus.center().y() - size.height() / 2), size);
-    const bool clash = std::any_of(taken.begin(), taken.end(), [&](const QRectF& t) { return t.adjusted(-4, 0, 4, 0).intersects(chip); });
+    const bool clash = any_of(taken, [&](const QRectF& t) { return t.adjusted(-4, 0, 4, 0).intersects(chip); });
     if (!clash && chip.left() >= bus.left() && chip.right() <= bus.right()) return chip;
   }
   return std::nullopt;
@@ -52,7 +53,7 @@ std::vector<LinkLine> linksOf(const Scene& s, const Selection& selection) {
     const bool selected = (selection.kind == Kind::link && joins(selection.from, selection.to)) || (selection.kind == Kind::partition && selection.partition == p.id) ||
                           (selection.kind == Kind::producer && from == node(selection.client.producer)) ||
                           (selection.kind == Kind::consumer && from == node(selection.client.consumer));
-    const bool cut = std::ranges::any_of(s.layout.racks->other_links, [&](const api::LinkView& link) { return link.cut && joins(link.from, link.to); });
+    const bool cut = any_of(s.layout.racks->other_links, [&](const api::LinkView& link) { return link.cut && joins(link.from, link.to); });
     if (selected || cut || s.layout.view.details) out.push_back({from, to, p.id, selected, cut, out_of_sync});
   };
   for (int row = a; row < b; ++row) {
@@ -87,7 +88,7 @@ void paintLinks(QPainter& p, const Scene& s, Router& router, const std::vector<L
   p.setBrush(Qt::NoBrush);
   const Layout& l = s.layout;
   const double left = l.left.right(), right = l.right.left(), bottom = l.rows_area.bottom();
-  const auto clients = std::count_if(links.begin(), links.end(), [](const LinkLine& k) { return k.from.kind != NodeKind::broker; });
+  const auto clients = count_if(links, [](const LinkLine& k) { return k.from.kind != NodeKind::broker; });
   // A few links may be seen well; a hundred of them are only a hint.
   const int alpha = std::clamp(static_cast<int>(90 * 20 / std::max<std::ptrdiff_t>(1, clients)), 34, 100);
   NodeKind clipped = NodeKind::external;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "core/base/search.h"
 #include "ui/canvas/paint/paint.h"
 #include "ui/canvas/paint/piece_cache.h"
 
@@ -49,7 +50,7 @@ RowLook lookOfRow(const Scene& s, int row) {
     return !note.lagging && note.alone_from < 0 && !note.details;
   };
   const bool has_logs = s.scaleOf(row) != nullptr;
-  const bool steady = has_logs && std::all_of(p->replicas.begin(), p->replicas.end(), keeps_up);
+  const bool steady = has_logs && all_of(p->replicas, keeps_up);
   PieceLook states(steady ? 0 : p->version + 1, p->id.topic.v, p->id.partition.v, p->leader.v, p->leader_epoch.v, p->trouble, p->min_isr);
   for (const api::ReplicaView& r : p->replicas) states.add(r.broker.v);
   return {states.sum(), PieceLook(p->version, has_logs ? s.scaleOf(row)->key(shownAxis(s, row)) : 0).sum()};

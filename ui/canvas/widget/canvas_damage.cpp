@@ -1,5 +1,6 @@
 // ClusterCanvas: which part of it a frame has to paint. In a steady cluster that is the packets, a few rows and the counters.
 #include "core/api/source.h"
+#include "core/base/search.h"
 #include "ui/canvas/layout/records_layout.h"
 #include "ui/canvas/widget/canvas_impl.h"
 #include "ui/canvas/widget/cluster_canvas.h"
@@ -51,7 +52,7 @@ bool differOnlyInTraffic(const api::Snapshot& before, const api::Snapshot& after
       return c.kind != EventKind::group_rebalance && c.kind != EventKind::group_member && c.kind != EventKind::processing &&
              c.kind != EventKind::offsets_expired;
     };
-    return snapshot.future && std::any_of(snapshot.future->coming.begin(), snapshot.future->coming.end(), shown);
+    return snapshot.future && any_of(snapshot.future->coming, shown);
   };
   return before.cluster == after.cluster && before.events == after.events && before.now <= after.now &&
          before.paused == after.paused && before.time.branch == after.time.branch && before.caption == after.caption &&

@@ -4,7 +4,6 @@
 #include <QElapsedTimer>
 #include <QRegion>
 #include <QTimer>
-#include <algorithm>
 #include <functional>
 #include <memory>
 #include <vector>
@@ -13,6 +12,7 @@
 #include "core/api/host_parts.h"
 #include "core/api/records.h"
 #include "core/api/snapshot.h"
+#include "core/base/search.h"
 #include "ui/canvas/layout/offset_motion.h"
 #include "ui/canvas/layout/scene.h"
 #include "ui/canvas/paint/assignment_motion.h"
@@ -170,7 +170,7 @@ struct CanvasImpl {
   void send(Command command);
   void closeHint();
   void choose(const Selection& s, bool tell = true);
-  bool isChosen(const Selection& s) const { return s == selection || std::find(marked.begin(), marked.end(), s) != marked.end(); }
+  bool isChosen(const Selection& s) const { return s == selection || is_among(marked, s); }
   void activateControl(const canvas::Control& c, QPointF at);
   void openRackMenu(const canvas::Control& control, QPoint global);
   void sendLag(BrokerId broker, Duration lag, bool final);

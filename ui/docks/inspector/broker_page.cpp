@@ -2,6 +2,7 @@
 #include <QLocale>
 
 #include "core/api/source.h"
+#include "core/base/search.h"
 #include "ui/canvas/layout/controllers_layout.h"
 #include "ui/docks/inspector/page.h"
 #include "ui/docks/inspector/remedy_list.h"
@@ -44,8 +45,8 @@ class ClusterPage : public InspectorPage {
     }
     const int all = static_cast<int>(s.brokers.size());
     form_->set(tr("brokers up"), tr("%1 of %2").arg(up).arg(all), up == all ? Tone::good : Tone::trouble);
-    const auto voting = std::count_if(s.controllers.begin(), s.controllers.end(), [](const api::ControllerView& c) { return c.voter && c.state == api::BrokerState::running; });
-    const auto voters = std::count_if(s.controllers.begin(), s.controllers.end(), [](const api::ControllerView& c) { return c.voter; });
+    const auto voting = count_if(s.controllers, [](const api::ControllerView& c) { return c.voter && c.state == api::BrokerState::running; });
+    const auto voters = count_if(s.controllers, [](const api::ControllerView& c) { return c.voter; });
     form_->setOrHide(tr("controllers up"), voters == 0 ? QString() : tr("%1 of %2").arg(voting).arg(voters),
                      voting == voters ? Tone::good : voting > voters / 2 ? Tone::trouble : Tone::loss);
     if (s.zookeeper) {
@@ -69,7 +70,7 @@ class ClusterPage : public InspectorPage {
       form_->set(tr("cluster id"), text::qs(s.source->cluster_id));
       if (api::has(s, api::Capability::live)) form_->set(tr("polling"), tr("%1 requests/min").arg(s.source->requests_per_minute));
     }
-    const bool unclean_known = std::all_of(s.topics.begin(), s.topics.end(), [](const auto& t) { return t->unclean_known; });
+    const bool unclean_known = all_of(s.topics, [](const auto& t) { return t->unclean_known; });
     form_->set(tr("unclean election"), unclean > 0 ? tr("on for %n topic(s)", nullptr, unclean) : unclean_known ? tr("off") : tr("unknown"),
                unclean > 0 ? Tone::notice : Tone::text);
     simulated(tr("replica.lag.time.max.ms"), QString::number(s.lag_time_max.ms()));

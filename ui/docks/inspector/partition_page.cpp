@@ -7,6 +7,7 @@
 #include <map>
 #include <utility>
 
+#include "core/base/search.h"
 #include "core/explain/log_landmarks.h"
 #include "core/api/settings.h"
 #include "ui/docks/inspector/page.h"
@@ -173,7 +174,7 @@ class PartitionPage : public InspectorPage {
       if (canvas::replicaState(r) == canvas::ReplicaState::offline) down.push_back(r.broker);
     if (!down.empty() && explain::status_of(*p) == explain::PartitionStatus::none) form_->set(tr("state"), tr("an ISR member is offline"), Tone::trouble);
     else form_->set(tr("state"), text::trouble(*p), text::troubleTone(*p));
-    form_->set(tr("leader"), text::broker(p->leader), p->leader == kNoBroker || std::ranges::count(down, p->leader) > 0 ? Tone::loss : Tone::leader);
+    form_->set(tr("leader"), text::broker(p->leader), p->leader == kNoBroker || is_among(down, p->leader) ? Tone::loss : Tone::leader);
     form_->set(tr("preferred"), text::broker(p->preferred), p->leader == p->preferred ? Tone::text : Tone::notice);
     form_->set(tr("leader epoch"), text::knownNumber(p->leader_epoch.v));
     form_->set(tr("partition epoch"), text::knownNumber(p->partition_epoch.v));

@@ -1,6 +1,5 @@
 // AlterConfigs and IncrementalAlterConfigs. In Kafka the broker that is asked looks first (ConfigAdminManager), then the controller
 // (ConfigurationControlManager); here both looks are made at the controller, for the broker that forwarded.
-#include <algorithm>
 #include <charconv>
 #include <map>
 #include <set>
@@ -9,6 +8,7 @@
 
 #include <fmt/format.h>
 
+#include "core/base/search.h"
 #include "core/cluster/apis/admin/admin.h"
 #include "core/cluster/controller/controller.h"
 #include "core/protocol/generated/configs.h"
@@ -147,7 +147,7 @@ Status alter_loggers(Broker& broker, const Wanted& w, bool check_only) {
     const auto operation = static_cast<Operation>(c.operation);
     if (operation == Operation::append || operation == Operation::subtract)
       return refuse(fmt::format("{} operation is not allowed for the BROKER_LOGGER resource", operation == Operation::append ? "APPEND" : "SUBTRACT"));
-    if (std::none_of(known.begin(), known.end(), [&](const auto& l) { return l.first == c.name; }))
+    if (none_of(known, [&](const auto& l) { return l.first == c.name; }))
       return Error{ErrorCode::INVALID_CONFIG, fmt::format("Logger {} does not exist!", c.name)};
     if (operation == Operation::set && !kLevels.contains(*c.value))
       return Error{ErrorCode::INVALID_CONFIG, fmt::format("Cannot set the log level of {} to {} as it is not a supported log level. Valid "
@@ -183,7 +183,7 @@ Status apply(World& world, BrokerId asked, const Wanted& w, bool incremental, bo
   // The old request says how everything is to be: what it does not name goes back to its default.
   if (const cmd::Settings* now = incremental ? nullptr : settings_now(world, w))
     for (const auto& [key, value] : *now)
-      if (std::none_of(w.changes.begin(), w.changes.end(), [&k = key](const Change& c) { return c.name == k; }))
+      if (none_of(w.changes, [&k = key](const Change& c) { return c.name == k; }))
         changes.value().emplace_back(key, std::nullopt);
   if (w.type == ResourceType::topic) return controller::alter_topic(world, w.name, changes.value(), check_only);
   if (w.type == ResourceType::group) return controller::alter_group(world, w.name, changes.value(), check_only);

@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "core/base/search.h"
 #include "core/cluster/apis/admin/admin.h"
 #include "core/cluster/apis/shared/answer_room.h"
 #include "core/cluster/settings/config.h"
@@ -320,12 +321,12 @@ static void list_config_resources(World& world, Broker& broker, const Caller& ca
   const std::vector<std::int8_t> known = caller.version() == 0 ? std::vector<std::int8_t>{16} : std::vector<std::int8_t>{32, 16, 8, 4, 2};
   const std::vector<std::int8_t> asked = request.resource_types.empty() ? known : request.resource_types;
   for (const std::int8_t type : asked)
-    if (std::find(known.begin(), known.end(), type) == known.end()) {
+    if (!is_among(known, type)) {
       out.error_code = code(ErrorCode::UNSUPPORTED_VERSION);
       return reply(world, caller, std::move(out));
     }
   for (const std::int8_t type : known) {
-    if (std::find(asked.begin(), asked.end(), type) == asked.end()) continue;
+    if (!is_among(asked, type)) continue;
     const auto kind = static_cast<ResourceType>(type);
     if (kind == ResourceType::group)
       for (const auto& [group, settings] : world.meta.dynamic_groups) out.config_resources.push_back({group, type, {}});

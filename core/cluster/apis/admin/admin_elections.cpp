@@ -1,12 +1,12 @@
 // ElectLeaders, AlterPartitionReassignments, ListPartitionReassignments (ReplicationControlManager of Kafka 4.1; golden
 // d2-unclean-election, k-reassign).
-#include <algorithm>
 #include <map>
 #include <set>
 #include <string_view>
 
 #include <fmt/format.h>
 
+#include "core/base/search.h"
 #include "core/cluster/apis/admin/admin.h"
 #include "core/cluster/controller/controller.h"
 #include "core/protocol/generated/topics.h"
@@ -82,7 +82,7 @@ namespace {
 // Replicas a partition has apart from a reassignment that runs.
 std::size_t settled_replicas(const PartitionState& s) {
   return static_cast<std::size_t>(
-      std::count_if(s.replicas.begin(), s.replicas.end(), [&](BrokerId b) { return !contains(s.removing, b); }));
+      count_if(s.replicas, [&](BrokerId b) { return !contains(s.removing, b); }));
 }
 
 Status reassign_named(World& world, const std::string& name, const AlterPartitionReassignmentsRequest::Topic::Partition& asked, bool allow_change) {

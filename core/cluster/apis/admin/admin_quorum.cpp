@@ -2,6 +2,7 @@
 // tests/data/recorded-quorum).
 #include <fmt/format.h>
 
+#include "core/base/search.h"
 #include "core/cluster/apis/admin/admin.h"
 #include "core/cluster/quorum/quorum.h"
 #include "core/cluster/world/controllers.h"
@@ -35,7 +36,7 @@ DescribeQuorumResponse::ReplicaState follower_state(const World& world, const Qu
 
 void add_observers(const World& world, const ControllerNode* leader, DescribeQuorumResponse::Topic::Partition& part) {
   for (const BrokerRegistration& b : world.meta.brokers) {
-    const bool is_controller = std::any_of(world.quorum.controllers.begin(), world.quorum.controllers.end(), [&](const ControllerNode& c) { return c.id == b.id.v; });
+    const bool is_controller = any_of(world.quorum.controllers, [&](const ControllerNode& c) { return c.id == b.id.v; });
     if (is_controller || !b.registered || world.now() - b.last_contact > kObserverSession) continue;
     const Broker& process = *world.broker(b.id);
     const Time fetched = process.working() && process.registered ? world.now() : b.last_contact;

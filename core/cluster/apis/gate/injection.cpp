@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/printable.h"
+#include "core/base/search.h"
 #include "core/cluster/apis/gate/injection_messages.h"
 #include "core/cluster/apis/records/produce_attempts.h"
 #include "core/cluster/apis/shared/wire.h"
@@ -39,7 +40,7 @@ Status check_rule(World& world, const cmd::Inject& command, const protocol::ApiI
   };
   if (command.group && example.groups.empty()) return never_named("group");
   if (command.topic && example.partitions.empty()) return never_named("topic");
-  if (command.partition && std::ranges::none_of(example.partitions, [](const auto& named) { return named.partition >= 0; }))
+  if (command.partition && none_of(example.partitions, [](const auto& named) { return named.partition >= 0; }))
     return never_named("partition");
   return Done{};
 }
@@ -92,8 +93,7 @@ bool matches_subject(const cmd::Inject& rule, const protocol::RequestSubject& su
   const auto is_target = [&](const protocol::NamedPartition& named) {
     return named.topic == *rule.topic && (!rule.partition || named.partition == *rule.partition);
   };
-  return (!rule.group || std::ranges::count(subject.groups, *rule.group) > 0) &&
-         (!rule.topic || std::ranges::any_of(subject.partitions, is_target));
+  return (!rule.group || is_among(subject.groups, *rule.group)) && (!rule.topic || any_of(subject.partitions, is_target));
 }
 
 /// The oldest rule that applies to the request.

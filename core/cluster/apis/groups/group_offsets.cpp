@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <map>
 
+#include "core/base/search.h"
 #include "core/cluster/apis/groups/groups.h"
 #include "core/cluster/apis/shared/answer_room.h"
 #include "core/cluster/apis/shared/clients.h"
@@ -218,9 +219,9 @@ void spread_error(const FetchRequest::Group& in, FetchResponse::Group& group) {
 void note_unstable_offsets(World& world, const Caller& caller, const FetchResponse::Group& group) {
   constexpr ErrorCode kUnstable = ErrorCode::UNSTABLE_OFFSET_COMMIT;
   const auto unstable = [](const auto& topic) {
-    return std::any_of(topic.partitions.begin(), topic.partitions.end(), [](const auto& p) { return p.error_code == code(kUnstable); });
+    return any_of(topic.partitions, [](const auto& p) { return p.error_code == code(kUnstable); });
   };
-  if (std::none_of(group.topics.begin(), group.topics.end(), unstable)) return;
+  if (none_of(group.topics, unstable)) return;
   const auto connection = world.external.connections.find(caller.request->connection);
   if (connection == world.external.connections.end()) return;
   for (Consumer& c : world.consumers) {

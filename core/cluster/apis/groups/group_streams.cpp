@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include "core/base/search.h"
 #include "core/base/sort.h"
 #include "core/cluster/apis/groups/groups.h"
 #include "core/cluster/apis/shared/answer_room.h"
@@ -33,7 +34,7 @@ constexpr std::int8_t kNoDescriptionStored = 1;  // TopologyDescriptionStatus
 Refusal check_topics(const StreamsRequest::Topology& topology) {
   std::vector<std::string> names;
   const auto add = [&](const std::string& name) {
-    if (std::find(names.begin(), names.end(), name) == names.end()) names.push_back(name);
+    if (!is_among(names, name)) names.push_back(name);
   };
   for (const auto& part : topology.subtopologies) {
     for (const std::string& name : part.source_topics) add(name);

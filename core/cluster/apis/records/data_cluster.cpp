@@ -1,9 +1,9 @@
 // ApiVersions and Metadata (KafkaApis.handleApiVersionsRequest, handleTopicMetadataRequest).
-#include <algorithm>
 #include <array>
 #include <set>
 #include <string_view>
 
+#include "core/base/search.h"
 #include "core/cluster/apis/records/data.h"
 #include "core/cluster/apis/shared/clients.h"
 #include "core/cluster/apis/shared/features.h"
@@ -46,14 +46,14 @@ MetadataResponse::Topic describe_topic(const World& world, const Broker& broker,
 
 // Topics are asked for by ids or by names: one id, and the names do not count.
 bool asks_by_id(const MetadataRequest& request) {
-  return request.topics && std::any_of(request.topics->begin(), request.topics->end(), [](const auto& t) { return !t.topic_id.is_zero(); });
+  return request.topics && any_of(*request.topics, [](const auto& t) { return !t.topic_id.is_zero(); });
 }
 
 // What is wrong with the request as a whole. Ids stand in answers since version 10 and in requests that brokers take since 12.
 ErrorCode refusal(const MetadataRequest& request, std::int16_t version) {
   if (!request.topics) return ErrorCode::NONE;
   const bool by_id = asks_by_id(request);
-  const bool nameless = std::any_of(request.topics->begin(), request.topics->end(), [](const auto& t) { return !t.name; });
+  const bool nameless = any_of(*request.topics, [](const auto& t) { return !t.name; });
   if (version < 12) return by_id || nameless ? ErrorCode::INVALID_REQUEST : ErrorCode::NONE;
   return nameless && !by_id ? ErrorCode::UNKNOWN_SERVER_ERROR : ErrorCode::NONE;
 }

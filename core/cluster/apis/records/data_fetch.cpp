@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/search.h"
 #include "core/cluster/apis/records/data.h"
 #include "core/cluster/apis/records/fetch_sessions.h"
 #include "core/cluster/apis/shared/clients.h"
@@ -147,7 +148,7 @@ FetchResponse refuse_all(const FetchRequest& request) {
 // Who claims to be a broker is served what it has a replica of.
 bool keeps_replica(const World& world, const Broker& broker, TopicPartition tp, std::int32_t id) {
   const PartitionState* s = seen(world, broker, tp);
-  return s != nullptr && std::find(s->replicas.begin(), s->replicas.end(), BrokerId{id}) != s->replicas.end();
+  return s != nullptr && is_among(s->replicas, BrokerId{id});
 }
 
 }  // namespace
@@ -160,7 +161,7 @@ static void fetch(World& world, Broker& broker, const Caller& caller) {
   const auto knows = [&](const FetchRequest::FetchTopic& topic) {
     return (caller.version() < 13 ? find_topic(world, broker, topic.topic) : find_topic(world, broker, topic.topic_id)) != nullptr;
   };
-  if (replica < 0 && !is_isolation_level(request.isolation_level) && std::any_of(request.topics.begin(), request.topics.end(), knows))
+  if (replica < 0 && !is_isolation_level(request.isolation_level) && any_of(request.topics, knows))
     return reply(world, caller, refuse_all(request));
   FetchContext context;
   context.plan = plan_fetch(world, broker, request, caller.version());

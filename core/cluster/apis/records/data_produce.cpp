@@ -7,6 +7,7 @@
 
 #include <fmt/format.h>
 
+#include "core/base/search.h"
 #include "core/cluster/apis/records/data.h"
 #include "core/cluster/apis/records/produce_attempts.h"
 #include "core/cluster/apis/shared/clients.h"
@@ -231,7 +232,7 @@ static void produce(World& world, Broker& broker, const Caller& caller) {
     if (request.acks == 0) return context.items.empty() ? reply_nothing(world, caller) : reply_close(world, caller);
     return reply(world, caller, response_of(world, broker, request, context, caller.version(), std::vector<Offset>(context.items.size())));
   }
-  const bool refused_any = std::any_of(context.items.begin(), context.items.end(), [](const Item& item) { return item.error != ErrorCode::NONE; });
+  const bool refused_any = any_of(context.items, [](const Item& item) { return item.error != ErrorCode::NONE; });
   world.external.waits[caller.corr] = {caller.request, std::move(context)};
   replica::on_produce(world, broker, as_message(caller), own);
   for (const msg::ProducePart& part : own.parts) retention::after_write(world, part.batch->size_bytes);

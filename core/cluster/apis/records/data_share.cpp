@@ -4,6 +4,7 @@
 #include <array>
 #include <map>
 
+#include "core/base/search.h"
 #include "core/cluster/apis/records/data.h"
 #include "core/cluster/apis/shared/clients.h"
 #include "core/cluster/apis/shared/leader_hint.h"
@@ -41,7 +42,7 @@ bool are_in_order(const Partition& p) {
   std::int64_t before = -1;
   for (const auto& b : p.acknowledgement_batches) {
     const auto types = static_cast<std::int64_t>(b.acknowledge_types.size());
-    const bool known = std::all_of(b.acknowledge_types.begin(), b.acknowledge_types.end(), [](std::int8_t t) { return t >= 0 && t <= static_cast<std::int8_t>(share::Answer::renew); });
+    const bool known = all_of(b.acknowledge_types, [](std::int8_t t) { return t >= 0 && t <= static_cast<std::int8_t>(share::Answer::renew); });
     if (!known || b.first_offset > b.last_offset || b.first_offset <= before || types == 0 || (types > 1 && types != b.last_offset - b.first_offset + 1)) return false;
     before = b.last_offset;
   }
@@ -62,7 +63,7 @@ void update_session(share::Session& session, const ShareFetchRequest& in) {
   for (const auto& topic : in.topics)
     for (const auto& p : topic.partitions) {
       const PartKey key{topic.topic_id.bytes, p.partition_index};
-      if (std::find(session.parts.begin(), session.parts.end(), key) == session.parts.end()) session.parts.push_back(key);
+      if (!is_among(session.parts, key)) session.parts.push_back(key);
     }
   for (const auto& topic : in.forgotten_topics_data)
     for (const std::int32_t p : topic.partitions) std::erase(session.parts, PartKey{topic.topic_id.bytes, p});
@@ -218,8 +219,8 @@ static void share_fetch(World& world, Broker& broker, const Caller& caller) {
   context.whole = in.share_session_epoch == kFirstShareEpoch;
   for (const PartKey& key : session.parts) add_part(world, broker, key, own.reads, answers, own, context);
   for (const auto& [key, list] : answers)
-    if (std::find(session.parts.begin(), session.parts.end(), key) == session.parts.end()) add_part(world, broker, key, false, answers, own, context);
-  if (std::any_of(context.parts.begin(), context.parts.end(), [](const ShareContext::Part& p) { return p.error != ErrorCode::NONE; })) own.max_wait = Duration{};
+    if (!is_among(session.parts, key)) add_part(world, broker, key, false, answers, own, context);
+  if (any_of(context.parts, [](const ShareContext::Part& p) { return p.error != ErrorCode::NONE; })) own.max_wait = Duration{};
   send_on(world, broker, caller, own, std::move(context));
 }
 

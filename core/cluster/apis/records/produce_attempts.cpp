@@ -5,6 +5,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/base/search.h"
 #include "core/cluster/apis/shared/clients.h"
 #include "core/cluster/model/resends.h"
 #include "core/protocol/batch.h"
@@ -163,7 +164,7 @@ void connection_closed(World& world, const ExternalConnection& connection) {
                                 connection.software.starts_with("apache-kafka-java") ||
                                 connection.software.starts_with("confluent-kafka");
   const bool closed_by_client = connection.requests.corr == 0 && world.broker(connection.broker)->working();
-  const auto others = std::ranges::count_if(world.external.connections, [&](const auto& entry) {
+  const auto others = count_if(world.external.connections, [&](const auto& entry) {
     return &entry.second != &connection && entry.second.client_id == connection.client_id;
   });
   if (keeps_timestamps && closed_by_client && others == 0) world.ledger.edit_resends().require_equal_envelope(producer);

@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "core/base/search.h"
 #include "core/cluster/world/causes.h"
 #include "core/cluster/world/client_records.h"
 #include "core/cluster/world/real_groups.h"
@@ -104,7 +105,7 @@ void note_reading_group(World& world, ExternalConnection& c, const Request& requ
 bool is_software_word(const std::string& text) {
   const auto plain = [](char c) { return (c >= '0' && c <= '9') || (c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z'); };
   return !text.empty() && plain(text.front()) && plain(text.back()) &&
-         std::all_of(text.begin(), text.end(), [&](char c) { return plain(c) || c == '.' || c == '-'; });
+         all_of(text, [&](char c) { return plain(c) || c == '.' || c == '-'; });
 }
 
 }  // namespace

@@ -1,9 +1,9 @@
 // Where the leader is, in answers to clients that came to the wrong broker (KIP-951). Produce and Fetch say it alike.
 #pragma once
 
-#include <algorithm>
 #include <utility>
 
+#include "core/base/search.h"
 #include "core/cluster/apis/shared/wire.h"
 #include "core/cluster/world/views.h"
 
@@ -20,7 +20,7 @@ void tell_leader(const World& world, const Broker& broker, TopicPartition tp, bo
   auto endpoint = world.external.endpoints.find(s->leader);
   if (!with_address || leader == nullptr || endpoint == world.external.endpoints.end()) return;
   auto& nodes = out.node_endpoints;
-  if (std::any_of(nodes.begin(), nodes.end(), [&](const auto& node) { return node.node_id == s->leader.v; })) return;
+  if (any_of(nodes, [&](const auto& node) { return node.node_id == s->leader.v; })) return;
   nodes.push_back(broker_row<typename Response::Node>(s->leader, endpoint->second, leader->rack));
 }
 
