@@ -82,6 +82,7 @@ class Hash : public ValueHash<Hash> {
   void struct_(const External& e) {
     add(e.cluster_id), add(e.epoch_ms), add(e.connections), add(e.gone), add(e.told), add(e.kept_bytes);
     for (const auto& [id, endpoint] : e.endpoints) add(id), add(endpoint);
+    for (const auto& [from, length] : e.skipped_ms) add(from), add(length);
     add(e.waits);
   }
   void struct_(const World& w) {

@@ -57,7 +57,7 @@ class Pages(unittest.TestCase):
 class Catalog(unittest.TestCase):
     def test_row_forms(self) -> None:
         rows = {
-            'live("a", T::int32, nullptr, 1)': Setting("a", None, "", True, "", False),
+            'live("a", T::int32, nullptr, "w", 1)': Setting("a", None, "w", True, "", False),
             'came_with({4, 2}, {.name = setting::kB, .standard = "1", .about = "x, " "(y", HW_INT(b)})': Setting(
                 "b", "1", "x, (y", False, "4.2", True
             ),
