@@ -21,7 +21,7 @@ class GifWriter {
   GifWriter(const GifWriter&) = delete;
   GifWriter& operator=(const GifWriter&) = delete;
 
-  /// Shown for so many hundredths of a second. False if it cannot be written, and the writer must then not be used again.
+  /// The delay is in hundredths of a second. False if it cannot be written, and the writer must then not be used again.
   bool add(const QImage& frame, int hundredths);
   bool finish();
 
