@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/words.h"
+#include "core/cluster/model/partition_change.h"
 #include "core/cluster/world/topic_rules.h"
 
 namespace hw::history {
@@ -44,13 +45,6 @@ bool is_named(EventKind kind) {
 }
 
 /// Those of `a` that are not in `b`.
-std::vector<BrokerId> without(const std::vector<BrokerId>& a, const std::vector<BrokerId>& b) {
-  std::vector<BrokerId> out;
-  for (BrokerId id : a)
-    if (!contains(b, id)) out.push_back(id);
-  return out;
-}
-
 /// It is 0 for a partition without a leader, whose last member may still be listed.
 std::int32_t isr_size_of(const World& world, TopicPartition tp) {
   if (world.meta.slot_of(tp).v < 0 || world.meta.state(tp).leader.v < 0) return 0;
@@ -207,7 +201,7 @@ void Digest::isr(const World& world, const Event& e) {
   const auto* isr = e.knows<fact::Isr>();
   if (isr == nullptr) return;
   const bool shrunk = e.kind == EventKind::isr_shrunk;
-  for (BrokerId id : shrunk ? without(isr->from, isr->to) : without(isr->to, isr->from)) {
+  for (BrokerId id : shrunk ? all_except(isr->from, isr->to) : all_except(isr->to, isr->from)) {
     const std::size_t at = item(e, id, world.meta.name_of(e.partition));
     ++sums_[at].count;
     if (shrunk && found_[at].broker == id) found_[at].out_of_isr.push_back(e.partition);

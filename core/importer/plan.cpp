@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "core/base/search.h"
+#include "core/cluster/model/partition_change.h"
 #include "core/planner/replica_planner.h"
 #include "core/base/json.h"
 #include "core/cluster/world/world.h"
@@ -115,13 +116,6 @@ std::map<BrokerId, api::Imported::Count> counts_of(const Layout& layout) {
 
 }  // namespace
 
-std::vector<BrokerId> without(const std::vector<BrokerId>& list, const std::vector<BrokerId>& others) {
-  std::vector<BrokerId> out;
-  for (const BrokerId id : list)
-    if (!contains(others, id)) out.push_back(id);
-  return out;
-}
-
 Result<Goal> read_goal(const std::string& text, Goal out) {
   const auto refuse = [&] { return Error{ErrorCode::INVALID_REQUEST, fmt::format("'{}' is not a valid goal (expected: balance, drain=3,4, racks or rf=3)", text)}; };
   if (text == "racks") {
@@ -197,7 +191,7 @@ void tell_plan(const Layout& layout, const api::ImportWanted& wanted, api::Impor
     const LayoutPartition* p = partitions.find(one.partition);
     if (p != nullptr && p->replicas == one.replicas) continue;
     ++out.plan.partitions;
-    const auto copies = static_cast<std::int64_t>(p == nullptr ? one.replicas.size() : without(one.replicas, p->replicas).size());
+    const auto copies = static_cast<std::int64_t>(p == nullptr ? one.replicas.size() : all_except(one.replicas, p->replicas).size());
     out.plan.copies += copies;
     all_known = all_known && (copies == 0 || (p != nullptr && p->bytes));
     if (p != nullptr) bytes += copies * p->bytes.value_or(0);

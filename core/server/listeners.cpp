@@ -295,6 +295,7 @@ Listeners::~Listeners() {
 
 Status Listeners::open(const World& world, const ListenOptions& options) {
   if (impl_->open) return Error{ErrorCode::INVALID_REQUEST, "server.error.already_listening"_msg};
+  impl_->guard.tls.reset();
   if (options.tls) {
     Result<std::shared_ptr<asio::ssl::context>> context = tls_context(*options.tls);
     if (!context) return context.error();

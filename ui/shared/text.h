@@ -36,7 +36,6 @@ QString title(const Event& event);
 QString because(const Event& event);
 /// "Broker fenced" for EventKind::broker_fenced.
 QString kindLabel(EventKind kind);
-/// Which drawn glyph stands for a tone; see icons.h.
 Tone tone(EventTone tone);
 
 inline QString qs(const std::string& s) { return QString::fromStdString(s); }

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/cluster/groups/coordinator_streams.h"
+#include "core/cluster/settings/former_rules.h"
 #include "core/cluster/world/reply.h"
 #include "core/cluster/world/views.h"
 #include "core/protocol/batch_build.h"
@@ -103,7 +104,7 @@ std::int16_t key_version(const GroupRecord& r) {
   return -1;
 }
 
-std::string key_of(const GroupRecord& r) {
+std::string key_of(const World& world, const GroupRecord& r) {
   Writer w;
   w.int16(key_version(r));
   put(w, r.group);
@@ -111,7 +112,7 @@ std::string key_of(const GroupRecord& r) {
     put(w, r.topic);
     w.int32(r.partition);
   }
-  if (r.consumer != nullptr) put(w, r.consumer->id);
+  if (r.consumer != nullptr && (r.kind != Kind::share_partitions || world.preset.has(FormerRule::share_key_with_member))) put(w, r.consumer->id);
   return std::string(w.own());
 }
 
@@ -223,7 +224,7 @@ std::string batch_bytes(const World& world, const std::vector<GroupRecord>& reco
                         std::int16_t producer_epoch) {
   std::vector<std::pair<std::string, std::string>> texts;
   texts.reserve(records.size());
-  for (const GroupRecord& r : records) texts.emplace_back(key_of(r), r.tombstone ? std::string() : value_of(world, r));
+  for (const GroupRecord& r : records) texts.emplace_back(key_of(world, r), r.tombstone ? std::string() : value_of(world, r));
   std::vector<protocol::NewRecord> out(records.size());
   for (std::size_t i = 0; i < records.size(); ++i) {
     out[i].timestamp_ms = wall_ms(world);

@@ -162,6 +162,7 @@ Result<ProducerSettings> read_producer_settings(const Preset& preset, const cmd:
 Result<ConsumerSettings> read_consumer_settings(const Preset& preset, const cmd::Settings& given) {
   ConsumerSettings s = default_consumer_settings(preset);
   if (Status status = read_all(s, kConsumers, given); !status) return status.error();
+  if (preset.has(FormerRule::untrimmed_rack) && given.contains("client.rack")) s.rack = given.at("client.rack");
   if (Status status = check_share(s, preset, given); !status) return status.error();
   if (Status status = check_membership(s, preset, given); !status) return status.error();
   if (s.heartbeat_interval >= s.session_timeout) return refused("Heartbeat must be set lower than the session timeout");

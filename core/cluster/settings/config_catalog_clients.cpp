@@ -116,11 +116,6 @@ Status read_isolation(C& s, const ConfigDef& def, const std::string& value) {
   return Done{};
 }
 
-Status read_rack(C& s, const ConfigDef&, const std::string& value) {
-  s.rack = value;
-  return Done{};
-}
-
 Status read_assignors(C& s, const ConfigDef& def, const std::string& value) {
   std::vector<std::string> names;
   for (std::size_t from = 0; from <= value.size();) {
@@ -224,7 +219,7 @@ constexpr ConfigDef kConsumerConfigs[] = {
      .about = "Where to start without a valid committed offset: earliest, latest, or none (fail with an error).", .write_consumer = read_offset_reset},
     {.name = "client.rack", .type = T::text, .standard = "", .about = "The consumer's rack. The consumer prefers an in-sync replica there if the "
                                                                       "broker allows it.",
-     .write_consumer = read_rack},
+     .write_consumer = into<&C::rack>},
     {.name = "commit", .type = T::text, .standard = "auto", .choices = "auto, before, after",
      .about = "When offsets are committed: as enable.auto.commit says (auto), or synchronously before or after each poll's records are processed.",
      .write_consumer = into<&C::commit>},

@@ -58,6 +58,8 @@ enum class FormerRule : std::uint8_t {
   metadata_at_resume,
   date_expires_offsets,
   coordinator_by_bytes,
+  share_key_with_member,
+  untrimmed_rack,
   count
 };
 
@@ -160,6 +162,9 @@ inline constexpr auto kFormerRules = std::to_array<FormerRuleRow>({
      "Committed offsets expire when the cluster's date jumps to today"},
     {FormerRule::coordinator_by_bytes, "coordinator-by-bytes", "0.5",
      "The UTF-8 bytes of a group id or transactional id choose its coordinator"},
+    {FormerRule::share_key_with_member, "share-key-with-member", "0.5",
+     "The key of a share group's partition list is two bytes longer than that of its tombstone"},
+    {FormerRule::untrimmed_rack, "untrimmed-rack", "0.5", "A consumer's client.rack keeps the spaces around it"},
 });
 
 static_assert(
