@@ -8,6 +8,7 @@
 #include "core/base/search.h"
 #include "core/base/secrets.h"
 #include "core/cluster/model/metadata.h"
+#include "core/cluster/model/partition_change.h"
 #include "core/cluster/settings/config.h"
 #include "core/cluster/world/world.h"
 #include "core/importer/join_parts.h"
@@ -195,7 +196,7 @@ class Joining {
 
 }  // namespace
 
-std::vector<BrokerId> LayoutPartition::target() const { return without(replicas, removing); }
+std::vector<BrokerId> LayoutPartition::target() const { return all_except(replicas, removing); }
 
 std::int64_t Layout::min_isr(const LayoutTopic& topic) const {
   for (const cmd::Settings* from : {&topic.settings, &settings})

@@ -42,7 +42,7 @@ class Planner {
     for (const LayoutTopic& t : layout_.topics) {
       for (std::size_t i = 0; i < t.partitions.size(); ++i, ++planned) {
         if (planned->replicas == planned->before) continue;
-        out_.copies += std::ssize(without(planned->replicas, planned->before));
+        out_.copies += std::ssize(all_except(planned->replicas, planned->before));
         out_.moves.push_back({{t.name, static_cast<std::int32_t>(i)}, std::move(planned->replicas), {}, {}});
       }
     }
@@ -59,7 +59,7 @@ class Planner {
     if (!drain(now) || !resize(now, p)) return "import.plan.no_broker_available"_msg;
     if (goal_.spread) placement_.spread_over_racks(now);
     if (now == before && !goal_.balance) return {};
-    if ((goal_.balance || !without(now, before).empty()) && p.leader && p.leader->v < 0) return "import.plan.no_leader"_msg;
+    if ((goal_.balance || !all_except(now, before).empty()) && p.leader && p.leader->v < 0) return "import.plan.no_leader"_msg;
     const bool keeps_down_broker = any_of(now, [&](BrokerId id) { return layout_.broker(id)->down; });
     return keeps_down_broker ? "import.plan.keeps_down_broker"_msg : TextId{};
   }

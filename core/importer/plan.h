@@ -22,8 +22,6 @@ struct Goal {
 /// Adds "balance", "drain=3,4", "racks" or "rf=3" to a goal. Errors: a sentence with what there is.
 Result<Goal> read_goal(const std::string& text, Goal out = {});
 
-/// Those of the list that the others do not have, in its order.
-std::vector<BrokerId> without(const std::vector<BrokerId>& list, const std::vector<BrokerId>& others);
 
 struct Plan {
   std::vector<cmd::Reassign> moves;       // only partitions that change

@@ -8,6 +8,7 @@
 #include "core/base/printable.h"
 #include "core/base/search.h"
 #include "core/base/words.h"
+#include "core/cluster/model/partition_change.h"
 #include "core/cluster/world/world.h"
 #include "core/importer/plan.h"
 #include "core/scenario/describe/describe.h"
@@ -131,7 +132,7 @@ std::string told_plan(const Layout& layout) {
   for (const cmd::Reassign& one : layout.plan) {
     const LayoutPartition* now = partitions.find(one.partition);
     const std::vector<BrokerId> before = now == nullptr ? std::vector<BrokerId>() : now->replicas;
-    const std::vector<BrokerId> come = without(one.replicas, before), go = without(before, one.replicas);
+    const std::vector<BrokerId> come = all_except(one.replicas, before), go = all_except(before, one.replicas);
     copies += come.size();
     removed += go.size();
     out += fmt::format("  {}-{}: {} -> {}", one.partition.topic, one.partition.partition, before.empty() ? "?" : hw::join(before), hw::join(one.replicas));
