@@ -62,6 +62,7 @@ struct CoreThread::Impl {
     engine.set_listen([this](std::int32_t port) {
       ListenOptions how;
       how.port = port;
+      if (listened) how.tls = listened->tls, how.logins = listened->logins;
       return listen(how);
     });
     thread = std::thread([this] { run(); });

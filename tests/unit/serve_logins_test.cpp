@@ -126,6 +126,22 @@ class SecurePorts : public testing::Test {
 
 // --- TLS
 
+TEST_F(SecurePorts, PortsThatOpenAgainTakeTheirNewSecurity) {
+  open(certified());
+  core_.rest_ports(true);
+  open(nullptr);
+  expect_in({});
+}
+
+TEST_F(SecurePorts, TheListenCommandKeepsTheLogins) {
+  open(nullptr, logins());
+  core_.rest_ports(true);
+  const std::string said = run("listen 0");
+  ASSERT_THAT(said, HasSubstr("127.0.0.1:"));
+  where_ = remote::read_addresses("127.0.0.1:" + std::to_string(std::stoi(said.substr(said.rfind(':') + 1)))).value();
+  expect_in(as(By::plain, "alice", "secret"));
+}
+
 TEST_F(SecurePorts, WhoTrustsTheirCaGetsIn) {
   open(certified());
   expect_in(trusting(maker_.ca()));
