@@ -156,6 +156,8 @@ Fault fault_on_path(const api::ProducerView& producer, const api::PartitionView&
   return fault;
 }
 
+}  // namespace
+
 Stall stall_of_producer(const api::Snapshot& snapshot) {
   const auto overdue = [&snapshot](const api::ProducerView& producer) { return time_overdue(producer, snapshot.now); };
   const auto longest = std::ranges::max_element(snapshot.producers, {}, overdue);
@@ -168,8 +170,6 @@ Stall stall_of_producer(const api::Snapshot& snapshot) {
   stall.producer_is_slow = longest->wait && !longest->wait->is_stall && !longest->wait->obstacle.blocks;
   return stall;
 }
-
-}  // namespace
 
 bool Fault::was_set_by(const Event& event) const {
   const auto* about = event.knows<fact::Link>();

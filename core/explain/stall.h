@@ -54,6 +54,8 @@ struct Stall {
 bool is_acknowledged_steadily(const api::ProducerView& producer, Time now);
 
 Stall stall_of(const api::Snapshot& snapshot);
+/// The producer that has waited longest, also where a follower is the cause.
+Stall stall_of_producer(const api::Snapshot& snapshot);
 /// Returns null if the log does not have the event that set the fault.
 const Event* event_of(const Fault& fault, const EventLog& log, const api::Snapshot& snapshot);
 

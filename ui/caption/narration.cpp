@@ -98,9 +98,10 @@ class Narrator {
     if (now_.split.committing < now_.split.partitions) out.mood = CaptionText::Mood::alarm;
     out.headline = shortenedForms(QStringList{splitSentence(now_.split), causes, lossHeadline()} + rest);
     QStringList sentences = splitConsequences(now_.split);
-    const QString stall = now_.stall.producer != nullptr ? stallHeadline(now_.stall, snapshot_) : QString();
-    // That every partition can commit would hide a producer that has not found the new leaders.
+    const QString stall = stallHeadline(explain::stall_of_producer(snapshot_), snapshot_);
+    // That partitions can commit would hide a producer that has not found the new leaders.
     if (now_.split.committing == now_.split.partitions && !stall.isEmpty()) sentences.front() = stall;
+    if (now_.split.committing > 0) sentences.prepend(stall);
     out.explanation =
         shortenedForms(sentences << stall << soleCopySentence(snapshot_) << earlierLoss() << operationSentence(snapshot_));
     return out;

@@ -339,6 +339,13 @@ class TestCaptions : public QObject, private HandWindow {
     QVERIFY2(run.explanation().startsWith("The link from broker 0 to broker 1 is cut."), qPrintable(run.explanation()));
   }
 
+  void aStalledProducerComesBeforeThePartitionsThatCanCommit() {
+    NarratedRun run({"cluster brokers=3", "topic create orders assignment=0:1,0:2",
+                     "producer start p topic=orders rate=9/s key=sequence", "advance 5s", "isolate broker 1", "advance 6s"});
+    QVERIFY2(run.explanation().startsWith("Producer p is stalled"), qPrintable(run.explanation()));
+    QVERIFY2(run.explanation().contains("can commit on 1 of 2 partitions"), qPrintable(run.explanation()));
+  }
+
   void aStallOfSomePartitionsSaysSo() {
     NarratedRun run({"cluster brokers=3", "topic create orders assignment=0:1,0:2", "consumer start c group=g topic=orders",
                      "producer start p topic=orders rate=9/s acks=1 key=sequence", "advance 9s", "lag broker 1 60s", "advance 9s"});

@@ -1,6 +1,7 @@
 // Stretched and growing clusters, by mouse.
 #include "tests/ui/time/time_window.h"
 
+#include <QAccessible>
 #include <QLabel>
 #include <QMenu>
 #include <QPushButton>
@@ -105,6 +106,12 @@ class TestRacks : public QObject, private TimeWindow {
     clickControl("rack/witness/kill");
     QCOMPARE(matrix().controlName("rack/witness/kill"), "Start rack witness");
     QVERIFY2(caption().contains("No side has the controller quorum."), qPrintable(caption()));
+  }
+
+  void aCellKnowsItsColumnWhenRacksReorderTheBrokers() {
+    start(tests::session({"cluster brokers=4 racks=a,b", "topic create t partitions=2 replication=4"}), {.paused = true});
+    const QAccessibleTableInterface* table = QAccessible::queryAccessibleInterface(&matrix())->tableInterface();
+    for (int column = 0; column < 4; ++column) QCOMPARE(table->cellAt(0, column)->tableCellInterface()->columnIndex(), column);
   }
 
   void threeRacksOfThreeAreGroupedWithoutOverlaps() {
