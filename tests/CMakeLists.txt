@@ -49,18 +49,49 @@ foreach(folder unit sim protocol)
 endforeach()
 hw_google_tests(protocol protocol FULL Compression.ABatchThatUnpacksToAGigabyte*)
 hw_google_tests(sim sim FULL
+  *.TheExperimentRejects*
   Causes.TheSameHoldsForEveryCommandOfTheTables
+  Causes.WithoutTheNamedActionsAnEventVanishesOrChanges
   Check.FindsTheKnownFlawOfTheAgeThatHasIt
+  Check.RandomFaultsOfCompactedTopics
+  Check.RandomFaultsOfKafka0*
+  Check.RandomFaultsOfKafka28
+  Check.RandomFaultsOfKafka44WithControllersThatFail
+  ClientRecords.WhatWhyErrorPromisesComesTrue
+  Determinism.RandomRunsTo200
   Determinism/EveryScenario.*
   Fixes.*
-  TransactionsSim.WholeOrNotAtAllUnderRandomFaults)
+  Future.WhatIsAnnouncedAndLeftAloneHappensAndNothingElse
+  Lifecycle.ConnectionsMayEndAtAnyEvent
+  Promises.ForecastsComeTrueAfterEveryCommandOfTheTables
+  TransactionsSim.WholeOrNotAtAllUnderRandomFaults
+  Views.EveryViewGivesTheSameStatusAndCounts)
 hw_google_tests(unit unit FULL
   Bombs.*HundredThousand*
   Bombs.AnAnswerThatWouldFillTheMemoryEndsItsConnection
+  Bombs.BatchesOfOneRequestAreUnpackedToHalfAGigabyteTogether
+  ClientFaults.PeaceReturns
   CommandText.RandomBytesNeverBreakTheReader
   DamagedFiles.AScenario*
+  DamagedFiles.ASessionWithPiecesGoneDoubledAndChanged
   HistoryWhatIf.SameAsWhatReallyComesInALargerCluster
-  Quorum.FaultsOfAllKindsBreakNoInvariantAndAreRepeated)
+  HugeNumbers.LongLinesAndFilesAreReadOnce
+  Import.ManyRowsTakeNoLongerThanTheyAre
+  Import.OddTextsAreReadOrRefusedAndNeverEndTheProgram
+  ImportProperty.DamageGivesTheCleanVerdictOrStatusTwo
+  Injection.NoErrorCodeBreaksASimulatedClient
+  LessonDraft.AQuestionThatIsRemovedAndAskedAgainReturnsToItsPlace
+  LessonDraft.ARemovedStepLeavesTheCommandsThatLaterStepsNeed
+  LessonDraft.AnEditedTextChangesOnlyItsOwnLines
+  Membership.BrokersComeAndGoAmongFaults
+  Ports.WhatNobodyReadsIsNotKeptForAll
+  ProducerTransactions.OutliveTheirCoordinatorAndAnyLeader
+  Quorum.FaultsOfAllKindsBreakNoInvariantAndAreRepeated
+  Seeds/HostBuilderRandom.*
+  SessionFiles.Version1OpensAboveTheSizeLimitOfOtherFiles
+  TerminalLines.RandomLabsReplayFromTheirJournal
+  Timeline.StatesOfALargeClusterAreTakenAsSeldomAsTheyCost
+  Zookeeper.FaultsOfAllKindsBreakNoInvariantAndAreRepeated)
 
 file(GLOB_RECURSE scenarios CONFIGURE_DEPENDS RELATIVE ${CMAKE_SOURCE_DIR} ${CMAKE_CURRENT_SOURCE_DIR}/scenarios/*.hw
      ${CMAKE_SOURCE_DIR}/resources/*.hw)

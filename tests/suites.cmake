@@ -12,6 +12,17 @@ function(hw_timeout seconds)
   endif()
 endfunction()
 
+# hw_in_background(VARIABLE LOCK): the properties of tests that mostly wait for a real client. Started together, they would fill the few
+# jobs of a small machine and leave its cores idle, so there they run one at a time beside the other tests.
+function(hw_in_background variable lock)
+  cmake_host_system_information(RESULT cores QUERY NUMBER_OF_LOGICAL_CORES)
+  set(properties COST 50)
+  if(cores LESS 4)
+    list(APPEND properties RESOURCE_LOCK ${lock})
+  endif()
+  set(${variable} ${properties} PARENT_SCOPE)
+endfunction()
+
 # hw_test(NAME LABEL DEFAULT|FULL COMMAND...): one test in the given suite.
 function(hw_test name label suite)
   if(suite STREQUAL "FULL")
@@ -69,8 +80,10 @@ function(hw_python_methods prefix label script class)
   file(STRINGS ${script} methods REGEX "^    def test_")
   list(TRANSFORM methods REPLACE "^    def test_([A-Za-z0-9_]+).*" "\\1")
   list(REMOVE_ITEM methods ${ARGN})
+  hw_in_background(background scripts)
   foreach(method ${ARGN})
     hw_python_test(${prefix}.${method} ${label} DEFAULT ${script} ${class}.test_${method})
+    set_tests_properties(${prefix}.${method} PROPERTIES ${background})
   endforeach()
   foreach(method ${methods})
     hw_python_test(${prefix}.${method} ${label} FULL ${script} ${class}.test_${method})

@@ -19,7 +19,8 @@ add_dependencies(test_rdkafka highwater)
 if(own_timeouts)
   set(limit TIMEOUT 120)
 endif()
-hw_google_tests(rdkafka clients FULL Assignors/Rebalance.* Broker/BrokenTransactions.* PROPERTIES ${limit})
+hw_in_background(background rdkafka)
+hw_google_tests(rdkafka clients FULL Assignors/Rebalance.* Broker/BrokenTransactions.* PROPERTIES ${limit} ${background})
 # The RD_KAFKA_V macros of librdkafka use this extension.
 target_compile_options(test_rdkafka PRIVATE $<$<CXX_COMPILER_ID:Clang,AppleClang>:-Wno-gnu-statement-expression>)
 # librdkafka starts C11 threads, on which the thread sanitizer crashes. The server that these tests start still runs under it.

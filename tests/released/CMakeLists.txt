@@ -9,5 +9,5 @@ hw_python_split(released.scenarios released test_scenarios.py DEFAULT Scenarios.
 if(HIGHWATER_UI)
   # These run print_settings, which ../ui builds with its precompiled header.
   hw_python_split(released.commands released test_commands.py FULL Commands.test_exit_statuses Commands.test_verify_judges_a_real_client)
-  hw_python_test(released.data released DEFAULT test_data.py)
+  hw_python_split(released.data released test_data.py FULL Data.test_the_program_reports_each_session)
 endif()

@@ -22,25 +22,41 @@ endfunction()
 set(full_suites ui.picture ui.texts)
 set(full_shell.shot wholeWindow)
 set(full_shell.window nothingIsCutOff)
-set(full_ui.beside backwardsAtAnySpeed)
+set(full_ui.beside backwardsAtAnySpeed twentyBranchesScrollAndTheShownOneStays)
+set(full_ui.canvas.differences marksAreSeenAtEveryLevel)
+set(full_ui.captions everyClaimBelongsToItsCausalChain)
 set(full_ui.classroom keyMomentsAreRestoredInAnyOrder menusFitTheScreen)
-set(full_ui.demos hasTheSameResultAfterRandomActions pausesAndEndsWithinThirtySeconds savingDuringADemoSavesTheUsersRun
+set(full_ui.demonstration aFailureScenarioBeginsAtTheMomentShown eachFailureScenarioFitsTheClusterAndKeepsEarlierProducers
+    theStageLeavesNoTrace whatAnUncleanElectionLosesCanStillBePointedAt)
+set(full_ui.demos hasTheSameResultAfterRandomActions leavingADemoAtAnyMomentLeavesTheUsersClusterAlone
+    onlyTheFailoverAndTheUsersClusterShowTheMatrix pausesAndEndsWithinThirtySeconds savingDuringADemoSavesTheUsersRun
     theAcksDemoShowsThePriceBeforeTheLoss theResultsAccountForTheRecordsInThePicture theUsersRunComesBackAsItWas)
 set(full_ui.exercises aSolutionIsJudged theFilesSolutionMeetsItsGoals)
-set(full_ui.export aDemoRestsAtItsPauseAndItsResult aSlowMachineExportsTheSameFile)
+set(full_ui.export aDemoRestsAtItsPauseAndItsResult aReportFoldsTheChangesOfAnInternalTopic aSlowMachineExportsTheSameFile)
 set(full_ui.first_screen cellsKeepTheirWordsInEveryFont everyKindOfElectionIsMarkedAndExplained)
-set(full_ui.language buttonsHoldTheirWords changesAsIfOpenedSo findsAllThatItSays)
+set(full_ui.lanes labelsNeverOverlap)
+set(full_ui.language buttonsHoldTheirWords changesAsIfOpenedSo findsAllThatItSays knowsEveryEvent)
 set(full_ui.lesson_routes everyLessonCanBeFinished)
 set(full_ui.lessons eachLesson)
 set(full_ui.live anOrderNobodyPlanned)
 set(full_ui.live.records nothingOverlapsOrIsCut)
+set(full_ui.map whatWouldHelpDoesHelp)
 set(full_ui.shots anSvgLooksLikeItsPng)
 set(full_ui.time oddOrders)
-# This suite has a case for each combination of faults. The default suite runs one for each feature, and the full suite the others.
+# These suites have several cases for each feature. The default suite runs one of them, and the full suite the others.
 set(default_ui.application_view
     oneScreenTellsWhatAKillCost aStalledConsumerSaysWhy aClickOnAPastStallExplainsIt aClickOnALossNamesTheActionsAndTheAcks
     twoRunsGetTheWholeCanvasAndAVerdict aRowPlaysItsRunAndOneMoreClickReturns theOfferedFailureEndsTheLuckOfAcksOne
     aComparisonCanBeCancelled twelveBrokersKeepTheirLabels theInspectorShowsADeadMemberOfTheIsr)
+set(default_ui.console_lab typedTextIsSeenInTheMatrix aConsumerKeepsPrintingWhileTheUserTypes aPastedLabRunsInOrderWhileTheClockIsPaused
+    aComposeFileOpensAsARunningCluster aNewClusterCanHaveCombinedNodesFromOne theBlockingOffsetsPartitionIsDrawn)
+set(default_ui.controls startOverClearsALossAndCanBeUndone undoRemovesTheActionAndRedoRestoresIt skipAheadReachesTheAnnouncedElection
+    electNowEndsTheWaitForAnUncleanElection aRefusedButtonSaysWhyBesideIt aSavedScenarioNamesItsRelease)
+set(default_ui.lesson_editor aLessonWithAQuestionIsPlayedListedAndEditedAgain aPauseIsAddedOnTheTimelineAndRemovedAgain
+    aStepIsRemovedAndRestored anOutsideEditIsReloadedOrAskedAbout aFolderIsACourse)
+set(default_ui.lesson_time goingBackIsAMoveInTime exploringAndBackAgain aWaitIsWatchedHeldAndEndsOnItsMoment)
+set(default_ui.map.controls aHoveredBrokerHasStopKillAndLag aClientIsLinkedToTheBrokersThatItUses keysAndScreenReadersReachTheControls
+    undoAndRedoPassARackInOneStep)
 
 # It needs Apache Kafka, and `./test clients lab` runs it.
 list(REMOVE_ITEM sources ${CMAKE_CURRENT_SOURCE_DIR}/live/test_lab.cpp)
