@@ -198,6 +198,7 @@ TEST(HistoryWhy, AdvisesOnlyWhatCanBeDone) {
   EXPECT_THAT(said, Contains(HasSubstr("remedy: Add replicas to t-0: all of its replicas are in sync, but there are too few")));
   EXPECT_THAT(said, Not(Contains(HasSubstr("remedy: Restore broker"))));
   EXPECT_THAT(said, Not(Contains(HasSubstr("remedy: Bring broker"))));
+  EXPECT_THAT(said, Not(Contains(HasSubstr("reassignment"))));
   lab.say("topic create u assignment=1");
   lab.say("kill broker 1");
   lab.say("advance 12s");
