@@ -2,6 +2,7 @@
 #include "core/cluster/controller/controller.h"
 #include "core/cluster/model/consumer_protocol.h"
 #include "core/cluster/replica/replica.h"
+#include "core/cluster/world/topic_rules.h"
 #include "core/protocol/batch.h"
 #include "core/protocol/batch_build.h"
 #include "core/protocol/generated/data.h"
@@ -53,6 +54,7 @@ TEST(Ages, MinIsrAboveTheReplicas) {  // recorded-rules/min-isr-above-the-replic
     lab.say("topic create one assignment=1 min.insync.replicas=2");
     const std::string all = lab.say("produce one-0 count=2 acks=all retries=0");
     EXPECT_EQ(all.starts_with("acknowledged 2"), preset == "4.1") << preset << ": " << all;
+    EXPECT_EQ(effective_min_isr(lab.world(), *lab.world().meta.find("one"), 1), preset == "4.1" ? 1 : 2) << "the views' count";
     EXPECT_TRUE(lab.say("produce one-0 count=1 acks=1").starts_with("acknowledged 1")) << preset;
   }
 }
