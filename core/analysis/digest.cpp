@@ -44,7 +44,6 @@ bool is_named(EventKind kind) {
          kind == EventKind::processing || kind == EventKind::offsets_expired;
 }
 
-/// Those of `a` that are not in `b`.
 /// It is 0 for a partition without a leader, whose last member may still be listed.
 std::int32_t isr_size_of(const World& world, TopicPartition tp) {
   if (world.meta.slot_of(tp).v < 0 || world.meta.state(tp).leader.v < 0) return 0;

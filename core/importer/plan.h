@@ -22,7 +22,6 @@ struct Goal {
 /// Adds "balance", "drain=3,4", "racks" or "rf=3" to a goal. Errors: a sentence with what there is.
 Result<Goal> read_goal(const std::string& text, Goal out = {});
 
-
 struct Plan {
   std::vector<cmd::Reassign> moves;       // only partitions that change
   std::int64_t copies = 0;                // replicas that are copied to a broker
