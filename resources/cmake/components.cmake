@@ -8,6 +8,11 @@ function(hw_component name)
   set_target_properties(highwater_${name} PROPERTIES LINKER_LANGUAGE CXX UNITY_BUILD OFF)
   target_link_libraries(highwater_${name} PUBLIC ${arg_DEPENDS} ${arg_LIBRARIES})
   set_property(GLOBAL APPEND PROPERTY HW_COMPONENTS ${name})
+  # hw_tune_objects links the hot objects of a component and of its dependencies first.
+  foreach(dependency ${arg_DEPENDS})
+    get_property(objects TARGET ${dependency} PROPERTY HW_HOT_OBJECTS)
+    set_property(TARGET highwater_${name} APPEND PROPERTY HW_HOT_OBJECTS ${objects})
+  endforeach()
 endfunction()
 
 # hw_unit(COMPONENT HOT|COLD PATH...): sources that are compiled as one translation unit, with the precompiled header that

@@ -104,8 +104,13 @@ function(hw_tune_objects objects library precompiled is_cold)
   endif()
   target_precompile_headers(${objects} REUSE_FROM ${precompiled})
   # Every object has its own copy of the inline functions that it uses, and the linker keeps the first. That must be an optimized or
-  # instrumented one, so these objects go before all others.
+  # instrumented one, so the order is: hot objects, instrumented cold objects, and all others.
   if(HIGHWATER_SANITIZE OR HIGHWATER_COVERAGE OR (HIGHWATER_QUICK_BUILD AND NOT is_cold))
+    if(is_cold)
+      target_link_options(${library} INTERFACE $<GENEX_EVAL:$<TARGET_PROPERTY:${library},HW_HOT_OBJECTS>>)
+    else()
+      set_property(TARGET ${library} APPEND PROPERTY HW_HOT_OBJECTS $<TARGET_OBJECTS:${objects}>)
+    endif()
     target_link_options(${library} INTERFACE $<TARGET_OBJECTS:${objects}>)
   endif()
 endfunction()
