@@ -5,6 +5,7 @@
 #include "core/base/search.h"
 #include "core/base/strings.h"
 #include "core/cluster/settings/config.h"
+#include "core/cluster/settings/config_catalog.h"
 #include "core/cluster/world/world.h"
 #include "core/importer/join_parts.h"
 #include "core/importer/pieces.h"
@@ -140,6 +141,19 @@ void apply_cluster_defaults(const cmd::Settings& defaults, const std::vector<con
     nodes[kNoBroker].insert(*unclean);
 }
 
+void read_cordon(LayoutBroker& broker, Layout& layout) {
+  const auto list = [&broker](const char* key) {
+    const auto value = broker.settings.find(key);
+    return split_config_list(value == broker.settings.end() || value->second == "null" ? "" : value->second);
+  };
+  const std::vector<std::string> cordoned = list(setting::kCordoned);
+  if (cordoned.empty()) return;
+  const std::vector<std::string> dirs = list(list("log.dirs").empty() ? "log.dir" : "log.dirs");
+  // Without the list of directories, only a plan that avoids the broker is known to work.
+  broker.cordoned = is_among(cordoned, "*") || all_of(dirs, [&](const std::string& dir) { return is_among(cordoned, dir); });
+  if (broker.cordoned) layout.warn(hw::Text::of("import.cordon_ignored"_msg, broker.id.v));
+}
+
 }  // namespace
 
 void join_broker_settings(const std::vector<const Account*>& accounts, const TopicEvidence& evidence, Layout& layout) {
@@ -165,8 +179,7 @@ void join_broker_settings(const std::vector<const Account*>& accounts, const Top
       if (shared.contains(key)) nodes[broker.id].emplace(key, shared.at(key));
     }
     if (nodes.contains(broker.id)) broker.settings = nodes.at(broker.id);
-    if (const auto dirs = broker.settings.find(setting::kCordoned); dirs != broker.settings.end() && !dirs->second.empty())
-      layout.warn(hw::Text::of("import.cordon_ignored"_msg, broker.id.v));
+    read_cordon(broker, layout);
   }
   for (const auto& [key, value] : shared) {
     if (is_simulated_setting(key, value)) layout.settings[key] = value;

@@ -37,6 +37,8 @@ struct LayoutBroker {
   std::string rack, host;
   bool down = false;
   cmd::Settings settings;
+  /// All of its log directories are cordoned, so Kafka rejects a reassignment that names it.
+  bool cordoned = false;
 };
 
 /// A voter of the controller quorum. It is combined if a broker has the same id.

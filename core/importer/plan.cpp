@@ -19,7 +19,7 @@ namespace {
 class Planner {
  public:
   Planner(const Layout& layout, const Goal& goal) : layout_(layout), goal_(goal) {
-    for (const LayoutBroker& b : layout.brokers) placement_.add_broker(b.id, b.rack, !b.down && !contains(goal.drain, b.id));
+    for (const LayoutBroker& b : layout.brokers) placement_.add_broker(b.id, b.rack, !b.down && !b.cordoned && !contains(goal.drain, b.id));
     for (const LayoutTopic& t : layout.topics)
       for (const LayoutPartition& p : t.partitions) placement_.add_partition(p.target());
   }
@@ -60,6 +60,7 @@ class Planner {
     if (goal_.spread) placement_.spread_over_racks(now);
     if (now == before && !goal_.balance) return {};
     if ((goal_.balance || !all_except(now, before).empty()) && p.leader && p.leader->v < 0) return "import.plan.no_leader"_msg;
+    if (any_of(now, [&](BrokerId id) { return layout_.broker(id)->cordoned; })) return "import.plan.keeps_cordoned_broker"_msg;
     const bool keeps_down_broker = any_of(now, [&](BrokerId id) { return layout_.broker(id)->down; });
     return keeps_down_broker ? "import.plan.keeps_down_broker"_msg : TextId{};
   }
@@ -71,7 +72,7 @@ class Planner {
   }
 
   bool resize(std::vector<BrokerId>& replicas, const LayoutPartition& p) {
-    const auto lags = [&](BrokerId id) { return layout_.broker(id)->down || (p.isr && !contains(*p.isr, id)); };
+    const auto lags = [&](BrokerId id) { return layout_.broker(id)->down || layout_.broker(id)->cordoned || (p.isr && !contains(*p.isr, id)); };
     return !goal_.replicas || placement_.resize(replicas, static_cast<std::size_t>(*goal_.replicas), lags);
   }
 

@@ -30,6 +30,7 @@ hw::Text move_refusal(const cmd::Reassign& move, const LayoutPartition* now, con
     if (contains(layout.dedicated_controllers, id)) return hw::Text::of("import.plan.controller_only"_msg, id.v);
     if (broker == nullptr) return hw::Text::of("import.plan.unknown_broker"_msg, id.v);
     if (broker->down) return hw::Text::of("import.plan.broker_down"_msg, id.v);
+    if (broker->cordoned) return hw::Text::of("import.plan.broker_cordoned"_msg, id.v);
   }
   if (move.replicas == now->replicas) return {};
   if (now->leader && now->leader->v < 0) return "import.plan.no_leader"_msg;

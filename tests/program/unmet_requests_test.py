@@ -102,6 +102,25 @@ class UnmetRequests(unittest.TestCase):
         files = self.file("describe.txt", DESCRIBE), self.file("1.properties", "node.id=1; cordoned.log.dirs=*")
         self.assertIn("broker 1 has cordoned log directories", self.run_program("import", *files).stdout)
 
+    def cordon(self, broker, settings):
+        racks = self.file("racks.txt", "1 a; 2 a; 3 a; 4 a; 5 a")
+        return self.file("describe.txt", DESCRIBE), racks, self.file("server.properties", f"node.id={broker}; {settings}")
+
+    def test_a_plan_avoids_a_broker_with_only_cordoned_directories(self):
+        for settings, target in (("*", 5), ("/a", 5), ("/b, /a; log.dirs=/a,/b", 5), ("/a; log.dirs=/a,/b", 4), ("", 4)):
+            files = self.cordon(4, f"cordoned.log.dirs={settings}")
+            done = self.run_program("import", *files, "--goal", "drain=3", "--as", "reassignment")
+            self.assertEqual(json.loads(done.stdout)["partitions"][0]["replicas"], [1, 2, target], settings)
+
+    def test_a_plan_cannot_keep_a_replica_on_a_cordoned_broker(self):
+        files = self.cordon(2, "cordoned.log.dirs=*")
+        plan = self.file("plan.json", '{"version":1,"partitions":[{"topic":"t","partition":0,"replicas":[1,2,4]}]}')
+        for option, value, reason in (("--goal", "drain=3", "stay on a cordoned"), ("--plan", plan, "broker 2 is cordoned")):
+            done = self.run_program("import", *files, option, value)
+            self.assertNotEqual(done.returncode, 0)
+            self.assertIn(reason, done.stdout + done.stderr)
+        self.assertEqual(self.run_program("import", *files, "--goal", "drain=2,3").returncode, 0)
+
     def test_the_order_of_properties_files_does_not_matter(self):
         files = [self.file(f"{value}.properties", f"min.insync.replicas={value}") for value in (2, 3)]
         for ordered in (files, files[::-1]):
