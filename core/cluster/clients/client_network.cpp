@@ -184,7 +184,7 @@ std::optional<ClientRequest> take_given_up(ClientNetwork& net, std::int64_t corr
 
 void give_up(ClientNetwork& net, ClientRequest request) {
   net.given_up.push_back(std::move(request));
-  if (net.given_up.size() > kGivenUpMax) net.given_up.erase(net.given_up.begin());
+  if (net.given_up.size() > kGivenUpMax) net.given_up.pop_front();
 }
 
 bool asking(const ClientNetwork& net, ClientAsk what) {

@@ -2,6 +2,7 @@
 // cluster. Values; changed by core/cluster/clients.
 #pragma once
 
+#include <deque>
 #include <map>
 #include <memory>
 #include <string>
@@ -66,7 +67,7 @@ struct ClientNetwork {
   bool auto_create = true;
   std::vector<ClientConnection> connections;  // one for each broker of the cluster
   std::vector<ClientRequest> pending;         // by rising corr
-  std::vector<ClientRequest> given_up;        // timed out; the broker may still work on them
+  std::deque<ClientRequest> given_up;         // timed out; the broker may still work on them
   std::size_t turn = 0;                       // where the next search for a broker begins
   // metadata
   std::vector<std::string> topics;
