@@ -102,6 +102,20 @@ bool had_earlier_loss(const Event& loss, const EventLog& log) {
   return false;
 }
 
+/// What the elections behind `losses` have cost by now. A deposed leader extends a run of lost records without another event.
+std::int64_t lost_by_elections(const std::vector<const Event*>& losses, const api::Snapshot& snapshot) {
+  std::int64_t records = 0;
+  for (const api::ProducerView& producer : snapshot.producers) {
+    for (const api::LostView& run : producer.lost) {
+      const auto is_its_event = [&run](const Event* loss) {
+        return loss->partition == run.partition && loss->cause == run.election;
+      };
+      if (run.election.v > 0 && std::ranges::any_of(losses, is_its_event)) records += run.count;
+    }
+  }
+  return records;
+}
+
 /// `losses` are the chain's losses in one partition.
 LossCounts loss_in(const std::vector<const Event*>& losses, const RecentEvents& recent, const api::Snapshot& snapshot) {
   const TopicPartition id = losses.front()->partition;
@@ -111,7 +125,13 @@ LossCounts loss_in(const std::vector<const Event*>& losses, const RecentEvents& 
     counts.lost += event->count;
     if (const auto* loss = event->knows<fact::Loss>(); loss != nullptr && !loss->acknowledged) unconfirmed += event->count;
   }
-  counts.unconfirmed = unconfirmed;
+  const std::int64_t reported = counts.lost;
+  counts.lost = std::max(reported, lost_by_elections(losses, snapshot));
+  if (unconfirmed == reported) {
+    counts.unconfirmed = counts.lost;
+  } else if (unconfirmed == 0 || counts.lost == reported) {
+    counts.unconfirmed = unconfirmed;
+  }
   // A later election can bring records back, whatever caused it.
   for (const Event* event : recent.all) {
     if (event->kind != EventKind::records_back || event->partition != id || event->seq < losses.back()->seq) continue;

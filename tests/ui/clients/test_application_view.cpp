@@ -322,6 +322,17 @@ class TestApplicationView : public QObject, private HandWindow {
     HW_SHOWS(QStringLiteral(R"(records lost \(%1 lost in this run\))").arg(shown().producers.front().ledger.unconfirmed_lost));
   }
 
+  void theHeadlineCountsWhatADeposedLeaderKeepsAccepting() {
+    for (const QString acks : {"0", "1"}) {
+      closeAll();
+      play("cluster brokers=2 racks=east,west;topic create t assignment=1:0;producer start app topic=t client.rack=west acks=" +
+           acks + ";advance 5s;isolate rack west;advance 20s");
+      const auto& ledger = shown().producers.front().ledger;
+      QVERIFY(ledger.acked_then_lost + ledger.unconfirmed_lost > 190);
+      HW_SHOWS(QStringLiteral(R"(cut off\. %1 records lost\.)").arg(ledger.acked_then_lost + ledger.unconfirmed_lost));
+    }
+  }
+
   void aStallThatUndoReturnsToContinues() {
     play("kill broker 1;advance 4s;start broker 1;advance 20s");
     QVERIFY(!painted().contains("so far"));
