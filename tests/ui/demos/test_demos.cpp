@@ -82,12 +82,15 @@ class TestDemos : public QObject, private HandWindow {
   CaptionStrip& strip() { return window_->captionStrip(); }
   QString headline() { return strip().text().headline.value(0); }
 
-  void open(QSize size = {1280, 720}) {
+  /// Forecasting the acks demo takes most of its time, so only the tests that play all five demos do that.
+  enum class Forecasts : std::uint8_t { on, off };
+
+  void open(Forecasts forecasts = Forecasts::on) {
     with_panels_ = false;
-    start(scenario::Session::article(), {}, size);
-    demos().setSandboxFactory([this] {
-      auto host =
-          std::make_unique<tests::CoreByHand>(scenario::Session{}, tests::CoreByHand::Options{.paused = true, .foresight = true});
+    start(scenario::Session::article(), {}, {1280, 720});
+    demos().setSandboxFactory([this, forecasts] {
+      auto host = std::make_unique<tests::CoreByHand>(
+          scenario::Session{}, tests::CoreByHand::Options{.paused = true, .foresight = forecasts == Forecasts::on});
       sandbox_ = host.get();
       return host;
     });
@@ -234,7 +237,7 @@ class TestDemos : public QObject, private HandWindow {
   }
 
   void theResultsAccountForTheRecordsInThePicture() {
-    open();
+    open(Forecasts::off);
     click(window_->topBar().demoButton(Demo::acks));
     playToTheEnd(1000);
     QCOMPARE(
@@ -248,7 +251,7 @@ class TestDemos : public QObject, private HandWindow {
   }
 
   void theAcksDemoShowsThePriceBeforeTheLoss() {
-    open();
+    open(Forecasts::off);
     click(window_->topBar().demoButton(Demo::acks));
     QVERIFY(until([this] {
       sandbox_->pass(std::chrono::milliseconds{100});
@@ -268,7 +271,7 @@ class TestDemos : public QObject, private HandWindow {
   }
 
   void aRejectedCommandEndsOnlyItsOwnDemo() {
-    open();
+    open(Forecasts::off);
     auto* player = demos().findChild<LessonPlayer*>();
     click(window_->topBar().demoButton(Demo::acks));
     emit player->complained("rejected");
@@ -298,7 +301,7 @@ class TestDemos : public QObject, private HandWindow {
   }
 
   void theUsersRunComesBackAsItWas() {
-    open();
+    open(Forecasts::off);
     pass(1000);
     run("stop broker 2");
     pass(3000);
@@ -366,7 +369,7 @@ class TestDemos : public QObject, private HandWindow {
   }
 
   void savingDuringADemoSavesTheUsersRun() {
-    open();
+    open(Forecasts::off);
     run("stop broker 2");
     const QTemporaryDir folder;
     const QString path = folder.filePath("own.hwsession");
