@@ -218,6 +218,8 @@ class TestLandmarks : public QObject {
     QVERIFY(motion.advance(16));
     const double between = motion.shown({}, next).x(98);
     QVERIFY(next.x(98) < between && between < before);
+    QVERIFY(motion.advance(-1000));
+    QCOMPARE(motion.shown({}, next).x(98), between);
     QVERIFY(motion.advance(1000));
     QVERIFY(motion.shown({}, next) == next && !motion.advance(16));
   }

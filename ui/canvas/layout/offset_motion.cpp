@@ -24,7 +24,8 @@ bool OffsetMotion::advance(double ms) {
   bool moved = false;
   for (auto& [partition, glide] : glides_) {
     if (glide.progress >= 1) continue;
-    glide.progress = std::min(1.0, glide.progress + ms / kGlideMs);
+    // Time goes back when the clock of an export replaces the wall clock.
+    glide.progress = std::clamp(glide.progress + ms / kGlideMs, glide.progress, 1.0);
     // It starts fast, so that an axis whose target changes in every frame still keeps up.
     const double rest = 1 - glide.progress;
     glide.shown = api::OffsetAxis::between(glide.from, glide.target, 1 - rest * rest * rest);
