@@ -5,6 +5,7 @@
 #include <map>
 #include <utility>
 
+#include "core/api/snapshot_lookup.h"
 #include "core/base/sort.h"
 #include "core/explain/elections.h"
 
