@@ -84,7 +84,9 @@ void layoutFull(HeaderLayout& h, const api::BrokerView& b, const Fonts& f, Durat
   const QString label = CanvasText::tr("Lag");
   h.texts.push_back(textAt(f, FontRole::control, Tone::text_dim, label, left, y, 60, slider));
   const double value_w = f.width(FontRole::mono, QStringLiteral("+000 ms")) + 1;
-  if (lag.us > 0) h.texts.push_back(textEndingAt(f, FontRole::mono, Tone::trouble, QStringLiteral("+") + durationText(lag), right, y, value_w, slider));
+  const QString value = QStringLiteral("+") + durationText(lag);
+  const FontRole font = f.width(FontRole::mono, value) <= value_w ? FontRole::mono : FontRole::mono_tiny;
+  if (lag.us > 0) h.texts.push_back(textEndingAt(f, font, Tone::trouble, value, right, y, value_w, slider));
   const double x0 = left + f.width(FontRole::control, label) + 4;
   h.lag = QRectF(x0, y, right - value_w - 4 - x0, slider);
 }

@@ -75,6 +75,7 @@ class RerunTableLayout {
     constexpr std::array kEdges{0.0, 0.11, 0.2, 0.46, 0.64, 0.8, 1.0};
     const double left = button_.left() + kEdges.at(first) * button_.width();
     const double room = (kEdges.at(last + 1U) - kEdges.at(first)) * button_.width() - (first <= kMinIsr ? 2 : 4);
+    if (fonts_.fitting(role, forms, room).isEmpty()) role = FontRole::tiny;
     const QString text = fonts_.first(role, forms, room);
     card_.texts.push_back(first <= kMinIsr ? textAt(fonts_, role, tone, text, left, y_, room)
                                            : textEndingAt(fonts_, role, tone, text, left + room + 4, y_, room));
