@@ -283,9 +283,15 @@ class TestDemos : public QObject, private HandWindow {
     QCOMPARE(demos().state(), DemoState::taken_over);
   }
 
+  void hasTheSameResultAfterRandomActions_data() {
+    // Qt Test allows five minutes for one row, which is too short for all seeds.
+    QTest::addColumn<unsigned>("first");
+    for (unsigned first = 1; first <= tests::seeds(1U, 50U); first += 10) QTest::addRow("%u", first) << first;
+  }
   void hasTheSameResultAfterRandomActions() {
+    QFETCH(unsigned, first);
     open();
-    for (unsigned seed = 1; seed <= tests::seeds(3U, 50U); ++seed) {
+    for (unsigned seed = first; seed < first + tests::seeds(3U, 10U); ++seed) {
       std::mt19937 random(seed);
       for (const Demo demo : kDemos) {
         for (int i = 0; i < 6; ++i) actAtRandom(random);
