@@ -126,7 +126,11 @@ LossCounts loss_in(const std::vector<const Event*>& losses, const RecentEvents& 
     if (const auto* loss = event->knows<fact::Loss>(); loss != nullptr && !loss->acknowledged) unconfirmed += event->count;
   }
   const std::int64_t reported = counts.lost;
-  counts.lost = std::max(reported, lost_by_elections(losses, snapshot));
+  // The runs do not say which of their records came back.
+  const bool has_recovery = std::ranges::any_of(recent.all, [&](const Event* event) {
+    return event->kind == EventKind::records_back && event->partition == id && event->seq > losses.front()->seq;
+  });
+  if (!has_recovery) counts.lost = std::max(reported, lost_by_elections(losses, snapshot));
   if (unconfirmed == reported) {
     counts.unconfirmed = counts.lost;
   } else if (unconfirmed == 0 || counts.lost == reported) {
