@@ -130,6 +130,19 @@ class Observer {
     }
   }
 
+  /// Kafka also waits for a follower outside the ISR that caught up recently. A copy must not commit what that follower lacks.
+  bool holds_back_commits(Cluster copy, BrokerId broker) const {
+    copy.advance_to(copy.now() + kFrame);
+    const auto later = snapshot_of(copy);
+    return std::ranges::any_of(partitions(), [&](const auto& partition) {
+      const api::ReplicaView& follower = *api::replica_in(*partition, broker);
+      const api::PartitionView& next = *api::partition_in(*later, partition->id);
+      if (follower.status() != ReplicaStatus::out_of_sync || follower.behind == 0 || partition->leader.v < 0) return false;
+      const Offset committed = api::replica_in(*partition, partition->leader)->hw;
+      return api::replica_in(next, partition->leader)->hw <= std::max(committed, api::replica_in(next, broker)->leo);
+    });
+  }
+
   void compare_with_caption_and_console(scenario::Session& session) const {
     const explain::Situation situation = explain::situation_of(now(), {});
     const std::string health = [&session] {
@@ -151,7 +164,11 @@ class Observer {
       for (const api::ReplicaView& replica : partition->replicas)
         if (replica.status() == ReplicaStatus::lagging || replica.status() == ReplicaStatus::offline_in_isr)
           troubled.insert(replica.broker);
-    check("caption", std::ranges::includes(troubled, situation.stall.brokers));
+    for (const BrokerId broker : situation.stall.brokers) {
+      const bool is_troubled = troubled.contains(broker);
+      check(is_troubled ? "caption" : "caption: outside the ISR",
+            is_troubled || (situation.stall.waits_outside_isr && holds_back_commits(session.cluster(), broker)));
+    }
     if (situation.outage.partitions == 0)
       check("caption", std::ranges::includes(explain::slowness_of(now()).slow_members, troubled));
   }
@@ -183,20 +200,28 @@ class Observer {
   Time polled_;
 };
 
-Verdicts try_views(std::uint64_t seeds, Plant plant = {}) {
-  return try_seeds(seeds, [plant](const Sequence& sequence, Verdicts& verdicts) {
-    Observer observer(sequence, plant, verdicts);
-    Run run = run_of(sequence, {.wait = [&observer](Run& so_far, Time until) { observer.watch(so_far, until); }});
-    observer.watch(run, run.world().now() + secs(12));
-    execute(run.session.cluster(), "bring-back");
-    observer.watch(run, run.world().now() + secs(12));
-  });
+Verdicts try_views(std::uint64_t seeds, Plant plant = {}, Sequence (*generate)(std::uint64_t) = sequence_of) {
+  return try_seeds(
+      seeds,
+      [plant](const Sequence& sequence, Verdicts& verdicts) {
+        Observer observer(sequence, plant, verdicts);
+        Run run = run_of(sequence, {.wait = [&observer](Run& so_far, Time until) { observer.watch(so_far, until); }});
+        observer.watch(run, run.world().now() + secs(12));
+        execute(run.session.cluster(), "bring-back");
+        observer.watch(run, run.world().now() + secs(12));
+      },
+      generate);
 }
 
 TEST(Views, EveryViewGivesTheSameStatusAndCounts) {
   try_views(seed_count())
       .expect_all_hold({"lane", "log", "card", "caption", "offline count", "min ISR count", "under-replicated count",
                         "attach: clean", "attach: unclean"});
+}
+
+TEST(Views, TheCaptionNamesAFollowerThatHoldsBackCommitsFromOutsideTheIsr) {
+  // Broker 1 restarts, catches up, and is delayed before it joins the ISR.
+  try_views(1, {}, [](std::uint64_t) { return sequence_of(3934); }).expect_all_hold({"caption: outside the ISR"});
 }
 
 TEST(Views, TheExperimentRejectsTheAnswersOfRelease030) {
