@@ -101,13 +101,17 @@ const Event* cut_of_heir(const Loss& loss) {
 
 // Why just that replica leads now.
 WhyStep chosen(const Loss& loss, const fact::Election& election) {
+  // Other lost records can lie between the new leader's log end and this run.
+  const Event* truncation = cut_of_heir(loss);
+  Offset offset = truncation != nullptr ? truncation->knows<fact::Cut>()->to : loss.run.new_leader_end;
+  if (loss.unclean() || loss.run.told_after) offset = loss.run.first;
   const Texts args{std::to_string(election.to.v), join(election.replicas), brokers_or_none(election.isr), brokers_or_none(election.elr),
-                                      std::to_string(loss.run.first.v), loss.topic().name,
+                                      std::to_string(offset.v), loss.topic().name,
                                       loss.world.preset.has(Rule::lag_by_messages) ? Text::of("why.value.lag_messages"_msg, loss.world.config.lag_messages_max)
                                                                         : Text(shown(loss.world.config.lag_time_max))};
   TextId text = "why.lost.elected_from_isr"_msg;
   TextId because = "why.lost.in_sync_but_behind"_msg;
-  if (cut_of_heir(loss) != nullptr) because = "why.lost.truncated_before_election"_msg;
+  if (truncation != nullptr) because = "why.lost.truncated_before_election"_msg;
   if (loss.run.told_after) because = "why.lost.acked_by_previous_leader"_msg;
   if (loss.unclean()) {
     text = "why.lost.elected_unclean"_msg;

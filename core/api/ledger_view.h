@@ -2,7 +2,9 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <string>
+#include <utility>
 
 #include "core/base/types.h"
 
@@ -41,5 +43,15 @@ struct LostCount {
   std::int64_t records = 0;
   bool operator==(const LostCount&) const = default;
 };
+
+/// The records that one election left out of one partition, including those that the deposed leader accepted afterwards.
+struct ElectionLoss {
+  std::int64_t lost = 0;
+  /// Those of `lost` that were sent with acks=0.
+  std::int64_t unconfirmed = 0;
+  /// A later election has brought them back, so they are not in `lost`.
+  std::int64_t recovered = 0;
+};
+using ElectionLosses = std::map<std::pair<TopicPartition, EventSeq>, ElectionLoss>;
 
 }  // namespace hw::api

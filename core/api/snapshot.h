@@ -472,6 +472,7 @@ struct Snapshot {
   std::optional<OperationView> rolling_restart, balancing;
   std::vector<InjectionView> injections;
   std::vector<LostCount> lost;        // by partition, rising; only those that miss some
+  ElectionLosses election_losses;     // Only a simulation knows them.
   std::vector<ListenerView> listeners;
   std::shared_ptr<const WhatIfTable> what_if;  // of each broker and rack, as of the moments it says; null: not asked for
   std::shared_ptr<const Future> future;        // of the state shown; null: not found out, or not yet

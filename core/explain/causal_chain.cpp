@@ -96,62 +96,26 @@ std::vector<const Event*> with_whole_reassignment(std::vector<const Event*> root
   return roots;
 }
 
-bool had_earlier_loss(const Event& loss, const EventLog& log) {
-  for (std::size_t position = log.position_of(loss.seq); position-- > 0;)
-    if (log.at(position).kind == EventKind::records_lost && log.at(position).partition == loss.partition) return true;
-  return false;
-}
-
-/// What the elections behind `losses` have cost by now. A deposed leader extends a run of lost records without another event.
-std::int64_t lost_by_elections(const std::vector<const Event*>& losses, const api::Snapshot& snapshot) {
-  std::int64_t records = 0;
-  for (const api::ProducerView& producer : snapshot.producers) {
-    for (const api::LostView& run : producer.lost) {
-      const auto is_its_event = [&run](const Event* loss) {
-        return loss->partition == run.partition && loss->cause == run.election;
-      };
-      if (run.election.v > 0 && std::ranges::any_of(losses, is_its_event)) records += run.count;
-    }
-  }
-  return records;
-}
-
 /// `losses` are the chain's losses in one partition.
 LossCounts loss_in(const std::vector<const Event*>& losses, const RecentEvents& recent, const api::Snapshot& snapshot) {
   const TopicPartition id = losses.front()->partition;
   LossCounts counts;
-  std::int64_t unconfirmed = 0;
+  std::set<EventSeq> elections;
   for (const Event* event : losses) {
-    counts.lost += event->count;
-    if (const auto* loss = event->knows<fact::Loss>(); loss != nullptr && !loss->acknowledged) unconfirmed += event->count;
-  }
-  const std::int64_t reported = counts.lost;
-  // The runs do not say which of their records came back.
-  const bool has_recovery = std::ranges::any_of(recent.all, [&](const Event* event) {
-    return event->kind == EventKind::records_back && event->partition == id && event->seq > losses.front()->seq;
-  });
-  if (!has_recovery) counts.lost = std::max(reported, lost_by_elections(losses, snapshot));
-  if (unconfirmed == reported) {
-    counts.unconfirmed = counts.lost;
-  } else if (unconfirmed == 0 || counts.lost == reported) {
-    counts.unconfirmed = unconfirmed;
-  }
-  // A later election can bring records back, whatever caused it.
-  for (const Event* event : recent.all) {
-    if (event->kind != EventKind::records_back || event->partition != id || event->seq < losses.back()->seq) continue;
-    if (losses.front()->time == event->time) {
-      counts.recovered_earlier += event->count;
-      continue;
+    // The event has the count of its own moment, which a deposed leader or a later election changes.
+    const auto current = snapshot.election_losses.find({id, event->cause});
+    if (current == snapshot.election_losses.end()) {
+      counts.lost += event->count;
+      if (const auto* loss = event->knows<fact::Loss>(); loss != nullptr && !loss->acknowledged) counts.unconfirmed += event->count;
+    } else if (elections.insert(event->cause).second) {
+      counts.lost += current->second.lost;
+      counts.unconfirmed += current->second.unconfirmed;
+      counts.recovered += current->second.recovered;
     }
-    counts.lost -= event->count;
-    counts.recovered += event->count;
-    counts.unconfirmed.reset();
   }
-  // A deposed leader keeps acknowledging after that event, and only the snapshot counts those records.
-  if (losses.back()->reason == EventReason::deposed_leader && !had_earlier_loss(*losses.front(), recent.log)) {
-    const auto now = std::ranges::find(snapshot.lost, id, &api::LostCount::partition);
-    counts.lost = now == snapshot.lost.end() ? 0 : now->records;
-  }
+  for (const Event* event : recent.all)
+    if (event->kind == EventKind::records_back && event->partition == id && event->cause == losses.front()->cause)
+      counts.recovered_earlier += event->count;
   return counts;
 }
 
@@ -272,18 +236,17 @@ LossCounts loss_of(const CausalChain& chain, const RecentEvents& recent, const a
   std::map<TopicPartition, std::vector<const Event*>> losses;
   for (const Event* event : chain.effects)
     if (event->kind == EventKind::records_lost) losses[event->partition].push_back(event);
-  LossCounts total{.unconfirmed = 0};
+  LossCounts total;
   bool truncated = false;
   for (const auto& entry : losses) {
     const LossCounts counts = loss_in(entry.second, recent, snapshot);
     total.lost += counts.lost;
+    total.unconfirmed += counts.unconfirmed;
     total.recovered += counts.recovered;
     total.recovered_earlier += counts.recovered_earlier;
     const std::int64_t divergent = divergent_records(snapshot, entry.first);
     total.unacknowledged += divergent - counts.lost;
     truncated = truncated || divergent < counts.lost;
-    total.unconfirmed =
-        total.unconfirmed && counts.unconfirmed ? std::optional(*total.unconfirmed + *counts.unconfirmed) : std::nullopt;
   }
   // The divergent records include the lost ones only until a replica truncates them.
   if (truncated) total.unacknowledged = 0;

@@ -1,7 +1,6 @@
 // Selects the causes that a summary of the recent events names, and their effects.
 #pragma once
 
-#include <optional>
 #include <set>
 #include <vector>
 
@@ -56,8 +55,8 @@ struct LossCounts {
   std::int64_t recovered = 0;
   /// Records of an earlier loss that the same election has brought back.
   std::int64_t recovered_earlier = 0;
-  /// Those of `lost` that were sent with acks=0. It is not known once some of the records have been recovered.
-  std::optional<std::int64_t> unconfirmed;
+  /// Those of `lost` that were sent with acks=0.
+  std::int64_t unconfirmed = 0;
   /// Further divergent records of the former leader, which it had not acknowledged.
   std::int64_t unacknowledged = 0;
   /// They all had acks=0 or acks=1, and no election was unclean.

@@ -90,9 +90,9 @@ void fill_lost(const World& world, std::vector<ProducerView>& producers) {
   for (ProducerView& p : producers) by_index[p.index] = &p;
   for (auto run = runs.rbegin(); run != runs.rend(); ++run) {
     auto found = by_index.find(run->producer);
-    if (found == by_index.end() || found->second->lost.size() >= kLostShown || run->first.v < 0) continue;
+    if (found == by_index.end() || found->second->lost.size() >= kLostShown || run->first.v < 0 || !world.ledger.holds(*run)) continue;
     found->second->lost.push_back(
-        LostView{run->tp, world.meta.name_of(run->tp), run->first, run->count, run->epoch, run->acked_by, run->election, run->acks != -1});
+        LostView{run->tp, world.meta.name_of(run->tp), run->still_lost_from(), run->still_lost(), run->epoch, run->acked_by, run->election, run->acks != -1});
   }
   for (ProducerView& p : producers) std::reverse(p.lost.begin(), p.lost.end());
 }

@@ -452,6 +452,7 @@ std::shared_ptr<Snapshot> SnapshotBuilder::build(World& world, const Detail& det
   for (const InjectionRule& rule : world.injections.rules)
     out->injections.push_back({rule.id, scenario::format_command(rule.command), rule.command.client.value_or(""), rule.hits, rule.active()});
   for (const auto& [tp, records] : world.ledger.lost_now()) out->lost.push_back({tp, records});
+  out->election_losses = world.ledger.election_losses();
   out->records = records_picture(world, detail.records);
   out->can_bring_back = can_bring_back(world);
   out->events = world.first_event - 1 + static_cast<std::int64_t>(world.events.size());

@@ -47,7 +47,7 @@ Finding lost_finding(const World& world, const Subject& subject, std::int64_t co
   for (const LostRun& run : world.ledger.lost_runs()) {
     const Producer& producer = world.producers[static_cast<std::size_t>(run.producer.v)];
     if (!producer.real || !subject.includes(producer.name) || run.batch < first_batch || !world.ledger.holds(run)) continue;
-    if (run.first.v >= 0) places.add(run.tp, run.first, run.count);
+    if (run.first.v >= 0) places.add(run.tp, run.still_lost_from(), run.still_lost());
     if (!weakest || run.acks != -1) weakest = run;
   }
   const int acks = weakest ? weakest->acks : -1;

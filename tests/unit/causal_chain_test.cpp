@@ -86,6 +86,22 @@ TEST_F(RecentChain, ADeposedLeaderLosesWhatItAcknowledgesAfterTheElection) {
   EXPECT_EQ(loss().lost, lost);
 }
 
+TEST(RecentLoss, ARecoveryIncludesWhatTheDeposedLeaderAcceptedAfterTheElection) {
+  ExplainedRun run({"cluster brokers=2 racks=east,west", "topic create t assignment=1:0",
+                    "producer start p topic=t client.rack=west acks=1", "advance 5s", "isolate rack west", "advance 13s",
+                    "producer stop p", "advance 1s"});
+  const std::int64_t lost = run.snapshot().producers.front().ledger.acked_then_lost;
+  run.run({"stop broker 0", "advance 1s", "heal", "advance 5s", "elect unclean t-0", "advance 1s"});
+  ASSERT_EQ(run.snapshot().producers.front().ledger.acked_then_lost, 0);
+  CausalChain chain;
+  for (std::size_t position = 0; position < run.log().size; ++position) chain.effects.push_back(&run.log().at(position));
+  ASSERT_NE(chain.latest(EventKind::records_lost), nullptr);
+  ASSERT_LT(chain.latest(EventKind::records_lost)->count, lost);
+  const LossCounts loss = loss_of(chain, run.recent(), run.snapshot());
+  EXPECT_EQ(loss.lost, 0);
+  EXPECT_EQ(loss.recovered, lost);
+}
+
 TEST_F(RecentChain, ReassignmentsOfOneActionAreCountedTogether) {
   run_.run({"broker add 4", "advance 2s", "pause broker 4", "advance 1s", "reassign t-0 replicas=0,3,4",
             "reassign t-1 replicas=1,2,0", "advance 2s"});

@@ -78,7 +78,7 @@ class Narrator {
     if (loss.lost <= 0) return {};
     // The timeline shows the loss and the recovery apart.
     QString words = tr("%n record(s) lost", nullptr, text::plural(loss.lost + loss.recovered));
-    if (const std::int64_t back = loss.recovered + loss.recovered_earlier; back > 0)
+    if (const std::int64_t back = loss.recovered > 0 ? loss.recovered : loss.recovered_earlier; back > 0)
       words = (loss.recovered == 0 ? tr("%1, %2 other(s) recovered", nullptr, text::plural(back)) : tr("%1, %2 recovered"))
                   .arg(words)
                   .arg(back);
@@ -237,10 +237,10 @@ class Narrator {
   /// The cells count divergent records, the headline lost ones, and the producers' cards acknowledged ones.
   QString lossBreakdown() const {
     const explain::LossCounts& loss = now_.loss;
-    if (loss.lost <= 0 || !loss.unconfirmed) return {};
+    if (loss.lost <= 0 || loss.recovered > 0) return {};
     QStringList parts;
-    if (loss.lost > *loss.unconfirmed) parts << tr("%1 acknowledged and lost").arg(loss.lost - *loss.unconfirmed);
-    if (*loss.unconfirmed > 0) parts << tr("%1 lost with acks=0").arg(*loss.unconfirmed);
+    if (loss.lost > loss.unconfirmed) parts << tr("%1 acknowledged and lost").arg(loss.lost - loss.unconfirmed);
+    if (loss.unconfirmed > 0) parts << tr("%1 lost with acks=0").arg(loss.unconfirmed);
     if (loss.unacknowledged > 0) parts << tr("%1 that the old leader had not acknowledged").arg(loss.unacknowledged);
     if (parts.size() < 2) return {};
     const int all = text::plural(loss.lost + loss.unacknowledged);

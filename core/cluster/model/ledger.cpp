@@ -121,7 +121,12 @@ void Ledger::add(const BatchFate& fate, std::int64_t sign) {
   if (sums_.size() <= i) sums_.resize(i + 1);
   const std::int64_t n = sign * fate.count;
   add_fate(sums_[i], fate, n);
-  if (fate.lost() && (lost_now_[fate.tp] += n) == 0) lost_now_.erase(fate.tp);
+  if (!fate.lost()) return;
+  if ((lost_now_[fate.tp] += n) == 0) lost_now_.erase(fate.tp);
+  if (fate.election.v == 0) return;
+  api::ElectionLoss& loss = election_losses_[{fate.tp, fate.election}];
+  loss.lost += n;
+  if (fate.told == BatchFate::Told::unconfirmed) loss.unconfirmed += n;
 }
 
 Resends& Ledger::edit_resends() { return unshared(resends_); }
@@ -268,7 +273,10 @@ Ledger::Change Ledger::took_over(Slot slot, TopicPartition tp, const PartitionLo
   log.for_each_from(common, [&](const LogEntry& entry) {
     if (entry.base < common) return;
     const BatchFate* f = find(entry.batch->id);
-    if (f != nullptr && f->lost() && f->election != why) result.back += f->count;
+    if (f != nullptr && f->lost() && f->election != why) {
+      result.back += f->count;
+      note_recovered(*f);
+    }
     hold(held, tp, entry);
   });
   for (const Lineage::Entry& e : gone) {
@@ -282,12 +290,22 @@ Ledger::Change Ledger::took_over(Slot slot, TopicPartition tp, const PartitionLo
       run.acked_last = std::max(run.acked_last, f->told_at);
     } else {
       result.runs.push_back(
-          LostRun{f->producer, tp, f->base, f->count, f->epoch, f->acked_by, why, false, f->acks, f->told_at, f->told_at, e.batch, {}});
+          LostRun{f->producer, tp, f->base, f->count, f->epoch, f->acked_by, why, false, f->acks, f->told_at, f->told_at, e.batch, {}, log.end()});
     }
   }
   lost_.insert(lost_.end(), result.runs.begin(), result.runs.end());
   drop_oldest(lost_);
   return result;
+}
+
+void Ledger::note_recovered(const BatchFate& fate) {
+  if (fate.election.v == 0) return;
+  election_losses_[{fate.tp, fate.election}].recovered += fate.count;
+  const auto has_it = [&fate](const LostRun& run) {
+    return run.tp == fate.tp && run.election == fate.election && run.epoch == fate.epoch && run.still_lost_from() <= fate.base &&
+           fate.base < run.first + run.count;
+  };
+  if (const auto run = std::find_if(lost_.rbegin(), lost_.rend(), has_it); run != lost_.rend()) run->recovered += fate.count;
 }
 
 void Ledger::note_left_out(TopicPartition tp, const std::vector<Lineage::Entry>& gone, EventSeq why) {
@@ -345,6 +363,7 @@ const LeftOut* Ledger::left_out(TopicPartition tp) const {
 }
 
 bool Ledger::holds(const LostRun& run) const {
+  if (run.recovered > 0) return run.still_lost() > 0;
   const BatchFate* f = find(run.batch);
   return f != nullptr && f->lost();
 }

@@ -9,6 +9,7 @@
 #include <optional>
 #include <vector>
 
+#include "core/api/ledger_view.h"
 #include "core/base/error_code.h"
 #include "core/base/sole.h"
 #include "core/base/types.h"
@@ -75,6 +76,11 @@ struct LostRun {
   Time acked_first, acked_last;      // when the producer was told
   std::int64_t batch = -1;           // the first of them
   std::vector<BrokerId> holders;     // replicas that had its first record when it was lost
+  Offset new_leader_end{-1};         // The log end offset of the elected leader. It is not known if `told_after`.
+  std::int64_t recovered = 0;        // Later elections have brought back this many, which are always the first ones.
+
+  Offset still_lost_from() const { return first + recovered; }
+  std::int64_t still_lost() const { return count - recovered; }
 };
 
 /// A run of records that stand in the log a second time, or behind others that were made after them: both come of sending again.
@@ -212,6 +218,7 @@ class Ledger {
   bool holds(const OddRun& run) const;
   /// Records taken as written that no leader has now, by partition; only those that miss some.
   const std::map<TopicPartition, std::int64_t>& lost_now() const { return lost_now_; }
+  const api::ElectionLosses& election_losses() const { return election_losses_; }
   /// Notes who had the newest `n` of them when they were lost.
   template <class Holders>
   void note_holders(std::size_t n, Holders holders) {
@@ -228,6 +235,7 @@ class Ledger {
   void hold(Lineage& lineage, TopicPartition tp, const LogEntry& entry);
   void note_odd(OddRun run);
   LostRun* note_lost(std::int64_t batch);
+  void note_recovered(const BatchFate& fate);
   void note_left_out(TopicPartition tp, const std::vector<Lineage::Entry>& gone, EventSeq why);
 
   BatchFates fates_;
@@ -238,6 +246,7 @@ class Ledger {
   std::shared_ptr<Resends> resends_;
   std::map<std::int64_t, SentAgain> again_;                 // the newest batches that were sent more than once
   std::map<TopicPartition, std::int64_t> lost_now_;         // follows from the fates
+  api::ElectionLosses election_losses_;
   std::map<TopicPartition, std::shared_ptr<const LeftOut>> left_out_;  // the newest of each partition
 };
 

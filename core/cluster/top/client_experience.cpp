@@ -148,8 +148,8 @@ std::vector<api::LossMark> losses_of(const World& world) {
     const Event* election = world.event(run.election);
     const Time at = election == nullptr ? run.acked_last : std::max(election->time, run.acked_last);
     api::LossMark& mark = by_second[at.us / secs(1).us];
-    if (mark.offset.v < 0) mark = {at, mark.records, run.tp, run.first};
-    mark.records += run.count;
+    if (mark.offset.v < 0) mark = {at, mark.records, run.tp, run.still_lost_from()};
+    mark.records += run.still_lost();
   }
   std::vector<api::LossMark> losses;
   losses.reserve(by_second.size());

@@ -83,7 +83,7 @@ std::string lost_line(const World& world, const LostRun& run) {
   const std::string by = run.acked_by.v >= 0 ? fmt::format("acknowledged by broker {}", run.acked_by.v)
       : std::string("sent with acks=0");
   return fmt::format("  lost {} offsets {}..{} ({} records), epoch {}: {}, not in the log of the leader elected at event {}\n", name,
-                     run.first.v, run.first.v + run.count - 1, run.count, run.epoch.v, by, run.election.v);
+                     run.still_lost_from().v, run.first.v + run.count - 1, run.still_lost(), run.epoch.v, by, run.election.v);
 }
 
 std::string odd_line(const World& world, const OddRun& run) {

@@ -316,21 +316,24 @@ class CaptionChecker {
       return lost;
     };
     rule("earlier loss", "In total, # records? lost", [total](const Words& w) { return w[0].toInt() == total(); });
-    rule("loss", R"(# records? lost(?:, \d+ (?:others? )?recovered)?(?: \(# lost in this run\))?)", [this, total](const Words& w) {
-      names_effects_ = tells_loss_ = true;
-      if (w.size() > 1 ? w[1].toInt() != total() : w[0].toInt() < total()) return false;
-      std::int64_t lost = 0;
-      std::int64_t back = 0;
-      for (const Event& event : evidence_.events) {
-        if (event.kind == EventKind::records_lost && inChain(event)) lost += event.count;
-        if (event.kind == EventKind::records_back && lost > 0) back += event.count;
-      }
-      // Only the snapshot counts what a deposed leader acknowledges after the first such record.
-      std::int64_t missing = 0;
-      for (const api::LostCount& partition : now_.lost)
-        if (chainHas(EventKind::records_lost, *partitions_.at(partition.partition))) missing += partition.records;
-      return w[0].toInt() <= std::max(lost, missing) && w[0].toInt() >= lost - back;
-    });
+    rule("loss", R"(# records? lost(?:, # recovered|, \d+ others? recovered)?(?: \(# lost in this run\))?)",
+         [this, total](const Words& w) {
+           names_effects_ = tells_loss_ = true;
+           const int recovered = w.value(1).toInt();
+           const int still_lost = w[0].toInt() - recovered;
+           if ((w.size() > 2 ? w[2].toInt() : still_lost) != total()) return false;
+           std::int64_t lost = 0;
+           std::int64_t back = 0;
+           for (const Event& event : evidence_.events) {
+             if (event.kind == EventKind::records_lost && inChain(event)) lost += event.count;
+             if (event.kind == EventKind::records_back && lost > 0) back += event.count;
+           }
+           // Only the snapshot counts what a deposed leader acknowledges after the first such record.
+           std::int64_t missing = 0;
+           for (const api::LostCount& partition : now_.lost)
+             if (chainHas(EventKind::records_lost, *partitions_.at(partition.partition))) missing += partition.records;
+           return still_lost <= missing && recovered <= back && w[0].toInt() >= lost;
+         });
   }
 
   /// The words are the broker, the partition and, if it is named, the replica list.

@@ -1,0 +1,74 @@
+// The lists of lost records agree with the counts and the logs, also after elections have recovered some of them.
+#include <algorithm>
+#include <regex>
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "tests/sim/random_actions.h"
+
+namespace hw::tests::experiment::losses_test {
+namespace {
+
+using testing::HasSubstr;
+
+std::string output_of(Run& run, const std::string& line) { return run.session.execute(scenario::parse_line(line).value()).output; }
+
+std::int64_t sum_in(const std::string& text, const std::regex& number) {
+  std::int64_t sum = 0;
+  for (std::sregex_token_iterator each(text.begin(), text.end(), number, 1); each != std::sregex_token_iterator(); ++each)
+    sum += std::stoll(*each);
+  return sum;
+}
+
+void compare_lists_with_counts(Run& run, const Sequence& sequence, Verdicts& verdicts) {
+  static const std::regex kListed(R"(  lost \S+ offsets \S+ \((\d+) records)");
+  const auto snapshot = snapshot_of(run.session.cluster());
+  for (const api::ProducerView& producer : snapshot->producers) {
+    const std::int64_t lost = producer.ledger.acked_then_lost;
+    verdicts.check("ledger", sum_in(output_of(run, "ledger " + producer.name), kListed) == lost, sequence);
+    std::int64_t shown = 0;
+    for (const api::LostView& records : producer.lost) shown += records.count;
+    // The window has only the newest twenty runs.
+    verdicts.check("window", producer.lost.size() < 20 ? shown == lost : shown <= lost, sequence);
+  }
+}
+
+void try_lists(const Sequence& sequence, Verdicts& verdicts) {
+  run_of(sequence, {.wait = [&](Run& run, Time until) {
+           run.session.cluster().advance_to(until);
+           compare_lists_with_counts(run, sequence, verdicts);
+         }});
+}
+
+/// Broker 1 has none of the records, broker 2 has the first half, and broker 0 has all. Each of them leads in turn.
+Sequence loss_and_recoveries(std::uint64_t /*seed*/) {
+  Sequence sequence{
+      .setup = {"cluster brokers=3", "topic create t assignment=0:1:2", "advance 2s", "freeze replica t-0 1"},
+      .actions = {{"producer start q topic=t acks=1", 1}, {"kill broker 2", 1}, {"producer stop q", 1}, {"kill broker 0", 12}}};
+  std::string leader = "1";
+  for (const std::string next : {"2", "1", "0"}) {
+    sequence.actions.insert(sequence.actions.end(),
+                            {{"stop broker " + leader, 2}, {"start broker " + next, 5}, {"elect unclean t-0", 1}});
+    leader = next;
+  }
+  return sequence;
+}
+
+TEST(LostRecords, TheListsAddUpToTheCounts) { try_seeds(seed_count(), try_lists).expect_all_hold({"ledger", "window"}); }
+
+TEST(LostRecords, TheListsFollowAPartialRecoveryASecondLossAndAFullRecovery) {
+  const auto run = run_of(loss_and_recoveries(1));
+  EXPECT_EQ(std::ranges::count(run.world().events, EventKind::records_back, &Event::kind), 2);
+  try_seeds(1, try_lists, loss_and_recoveries).expect_all_hold({"ledger", "window"});
+}
+
+TEST(LostRecords, WhyNamesTheNewLeadersLogEndAndNotTheStartOfALaterRun) {
+  auto run = run_of({.setup = {"cluster brokers=2", "topic create t assignment=0:1", "produce t count=2", "advance 2s",
+                               "freeze replica t-0 1", "produce t count=3 acks=1", "advance 1s", "produce t count=4 acks=1",
+                               "advance 1s", "kill broker 0", "advance 12s"}});
+  EXPECT_THAT(output_of(run, "why lost t-0"), testing::AllOf(HasSubstr("offsets 5–8"), HasSubstr("its log ended at offset 2,")));
+}
+
+}  // namespace
+}  // namespace hw::tests::experiment::losses_test
