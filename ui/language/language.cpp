@@ -46,6 +46,8 @@ void Language::choose(const QString& code) {
   const QString next = choice_.isEmpty() ? bestFor(QLocale::system().uiLanguages()) : choice_;
   if (next == name_) return;
   name_ = next;
+  // The desktop's number format could put "1.000 records" beside the canvas's "1,000 records" and "1.5 s".
+  QLocale::setDefault(QLocale(name_));
   translators_.clear();  // a translator takes itself out of the application
   // Qt's own texts, where its translations are installed: file dialogs, the menus of line edits.
   load(QStringLiteral("qtbase_") + name_, QLibraryInfo::path(QLibraryInfo::TranslationsPath));

@@ -180,6 +180,14 @@ class TestLanguage : public QObject, private HandWindow {
     Language::instance().choose(QStringLiteral("en"));
   }
 
+  void numbersFollowTheWindowsLanguageAndNotTheDesktops() {
+    for (const char* language : {"zh_TW", "zh_CN", "en"}) {
+      QLocale::setDefault(QLocale(QLocale::German));
+      Language::instance().choose(QString::fromLatin1(language));
+      QCOMPARE(text::number(1234567), QStringLiteral("1,234,567"));
+    }
+  }
+
   void followsTheDesktop_data() {
     QTest::addColumn<QStringList>("desktop");
     QTest::addColumn<QString>("language");
