@@ -76,6 +76,12 @@ WhyStep acknowledged(const Loss& loss) {
                           {std::to_string(run.acked_by.v), loss.name, std::to_string(run.epoch.v), std::to_string(run.count),
                            name_of(loss.world, run.producer), span_of(run), brokers_or_none(loss.isr),
                            std::to_string(min_isr_of(loss.world, loss.topic()))});
+  const std::vector<BrokerId> last_isr = isr_at(loss.world, run.tp, run.acked_last);
+  const bool left_meanwhile = any_of(loss.isr, [&](BrokerId id) { return id != run.acked_by && !contains(last_isr, id); });
+  if (run.acks == -1 && left_meanwhile && contains(last_isr, run.acked_by)) {
+    step.because = "why.lost.acks_all_while_isr_changed"_msg;
+    step.args.emplace_back(join(last_isr));
+  }
   step.client = run.producer;
   step.broker = run.acked_by;
   step.until = run.acked_last;
@@ -89,7 +95,9 @@ const Event* cut_of_copy(const Loss& loss, BrokerId broker, bool before = false)
     if (cut == nullptr) continue;
     if (before ? loss.cut == nullptr || e->seq > loss.cut->seq || e->time < loss.run.acked_first : loss.cut != nullptr && e->seq < loss.cut->seq)
       continue;
-    if (cut->to <= loss.run.first && loss.run.first < cut->from) return e.get();
+    // After a partial recovery, a follower truncates only the rest.
+    const Offset until = before || loss.run.still_lost() == 0 ? loss.run.first : loss.run.still_lost_from();
+    if (cut->to <= until && loss.run.first < cut->from) return e.get();
   }
   return nullptr;
 }
@@ -126,9 +134,13 @@ WhyStep chosen(const Loss& loss, const fact::Election& election) {
   return sentence(loss, WhyRole::rule, loss.cut->time, text, because, args);
 }
 
-bool still_has(const Loss& loss, BrokerId broker) {
+/// The end of those records of the run that the broker still has.
+Offset end_of_copy(const Loss& loss, BrokerId broker) {
   const Replica* r = loss.world.replica(broker, loss.slot);
-  return r != nullptr && r->hosted && r->log.start() <= loss.run.first && r->log.epoch_at(loss.run.first) == loss.run.epoch;
+  Offset end = loss.run.first;
+  if (r == nullptr || !r->hosted || r->log.start() > end) return end;
+  while (end < std::min(r->log.end(), loss.run.first + loss.run.count) && r->log.epoch_at(end) == loss.run.epoch) ++end.v;
+  return end;
 }
 
 void add_copies(const Loss& loss, WhySteps& out) {
@@ -140,7 +152,10 @@ void add_copies(const Loss& loss, WhySteps& out) {
   if (!without.empty())
     out.push_back(sentence(loss, WhyRole::copy, loss.cut == nullptr ? loss.run.acked_last : loss.cut->time,
                            some_had_them ? "why.lost.replicas_lacking_records"_msg : "why.lost.replicas_without_records"_msg, "", {join(without)}));
-  for (BrokerId id : loss.run.holders) {
+  const Offset recovered_until = end_of_copy(loss, loss.world.meta.partition(loss.slot).last_leader);
+  std::vector<BrokerId> holders = loss.run.holders;
+  if (end_of_copy(loss, now.leader) > loss.run.first && !contains(holders, now.leader)) holders.push_back(now.leader);
+  for (BrokerId id : holders) {
     const std::string who = std::to_string(id.v);
     if (const Event* cut = cut_of_copy(loss, id)) {
       if (cut == loss.cut) continue;
@@ -149,17 +164,26 @@ void add_copies(const Loss& loss, WhySteps& out) {
       out.push_back(std::move(step));
       continue;
     }
-    if (!still_has(loss, id) && cut_of_copy(loss, id, true) != nullptr) continue;
+    const Offset end = end_of_copy(loss, id);
+    const bool has_some = end > loss.run.first;
+    if (!has_some && cut_of_copy(loss, id, true) != nullptr) continue;
+    // A follower keeps what the leader has recovered.
+    const Offset first = now.leader == id ? loss.run.first : recovered_until;
+    if (has_some && end <= first) continue;
+    const bool is_partial = has_some && end - first < loss.run.count;
     const Broker* b = loss.world.broker(id);
     TextId text = "why.lost.replica_removed"_msg;
-    if (still_has(loss, id) && now.leader == id)
-      text = "why.lost.records_recovered"_msg;
-    else if (still_has(loss, id) && b != nullptr && b->process_alive())
+    if (has_some && now.leader == id)
+      text = is_partial ? "why.lost.some_recovered"_msg : "why.lost.records_recovered"_msg;
+    else if (is_partial)
+      text = "why.lost.will_truncate_some"_msg;
+    else if (has_some && b != nullptr && b->process_alive())
       text = "why.lost.will_truncate"_msg;
-    else if (still_has(loss, id))
+    else if (has_some)
       text = "why.lost.will_truncate_on_return"_msg;
     WhyStep step = sentence(loss, WhyRole::copy, loss.world.now(), text, "",
                             {who, loss.name, b == nullptr ? "" : state_text(b->state), std::to_string(now.leader_epoch.v)});
+    if (is_partial) step.args.insert(step.args.end(), {std::to_string(end - first), span_of({.first = first, .count = end - first})});
     step.broker = id;
     out.push_back(std::move(step));
   }
@@ -228,6 +252,13 @@ bool eligible_replica_lacked_them(const Loss& loss) {
   return loss.run.acks != -1 && (any_of(loss.election()->isr, lacked) || any_of(loss.election()->elr, lacked));
 }
 
+/// Those of the replicas with the records for which a clean election would have waited.
+std::vector<BrokerId> eligible_holders(const Loss& loss) {
+  std::vector<BrokerId> eligible = loss.run.holders;
+  std::erase_if(eligible, [&](BrokerId id) { return !contains(loss.election()->isr, id) && !contains(loss.election()->elr, id); });
+  return eligible.empty() ? loss.run.holders : eligible;
+}
+
 // What would have kept them: what each sentence claims is tried in tests/unit/history_why_test.cpp.
 void add_remedies(const Loss& loss, WhySteps& out) {
   const LostRun& run = loss.run;
@@ -253,7 +284,7 @@ void add_remedies(const Loss& loss, WhySteps& out) {
     remedy("why.lost.fix.no_unclean_cancellation"_msg, {loss.name});
   else if (loss.unclean() && !loss.last_known_leader() && !eligible_replica_lacked_them(loss))
     remedy("why.lost.fix.no_unclean_election"_msg,
-           {loss.name, join(run.holders)});
+           {loss.name, join(eligible_holders(loss))});
   const Event* by = loss.cut != nullptr && loss.cut->knows<fact::Cut>() != nullptr ? loss.cut : cut_of_heir(loss);
   if (by == nullptr) return;
   if (by->reason == EventReason::disk_replaced) return remedy("why.lost.fix.replace_disk_when_in_sync"_msg, {});

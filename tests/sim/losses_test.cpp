@@ -70,5 +70,28 @@ TEST(LostRecords, WhyNamesTheNewLeadersLogEndAndNotTheStartOfALaterRun) {
   EXPECT_THAT(output_of(run, "why lost t-0"), testing::AllOf(HasSubstr("offsets 5–8"), HasSubstr("its log ended at offset 2,")));
 }
 
+TEST(LostRecords, WhySaysWhichRecordsAnElectionRecovered) {
+  Sequence sequence = loss_and_recoveries(1);
+  auto full = run_of(sequence);
+  EXPECT_THAT(output_of(full, "why lost t-0 15"),
+              testing::AllOf(HasSubstr("so they are recovered"), Not(HasSubstr("will truncate"))));
+  sequence.actions.resize(7);
+  auto partial = run_of(sequence);
+  EXPECT_THAT(output_of(partial, "why lost t-0"), testing::AllOf(HasSubstr("recovered only 10 of the records: offsets 0–9"),
+                                                                 HasSubstr("Broker 0 will truncate 11 of the records")));
+  execute(partial.session.cluster(), "start broker 0");
+  partial.session.cluster().advance_to(partial.world().now() + secs(10));
+  EXPECT_THAT(output_of(partial, "why lost t-0"), HasSubstr("Broker 0 truncated 11 records"));
+}
+
+TEST(LostRecords, WhyDoesNotCreditAFormerIsrMemberWithLaterRecords) {
+  auto run = run_of({.setup = {"cluster brokers=3", "topic create t assignment=0:1:2 unclean.leader.election.enable=true",
+                               "producer start p topic=t acks=all", "advance 2s", "stop broker 2", "advance 2s", "stop broker 1",
+                               "advance 2s", "kill broker 0", "start broker 2", "advance 15s"}});
+  EXPECT_THAT(output_of(run, "why lost t-0"),
+              testing::AllOf(HasSubstr("acknowledged 40 records"), HasSubstr("the ISR, which changed from 0,1 to 0,"),
+                             HasSubstr("Broker 1 will truncate 20 of the records"), HasSubstr("until broker 0 returned")));
+}
+
 }  // namespace
 }  // namespace hw::tests::experiment::losses_test
