@@ -79,6 +79,18 @@ std::vector<BrokerId> isr_at(const World& world, TopicPartition tp, Time when) {
   return after != nullptr ? after->from : world.meta.state(tp).isr;
 }
 
+std::int32_t min_isr_at(const World& world, const Topic& topic, Time when) {
+  std::optional<std::int32_t> own = topic.config.min_isr;
+  std::int32_t by_default = world.min_isr_default;
+  for (auto later = world.events.rbegin(); later != world.events.rend() && (*later)->time >= when; ++later) {
+    const auto* former = (*later)->knows<fact::FormerMinIsr>();
+    if (former == nullptr) continue;
+    if ((*later)->partition.topic == topic.index) own = former->value;
+    if ((*later)->partition.topic.v < 0) by_default = *former->value;
+  }
+  return own.value_or(by_default);
+}
+
 Result<WhySteps> why_event(const World& world, EventSeq event) {
   const std::int64_t end = world.first_event + static_cast<std::int64_t>(world.events.size());
   const Event* e = world.event(event);

@@ -49,6 +49,7 @@ Text state_text(ProcessState state);
 void merge(WhySteps& into, WhySteps more);
 /// The ISR of a partition at a moment: as the newest event before it says, or the oldest after it, or as it is.
 std::vector<BrokerId> isr_at(const World& world, TopicPartition tp, Time when);
+std::int32_t min_isr_at(const World& world, const Topic& topic, Time when);
 /// Rule and remedies of an error of a client.
 struct ToldError {
   ErrorCode error = ErrorCode::NONE;

@@ -70,7 +70,10 @@ bool some_are(const World& world, const ToldError& told) { return !missing_becau
 /// A change of min.insync.replicas clears the ELR, which an offline partition needs for its next election.
 bool can_lower_min_isr(const World& world, const ToldError& told) {
   const PartitionState* state = state_of(world, told);
-  return state != nullptr && state->leader.v >= 0 && min_isr_of(world, world.meta.topic(told.partition.topic)) > 1;
+  if (state == nullptr || state->leader.v < 0) return false;
+  // The advice names the value at the time of the error.
+  const Topic& topic = world.meta.topic(told.partition.topic);
+  return min_isr_of(world, topic) >= std::max(2, min_isr_at(world, topic, told.at));
 }
 bool has_others(const World& world, const ToldError& told) {
   const PartitionState* state = state_of(world, told);
@@ -103,7 +106,7 @@ bool fails_during_failover(const World& world, const ToldError& told) {
   const auto actions = std::ranges::count_if(chain, &WhyStep::is_action);
   const auto is_crash = [&world](const WhyStep& step) { return step.is_action && world.event(step.event)->reason == EventReason::killed; };
   const std::vector<BrokerId> isr = isr_at(world, told.partition, told.at);
-  return actions == 1 && any_of(chain, is_crash) && std::ssize(isr) > min_isr_of(world, world.meta.topic(told.partition.topic));
+  return actions == 1 && any_of(chain, is_crash) && std::ssize(isr) > min_isr_at(world, world.meta.topic(told.partition.topic), told.at);
 }
 bool outlasts_failover(const World& world, const ToldError& told) { return !fails_during_failover(world, told); }
 /// A producer that retries a rejected write sees only that it has expired.
@@ -352,7 +355,7 @@ Texts producer_values(const World& world, const ToldError& told) {
     const PartitionState& now = world.meta.partition(slot).now();
     v[1] = world.meta.name_of(told.partition);
     v[2] = brokers_or_none(isr_at(world, told.partition, told.at));
-    v[3] = std::to_string(min_isr_of(world, *topic));
+    v[3] = std::to_string(min_isr_at(world, *topic, told.at));
     v[5] = now.leader.v < 0 ? "why.value.no_leader"_msg : Text::of("why.value.leader_broker"_msg, now.leader.v);
     v[8] = join(missing_because(world, told, Absence::down));
   }

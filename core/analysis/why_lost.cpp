@@ -6,6 +6,7 @@
 #include "core/base/words.h"
 #include "core/cluster/broker/broker.h"
 #include "core/cluster/controller/controller.h"
+#include "core/cluster/model/partition_change.h"
 #include "core/analysis/why.h"
 
 namespace hw::history {
@@ -75,7 +76,7 @@ WhyStep acknowledged(const Loss& loss) {
   WhyStep step = sentence(loss, WhyRole::told, run.acked_first, text, because,
                           {std::to_string(run.acked_by.v), loss.name, std::to_string(run.epoch.v), std::to_string(run.count),
                            name_of(loss.world, run.producer), span_of(run), brokers_or_none(loss.isr),
-                           std::to_string(min_isr_of(loss.world, loss.topic()))});
+                           std::to_string(min_isr_at(loss.world, loss.topic(), run.acked_first))});
   const std::vector<BrokerId> last_isr = isr_at(loss.world, run.tp, run.acked_last);
   const bool left_meanwhile = any_of(loss.isr, [&](BrokerId id) { return id != run.acked_by && !contains(last_isr, id); });
   if (run.acks == -1 && left_meanwhile && contains(last_isr, run.acked_by)) {
@@ -146,7 +147,9 @@ Offset end_of_copy(const Loss& loss, BrokerId broker) {
 void add_copies(const Loss& loss, WhySteps& out) {
   const PartitionState& now = loss.world.meta.partition(loss.slot).now();
   std::vector<BrokerId> without;
-  for (BrokerId id : now.replicas)
+  // A replica that a later reassignment added had no part in the loss.
+  const bool has_moved = loss.election() != nullptr && !all_except(now.replicas, loss.election()->replicas).empty();
+  for (BrokerId id : has_moved ? loss.election()->replicas : now.replicas)
     if (!contains(loss.run.holders, id)) without.push_back(id);
   const bool some_had_them = any_of(without, [&](BrokerId id) { return cut_of_copy(loss, id, true) != nullptr; });
   if (!without.empty())
@@ -267,11 +270,11 @@ void add_remedies(const Loss& loss, WhySteps& out) {
     out.push_back(sentence(loss, WhyRole::remedy, at, text, "", std::move(args)));
   };
   const auto replicas = std::ssize(loss.world.meta.partition(loss.slot).now().replicas);
-  const bool only_copy = replicas <= 1;  // nobody else could have been asked
+  const bool only_copy = replicas <= 1 && loss.isr.size() <= 1;  // nobody else could have been asked
   std::vector<BrokerId> too_small = largest_isr_without_heir(loss);
   if (too_small.empty() && loss.isr.size() <= 1 && !run.told_after) too_small = loss.isr;
   const std::int64_t needed = std::ssize(too_small) + 1;
-  const std::int32_t min_isr = min_isr_of(loss.world, loss.topic());
+  const std::int32_t min_isr = min_isr_at(loss.world, loss.topic(), run.acked_first);
   const bool rejects = !too_small.empty() && (needed > min_isr || loss.isr.size() <= 1);
   if (run.acks != -1 && !rejects && !only_copy)
     remedy("why.lost.fix.acks_all"_msg, {std::to_string(run.acks), brokers_or_none(loss.isr)});

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <array>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -152,8 +153,12 @@ struct Refusal {
   /// The producer gave up by itself. The Java client reports that with the exception of REQUEST_TIMED_OUT.
   bool is_expiry() const { return text.starts_with("Expiring "); }
 };
+/// config_changed of a topic or of the cluster default: its min.insync.replicas before the change, unless the topic had none.
+struct FormerMinIsr {
+  std::optional<std::int32_t> value;
+};
 struct Nothing {};
-struct Kinds : Types<Nothing, Election, Isr, Cut, Loss, Link, Refusal> {};
+struct Kinds : Types<Nothing, Election, Isr, Cut, Loss, Link, Refusal, FormerMinIsr> {};
 }  // namespace fact
 using Facts = Choice<fact::Kinds>;
 extern template struct choice::Table<fact::Kinds>;

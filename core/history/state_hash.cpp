@@ -75,11 +75,6 @@ class Hash : public ValueHash<Hash> {
     ledger.fates().for_each([this](std::int64_t batch, const BatchFate& fate) { add(batch), add(fate); });
     add(ledger.lost_runs()), add(ledger.odd_runs());
   }
-  void struct_(const LostRun& run) {
-    // The last two fields only explain a loss, and the hashes in saved sessions do not include them.
-    const auto& [producer, tp, first, count, epoch, acked_by, election, told_after, acks, acked_first, acked_last, batch, holders, new_leader_end, recovered] = run;
-    all(producer, tp, first, count, epoch, acked_by, election, told_after, acks, acked_first, acked_last, batch, holders);
-  }
   void struct_(const wire::Request& r) { add(r.api), add(r.version), add(r.correlation_id), add(r.connection), add(r.size_bytes); }
   void struct_(const RecordBatch& b) {
     add(b.id), add(b.count), add(b.size_bytes), add(b.producer_id), add(b.producer_epoch), add(b.base_sequence), add(b.control), add(b.origin);
@@ -169,6 +164,7 @@ class Hash : public ValueHash<Hash> {
   HW_FIELDS(InjectionState, rules, next_id, requests, last_failures, linked_clients)
   HW_FIELDS(cmd::Inject, api, effect, error, delay, topic, group, client, partition, broker, count, rate, after)
   HW_FIELDS(LogEntry, base, epoch, appended, batch)
+  HW_FIELDS(LostRun, producer, tp, first, count, epoch, acked_by, election, told_after, acks, acked_first, acked_last, batch, holders, new_leader_end, recovered)
   HW_FIELDS(MetadataRecord, kind, index)
   HW_FIELDS(OddRun, kind, producer, tp, first, count, other, error, event, batch)
   HW_FIELDS(Partition, tp, deleted, last_leader, last_leader_epoch, leader_event, isr_event, reassign_event, unclean_elections, versions)
@@ -208,6 +204,7 @@ class Hash : public ValueHash<Hash> {
   HW_FIELDS(WaitingFetch::Part, place, bytes)
   HW_FIELDS(fact::Cut, from, to, power_loss)
   HW_FIELDS(fact::Election, from, to, epoch, replicas, isr, elr, last_known_leader)
+  HW_FIELDS(fact::FormerMinIsr, value)
   HW_FIELDS(fact::Isr, from, to)
   HW_FIELDS(fact::Link, from, to)
   HW_FIELDS(fact::Loss, of, acknowledged)

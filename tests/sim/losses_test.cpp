@@ -93,5 +93,26 @@ TEST(LostRecords, WhyDoesNotCreditAFormerIsrMemberWithLaterRecords) {
                              HasSubstr("Broker 1 will truncate 20 of the records"), HasSubstr("until broker 0 returned")));
 }
 
+TEST(WhyAfterAFix, NamesTheMinIsrOfTheLossOrTheError) {
+  for (const std::string set : {"set topic t min.insync.replicas=", "set broker default min.insync.replicas="}) {
+    auto run = run_of({.setup = {"cluster brokers=2", "topic create t assignment=0:1", "stop broker 1", "advance 2s", set + "2",
+                                 "advance 1s", "producer start p topic=t acks=all retries=0 enable.idempotence=false",
+                                 "advance 1050ms", set + "1", "advance 2s"}});
+    EXPECT_THAT(output_of(run, "why error p"), HasSubstr("[0], has fewer replicas than min.insync.replicas = 2"));
+    for (const char* line : {"kill broker 0", "start broker 1", "advance 12s", "elect unclean t-0", "advance 1s"})
+      output_of(run, line);
+    output_of(run, set + "2");
+    EXPECT_THAT(output_of(run, "why lost t-0"),
+                testing::AllOf(HasSubstr("min.insync.replicas was 1"), HasSubstr("Use min.insync.replicas=2 instead of 1")));
+  }
+}
+
+TEST(WhyAfterAFix, NamesTheReplicasOfTheLossAfterAReassignment) {
+  auto run = run_of({.setup = {"cluster brokers=3", "topic create t assignment=0:1", "advance 2s", "freeze replica t-0 1",
+                               "produce t count=3 acks=1", "advance 1s", "kill broker 0", "advance 12s", "reassign t-0 replicas=2",
+                               "advance 5s"}});
+  EXPECT_THAT(output_of(run, "why lost t-0"), testing::AllOf(HasSubstr("Broker 1 had not replicated"), HasSubstr("Use acks=all")));
+}
+
 }  // namespace
 }  // namespace hw::tests::experiment::losses_test

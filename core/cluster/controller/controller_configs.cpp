@@ -151,6 +151,7 @@ Status alter_topic(World& world, const std::string& name, const SettingChanges& 
   world.meta.append({MetadataRecord::Kind::config, topic->index.v});
   Event e;
   e.partition = TopicPartition{topic->index, PartitionIndex{-1}};
+  e.facts = fact::FormerMinIsr{min_isr_before};
   topic->config_event = tell_changes(world, std::move(e), changes, Text::of("config.scope.topic"_msg, name));
   for (Slot slot : topic->slots) {
     touch(world, world.meta.partition(slot).tp);
@@ -231,6 +232,7 @@ Status alter_broker(World& world, std::optional<BrokerId> broker, const SettingC
   if (fine) fine = check_min_isr_rules(world, broker.has_value(), changes);
   if (fine) fine = check_lengths(changes);
   if (!fine || check_only) return fine;
+  const std::int32_t min_isr_before = world.min_isr_default;
   broker_settings::keep_dynamic_settings(world);
   if (broker)
     store_settings(world.meta.dynamic_brokers, *broker, std::move(next));
@@ -240,6 +242,7 @@ Status alter_broker(World& world, std::optional<BrokerId> broker, const SettingC
   world.meta.append({MetadataRecord::Kind::config, -1});
   Event e;
   if (broker) e.broker = *broker;
+  else e.facts = fact::FormerMinIsr{min_isr_before};
   bool min_isr = false, in_force = false;
   for (const auto& [key, value] : changes) {
     min_isr = min_isr || key == setting::kMinIsr;
