@@ -39,7 +39,7 @@ struct Advice {
 struct Explanation {
   ErrorCode error;
   TextId rule;
-  std::array<Advice, 6> remedies;
+  std::array<Advice, 7> remedies;
   bool (*applies)(const World&, const ToldError&) = nullptr;  // Null: always. The first row of an error that applies is used.
 };
 
@@ -47,9 +47,12 @@ const PartitionState* state_of(const World& world, const ToldError& told) {
   const Slot slot = world.meta.slot_of(told.partition);
   return slot.v < 0 ? nullptr : &world.meta.partition(slot).now();
 }
+template <bool kAllInSync>
 bool has_too_few_replicas(const World& world, const ToldError& told) {
   const PartitionState* state = state_of(world, told);
-  return state == nullptr || std::ssize(state->replicas) < min_isr_of(world, world.meta.topic(told.partition.topic));
+  if (state == nullptr) return kAllInSync;
+  return std::ssize(state->replicas) < effective_min_isr(world, world.meta.topic(told.partition.topic), state->replicas.size()) &&
+         (state->isr.size() == state->replicas.size()) == kAllInSync;
 }
 enum class Absence : std::uint8_t { down, being_added, behind };
 /// The replicas that were not in the ISR when the client was told, for this reason. Only a broker that is down can be restored.
@@ -97,6 +100,10 @@ bool does_not_try_again(const World&, const ToldError& told) {
   const ProducerSettings* settings = settings_of(told);
   return settings == nullptr || settings->retries == 0;
 }
+bool may_retry(const World&, const ToldError& told) { return settings_of(told) == nullptr || settings_of(told)->retries != 0; }
+constexpr Advice kRefreshesMetadata{"why.producer.fix.refreshes_metadata"_msg, may_retry};
+constexpr Advice kNeedsRetries{"why.producer.fix.enable_retries"_msg,
+                               [](const World& world, const ToldError& told) { return !may_retry(world, told); }, "why.cost.retries"_msg};
 /// Whether the records expired only because delivery.timeout.ms is shorter than the failover of one broker.
 bool fails_during_failover(const World& world, const ToldError& told) {
   const ProducerSettings* settings = settings_of(told);
@@ -138,7 +145,8 @@ constexpr Explanation kProducer[] = {
      {Advice{"why.producer.fix.restore_brokers_for_min_isr"_msg, some_are<Absence::down>, "", FixScope::stopped_replicas},
       Advice{"why.producer.fix.finish_reassignment"_msg, some_are<Absence::being_added>},
       Advice{"why.producer.fix.let_followers_catch_up"_msg, some_are<Absence::behind>, "", FixScope::running_replicas},
-      Advice{"why.producer.fix.add_replicas"_msg, has_too_few_replicas},
+      Advice{"why.producer.fix.add_replicas"_msg, has_too_few_replicas<true>},
+      Advice{"why.producer.fix.add_replicas_too"_msg, has_too_few_replicas<false>},
       Advice{"why.producer.fix.lower_min_isr"_msg, can_lower_min_isr, "why.cost.lower_min_isr"_msg, FixScope::lower_min_isr},
       Advice{"why.producer.fix.use_acks_1"_msg, can_use_acks_1, "why.cost.acks_1"_msg, FixScope::acks_1}}},
     {ErrorCode::NOT_ENOUGH_REPLICAS_AFTER_APPEND,
@@ -147,8 +155,8 @@ constexpr Explanation kProducer[] = {
       Advice{"why.producer.fix.finish_reassignment"_msg, some_are<Absence::being_added>},
       Advice{"why.producer.fix.let_followers_catch_up"_msg, some_are<Absence::behind>, "", FixScope::running_replicas},
       Advice{"why.producer.fix.idempotence_no_duplicates"_msg, is_not_idempotent}}},
-    {ErrorCode::NOT_LEADER_OR_FOLLOWER, "why.producer.not_leader_or_follower"_msg, {"why.producer.fix.refreshes_metadata"_msg}},
-    {ErrorCode::KAFKA_STORAGE_ERROR, "why.log_dir_offline"_msg, {"why.producer.fix.refreshes_metadata"_msg}},
+    {ErrorCode::NOT_LEADER_OR_FOLLOWER, "why.producer.not_leader_or_follower"_msg, {kRefreshesMetadata, kNeedsRetries}},
+    {ErrorCode::KAFKA_STORAGE_ERROR, "why.log_dir_offline"_msg, {kRefreshesMetadata, kNeedsRetries}},
     {ErrorCode::LEADER_NOT_AVAILABLE,
      "why.producer.leader_not_available"_msg,
      {Advice{"why.producer.fix.restore_isr_or_elr_broker"_msg, nullptr, "", FixScope::eligible_replica},

@@ -108,6 +108,15 @@ const Event* cut_of_heir(const Loss& loss) {
   return loss.election() == nullptr ? nullptr : cut_of_copy(loss, loss.election()->to, true);
 }
 
+/// Whether a reassignment took the leadership from a replica that the usual rule would have chosen.
+bool was_moved_away(const Loss& loss, const fact::Election& election) {
+  const auto completes = [&loss](const auto& e) {
+    return e->kind == EventKind::reassignment && e->partition == loss.run.tp && e->time == loss.cut->time && e->seq > loss.cut->seq;
+  };
+  return std::ranges::find(election.replicas, election.from) < std::ranges::find(election.replicas, election.to) &&
+         any_of(loss.world.events, completes);
+}
+
 // Why just that replica leads now.
 WhyStep chosen(const Loss& loss, const fact::Election& election) {
   // Other lost records can lie between the new leader's log end and this run.
@@ -118,7 +127,7 @@ WhyStep chosen(const Loss& loss, const fact::Election& election) {
                                       std::to_string(offset.v), loss.topic().name,
                                       loss.world.preset.has(Rule::lag_by_messages) ? Text::of("why.value.lag_messages"_msg, loss.world.config.lag_messages_max)
                                                                         : Text(shown(loss.world.config.lag_time_max))};
-  TextId text = "why.lost.elected_from_isr"_msg;
+  TextId text = was_moved_away(loss, election) ? "why.lost.elected_by_reassignment"_msg : "why.lost.elected_from_isr"_msg;
   TextId because = "why.lost.in_sync_but_behind"_msg;
   if (truncation != nullptr) because = "why.lost.truncated_before_election"_msg;
   if (loss.run.told_after) because = "why.lost.acked_by_previous_leader"_msg;
@@ -131,6 +140,7 @@ WhyStep chosen(const Loss& loss, const fact::Election& election) {
       text = "why.lost.elected_last_known_leader"_msg;
       because = "why.lost.unclean_shutdown"_msg;
     }
+    if (loss.run.new_leader_end > loss.run.first) because = "why.lost.unclean_leader_diverged"_msg;
   }
   return sentence(loss, WhyRole::rule, loss.cut->time, text, because, args);
 }
@@ -153,7 +163,7 @@ void add_copies(const Loss& loss, WhySteps& out) {
     if (!contains(loss.run.holders, id)) without.push_back(id);
   const bool some_had_them = any_of(without, [&](BrokerId id) { return cut_of_copy(loss, id, true) != nullptr; });
   if (!without.empty())
-    out.push_back(sentence(loss, WhyRole::copy, loss.cut == nullptr ? loss.run.acked_last : loss.cut->time,
+    out.push_back(sentence(loss, WhyRole::copy, loss.cut == nullptr ? loss.run.acked_last : std::max(loss.cut->time, loss.run.acked_first),
                            some_had_them ? "why.lost.replicas_lacking_records"_msg : "why.lost.replicas_without_records"_msg, "", {join(without)}));
   const Offset recovered_until = end_of_copy(loss, loss.world.meta.partition(loss.slot).last_leader);
   std::vector<BrokerId> holders = loss.run.holders;
@@ -168,7 +178,7 @@ void add_copies(const Loss& loss, WhySteps& out) {
       continue;
     }
     const Offset end = end_of_copy(loss, id);
-    const bool has_some = end > loss.run.first;
+    const bool has_some = end > loss.run.first && contains(now.replicas, id);
     if (!has_some && cut_of_copy(loss, id, true) != nullptr) continue;
     // A follower keeps what the leader has recovered.
     const Offset first = now.leader == id ? loss.run.first : recovered_until;
@@ -178,6 +188,8 @@ void add_copies(const Loss& loss, WhySteps& out) {
     TextId text = "why.lost.replica_removed"_msg;
     if (has_some && now.leader == id)
       text = is_partial ? "why.lost.some_recovered"_msg : "why.lost.records_recovered"_msg;
+    else if (has_some && now.leader == kNoBroker)
+      text = "why.lost.kept_without_leader"_msg;
     else if (is_partial)
       text = "why.lost.will_truncate_some"_msg;
     else if (has_some && b != nullptr && b->process_alive())
@@ -186,7 +198,8 @@ void add_copies(const Loss& loss, WhySteps& out) {
       text = "why.lost.will_truncate_on_return"_msg;
     WhyStep step = sentence(loss, WhyRole::copy, loss.world.now(), text, "",
                             {who, loss.name, b == nullptr ? "" : state_text(b->state), std::to_string(now.leader_epoch.v)});
-    if (is_partial) step.args.insert(step.args.end(), {std::to_string(end - first), span_of({.first = first, .count = end - first})});
+    if (is_partial || (has_some && now.leader == kNoBroker))
+      step.args.insert(step.args.end(), {std::to_string(end - first), span_of({.first = first, .count = end - first})});
     step.broker = id;
     out.push_back(std::move(step));
   }
@@ -291,8 +304,12 @@ void add_remedies(const Loss& loss, WhySteps& out) {
   const Event* by = loss.cut != nullptr && loss.cut->knows<fact::Cut>() != nullptr ? loss.cut : cut_of_heir(loss);
   if (by == nullptr) return;
   if (by->reason == EventReason::disk_replaced) return remedy("why.lost.fix.replace_disk_when_in_sync"_msg, {});
+  const auto lost_power = [&loss](BrokerId id) {
+    const Event* cut = cut_of_copy(loss, id, true) != nullptr ? cut_of_copy(loss, id, true) : cut_of_copy(loss, id);
+    return cut != nullptr && cut->knows<fact::Cut>()->power_loss;
+  };
   if (by->knows<fact::Cut>()->power_loss)
-    remedy("why.lost.fix.second_in_sync_replica"_msg, {});
+    remedy(count_if(loss.isr, lost_power) > 1 ? "why.lost.fix.separate_power"_msg : "why.lost.fix.second_in_sync_replica"_msg, {});
   else if (!loss.world.preset.has(Rule::truncates_by_epoch))
     remedy("why.lost.fix.leader_epochs"_msg, {});
 }
@@ -305,6 +322,9 @@ Result<WhySteps> why_lost(const World& world, const cmd::PartitionName& partitio
   const LostRun& run = *found.value();
   const Slot slot = world.meta.slot_of(run.tp);
   Loss loss{world, run, world.event(run.election), slot, world.meta.name_of(run.tp), isr_at(world, run.tp, run.acked_first)};
+  // The former leader went by the ISR from before the election.
+  if (const auto* election = loss.election(); election != nullptr && run.acked_first >= loss.cut->time && contains(election->isr, election->from))
+    loss.isr = election->isr;
   if (loss.by_lone_deposed_leader()) loss.isr = {run.acked_by};
   WhySteps out;
   merge(out, chain_of(world, asked_of_producer(loss)));
