@@ -30,6 +30,9 @@ hw_import(re2 re2/re2.h)
 hw_import(snappy snappy.h)
 hw_import(yaml-cpp yaml-cpp/yaml.h)
 hw_import(zstd zstd.h)
+# Since 2023, re2::StringPiece is Abseil's string_view, whose functions are not all inline on Debian 13.
+find_package(absl QUIET)
+target_link_libraries(lib::re2 INTERFACE $<LINK_ONLY:$<TARGET_NAME_IF_EXISTS:absl::string_view>>)
 
 # What every component and precompiled header uses. Asio's own functions are compiled once, in core/system/asio_library.cpp.
 add_library(highwater_common INTERFACE)
