@@ -230,6 +230,19 @@ class TestLayout : public QObject {
     QVERIFY(card.indicators.chips[0].partition.partition.v == 29 && card.indicators.chips[1].partition.partition.v == 20);
     QVERIFY(card.texts.back().text.startsWith("23 more"));
   }
+  void aLongLibraryNameGivesWayToTheClientsName() {
+    const auto snapshot = std::make_shared<api::Snapshot>(*fake::article());
+    const auto makeReal = [](auto& client) {
+      client.real = client.running = true;
+      client.name = "payments";
+      client.software = "confluent-kafka-python 2.8.0";
+    };
+    makeReal(snapshot->producers.at(0));
+    makeReal(snapshot->consumers.at(0));
+    const auto scene = makeScene(snapshot, {}, Fonts(QGuiApplication::font()), {}, {});
+    for (const auto& texts : {scene.sides.producers[0].texts, scene.sides.consumers[0].texts})
+      QCOMPARE(std::ranges::count(texts, QStringLiteral("payments"), &TextBox::text), 1);
+  }
   // Two missing brokers need more letters than one: the sign of trouble must not stand on them.
   void theSignStandsBesideSeveralMissingBrokers() {
     auto snapshot = std::make_shared<api::Snapshot>(*fake::article());

@@ -81,6 +81,13 @@ QString realText(const std::string& software) {
   return software.empty() ? CanvasText::tr("real client") : QString::fromStdString(software);
 }
 
+/// The width for that text on a card of width `w`. A library's name can be long, and gives way to the client's own.
+template <class Client>
+double realTextWidth(const Client& client, double w, const Fonts& f) {
+  const double spare = w - 2 * kPad - 26 - f.width(FontRole::body_bold, QString::fromStdString(client.name));
+  return client.running && !client.software.empty() ? std::clamp(spare, w * 0.3, w * 0.62) : w * 0.62;
+}
+
 /// The first of the words that has room, in bold if it can be; else the last ones cut short.
 TextBox fitting(const Fonts& f, const QStringList& words, bool loud, Tone tone, double x, double y, double room, double h) {
   const FontRole role = loud && !f.fitting(FontRole::small_bold, words, room).isEmpty() ? FontRole::small_bold : FontRole::small;
@@ -130,7 +137,7 @@ ProducerCard layoutProducer(const api::Snapshot& s, int index, double x, double 
   double end = right;
   // What it does is said where its name stays whole.
   if (p.real || f.width(FontRole::body_bold, name) + f.width(FontRole::small, rate) + 8 <= right - left - 16) {
-    c.texts.push_back(textEndingAt(f, FontRole::small, Tone::text_dim, rate, right, y, p.real ? w * 0.62 : w / 2, head));
+    c.texts.push_back(textEndingAt(f, FontRole::small, Tone::text_dim, rate, right, y, p.real ? realTextWidth(p, w, f) : w / 2, head));
     end = c.texts.back().rect.left() - 8;
   }
   c.texts.push_back(textAt(f, FontRole::body_bold, Tone::text, name, left + 16, y, end - left - 16, head));
@@ -244,7 +251,7 @@ ConsumerCard layoutConsumer(const api::Snapshot& s, int index, double x, double 
   double room = right - left - 16;
   const bool is_state_below = !v.real && f.width(FontRole::small, state) > w / 2;
   if (!state.isEmpty() && !is_state_below) {
-    c.texts.push_back(textEndingAt(f, FontRole::small, state_tone, state, right, y, v.real ? w * 0.62 : w / 2, head));
+    c.texts.push_back(textEndingAt(f, FontRole::small, state_tone, state, right, y, v.real ? realTextWidth(v, w, f) : w / 2, head));
     room = c.texts.back().rect.left() - 8 - left - 16;
   }
   c.texts.push_back(textAt(f, FontRole::body_bold, Tone::text, QString::fromStdString(v.name), left + 16, y, room, head));
