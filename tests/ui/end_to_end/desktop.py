@@ -123,6 +123,17 @@ class Desktop:
     def find(self, text):
         return self.locate(text)[1]
 
+    def windows(self):
+        search = ["xdotool", "search", "--onlyvisible", "--pid", str(self.program.pid)]
+        return set(subprocess.run(search, capture_output=True, check=False).stdout.split())
+
+    @contextlib.contextmanager
+    def opening_menu(self):
+        """Waits for the window of the menu that the block opens, because Qt does not list a context menu in AT-SPI."""
+        before = self.windows()
+        yield
+        wait_for("the menu", lambda: self.windows() - before)
+
     def wait_until_gone(self, name):
         wait_for(f"{name!r} to disappear", lambda: all(each.name != name for _, each in self.shown()))
 

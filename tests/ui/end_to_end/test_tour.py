@@ -140,9 +140,12 @@ def verify_connected_client(desktop, port):
     environment = {**os.environ, "KAFKA_BROKERS": f"127.0.0.1:{port}"}
     with subprocess.Popen([sys.executable, "-B", app], env=environment, stdout=subprocess.DEVNULL) as producer:
         try:
-            desktop.click("Producer payments", button=3)
-            # Qt does not list a context menu in AT-SPI. These keys choose "Verify against a fault", and then lost-response.
-            xdotool("key", "Down", "Right", "Down", "Down", "Down", "Return")
+            with desktop.opening_menu():
+                desktop.click("Producer payments", button=3)
+            # These keys choose "Verify against a fault", and then lost-response.
+            with desktop.opening_menu():
+                xdotool("key", "Down", "Right")
+            xdotool("key", "Down", "Down", "Down", "Return")
             output = desktop.find("Console output").queryText()
             wait_for(
                 "the result",
