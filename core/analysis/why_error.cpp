@@ -15,6 +15,7 @@
 #include "core/cluster/quorum/quorum.h"
 #include "core/cluster/top/obstacles.h"
 #include "core/cluster/world/causes.h"
+#include "core/analysis/consumer_causes.h"
 #include "core/analysis/repairs.h"
 #include "core/analysis/stuck.h"
 #include "core/analysis/why.h"
@@ -379,18 +380,6 @@ Texts producer_values(const World& world, const ToldError& told) {
   return v;
 }
 
-const coordinator::Group* group_of(const World& world, const Consumer& c) {
-  for (const Broker& b : world.brokers)
-    if (auto it = b.groups.groups.find(c.group); b.process_alive() && it != b.groups.groups.end()) return &it->second;
-  return nullptr;
-}
-
-/// The partition of __consumer_offsets that the consumer's group hangs on; {-1} while there is none.
-Slot home_of(const World& world, const Consumer& c) {
-  if (c.group.empty() || world.meta.find(coordinator::kOffsetsTopic) == nullptr) return Slot{-1};
-  return world.meta.slot_of(coordinator::home_of(world, c.group));
-}
-
 Texts consumer_values(const World& world, const ToldError& told) {
   const Consumer& c = *told.consumer;
   Texts v(10, "?");
@@ -408,28 +397,6 @@ Texts consumer_values(const World& world, const ToldError& told) {
   v[8] = c.real ? Text("why.value.client_setting"_msg) : Text(shown(c.settings.heartbeat_interval));
   v[9] = c.real ? Text("why.value.client_setting"_msg) : Text(c.settings.offset_reset);
   return v;
-}
-
-// The newest thing before the error that the coordinator, the group or a partition of the consumer went through.
-EventSeq cause_of(const World& world, const Consumer& c) {
-  EventSeq out{0};
-  const auto take = [&](EventSeq seq) {
-    const Event* e = world.event(seq);
-    if (e != nullptr && e->time <= c.last_error_at) out = causes::newest(out, seq);
-  };
-  take(c.event);
-  if (const Slot home = home_of(world, c); home.v >= 0) {
-    const Partition& p = world.meta.partition(home);
-    take(p.leader_event);
-    for (BrokerId id : p.now().replicas)
-      if (const Broker* b = world.broker(id); b != nullptr && !b->working()) take(b->state_event);
-  }
-  if (const coordinator::Group* g = group_of(world, c)) take(g->event);
-  for (const ConsumedPartition& a : c.assigned)
-    if (const Slot slot = world.meta.slot_of(a.tp); slot.v >= 0) take(world.meta.partition(slot).leader_event);
-  for (const Broker& b : world.brokers)
-    if (!b.working()) take(b.state_event);
-  return out;
 }
 
 Result<WhySteps> why_producer(const World& world, const Producer& p) {
