@@ -362,11 +362,15 @@ ClientRecord record_now(const World& world, ClientIndex client) {
 }
 
 std::int64_t stuck_in_sockets(const World& world, const Producer& producer) {
-  std::int64_t records = 0;
-  if (!producer.net.uses_socket_buffers) return records;
-  for (const BatchRef& batch : producer_requests::unread_batches(world, producer.net.self, kNoBroker, world.now() - kHealthyWait))
-    if (world.ledger.find(batch->id)->at_large) records += batch->count;
-  return records;
+  if (!producer.net.uses_socket_buffers) return 0;
+  const auto sent_before = [&](Time time) {
+    std::int64_t records = 0;
+    for (const BatchRef& batch : producer_requests::unread_batches(world, producer.net.self, kNoBroker, time))
+      if (world.ledger.find(batch->id)->at_large) records += batch->count;
+    return records;
+  };
+  // Newer records are queued behind the overdue ones.
+  return sent_before(world.now() - kHealthyWait) > 0 ? sent_before(kNever) : 0;
 }
 
 Backlog backlog_of(const World& world, const Producer& producer) {

@@ -49,7 +49,7 @@ struct Backlog {
   Duration longest_wait;
 };
 Backlog backlog_of(const World& world, const Producer& producer);
-/// Records that were sent with acks=0, are overdue at their broker, and do not count as lost yet.
+/// Records that were sent with acks=0, have reached no broker, and do not count as lost yet. It is 0 until one is overdue.
 std::int64_t stuck_in_sockets(const World& world, const Producer& producer);
 
 }  // namespace hw::client_waits
