@@ -154,7 +154,7 @@ Offset end_of_copy(const Loss& loss, BrokerId broker) {
   return end;
 }
 
-void add_copies(const Loss& loss, WhySteps& out) {
+void add_replicas_without_copy(const Loss& loss, WhySteps& out) {
   const PartitionState& now = loss.world.meta.partition(loss.slot).now();
   std::vector<BrokerId> without;
   // A replica that a later reassignment added had no part in the loss.
@@ -165,6 +165,10 @@ void add_copies(const Loss& loss, WhySteps& out) {
   if (!without.empty())
     out.push_back(sentence(loss, WhyRole::copy, loss.cut == nullptr ? loss.run.acked_last : std::max(loss.cut->time, loss.run.acked_first),
                            some_had_them ? "why.lost.replicas_lacking_records"_msg : "why.lost.replicas_without_records"_msg, "", {join(without)}));
+}
+
+void add_copies(const Loss& loss, WhySteps& out) {
+  const PartitionState& now = loss.world.meta.partition(loss.slot).now();
   const Offset recovered_until = end_of_copy(loss, loss.world.meta.partition(loss.slot).last_leader);
   std::vector<BrokerId> holders = loss.run.holders;
   if (end_of_copy(loss, now.leader) > loss.run.first && !contains(holders, now.leader)) holders.push_back(now.leader);
@@ -305,7 +309,8 @@ void add_remedies(const Loss& loss, WhySteps& out) {
   if (by == nullptr) return;
   if (by->reason == EventReason::disk_replaced) return remedy("why.lost.fix.replace_disk_when_in_sync"_msg, {});
   const auto lost_power = [&loss](BrokerId id) {
-    const Event* cut = cut_of_copy(loss, id, true) != nullptr ? cut_of_copy(loss, id, true) : cut_of_copy(loss, id);
+    const Event* cut = cut_of_copy(loss, id, true);
+    if (cut == nullptr) cut = cut_of_copy(loss, id);
     return cut != nullptr && cut->knows<fact::Cut>()->power_loss;
   };
   if (by->knows<fact::Cut>()->power_loss)
@@ -346,6 +351,7 @@ Result<WhySteps> why_lost(const World& world, const cmd::PartitionName& partitio
     if (const Event* cut = cut_of_copy(loss, broker.id, true)) merge(out, chain_of(world, cut->seq));
   merge(out, {acknowledged(loss)});
   if (loss.election() != nullptr) merge(out, {chosen(loss, *loss.election())});
+  add_replicas_without_copy(loss, out);
   add_copies(loss, out);
   add_remedies(loss, out);
   return out;
