@@ -116,7 +116,10 @@ bool fails_during_failover(const World& world, const ToldError& told) {
   const std::vector<BrokerId> isr = isr_at(world, told.partition, told.at);
   return actions == 1 && any_of(chain, is_crash) && std::ssize(isr) > min_isr_at(world, world.meta.topic(told.partition.topic), told.at);
 }
-bool outlasts_failover(const World& world, const ToldError& told) { return !fails_during_failover(world, told); }
+bool timeout_covers_failover(const World& world, const ToldError& told) {
+  return settings_of(told) != nullptr && settings_of(told)->delivery_timeout > world.config.session_timeout + secs(1);
+}
+bool outlasts_failover(const World& world, const ToldError& told) { return !fails_during_failover(world, told) && !timeout_covers_failover(world, told); }
 /// A producer that retries a rejected write sees only that it has expired.
 bool lacks_stopped_replicas(const World& world, const ToldError& told) {
   const PartitionState* state = state_of(world, told);
@@ -175,6 +178,7 @@ constexpr Explanation kProducer[] = {
      "why.producer.delivery_timeout"_msg,
      {Advice{"why.producer.fix.restore_brokers_for_min_isr"_msg, lacks_stopped_replicas, "", FixScope::stopped_replicas},
       Advice{"why.producer.fix.raise_delivery_timeout"_msg, fails_during_failover},
+      Advice{"why.producer.fix.cover_outage"_msg, timeout_covers_failover},
       Advice{"why.producer.fix.raise_delivery_timeout"_msg, outlasts_failover, "why.cost.longer_outage"_msg}}},
     {ErrorCode::NETWORK_EXCEPTION,
      "why.producer.network_exception"_msg,
@@ -399,6 +403,15 @@ Texts consumer_values(const World& world, const ToldError& told) {
   return v;
 }
 
+void add_effective_min_isr(const World& world, const ToldError& told, WhySteps& out) {
+  if (told.error != ErrorCode::NOT_ENOUGH_REPLICAS && told.error != ErrorCode::NOT_ENOUGH_REPLICAS_AFTER_APPEND) return;
+  const PartitionState* state = state_of(world, told);
+  if (state == nullptr) return;
+  const Topic& topic = world.meta.topic(told.partition.topic);
+  if (const std::int32_t effective = effective_min_isr(world, topic, state->replicas.size()); effective < min_isr_of(world, topic))
+    out.push_back(sentence(told, WhyRole::rule, "why.producer.effective_min_isr"_msg, {std::to_string(effective)}));
+}
+
 Result<WhySteps> why_producer(const World& world, const Producer& p) {
   WhySteps waits = why_waits(world, p);
   if (p.error_event.v == 0 && waits.empty()) return Error{ErrorCode::INVALID_REQUEST, Text::of("why.error.producer_has_no_error"_msg, printable(p.name))};
@@ -441,6 +454,7 @@ WhySteps explain(const World& world, const ToldError& told) {
   WhySteps out;
   const auto say = [&](const Explanation& row) {
     out.push_back(sentence(told, WhyRole::rule, row.rule, values));
+    add_effective_min_isr(world, told, out);
     for (const Advice& remedy : row.remedies) {
       if (remedy.text.empty() || (remedy.possible != nullptr && !remedy.possible(world, told))) continue;
       out.push_back(sentence(told, WhyRole::remedy, remedy.text, values));

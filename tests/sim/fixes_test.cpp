@@ -133,7 +133,8 @@ void try_delivery_timeout(const Sequence& sequence, const WhyStep& step, const s
   Sequence longer = sequence;
   std::string& start = longer.setup[producer == "p" ? 2 : 3];
   start = start.substr(0, start.find(" delivery.timeout.ms"));
-  start += step.because.empty() ? " delivery.timeout.ms=40000" : " delivery.timeout.ms=1000000";
+  start += sentence_of(step).find("outage") == std::string::npos && step.because.empty() ? " delivery.timeout.ms=40000"
+                                                                                         : " delivery.timeout.ms=1000000";
   start += " request.timeout.ms=4000";
   const Run rerun = run_until_recovered(longer);
   const bool fails_again = std::ranges::any_of(rerun.world().events, [&step](const auto& event) {

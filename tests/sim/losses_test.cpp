@@ -115,5 +115,19 @@ TEST(WhyAfterAFix, NamesTheReplicasOfTheLossAfterAReassignment) {
   EXPECT_THAT(output_of(run, "why lost t-0"), testing::AllOf(HasSubstr("Broker 1 had not replicated"), HasSubstr("Use acks=all")));
 }
 
+TEST(WhyAfterAFix, DoesNotAdviseADeliveryTimeoutThatIsAlreadySet) {
+  auto run = run_of({.setup = {"cluster brokers=2", "topic create t assignment=0", "producer start p topic=t rate=1/s",
+                               "advance 2s", "kill broker 0", "advance 125s", "start broker 0", "advance 20s"}});
+  EXPECT_THAT(output_of(run, "why error p"), testing::AllOf(HasSubstr("higher than the duration of the outage"),
+                                                            testing::Not(HasSubstr("higher than the time needed to fence"))));
+}
+
+TEST(WhyAfterAFix, NamesTheEffectiveMinIsrAtWhichWritesResumed) {
+  auto run = run_of({.setup = {"cluster brokers=2", "topic create t assignment=0:1 min.insync.replicas=3", "stop broker 1",
+                               "advance 2s", "producer start p topic=t acks=all", "advance 2s", "start broker 1", "advance 20s"}});
+  EXPECT_GT(snapshot_of(run.session.cluster())->producers.front().ledger.acked, 0);
+  EXPECT_THAT(output_of(run, "why error p"), HasSubstr("limited to the replication factor, which is 2"));
+}
+
 }  // namespace
 }  // namespace hw::tests::experiment::losses_test

@@ -21,6 +21,7 @@ std::string with_former_explanations(std::string out) {
       {"a partition that it led is offline", "leadership moved to other brokers"},
       {"the controller allowed it to stop", "leadership moved to other brokers"},
       {"timed out before the controller allowed it", "timed out before leadership moved"},
+      {"higher than the duration of the outage. It already covers", "higher than"},
   });
   for (const auto& [today, former] : kCorrected) {
     for (std::size_t at = out.find(today); at != std::string::npos; at = out.find(today, at)) out.replace(at, today.size(), former);
@@ -48,9 +49,9 @@ std::string without_further_lines(std::string output, const std::string& expecte
   erase_lines_with(wording_of("why.wait.outlook.ends"_msg), output);
   erase_lines_with(wording_of("why.wait.outlook.slow"_msg), output);
   erase_lines_with(english("console.whatif.operation_cancelled"_msg).substr(1), output);
-  for (const TextId added :
-       {"why.wait.backlog"_msg, "why.consumer.fix.lower_offsets_replication"_msg, "why.leader.replica_order"_msg,
-        "why.causes_omitted"_msg, "why.fix.run"_msg, "why.fix.then_run"_msg, "why.fix.unclean_risk"_msg, "why.fix.untried"_msg}) {
+  for (const TextId added : {"why.wait.backlog"_msg, "why.consumer.fix.lower_offsets_replication"_msg,
+                             "why.leader.replica_order"_msg, "why.causes_omitted"_msg, "why.fix.run"_msg, "why.fix.then_run"_msg,
+                             "why.fix.unclean_risk"_msg, "why.fix.untried"_msg, "why.producer.effective_min_isr"_msg}) {
     const std::string words = wording_of(added);
     erase_lines_with(words.substr(0, words.find('{')), output);
   }
