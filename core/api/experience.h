@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <vector>
 
 #include "core/api/client_wait.h"
@@ -62,6 +63,8 @@ struct Experience {
   bool omits_losses = false;
   /// A later election recovered some lost records, which the marks no longer count.
   bool has_recovered = false;
+  /// The last time at which a real producer was connected.
+  std::optional<Time> real_producer_seen;
 };
 
 }  // namespace hw::api

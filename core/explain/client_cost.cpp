@@ -65,9 +65,11 @@ std::optional<Aftermath> aftermath_of(const api::Snapshot& snapshot, const Recen
                                                                                                             : nullptr;
   };
   // The brokers do not see how long a real producer waits.
+  const std::optional<Time> seen = snapshot.experience->real_producer_seen;
+  if (seen && *seen + api::kUsualWait >= recent.actions.front()->time) return std::nullopt;
   const auto is_measured = [](const api::ProducerView& producer) { return producer.running && !producer.real; };
   if (snapshot.experience->writes.is_stalled() || snapshot.experience->reads.is_stalled() ||
-      none_of(snapshot.producers, is_measured) || std::ranges::any_of(snapshot.producers, &api::ProducerView::real))
+      none_of(snapshot.producers, is_measured))
     return std::nullopt;
   Aftermath aftermath{stall_since_action(snapshot.experience->writes), stall_since_action(snapshot.experience->reads),
                       delivery_totals_of(snapshot)};

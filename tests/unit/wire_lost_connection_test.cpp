@@ -3,6 +3,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "core/explain/client_cost.h"
+#include "core/picture/snapshot_builder.h"
 #include "core/protocol/generated/cluster.h"
 #include "core/protocol/generated/data.h"
 #include "core/protocol/generated/groups.h"
@@ -149,6 +151,22 @@ TEST_F(LostConnection, OfAConnectionTheClusterDoesNotKnowTheClientIsToldByItsEnd
   const auto answer = run.take(correlation);
   ASSERT_TRUE(answer.has_value());
   EXPECT_TRUE(answer->close);
+}
+
+TEST_F(LostConnection, AnIncidentIsSummarizedUnlessARealProducerWasConnectedDuringIt) {
+  run.run("producer start p topic=t");
+  for (const bool leaves_first : {false, true}) {
+    const std::int32_t c = client();
+    run.ask<ProduceResponse>(c, produce(-1), 9);
+    if (leaves_first) reset(c);
+    run.advance(secs(5));
+    run.run(leaves_first ? "kill broker 2" : "kill broker 3");
+    if (!leaves_first) reset(c);
+    run.advance(secs(15));
+    const auto snapshot = api::SnapshotBuilder().build(run.world(), {}, {});
+    const explain::EventLog log{run.world().events.size(), [this](std::size_t at) -> const Event& { return *run.world().events[at]; }};
+    EXPECT_EQ(explain::aftermath_of(*snapshot, explain::recent_events_of(log, *snapshot)).has_value(), leaves_first);
+  }
 }
 
 }  // namespace wire_lost_connection_test

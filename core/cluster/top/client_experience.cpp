@@ -185,6 +185,11 @@ api::Experience of(const World& world) {
   experience.omits_losses = unmarked > 0;
   for (const LostRun& run : world.ledger.lost_runs())
     if (const BatchFate* fate = world.ledger.find(run.batch); fate != nullptr && !fate->lost()) experience.has_recovered = true;
+  for (const Producer& producer : world.producers) {
+    if (!producer.real) continue;
+    const Time seen = producer.running ? world.now() : client_records::of(world, producer.index).last_active;
+    experience.real_producer_seen = std::max({seen, producer.last_error_at, experience.real_producer_seen.value_or(seen)});
+  }
   return experience;
 }
 
