@@ -39,7 +39,7 @@ std::optional<RerunSettings> rerun_settings_of(const api::Snapshot& snapshot) {
                        min_isr,
                        topic->replication_factor,
                        !std::ranges::all_of(snapshot.consumers, &api::ConsumerView::real),
-                       snapshot.producers.size() > 1,
+                       std::ranges::count(snapshot.producers, false, &api::ProducerView::real) > 1,
                        any_of(snapshot.producers, differs)};
 }
 
@@ -73,6 +73,15 @@ bool was_lucky(const std::vector<RerunRow>& rows, const RerunSettings& current) 
   return current.replicas > 1 && all_of(rows, [](const RerunRow& row) {
            return row.acks != "1" || (row.refused.empty() && row.result.acked > 0 && row.result.lost == 0);
          });
+}
+
+bool is_topic_to_rerun_in_sync(const api::Snapshot& snapshot) {
+  const auto is_missing = [&snapshot](const api::ReplicaView& replica) {
+    return !replica.in_isr || !replica.online || api::broker_in(snapshot, replica.broker)->state != api::BrokerState::running;
+  };
+  const api::TopicView* topic = topic_to_rerun(snapshot);
+  return topic != nullptr &&
+         none_of(topic->partitions, [&](const auto& partition) { return any_of(partition->replicas, is_missing); });
 }
 
 std::optional<LosingFailure> losing_failure_of(const api::Snapshot& snapshot) {

@@ -54,5 +54,7 @@ struct LosingFailure {
 };
 /// Returns nothing if no partition of the producer has a running follower in its ISR.
 std::optional<LosingFailure> losing_failure_of(const api::Snapshot& snapshot);
+/// Whether that failure would be the only one of the topic.
+bool is_topic_to_rerun_in_sync(const api::Snapshot& snapshot);
 
 }  // namespace hw::explain

@@ -3515,6 +3515,10 @@ Type its name to continue: %1</source>
         </translation>
     </message>
     <message>
+        <source>Acts on your cluster: starts stopped brokers, delays the followers, and kills a leader. Then compares again.</source>
+        <translation>在你的集群中启动已停止的 broker、延迟 Follower，再强制终止一个 Leader，然后重新比较。</translation>
+    </message>
+    <message>
         <source>An action was rejected</source>
         <translation>有操作被拒绝</translation>
     </message>
@@ -3579,10 +3583,6 @@ reads</source>
     <message>
         <source>Stalls of one or more partitions cover %1.</source>
         <translation>一个或多个分区的停滞共计 %1。</translation>
-    </message>
-    <message>
-        <source>Takes two actions in your cluster: delays the followers, and kills a leader. Then compares again.</source>
-        <translation>在你的集群中执行两个操作：延迟 Follower，再强制终止一个 Leader，然后重新比较。</translation>
     </message>
     <message>
         <source>This is a rerun. Click its row again to return.</source>
@@ -11598,10 +11598,6 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
 <context>
     <name>hw::ui::Reruns</name>
     <message>
-        <source>No follower is in sync. Start the stopped brokers first.</source>
-        <translation>没有同步的 Follower。请先启动已停止的 broker。</translation>
-    </message>
-    <message>
         <source>Rerunning your actions</source>
         <translation>正在重新运行你的操作</translation>
     </message>
@@ -11610,8 +11606,16 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>正在重新运行你的操作：%1/%2</translation>
     </message>
     <message>
+        <source>That failure needs a running producer and a follower that is in sync.</source>
+        <translation>这个故障需要运行中的生产者和已同步的 Follower。</translation>
+    </message>
+    <message>
         <source>The followers lag, and then broker %1 is killed. The table follows after the election.</source>
         <translation>Follower 先落后，接着 broker %1 被强制终止。表格会在选举后显示。</translation>
+    </message>
+    <message>
+        <source>The stopped brokers start and catch up first.</source>
+        <translation>已停止的 broker 会先启动并重新同步。</translation>
     </message>
     <message>
         <source>With acks=%1 and min ISR %2</source>

@@ -3515,6 +3515,10 @@ Type its name to continue: %1</source>
         </translation>
     </message>
     <message>
+        <source>Acts on your cluster: starts stopped brokers, delays the followers, and kills a leader. Then compares again.</source>
+        <translation>在你的叢集中啟動已停止的 broker、延遲 Follower，再強制終止一個 Leader，然後重新比較。</translation>
+    </message>
+    <message>
         <source>An action was rejected</source>
         <translation>有操作被拒絕</translation>
     </message>
@@ -3579,10 +3583,6 @@ reads</source>
     <message>
         <source>Stalls of one or more partitions cover %1.</source>
         <translation>一個或多個分割區的停滯共計 %1。</translation>
-    </message>
-    <message>
-        <source>Takes two actions in your cluster: delays the followers, and kills a leader. Then compares again.</source>
-        <translation>在你的叢集中執行兩個動作：延遲 Follower，再強制終止一個 Leader，然後重新比較。</translation>
     </message>
     <message>
         <source>This is a rerun. Click its row again to return.</source>
@@ -11598,10 +11598,6 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
 <context>
     <name>hw::ui::Reruns</name>
     <message>
-        <source>No follower is in sync. Start the stopped brokers first.</source>
-        <translation>沒有同步的 Follower。請先啟動已停止的 broker。</translation>
-    </message>
-    <message>
         <source>Rerunning your actions</source>
         <translation>正在重新執行你的操作</translation>
     </message>
@@ -11610,8 +11606,16 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>正在重新執行你的操作：%1/%2</translation>
     </message>
     <message>
+        <source>That failure needs a running producer and a follower that is in sync.</source>
+        <translation>這個故障需要執行中的生產者和已同步的 Follower。</translation>
+    </message>
+    <message>
         <source>The followers lag, and then broker %1 is killed. The table follows after the election.</source>
         <translation>Follower 先落後，接著 broker %1 被強制終止。表格會在選舉後顯示。</translation>
+    </message>
+    <message>
+        <source>The stopped brokers start and catch up first.</source>
+        <translation>已停止的 broker 會先啟動並重新同步。</translation>
     </message>
     <message>
         <source>With acks=%1 and min ISR %2</source>

@@ -155,8 +155,32 @@ void Reruns::startFailure() {
   const std::shared_ptr<const api::Snapshot> shown = bridge_.current();
   failure_awaits_live_ = !shown->time.live;
   if (failure_awaits_live_) return bridge_.host().go_live();
+  // With a second broker down, min ISR 2 would reject writes, and min ISR 1 would seem to be the best setting.
+  std::vector<Command> starts;
+  Time deadline;
+  for (const auto& broker : shown->brokers) {
+    if (broker->can_start != api::WhyNot::possible) continue;
+    starts.emplace_back(cmd::BrokerAction{cmd::BrokerVerb::start, broker->id, 0});
+    deadline = std::max(deadline, shown->now + broker->session_timeout * 2);
+  }
+  if (starts.empty()) return delayFollowers();
+  cancel();
+  own_ = shown;
+  failure_ = {.next_step = deadline, .awaits_brokers = true};
+  table_ = {.is_open = true, .progress = tr("The stopped brokers start and catch up first.")};
+  bridge_.submitAll(starts);
+  bridge_.setPaused(false);
+  show();
+}
+
+void Reruns::delayFollowers() {
+  const std::shared_ptr<const api::Snapshot> shown = bridge_.current();
   const std::optional<explain::LosingFailure> failure = explain::losing_failure_of(*shown);
-  if (!failure) return emit messageRequested(tr("No follower is in sync. Start the stopped brokers first."));
+  if (!failure) {
+    failure_.reset();
+    compare();
+    return emit messageRequested(tr("That failure needs a running producer and a follower that is in sync."));
+  }
   std::vector<Command> lag;
   std::vector<Command> kill{cmd::BrokerAction{cmd::BrokerVerb::kill, failure->leader, 0}};
   for (const BrokerId follower : failure->followers) {
@@ -178,7 +202,9 @@ void Reruns::startFailure() {
 void Reruns::continueFailure(const api::Snapshot& snapshot) {
   if (!failure_) return;
   if (!snapshot.time.redo.empty() && snapshot.time.redo != own_->time.redo) return close();
-  if (snapshot.now < failure_->next_step) return;
+  const bool is_due = snapshot.now >= failure_->next_step;
+  if (failure_->awaits_brokers && (is_due || explain::is_topic_to_rerun_in_sync(snapshot))) return delayFollowers();
+  if (!is_due) return;
   if (failure_->kill.empty()) {
     failure_.reset();
     return compare();

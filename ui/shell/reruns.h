@@ -33,6 +33,7 @@ class Reruns : public QObject {
   void returnToOwnRun();
   void followBranch(const api::Snapshot& snapshot);
   void startFailure();
+  void delayFollowers();
   void continueFailure(const api::Snapshot& snapshot);
   void close();
   void show();
@@ -61,6 +62,7 @@ class Reruns : public QObject {
     std::vector<Command> kill;
     Time next_step;
     Duration until_election;
+    bool awaits_brokers = false;
   };
   std::optional<Failure> failure_;
   bool failure_awaits_live_ = false;

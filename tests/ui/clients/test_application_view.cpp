@@ -750,6 +750,20 @@ class TestApplicationView : public QObject, private HandWindow {
     HW_SHOWS("Stopped for 5 s so far");
   }
 
+  void theOfferedFailureDoesNotAddToAnEarlierOne() {
+    play("kill broker 0;advance 12s");
+    click("reruns");
+    click("reruns/failure");
+    QVERIFY(until([this] { return has("reruns/update"); }));
+    QCOMPARE(shown().brokers.front()->state, api::BrokerState::running);
+    QVERIFY(!painted().contains("lucky"));
+    const auto stays_stalled = [this](const char* row) {
+      return window_->canvas().controlTip(row).contains("the last one continues");
+    };
+    QVERIFY(has("reruns/all/1") && !stays_stalled("reruns/all/1") && !stays_stalled("reruns/all/2"));
+    QVERIFY(stays_stalled("reruns/all/3"));
+  }
+
   void aComparisonCanBeCancelled() {
     play("advance 5s");
     window_->canvas().activate("reruns");

@@ -48,7 +48,8 @@ class RerunTableLayout {
     if (table_.playing >= 0 || !table_.offers_failure) return y_;
     y_ += 3;
     addButton(RerunTable::kFailure, tr("Try that failure"),
-              tr("Takes two actions in your cluster: delays the followers, and kills a leader. Then compares again."), 0, 1);
+              tr("Acts on your cluster: starts stopped brokers, delays the followers, and kills a leader. Then compares again."), 0,
+              1);
     return y_ + button_.height() + 1;
   }
 
