@@ -5,6 +5,7 @@
 #include <tuple>
 
 #include "core/api/settings.h"
+#include "core/api/snapshot_lookup.h"
 #include "core/base/search.h"
 
 namespace hw::explain {
