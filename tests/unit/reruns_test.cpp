@@ -27,6 +27,18 @@ TEST(Reruns, TryEachMinIsrUpToTheReplicationFactor) {
   EXPECT_THAT(reruns_wanted(settings).vary, ElementsAre("acks=0,1,all", "min.insync.replicas=1,2,3"));
 }
 
+TEST(Reruns, DoNotCountARealProducer) {
+  tests::ExplainedRun run({"cluster brokers=3", "topic create t replication=3", "producer start p topic=t acks=1"});
+  run.run({"producer start q topic=t acks=all"});
+  api::Snapshot snapshot = run.snapshot();
+  EXPECT_TRUE(rerun_settings_of(snapshot).value_or(RerunSettings{}).has_several_producers);
+  snapshot.producers.front().real = true;
+  const RerunSettings settings = rerun_settings_of(snapshot).value_or(RerunSettings{});
+  EXPECT_EQ(settings.acks, "all");
+  EXPECT_FALSE(settings.has_several_producers);
+  EXPECT_FALSE(settings.has_mixed_acks);
+}
+
 TEST(Reruns, EqualResultsShareARowExceptWithAcksAll) {
   const RerunSettings current{"all", 2, 2};
   const std::vector<RerunRow> rows = rerun_rows_of(table_of_equal_results(), current);
