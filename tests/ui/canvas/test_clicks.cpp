@@ -22,8 +22,6 @@ namespace test_clicks {
 using namespace hw;
 using namespace hw::ui;
 
-namespace {
-
 struct Rig {
   explicit Rig(std::shared_ptr<api::Snapshot> s, QSize size = {1280, 720}) {
     canvas.resize(size);
@@ -66,8 +64,6 @@ C commandAt(const api::Snapshot& snapshot, const Selection& of, const QStringLis
   if (!command) QTest::qFail(qPrintable("no enabled entry: " + path.join(" > ")), __FILE__, __LINE__);
   return command ? *command : C{};
 }
-
-}  // namespace
 
 class TestClicks : public QObject {
   Q_OBJECT

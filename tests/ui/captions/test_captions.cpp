@@ -19,8 +19,6 @@ namespace test_captions {
 using namespace hw;
 using namespace hw::ui;
 
-namespace {
-
 /// A core and its event log, without a window.
 class NarratedRun {
  public:
@@ -92,8 +90,6 @@ QString randomAction(std::mt19937& random) {
                "set topic orders min.insync.replicas=" + number, "elect preferred all", "elect unclean orders", "bring-back",
                "bring-back", "topic create extra" + number + " partitions=1 replication=2"});
 }
-
-}  // namespace
 
 class TestCaptions : public QObject, private HandWindow {
   Q_OBJECT

@@ -42,8 +42,6 @@ using namespace hw;
 using namespace hw::ui;
 using api::Snapshot;
 
-namespace {
-
 struct Film {
   QSize size;
   std::vector<int> delays;      // hundredths of a second
@@ -91,8 +89,6 @@ QString xmlError(const QString& html) {
                                  html.split(QLatin1Char('\n')).value(static_cast<int>(reader.lineNumber()) - 1).left(300))
                            : QString();
 }
-
-}  // namespace
 
 class TestExport : public QObject {
   Q_OBJECT
