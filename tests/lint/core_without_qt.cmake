@@ -14,8 +14,9 @@ endfunction()
 must("Configuring without Qt" ${CMAKE_COMMAND} -S ${SOURCE} -B ${SCRATCH} -G Ninja -DCMAKE_CXX_COMPILER=${COMPILER} -DHIGHWATER_UI=OFF
      -DHIGHWATER_TESTS=OFF -DCMAKE_DISABLE_FIND_PACKAGE_Qt6=ON)
 
-# By their objects: one may be made of many files.
-file(STRINGS ${COMMANDS} compiled REGEX "\"command\": .* -o core/CMakeFiles/")
+# By their objects: one may be made of many files. Ninja compiles in the top folder of the build, and Make in that of the core.
+file(READ ${COMMANDS} commands)
+string(REGEX MATCHALL "\"command\": [^\n]* -o core/CMakeFiles/|/core\",\n *\"command\": [^\n]* -o CMakeFiles/" compiled "${commands}")
 list(LENGTH compiled count)
 if(count LESS 5)
   message(FATAL_ERROR "${COMMANDS} has ${count} objects of the core; there are more.")
