@@ -1,5 +1,7 @@
 #include "core/base/error_code.h"
 
+#include <iterator>
+
 namespace hw {
 namespace {
 
@@ -7,8 +9,11 @@ struct Row {
   ErrorCode code;
   std::string_view name;
   std::string_view text;
+  bool retriable = false;
 };
+constexpr bool kRetriable = true;
 
+// In the order of the codes, which have no gaps.
 constexpr Row kRows[] = {
     {ErrorCode::UNKNOWN_SERVER_ERROR, "UNKNOWN_SERVER_ERROR",
      "The server experienced an unexpected error when processing the request."},
@@ -18,25 +23,25 @@ constexpr Row kRows[] = {
      "The requested offset is not within the range of offsets maintained by the server."},
     {ErrorCode::CORRUPT_MESSAGE, "CORRUPT_MESSAGE",
      "This message has failed its CRC checksum, exceeds the valid size, has a null key for a compacted "
-     "topic, or is otherwise corrupt."},
+     "topic, or is otherwise corrupt.", kRetriable},
     {ErrorCode::UNKNOWN_TOPIC_OR_PARTITION, "UNKNOWN_TOPIC_OR_PARTITION",
-     "This server does not host this topic-partition."},
+     "This server does not host this topic-partition.", kRetriable},
     {ErrorCode::INVALID_FETCH_SIZE, "INVALID_FETCH_SIZE",
      "The requested fetch size is invalid."},
     {ErrorCode::LEADER_NOT_AVAILABLE, "LEADER_NOT_AVAILABLE",
-     "There is no leader for this topic-partition as we are in the middle of a leadership election."},
+     "There is no leader for this topic-partition as we are in the middle of a leadership election.", kRetriable},
     {ErrorCode::NOT_LEADER_OR_FOLLOWER, "NOT_LEADER_OR_FOLLOWER",
      "For requests intended only for the leader, this error indicates that the broker is not the current "
      "leader. For requests intended for any replica, this error indicates that the broker is not a "
-     "replica of the topic partition."},
+     "replica of the topic partition.", kRetriable},
     {ErrorCode::REQUEST_TIMED_OUT, "REQUEST_TIMED_OUT",
-     "The request timed out."},
+     "The request timed out.", kRetriable},
     {ErrorCode::BROKER_NOT_AVAILABLE, "BROKER_NOT_AVAILABLE",
      "The broker is not available."},
     {ErrorCode::REPLICA_NOT_AVAILABLE, "REPLICA_NOT_AVAILABLE",
      "The replica is not available for the requested topic-partition. Produce/Fetch requests and other "
      "requests intended only for the leader or follower return NOT_LEADER_OR_FOLLOWER if the broker is "
-     "not a replica of the topic-partition."},
+     "not a replica of the topic-partition.", kRetriable},
     {ErrorCode::MESSAGE_TOO_LARGE, "MESSAGE_TOO_LARGE",
      "The request included a message larger than the max message size the server will accept."},
     {ErrorCode::STALE_CONTROLLER_EPOCH, "STALE_CONTROLLER_EPOCH",
@@ -44,21 +49,21 @@ constexpr Row kRows[] = {
     {ErrorCode::OFFSET_METADATA_TOO_LARGE, "OFFSET_METADATA_TOO_LARGE",
      "The metadata field of the offset request was too large."},
     {ErrorCode::NETWORK_EXCEPTION, "NETWORK_EXCEPTION",
-     "The server disconnected before a response was received."},
+     "The server disconnected before a response was received.", kRetriable},
     {ErrorCode::COORDINATOR_LOAD_IN_PROGRESS, "COORDINATOR_LOAD_IN_PROGRESS",
-     "The coordinator is loading and hence can't process requests."},
+     "The coordinator is loading and hence can't process requests.", kRetriable},
     {ErrorCode::COORDINATOR_NOT_AVAILABLE, "COORDINATOR_NOT_AVAILABLE",
-     "The coordinator is not available."},
+     "The coordinator is not available.", kRetriable},
     {ErrorCode::NOT_COORDINATOR, "NOT_COORDINATOR",
-     "This is not the correct coordinator."},
+     "This is not the correct coordinator.", kRetriable},
     {ErrorCode::INVALID_TOPIC_EXCEPTION, "INVALID_TOPIC_EXCEPTION",
      "The request attempted to perform an operation on an invalid topic."},
     {ErrorCode::RECORD_LIST_TOO_LARGE, "RECORD_LIST_TOO_LARGE",
      "The request included message batch larger than the configured segment size on the server."},
     {ErrorCode::NOT_ENOUGH_REPLICAS, "NOT_ENOUGH_REPLICAS",
-     "Messages are rejected since there are fewer in-sync replicas than required."},
+     "Messages are rejected since there are fewer in-sync replicas than required.", kRetriable},
     {ErrorCode::NOT_ENOUGH_REPLICAS_AFTER_APPEND, "NOT_ENOUGH_REPLICAS_AFTER_APPEND",
-     "Messages are written to the log, but to fewer in-sync replicas than required."},
+     "Messages are written to the log, but to fewer in-sync replicas than required.", kRetriable},
     {ErrorCode::INVALID_REQUIRED_ACKS, "INVALID_REQUIRED_ACKS",
      "Produce request specified an invalid value for required acks."},
     {ErrorCode::ILLEGAL_GENERATION, "ILLEGAL_GENERATION",
@@ -102,7 +107,7 @@ constexpr Row kRows[] = {
     {ErrorCode::INVALID_CONFIG, "INVALID_CONFIG",
      "Configuration is invalid."},
     {ErrorCode::NOT_CONTROLLER, "NOT_CONTROLLER",
-     "This is not the correct controller for this cluster."},
+     "This is not the correct controller for this cluster.", kRetriable},
     {ErrorCode::INVALID_REQUEST, "INVALID_REQUEST",
      "This most likely occurs because of a request being malformed by the client library or the message "
      "was sent to an incompatible broker. See the broker logs for more details."},
@@ -125,7 +130,7 @@ constexpr Row kRows[] = {
      "transaction.max.timeout.ms)."},
     {ErrorCode::CONCURRENT_TRANSACTIONS, "CONCURRENT_TRANSACTIONS",
      "The producer attempted to update a transaction while another concurrent operation on the same "
-     "transaction was ongoing."},
+     "transaction was ongoing.", kRetriable},
     {ErrorCode::TRANSACTION_COORDINATOR_FENCED, "TRANSACTION_COORDINATOR_FENCED",
      "Indicates that the transaction coordinator sending a WriteTxnMarker is no longer the current "
      "coordinator for a given producer."},
@@ -137,7 +142,7 @@ constexpr Row kRows[] = {
      "The broker did not attempt to execute this operation. This may happen for batched RPCs where some "
      "operations in the batch failed, causing the broker to respond without trying the rest."},
     {ErrorCode::KAFKA_STORAGE_ERROR, "KAFKA_STORAGE_ERROR",
-     "Disk error when trying to access log file on the disk."},
+     "Disk error when trying to access log file on the disk.", kRetriable},
     {ErrorCode::LOG_DIR_NOT_FOUND, "LOG_DIR_NOT_FOUND",
      "The user-specified log directory is not found in the broker config."},
     {ErrorCode::SASL_AUTHENTICATION_FAILED, "SASL_AUTHENTICATION_FAILED",
@@ -170,38 +175,38 @@ constexpr Row kRows[] = {
     {ErrorCode::GROUP_ID_NOT_FOUND, "GROUP_ID_NOT_FOUND",
      "The group id does not exist."},
     {ErrorCode::FETCH_SESSION_ID_NOT_FOUND, "FETCH_SESSION_ID_NOT_FOUND",
-     "The fetch session ID was not found."},
+     "The fetch session ID was not found.", kRetriable},
     {ErrorCode::INVALID_FETCH_SESSION_EPOCH, "INVALID_FETCH_SESSION_EPOCH",
-     "The fetch session epoch is invalid."},
+     "The fetch session epoch is invalid.", kRetriable},
     {ErrorCode::LISTENER_NOT_FOUND, "LISTENER_NOT_FOUND",
      "There is no listener on the leader broker that matches the listener on which metadata request was "
-     "processed."},
+     "processed.", kRetriable},
     {ErrorCode::TOPIC_DELETION_DISABLED, "TOPIC_DELETION_DISABLED",
      "Topic deletion is disabled."},
     {ErrorCode::FENCED_LEADER_EPOCH, "FENCED_LEADER_EPOCH",
-     "The leader epoch in the request is older than the epoch on the broker."},
+     "The leader epoch in the request is older than the epoch on the broker.", kRetriable},
     {ErrorCode::UNKNOWN_LEADER_EPOCH, "UNKNOWN_LEADER_EPOCH",
-     "The leader epoch in the request is newer than the epoch on the broker."},
+     "The leader epoch in the request is newer than the epoch on the broker.", kRetriable},
     {ErrorCode::UNSUPPORTED_COMPRESSION_TYPE, "UNSUPPORTED_COMPRESSION_TYPE",
      "The requesting client does not support the compression type of given partition."},
     {ErrorCode::STALE_BROKER_EPOCH, "STALE_BROKER_EPOCH",
      "Broker epoch has changed."},
     {ErrorCode::OFFSET_NOT_AVAILABLE, "OFFSET_NOT_AVAILABLE",
      "The leader high watermark has not caught up from a recent leader election so the offsets cannot be "
-     "guaranteed to be monotonically increasing."},
+     "guaranteed to be monotonically increasing.", kRetriable},
     {ErrorCode::MEMBER_ID_REQUIRED, "MEMBER_ID_REQUIRED",
      "The group member needs to have a valid member id before actually entering a consumer group."},
     {ErrorCode::PREFERRED_LEADER_NOT_AVAILABLE, "PREFERRED_LEADER_NOT_AVAILABLE",
-     "The preferred leader was not available."},
+     "The preferred leader was not available.", kRetriable},
     {ErrorCode::GROUP_MAX_SIZE_REACHED, "GROUP_MAX_SIZE_REACHED",
      "The group has reached its maximum size."},
     {ErrorCode::FENCED_INSTANCE_ID, "FENCED_INSTANCE_ID",
      "The broker rejected this static consumer since another consumer with the same group.instance.id has "
      "registered with a different member.id."},
     {ErrorCode::ELIGIBLE_LEADERS_NOT_AVAILABLE, "ELIGIBLE_LEADERS_NOT_AVAILABLE",
-     "Eligible topic partition leaders are not available."},
+     "Eligible topic partition leaders are not available.", kRetriable},
     {ErrorCode::ELECTION_NOT_NEEDED, "ELECTION_NOT_NEEDED",
-     "Leader election not needed for topic partition."},
+     "Leader election not needed for topic partition.", kRetriable},
     {ErrorCode::NO_REASSIGNMENT_IN_PROGRESS, "NO_REASSIGNMENT_IN_PROGRESS",
      "No partition reassignment is in progress."},
     {ErrorCode::GROUP_SUBSCRIBED_TO_TOPIC, "GROUP_SUBSCRIBED_TO_TOPIC",
@@ -209,9 +214,9 @@ constexpr Row kRows[] = {
     {ErrorCode::INVALID_RECORD, "INVALID_RECORD",
      "This record has failed the validation on broker and hence will be rejected."},
     {ErrorCode::UNSTABLE_OFFSET_COMMIT, "UNSTABLE_OFFSET_COMMIT",
-     "There are unstable offsets that need to be cleared."},
+     "There are unstable offsets that need to be cleared.", kRetriable},
     {ErrorCode::THROTTLING_QUOTA_EXCEEDED, "THROTTLING_QUOTA_EXCEEDED",
-     "The throttling quota has been exceeded."},
+     "The throttling quota has been exceeded.", kRetriable},
     {ErrorCode::PRODUCER_FENCED, "PRODUCER_FENCED",
      "There is a newer producer with the same transactionalId which fences the current one."},
     {ErrorCode::RESOURCE_NOT_FOUND, "RESOURCE_NOT_FOUND",
@@ -235,19 +240,19 @@ constexpr Row kRows[] = {
     {ErrorCode::POSITION_OUT_OF_RANGE, "POSITION_OUT_OF_RANGE",
      "Requested position is not greater than or equal to zero, and less than the size of the snapshot."},
     {ErrorCode::UNKNOWN_TOPIC_ID, "UNKNOWN_TOPIC_ID",
-     "This server does not host this topic ID."},
+     "This server does not host this topic ID.", kRetriable},
     {ErrorCode::DUPLICATE_BROKER_REGISTRATION, "DUPLICATE_BROKER_REGISTRATION",
      "This broker ID is already in use."},
     {ErrorCode::BROKER_ID_NOT_REGISTERED, "BROKER_ID_NOT_REGISTERED",
      "The given broker ID was not registered."},
     {ErrorCode::INCONSISTENT_TOPIC_ID, "INCONSISTENT_TOPIC_ID",
-     "The log's topic ID did not match the topic ID in the request."},
+     "The log's topic ID did not match the topic ID in the request.", kRetriable},
     {ErrorCode::INCONSISTENT_CLUSTER_ID, "INCONSISTENT_CLUSTER_ID",
      "The clusterId in the request does not match that found on the server."},
     {ErrorCode::TRANSACTIONAL_ID_NOT_FOUND, "TRANSACTIONAL_ID_NOT_FOUND",
      "The transactionalId could not be found."},
     {ErrorCode::FETCH_SESSION_TOPIC_ID_ERROR, "FETCH_SESSION_TOPIC_ID_ERROR",
-     "The fetch session encountered inconsistent topic ID usage."},
+     "The fetch session encountered inconsistent topic ID usage.", kRetriable},
     {ErrorCode::INELIGIBLE_REPLICA, "INELIGIBLE_REPLICA",
      "The new ISR contains at least one ineligible replica."},
     {ErrorCode::NEW_LEADER_ELECTED, "NEW_LEADER_ELECTED",
@@ -282,9 +287,9 @@ constexpr Row kRows[] = {
     {ErrorCode::INVALID_RECORD_STATE, "INVALID_RECORD_STATE",
      "The record state is invalid. The acknowledgement of delivery could not be completed."},
     {ErrorCode::SHARE_SESSION_NOT_FOUND, "SHARE_SESSION_NOT_FOUND",
-     "The share session was not found."},
+     "The share session was not found.", kRetriable},
     {ErrorCode::INVALID_SHARE_SESSION_EPOCH, "INVALID_SHARE_SESSION_EPOCH",
-     "The share session epoch is invalid."},
+     "The share session epoch is invalid.", kRetriable},
     {ErrorCode::FENCED_STATE_EPOCH, "FENCED_STATE_EPOCH",
      "The share coordinator rejected the request because the share-group state epoch did not match."},
     {ErrorCode::INVALID_VOTER_KEY, "INVALID_VOTER_KEY",
@@ -304,64 +309,25 @@ constexpr Row kRows[] = {
     {ErrorCode::STREAMS_TOPOLOGY_FENCED, "STREAMS_TOPOLOGY_FENCED",
      "The supplied topology epoch is outdated."},
     {ErrorCode::SHARE_SESSION_LIMIT_REACHED, "SHARE_SESSION_LIMIT_REACHED",
-     "The limit of share sessions has been reached."},
+     "The limit of share sessions has been reached.", kRetriable},
 };
 
 const Row& row(ErrorCode code) {
-  for (const Row& r : kRows)
-    if (r.code == code) return r;
-  return kRows[0];
+  const auto index = static_cast<std::size_t>(static_cast<int>(code) + 1);
+  return kRows[index < std::size(kRows) ? index : 0];
 }
+static_assert(static_cast<std::size_t>(kRows[std::size(kRows) - 1].code) + 2 == std::size(kRows));
 
 }  // namespace
 
 std::string_view error_name(ErrorCode code) { return row(code).name; }
 std::string_view error_text(ErrorCode code) { return row(code).text; }
+bool is_retriable(ErrorCode code) { return row(code).retriable; }
 
 std::optional<ErrorCode> error_by_name(std::string_view name) {
   for (const Row& r : kRows)
     if (r.name == name) return r.code;
   return std::nullopt;
-}
-
-bool is_retriable(ErrorCode code) {
-  switch (code) {
-    case ErrorCode::CORRUPT_MESSAGE:
-    case ErrorCode::UNKNOWN_TOPIC_OR_PARTITION:
-    case ErrorCode::LEADER_NOT_AVAILABLE:
-    case ErrorCode::NOT_LEADER_OR_FOLLOWER:
-    case ErrorCode::REQUEST_TIMED_OUT:
-    case ErrorCode::REPLICA_NOT_AVAILABLE:
-    case ErrorCode::NETWORK_EXCEPTION:
-    case ErrorCode::COORDINATOR_LOAD_IN_PROGRESS:
-    case ErrorCode::COORDINATOR_NOT_AVAILABLE:
-    case ErrorCode::NOT_COORDINATOR:
-    case ErrorCode::NOT_ENOUGH_REPLICAS:
-    case ErrorCode::NOT_ENOUGH_REPLICAS_AFTER_APPEND:
-    case ErrorCode::NOT_CONTROLLER:
-    case ErrorCode::CONCURRENT_TRANSACTIONS:
-    case ErrorCode::KAFKA_STORAGE_ERROR:
-    case ErrorCode::FETCH_SESSION_ID_NOT_FOUND:
-    case ErrorCode::INVALID_FETCH_SESSION_EPOCH:
-    case ErrorCode::LISTENER_NOT_FOUND:
-    case ErrorCode::FENCED_LEADER_EPOCH:
-    case ErrorCode::UNKNOWN_LEADER_EPOCH:
-    case ErrorCode::OFFSET_NOT_AVAILABLE:
-    case ErrorCode::PREFERRED_LEADER_NOT_AVAILABLE:
-    case ErrorCode::ELIGIBLE_LEADERS_NOT_AVAILABLE:
-    case ErrorCode::ELECTION_NOT_NEEDED:
-    case ErrorCode::UNSTABLE_OFFSET_COMMIT:
-    case ErrorCode::THROTTLING_QUOTA_EXCEEDED:
-    case ErrorCode::UNKNOWN_TOPIC_ID:
-    case ErrorCode::INCONSISTENT_TOPIC_ID:
-    case ErrorCode::FETCH_SESSION_TOPIC_ID_ERROR:
-    case ErrorCode::SHARE_SESSION_NOT_FOUND:
-    case ErrorCode::INVALID_SHARE_SESSION_EPOCH:
-    case ErrorCode::SHARE_SESSION_LIMIT_REACHED:
-      return true;
-    default:
-      return false;
-  }
 }
 
 }  // namespace hw
