@@ -122,8 +122,3 @@ constexpr NodeId node(ProducerIndex p) { return NodeId{NodeKind::producer, p.v};
 constexpr NodeId node(ConsumerIndex c) { return NodeId{NodeKind::consumer, c.v}; }
 
 }  // namespace hw
-
-template <class Tag, class Rep>
-struct std::hash<hw::Strong<Tag, Rep>> {
-  std::size_t operator()(hw::Strong<Tag, Rep> s) const noexcept { return std::hash<Rep>{}(s.v); }
-};
