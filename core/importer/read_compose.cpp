@@ -19,14 +19,6 @@
 namespace hw::importer {
 namespace {
 
-/// Many keys of Compose take one value or a list of them.
-std::vector<YAML::Node> items_of(const YAML::Node& node) {
-  if (!node.IsSequence()) return node.IsNull() ? std::vector<YAML::Node>() : std::vector<YAML::Node>(1, node);
-  std::vector<YAML::Node> items;
-  for (const YAML::Node& item : node) items.push_back(item);
-  return items;
-}
-
 /// The file that a volume puts in the place of the broker's configuration. It is empty for any other volume.
 std::string mounted_configuration(const YAML::Node& volume) {
   std::string source = text_of(child_of(volume, {"source"}));

@@ -11,16 +11,8 @@
 namespace hw::importer {
 namespace {
 
-/// The maps that a map merges with `<<`. Earlier ones take precedence.
-std::vector<YAML::Node> merged_maps(const YAML::Node& map) {
-  const YAML::Node merged = map["<<"];
-  std::vector<YAML::Node> out;
-  if (merged && merged.IsMap()) out.push_back(merged);
-  if (merged && merged.IsSequence()) {
-    for (const YAML::Node& one : merged) out.push_back(one);
-  }
-  return out;
-}
+/// Its value is the maps that a map merges. Earlier ones take precedence.
+constexpr const char* kMergeKey = "<<";
 
 YAML::Node entry_of(const YAML::Node& map, const char* key) {
   if (!map || !map.IsMap()) return {};
@@ -29,7 +21,7 @@ YAML::Node entry_of(const YAML::Node& map, const char* key) {
   for (const auto& entry : map)
     if (entry.first.IsScalar() && entry.first.Scalar() == key) last.emplace(entry.second);
   if (last) return *last;
-  for (const YAML::Node& merged : merged_maps(map)) {
+  for (const YAML::Node& merged : items_of(map[kMergeKey])) {
     if (YAML::Node inherited = entry_of(merged, key); !inherited.IsNull()) return inherited;
   }
   return {};
@@ -74,13 +66,21 @@ YAML::Node child_of(const YAML::Node& node, std::initializer_list<const char*> k
   return out;
 }
 
+std::vector<YAML::Node> items_of(const YAML::Node& node) {
+  if (!node || node.IsNull()) return {};
+  if (!node.IsSequence()) return std::vector<YAML::Node>(1, node);
+  std::vector<YAML::Node> items;
+  for (const YAML::Node& item : node) items.push_back(item);
+  return items;
+}
+
 cmd::Settings entries_of(const YAML::Node& node) {
   cmd::Settings out;
   if (!node || !node.IsMap()) return out;
   for (const auto& entry : node) {
-    if (text_of(entry.first) != "<<") out[text_of(entry.first)] = text_of(entry.second);
+    if (text_of(entry.first) != kMergeKey) out[text_of(entry.first)] = text_of(entry.second);
   }
-  for (const YAML::Node& merged : merged_maps(node)) out.merge(entries_of(merged));
+  for (const YAML::Node& merged : items_of(node[kMergeKey])) out.merge(entries_of(merged));
   return out;
 }
 

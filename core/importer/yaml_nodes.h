@@ -8,6 +8,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "core/base/result.h"
 #include "core/importer/account.h"
@@ -19,6 +20,8 @@ std::string text_of(const YAML::Node& node);
 std::optional<std::int64_t> number_of(const YAML::Node& node);
 /// Follows the keys, also through merge keys (`<<`). The result is a null node if one is absent.
 YAML::Node child_of(const YAML::Node& node, std::initializer_list<const char*> keys);
+/// For a key that takes one value or a list of them.
+std::vector<YAML::Node> items_of(const YAML::Node& node);
 /// The scalar entries of a map, including merged ones.
 cmd::Settings entries_of(const YAML::Node& node);
 
