@@ -337,11 +337,13 @@ struct Collected {
   void add_note(Text text) { incident.notes.push_back({false, std::move(text)}); }
   void add_clock_doubt(Text text) { incident.notes.push_back({false, std::move(text), true}); }
   void add_damage(Text text) { incident.notes.push_back({true, std::move(text)}); }
-  /// Reports the first problems of a file in full, and then says that there are more.
-  void add_damage(std::int32_t index, Text text) {
+  /// Reports the first problems of a file in full, and then says that there are more. The message takes the file's name, and then
+  /// `details`.
+  template <class... Details>
+  void add_problem(std::int32_t index, TextId problem, const Details&... details) {
     constexpr std::int64_t kListed = 5;
     const std::int64_t number = ++file(index).problems;
-    if (number <= kListed) add_damage(std::move(text));
+    if (number <= kListed) add_damage(Text::of(problem, file_name(index), details...));
     if (number == kListed + 1) add_damage(Text::of("replay.input.more_problems"_msg, file_name(index)));
   }
   /// Makes room for the partition, unless the cluster would exceed kPartitionsMax.

@@ -63,8 +63,7 @@ class BrokerLogReader {
     for (Log& log : logs_) release_held(log, log.previous);
     tracker_.finish();
     if (is_cut && in_.failure().empty()) report_bad_line(in_.line_number());
-    if (unread_lines_ > understood_lines_)
-      collected_.add_damage(file_, Text::of("replay.input.unknown_layout"_msg, collected_.file_name(file_), first_unread_line_));
+    if (unread_lines_ > understood_lines_) collected_.add_problem(file_, "replay.input.unknown_layout"_msg, first_unread_line_);
     return collected_.file(file_).has_log_lines || collected_.file(file_).problems > 0;
   }
 
@@ -90,8 +89,7 @@ class BrokerLogReader {
   };
 
   void report_bad_line(std::int64_t number, TextId problem = "replay.input.bad_line"_msg) {
-    if (std::exchange(bad_line_, number) != number)
-      collected_.add_damage(file_, Text::of(problem, collected_.file_name(file_), number));
+    if (std::exchange(bad_line_, number) != number) collected_.add_problem(file_, problem, number);
   }
 
   void count_unread(std::int64_t number) {
@@ -183,7 +181,7 @@ class BrokerLogReader {
       else if (header.ms >= 0)
         add_rejection(line.text, line.number, header);
       else
-        collected_.add_damage(file_, Text::of("replay.input.exception_without_time"_msg, collected_.file_name(file_), line.number));
+        collected_.add_problem(file_, "replay.input.exception_without_time"_msg, line.number);
     }
     log.held.clear();
     if (const Header header = header_of(Header::Kind::settings); header.ms >= 0) add_settings(settings, header);

@@ -66,8 +66,7 @@ void read_describe(std::string_view text, std::int32_t file, Collected& collecte
   importer::read_text(text, collected.file_name(file), found);
   // The importer's own words can quote the line, which may hold a secret.
   for (const importer::Remark& remark : found.remarks)
-    if (remark.is_damage())
-      collected.add_damage(file, Text::of("replay.input.bad_line"_msg, collected.file_name(file), remark.line.number));
+    if (remark.is_damage()) collected.add_problem(file, "replay.input.bad_line"_msg, remark.line.number);
   DescribeJoiner joiner(file, collected);
   for (const importer::Account& account : found.accounts)
     for (const importer::TopicAccount& topic : account.topics)

@@ -94,9 +94,7 @@ class DumpReader {
     }
   };
 
-  void report(TextId problem, std::int64_t line) {
-    collected_.add_damage(file_, Text::of(problem, collected_.file_name(file_), line));
-  }
+  void report(TextId problem, std::int64_t line) { collected_.add_problem(file_, problem, line); }
 
   void read_line(std::string_view line) {
     // A prompt or a container's name can precede the text.

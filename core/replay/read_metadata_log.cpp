@@ -45,9 +45,7 @@ class SegmentReader {
   }
 
  private:
-  void report(TextId problem, const Text& detail = {}) {
-    collected_.add_damage(file_, Text::of(problem, collected_.file_name(file_), in_.position(), detail));
-  }
+  void report(TextId problem, const Text& detail = {}) { collected_.add_problem(file_, problem, in_.position(), detail); }
 
   void stop(TextId problem) {
     report(problem);
