@@ -97,10 +97,6 @@ Result<std::vector<BatchView>> split_batches(std::string_view bytes, bool partia
   return out;
 }
 
-void set_base_offset(std::string& batch, std::int64_t offset) { put(batch, 0, offset); }
-
-void set_leader_epoch(std::string& batch, std::int32_t epoch) { put(batch, kLeaderEpochAt, epoch); }
-
 void set_max_timestamp(std::string& batch, TimestampType type, std::int64_t timestamp_ms) {
   const int others = static_cast<unsigned char>(batch[kAttributesAt + 1]) & ~kTimestampTypeBit;
   batch[kAttributesAt + 1] = static_cast<char>(others | (type == TimestampType::log_append_time ? kTimestampTypeBit : 0));
@@ -110,8 +106,8 @@ void set_max_timestamp(std::string& batch, TimestampType type, std::int64_t time
 
 std::string own_prefix(std::string_view batch, std::int64_t base_offset, std::int32_t leader_epoch) {
   std::string out(batch.substr(0, kBatchOwnBytes));
-  set_base_offset(out, base_offset);
-  set_leader_epoch(out, leader_epoch);
+  put(out, 0, base_offset);
+  put(out, kLeaderEpochAt, leader_epoch);
   return out;
 }
 

@@ -153,9 +153,7 @@ Result<BatchHeader> read_produced(std::string_view bytes, std::int16_t produce_v
 /// batch that do not make another one are passed over, as Kafka does: the batch is the first header.size_bytes().
 BatchVerdict validate_batch(std::string_view bytes, const BatchRules& rules);
 
-// Rewriting. The checksum begins after the leader epoch so that a leader may do the first two; the third renews it.
-void set_base_offset(std::string& batch, std::int64_t offset);
-void set_leader_epoch(std::string& batch, std::int32_t epoch);
+// Rewriting. The checksum begins after the leader epoch, so only set_max_timestamp has to renew it.
 /// As a broker does for log.message.timestamp.type=LogAppendTime, or when the header's maximum is not that of the records.
 void set_max_timestamp(std::string& batch, TimestampType type, std::int64_t timestamp_ms);
 /// The first kBatchOwnBytes of the batch with these in their places: followed by the rest of the batch, shared, it is what a

@@ -1,7 +1,5 @@
 #include "core/protocol/batch_build.h"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 
 #include "core/protocol/generated/headers.h"
@@ -134,29 +132,6 @@ std::string build_marker(const NewBatch& batch, TransactionMarker marker, std::i
   plain.codec = Codec::none;
   plain.base_sequence = -1;
   return build(plain, kTransactionalBit | kControlBit, {&record, 1});
-}
-
-Result<std::optional<TransactionMarker>> read_marker(const BatchView& batch) {
-  if (!batch.header.is_control()) return Error{ErrorCode::INVALID_RECORD, "not a control batch"};
-  RecordList list;
-  const Status read = read_records(batch, batch.bytes.size(), list);
-  if (!read) return read.error();
-  if (list.records.size() != 1 || !list.records[0].key || !list.records[0].value) {
-    return Error{ErrorCode::INVALID_RECORD, wording_of("console.protocol.batch.control_record_count"_msg)};
-  }
-  Reader key{*list.records[0].key};
-  key.int16();
-  const std::int16_t type = key.int16();
-  if (key.failed()) return Error{ErrorCode::INVALID_RECORD, "the key of a control record: " + key.failure()};
-  if (type != kAbort && type != kCommit) return std::optional<TransactionMarker>{};
-  // Later versions would add after what version 0 has.
-  ReadLimits limits;
-  limits.trailing_bytes = true;
-  const std::string_view value = *list.records[0].value;
-  if (value.size() < 2) return Error{ErrorCode::INVALID_RECORD, wording_of("console.protocol.batch.marker_without_version"_msg)};
-  const Result<EndTxnMarker> body = decode<EndTxnMarker>(value.substr(2), 0, nullptr, limits);
-  if (!body) return body.error();
-  return std::optional<TransactionMarker>{{type == kCommit, body.value().coordinator_epoch}};
 }
 
 }  // namespace hw::protocol

@@ -115,18 +115,6 @@ Status FrameSplitter::filled(std::size_t count) {
   return Done{};
 }
 
-Status FrameSplitter::feed(std::string_view bytes) {
-  if (broken_) return *broken_;
-  while (!bytes.empty()) {
-    const std::span<char> into = room();
-    const std::size_t count = std::min(into.size(), bytes.size());
-    std::memcpy(into.data(), bytes.data(), count);
-    bytes.remove_prefix(count);
-    if (const Status status = filled(count); !status) return status;
-  }
-  return Done{};
-}
-
 std::optional<Slice> FrameSplitter::next() {
   if (whole_.empty()) return std::nullopt;
   Slice frame = std::move(whole_.front());

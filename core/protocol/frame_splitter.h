@@ -39,8 +39,6 @@ class FrameSplitter {
   std::span<char> room();
   /// So many bytes were put into room(). The error is a sentence for people.
   Status filled(std::size_t count);
-  /// Copies bytes in. As room() and filled(), for who has the bytes already.
-  Status feed(std::string_view bytes);
   /// The next whole frame, without its size. Frames come in order; call until there is none.
   std::optional<Slice> next();
   /// What the stream's end means now: fine between frames, an error with a sentence inside one.

@@ -47,13 +47,6 @@ Result<M> decode(std::string_view bytes, std::int16_t version, BytesOwner owner 
   return message;
 }
 
-/// The fields that `version` has, for people: {Acks=-1, TopicData=[{Name="t", ...}]}.
-std::string to_text(const TypeInfo& type, const void* value, std::int16_t version);
-template <class M>
-std::string to_text(const M& message, std::int16_t version) {
-  return to_text(M::kType, &message, version);
-}
-
 /// The error of encode and decode for a version that is not in the schema.
 Error unknown_version(const MessageInfo& info, std::int16_t version);
 

@@ -18,8 +18,6 @@ class WireBytes {
   std::vector<std::string_view> pieces() const;
   /// All as one string; copies.
   std::string flat() const;
-  /// How many bytes stand here themselves (the rest is shared).
-  std::size_t own_size() const { return own_.size(); }
   /// How many bytes nobody else keeps: its own, and shared ones that no log has any more.
   std::size_t held_alone() const;
 

@@ -4,6 +4,7 @@
 
 #include "core/protocol/frame_splitter.h"
 #include "tests/fuzz/target_cluster.h"
+#include "tests/protocol/feed.h"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   using namespace hw;
@@ -13,7 +14,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   const std::size_t step = 1 + data[0];
   const std::string_view bytes(reinterpret_cast<const char*>(data) + 1, size - 1);
   for (std::size_t at = 0; at < bytes.size(); at += step) {
-    if (!splitter.feed(bytes.substr(at, step))) break;
+    if (!feed(splitter, bytes.substr(at, step))) break;
     while (std::optional<protocol::Frame> frame = splitter.next()) {
       Result<wire::ReadFrame> read = wire::read_frame(std::move(*frame), 1);
       if (!read) return 0;  // the connection ends

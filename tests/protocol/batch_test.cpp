@@ -7,6 +7,7 @@
 #include "core/base/random.h"
 #include "core/protocol/batch_build.h"
 #include "guarded.h"
+#include "read_marker.h"
 
 namespace hw::protocol {
 namespace batch_test {
@@ -148,8 +149,7 @@ TEST(Batch, OffsetAndLeaderEpochAreOutsideTheChecksum) {
   std::string bytes = example(Codec::lz4);
   const BatchHeader before = read_batch_header(bytes).value();
   for (const std::int32_t epoch : {0, -1, 7}) {
-    set_leader_epoch(bytes, epoch);
-    set_base_offset(bytes, 123456789012345);
+    bytes.replace(0, kBatchOwnBytes, own_prefix(bytes, 123456789012345, epoch));
     const BatchVerdict verdict = validate_batch(bytes, {});
     ASSERT_TRUE(verdict.ok()) << verdict.text;
     EXPECT_EQ(verdict.header.leader_epoch, epoch);

@@ -6,6 +6,7 @@
 
 #include "core/base/random.h"
 #include "core/protocol/frame_splitter.h"
+#include "feed.h"
 
 namespace hw::protocol {
 namespace frame_splitter_test {
@@ -22,7 +23,7 @@ std::string framed(std::string_view body) {
 
 std::string error_of(std::string_view bytes, FrameLimits limits = {}) {
   FrameSplitter splitter{limits};
-  const Status status = splitter.feed(bytes);
+  const Status status = feed(splitter, bytes);
   return status.ok() ? "" : status.error().text.english();
 }
 
@@ -39,7 +40,7 @@ TEST(FrameSplitter, AnyCutGivesTheSameFrames) {
     std::vector<std::string> got;
     for (std::string_view rest = stream; !rest.empty();) {
       const std::size_t count = std::min<std::size_t>(rest.size(), 1 + random.below(random.chance(0.5) ? 6 : 50000));
-      ASSERT_TRUE(splitter.feed(rest.substr(0, count)).ok());
+      ASSERT_TRUE(feed(splitter, rest.substr(0, count)).ok());
       rest.remove_prefix(count);
       while (const auto frame = splitter.next()) got.emplace_back(frame->view);
     }
@@ -68,10 +69,10 @@ TEST(FrameSplitter, ReceivesInPlace) {
 
 TEST(FrameSplitter, AnAnnouncedSizeTakesNoMemory) {
   FrameSplitter splitter;
-  ASSERT_TRUE(splitter.feed("\x06\x00\x00\x00"s).ok());  // 96 MiB
+  ASSERT_TRUE(feed(splitter, "\x06\x00\x00\x00"s).ok());  // 96 MiB
   EXPECT_LE(splitter.room().size(), FrameRooms::kTrustedBytes);
   EXPECT_LE(splitter.held_bytes(), FrameRooms::kTrustedBytes);
-  ASSERT_TRUE(splitter.feed(std::string(3'000'000, 'x')).ok());
+  ASSERT_TRUE(feed(splitter, std::string(3'000'000, 'x')).ok());
   EXPECT_LE(splitter.held_bytes(), 4u * 1024 * 1024);
   EXPECT_EQ(splitter.end().error().text, "ended after 3000000 of a frame's 100663296 bytes");
 }
@@ -97,7 +98,7 @@ TEST(FrameSplitter, FramesOfSeveralConnectionsShareMemoryAndKeepTheirBytes) {
     for (std::size_t part = 0; part < 3; ++part) {
       for (std::size_t i = 0; i < 3; ++i) {
         const std::size_t third = streams[i].size() / 3, from = part * third;
-        ASSERT_TRUE(splitters[i].feed(std::string_view(streams[i]).substr(from, part == 2 ? std::string::npos : third)).ok());
+        ASSERT_TRUE(feed(splitters[i], std::string_view(streams[i]).substr(from, part == 2 ? std::string::npos : third)).ok());
       }
     }
     for (FrameSplitter& splitter : splitters) {
@@ -139,9 +140,9 @@ TEST(FrameSplitter, AbsurdSizes) {
 
 TEST(FrameSplitter, BrokenStaysBrokenButWholeFramesAreThere) {
   FrameSplitter splitter;
-  EXPECT_FALSE(splitter.feed(framed("12345678") + "GET /").ok());
+  EXPECT_FALSE(feed(splitter, framed("12345678") + "GET /").ok());
   EXPECT_EQ(splitter.next()->view, "12345678");
-  EXPECT_FALSE(splitter.feed(framed("12345678")).ok());
+  EXPECT_FALSE(feed(splitter, framed("12345678")).ok());
   EXPECT_FALSE(splitter.next());
   EXPECT_FALSE(splitter.end().ok());
 }
@@ -149,7 +150,7 @@ TEST(FrameSplitter, BrokenStaysBrokenButWholeFramesAreThere) {
 TEST(FrameSplitter, EndInsideAFrame) {
   FrameSplitter splitter;
   EXPECT_TRUE(splitter.end().ok());
-  ASSERT_TRUE(splitter.feed("\x00\x00\x00"s).ok());
+  ASSERT_TRUE(feed(splitter, "\x00\x00\x00"s).ok());
   EXPECT_EQ(splitter.end().error().text, "ended after 3 bytes of a frame's size field");
 }
 

@@ -5,6 +5,7 @@
 
 #include "core/protocol/generated/dispatch.h"
 #include "core/protocol/message.h"
+#include "message_text.h"
 
 namespace hw::protocol {
 namespace primitives_test {
@@ -158,7 +159,7 @@ TEST(Writer, LargeRecordsAreSharedAndSmallOnesCopied) {
   Writer out;
   ASSERT_TRUE(encode(answer, 12, out).ok());
   const WireBytes bytes = out.finish();
-  EXPECT_LT(bytes.own_size(), 200u);
+  EXPECT_LT(bytes.held_alone(), 200u);
   EXPECT_EQ(large.use_count(), 3);  // here, in the answer, in the bytes
   const auto pieces = bytes.pieces();
   ASSERT_EQ(pieces.size(), 3u);

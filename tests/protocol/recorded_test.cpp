@@ -10,6 +10,7 @@
 #include "core/protocol/batch.h"
 #include "core/protocol/exchange.h"
 #include "core/protocol/generated/dispatch.h"
+#include "message_text.h"
 
 namespace hw::protocol {
 namespace recorded_test {

@@ -4,6 +4,7 @@
 
 #include "core/protocol/api_table.h"
 #include "guarded.h"
+#include "message_text.h"
 #include "samples.h"
 
 namespace hw::protocol {

@@ -3,6 +3,7 @@
 
 #include "core/cluster/world/reply.h"
 #include "core/protocol/batch_build.h"
+#include "protocol/read_marker.h"
 #include "unit/wire_transaction_run.h"
 
 namespace hw {

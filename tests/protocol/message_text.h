@@ -1,4 +1,6 @@
 // Prints any message by interpreting its type table.
+#pragma once
+
 #include <fmt/format.h>
 
 #include <string>
@@ -7,9 +9,11 @@
 #include "core/protocol/message.h"
 
 namespace hw::protocol {
-namespace {
 
-std::string structure_text(const TypeInfo& type, const void* value, std::int16_t version) {
+/// The fields that `version` has: {Acks=-1, TopicData=[{Name="t", ...}]}.
+inline std::string to_text(const TypeInfo& type, const void* value, std::int16_t version);
+
+inline std::string structure_text(const TypeInfo& type, const void* value, std::int16_t version) {
   std::string out;
   for (const FieldInfo& field : type.fields) {
     if (!field.spec.versions.has(version) || (field.is_tagged() && field.has_default(field.in(value)))) continue;
@@ -20,7 +24,7 @@ std::string structure_text(const TypeInfo& type, const void* value, std::int16_t
   return "{" + out + "}";
 }
 
-std::string array_text(const TypeInfo& type, const Elements& elements, std::int16_t version) {
+inline std::string array_text(const TypeInfo& type, const Elements& elements, std::int16_t version) {
   std::string out = "[";
   for (std::size_t i = 0; i < elements.count; ++i) {
     if (i > 0) out += ", ";
@@ -29,9 +33,7 @@ std::string array_text(const TypeInfo& type, const Elements& elements, std::int1
   return out + "]";
 }
 
-}  // namespace
-
-std::string to_text(const TypeInfo& type, const void* value, std::int16_t version) {
+inline std::string to_text(const TypeInfo& type, const void* value, std::int16_t version) {
   switch (type.kind) {
     case TypeKind::boolean:
       return value_as<bool>(value) ? "true" : "false";
@@ -62,6 +64,11 @@ std::string to_text(const TypeInfo& type, const void* value, std::int16_t versio
   }
   const void* present = type.container.elements(value).first;
   return present == nullptr ? "null" : to_text(*type.element, present, version);
+}
+
+template <class M>
+std::string to_text(const M& message, std::int16_t version) {
+  return to_text(M::kType, &message, version);
 }
 
 }  // namespace hw::protocol
