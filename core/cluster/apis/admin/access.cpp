@@ -1,5 +1,4 @@
 // Logins and access rights: what brokers answer whose listeners ask for no login and that have no authorizer (KafkaApis, AclApis).
-#include <array>
 
 #include "core/cluster/apis/shared/wire.h"
 #include "core/protocol/generated/access.h"
@@ -58,16 +57,12 @@ void delete_acls(World& world, const Caller& caller) {
 
 }  // namespace
 
-std::span<const Row> access_rows() {
-  using protocol::ApiKey;
-  static constexpr std::array kRows = {
-      Row{.api = ApiKey::sasl_handshake, .at_broker = sasl_handshake, .served = {{0, {0, 8}}, {1, {1, 0}}}},
-      Row{.api = ApiKey::sasl_authenticate, .at_broker = sasl_authenticate, .served = {{0, {1, 0}}, {1, {2, 2}}, {2, {2, 5}}}},
-      Row{.api = ApiKey::describe_acls, .at_broker = describe_acls, .served = {{1, {2, 0}}, {2, {2, 5}}, {3, {3, 3}}}},
-      Row{.api = ApiKey::create_acls, .at_controller = create_acls, .served = {{1, {2, 0}}, {2, {2, 5}}, {3, {3, 3}}}},
-      Row{.api = ApiKey::delete_acls, .at_controller = delete_acls, .served = {{1, {2, 0}}, {2, {2, 5}}, {3, {3, 3}}}},
-  };
-  return kRows;
-}
+constexpr Rows kAccessRows = {
+    {.api = ApiKey::sasl_handshake, .at_broker = sasl_handshake, .served = {{0, {0, 8}}, {1, {1, 0}}}},
+    {.api = ApiKey::sasl_authenticate, .at_broker = sasl_authenticate, .served = {{0, {1, 0}}, {1, {2, 2}}, {2, {2, 5}}}},
+    {.api = ApiKey::describe_acls, .at_broker = describe_acls, .served = {{1, {2, 0}}, {2, {2, 5}}, {3, {3, 3}}}},
+    {.api = ApiKey::create_acls, .at_controller = create_acls, .served = {{1, {2, 0}}, {2, {2, 5}}, {3, {3, 3}}}},
+    {.api = ApiKey::delete_acls, .at_controller = delete_acls, .served = {{1, {2, 0}}, {2, {2, 5}}, {3, {3, 3}}}},
+};
 
 }  // namespace hw::wire

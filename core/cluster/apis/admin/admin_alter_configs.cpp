@@ -219,14 +219,10 @@ void alter_configs(World& world, const Caller& caller) {
 
 }  // namespace
 
-std::span<const Row> admin_alter_config_rows() {
-  using protocol::ApiKey;
-  static constexpr Row kRows[] = {
+constexpr Rows kAdminAlterConfigRows = {
     {.api = ApiKey::alter_configs, .at_controller = alter_configs<AlterConfigsRequest, AlterConfigsResponse>, .served = {{0, {0, 8}}, {1, {2, 0}}, {2, {2, 8}}}},
     {.api = ApiKey::incremental_alter_configs, .at_controller = alter_configs<IncrementalAlterConfigsRequest, IncrementalAlterConfigsResponse>,
         .served = {{0, {2, 3}}, {1, {2, 4}}}},
-  };
-  return kRows;
-}
+};
 
 }  // namespace hw::wire

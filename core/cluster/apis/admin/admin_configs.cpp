@@ -342,13 +342,9 @@ static void list_config_resources(World& world, Broker& broker, const Caller& ca
   reply(world, caller, std::move(out));
 }
 
-std::span<const Row> admin_config_rows() {
-  using protocol::ApiKey;
-  static constexpr Row kRows[] = {
+constexpr Rows kAdminConfigRows = {
     {.api = ApiKey::describe_configs, .at_broker = describe_configs, .served = {{1, {1, 1}}, {2, {2, 0}}, {3, {2, 6}}, {4, {2, 8}}}},
     {.api = ApiKey::list_config_resources, .at_broker = list_config_resources, .served = {{0, {3, 7}}, {1, {4, 1}}}},
-  };
-  return kRows;
-}
+};
 
 }  // namespace hw::wire

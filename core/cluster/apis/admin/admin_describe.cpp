@@ -9,7 +9,6 @@
 #include <fmt/format.h>
 
 #include "core/cluster/apis/admin/admin.h"
-#include "core/cluster/apis/admin/admin_log_dirs.h"
 #include "core/cluster/apis/shared/named_controller.h"
 #include "core/cluster/model/internal_topics.h"
 #include "core/cluster/world/views.h"
@@ -24,7 +23,6 @@ using protocol::DescribeClusterRequest;
 using protocol::DescribeClusterResponse;
 using protocol::DescribeTopicPartitionsRequest;
 using protocol::DescribeTopicPartitionsResponse;
-using protocol::Uuid;
 
 // AclEntry.supportedOperations of topics and clusters, as bits: without an authorizer everything is allowed.
 constexpr std::int8_t kBrokerEndpoint = 1, kControllerEndpoint = 2;
@@ -139,7 +137,7 @@ class Pages {
   bool put(const Topic& topic) {
     DescribeTopicPartitionsResponse::Topic row;
     row.name = topic.name;
-    row.topic_id = Uuid::parse(topic.id).value_or(Uuid{});
+    row.topic_id = uuid_of(topic);
     row.is_internal = topic.internal;
     row.topic_authorized_operations = kTopicOperations;
     const auto count = static_cast<std::int32_t>(topic.slots.size());
@@ -194,15 +192,9 @@ static void describe_topic_partitions(World& world, Broker& broker, const Caller
   reply(world, caller, Pages(world, broker, request).take(names));
 }
 
-std::span<const Row> admin_describe_rows() {
-  using protocol::ApiKey;
-  static constexpr Row kRows[] = {
+constexpr Rows kAdminDescribeRows = {
     {.api = ApiKey::describe_cluster, .at_broker = describe_cluster, .served = {{0, {2, 8}}, {1, {3, 7}}, {2, {4, 0}}}},
     {.api = ApiKey::describe_topic_partitions, .at_broker = describe_topic_partitions, .served = {{0, {3, 8}}}},
-    {.api = ApiKey::alter_replica_log_dirs, .at_broker = alter_replica_log_dirs, .served = {{1, {2, 0}}, {2, {2, 7}}}},
-    {.api = ApiKey::describe_log_dirs, .at_broker = describe_log_dirs, .served = {{1, {2, 0}}, {2, {2, 6}}, {3, {3, 2}}, {4, {3, 3}}, {5, {4, 3}}}},
-  };
-  return kRows;
-}
+};
 
 }  // namespace hw::wire

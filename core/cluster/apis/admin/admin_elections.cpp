@@ -161,14 +161,10 @@ static void list_reassignments(World& world, const Caller& caller) {
   reply(world, caller, std::move(out));
 }
 
-std::span<const Row> admin_election_rows() {
-  using protocol::ApiKey;
-  static constexpr Row kRows[] = {
+constexpr Rows kAdminElectionRows = {
     {.api = ApiKey::elect_leaders, .at_controller = elect_leaders, .served = {{0, {2, 2}}, {2, {2, 4}}}},
     {.api = ApiKey::alter_partition_reassignments, .at_controller = alter_reassignments, .served = {{0, {2, 4}}, {1, {4, 1}}}},
     {.api = ApiKey::list_partition_reassignments, .at_controller = list_reassignments, .served = {{0, {2, 4}}}},
-  };
-  return kRows;
-}
+};
 
 }  // namespace hw::wire

@@ -1,6 +1,4 @@
 // DescribeLogDirs and AlterReplicaLogDirs (tests/data/recorded-rules/log-directory-failure.txt).
-#include "core/cluster/apis/admin/admin_log_dirs.h"
-
 #include <algorithm>
 #include <map>
 #include <set>
@@ -8,6 +6,7 @@
 #include <string_view>
 #include <utility>
 
+#include "core/cluster/apis/shared/wire.h"
 #include "core/cluster/replica/log_dirs.h"
 #include "core/cluster/world/views.h"
 #include "core/protocol/generated/inspect.h"
@@ -52,8 +51,6 @@ std::vector<LogDirResult> log_dir_results(const World& world, const Broker& brok
   return results;
 }
 
-}  // namespace
-
 void alter_replica_log_dirs(World& world, Broker& broker, const Caller& caller) {
   // If a request names a replica twice, the last directory counts.
   std::map<std::pair<std::string, std::int32_t>, std::string> wanted;
@@ -94,5 +91,14 @@ void describe_log_dirs(World& world, Broker& broker, const Caller& caller) {
   }
   reply(world, caller, std::move(out));
 }
+
+}  // namespace
+
+constexpr Rows kAdminLogDirRows = {
+    {.api = ApiKey::alter_replica_log_dirs, .at_broker = alter_replica_log_dirs, .served = {{1, {2, 0}}, {2, {2, 7}}}},
+    {.api = ApiKey::describe_log_dirs,
+     .at_broker = describe_log_dirs,
+     .served = {{1, {2, 0}}, {2, {2, 6}}, {3, {3, 2}}, {4, {3, 3}}, {5, {4, 3}}}},
+};
 
 }  // namespace hw::wire

@@ -162,14 +162,10 @@ void on_voters_changed(World& world, const msg::Message& m) {
   else tell<RemoveRaftVoterResponse>(world, caller, Done{});
 }
 
-std::span<const Row> admin_quorum_rows() {
-  using protocol::ApiKey;
-  static constexpr Row kRows[] = {
+constexpr Rows kAdminQuorumRows = {
     {.api = ApiKey::describe_quorum, .at_controller = describe_quorum, .served = {{0, {2, 7}}, {1, {3, 3}}, {2, {3, 9}}}},
     {.api = ApiKey::add_raft_voter, .at_controller = add_voter, .served = {{0, {3, 9}}, {1, {4, 2}}}},
     {.api = ApiKey::remove_raft_voter, .at_controller = remove_voter, .served = {{0, {3, 9}}}},
-  };
-  return kRows;
-}
+};
 
 }  // namespace hw::wire

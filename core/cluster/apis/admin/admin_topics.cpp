@@ -124,8 +124,6 @@ void put_made(const World& world, const controller::NewTopic& planned, CreateTop
   }
 }
 
-Uuid uuid_of(const Topic& topic) { return Uuid::parse(topic.id).value_or(Uuid{}); }
-
 }  // namespace
 
 static void create_topics(World& world, const Caller& caller) {
@@ -272,9 +270,7 @@ static void create_partitions(World& world, const Caller& caller) {
   reply(world, caller, std::move(out));
 }
 
-std::span<const Row> admin_topic_rows() {
-  using protocol::ApiKey;
-  static constexpr Row kRows[] = {
+constexpr Rows kAdminTopicRows = {
     {.api = ApiKey::create_topics, .at_controller = create_topics,
         .served = {{2, {0, 8}}, {3, {2, 0}}, {5, {2, 4}}, {6, {2, 7}}, {7, {2, 8}}}},
     {.api = ApiKey::delete_topics, .at_controller = delete_topics,
@@ -282,8 +278,6 @@ std::span<const Row> admin_topic_rows() {
     {.api = ApiKey::create_partitions, .at_controller = create_partitions,
         .served = {{0, {1, 0}}, {1, {2, 0}}, {2, {2, 5}}, {3, {2, 7}}}},
     {.api = ApiKey::delete_records, .at_broker = replica::delete_records, .served = {{0, {0, 8}}, {1, {2, 0}}, {2, {2, 6}}}},
-  };
-  return kRows;
-}
+};
 
 }  // namespace hw::wire

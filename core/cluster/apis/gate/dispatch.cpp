@@ -21,11 +21,11 @@ Caller caller_of(const msg::Message& m, const msg::WireRequest& request) { retur
 const Row* find_row(protocol::ApiKey api) {
   static const std::map<protocol::ApiKey, const Row*> by_key = [] {
     std::map<protocol::ApiKey, const Row*> out;
-    for (const std::span<const Row> rows :
-         {admin_topic_rows(), admin_config_rows(), admin_alter_config_rows(), admin_election_rows(), admin_describe_rows(), admin_quorum_rows(),
-          produce_rows(), fetch_rows(), offset_rows(), cluster_rows(), transaction_producer_rows(), transaction_partition_rows(),
-          transaction_inspect_rows(), group_classic_rows(), group_offset_rows(), group_admin_rows(), group_consumer_rows(), group_streams_rows(),
-          group_share_rows(), share_state_rows(), share_rows(), access_rows()})
+    for (const Rows rows :
+         {kAccessRows, kAdminAlterConfigRows, kAdminConfigRows, kAdminDescribeRows, kAdminElectionRows, kAdminLogDirRows, kAdminQuorumRows,
+          kAdminTopicRows, kClusterRows, kFetchRows, kOffsetRows, kProduceRows, kShareRows, kTransactionInspectRows, kTransactionPartitionRows,
+          kTransactionProducerRows, groups::kGroupAdminRows, groups::kGroupClassicRows, groups::kGroupConsumerRows, groups::kGroupOffsetRows,
+          groups::kGroupShareRows, groups::kGroupStreamsRows, groups::kShareStateRows})
       for (const Row& row : rows) out[row.api] = &row;
     return out;
   }();

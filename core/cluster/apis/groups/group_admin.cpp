@@ -171,22 +171,14 @@ void say_deleted(World& world, const Broker& broker, const coordinator::Gather& 
   reply(world, caller_of(broker, gather.asker), std::move(out));
 }
 
-}  // namespace hw::wire::groups
-
-namespace hw::wire {
-
-std::span<const Row> group_admin_rows() {
-  using protocol::ApiKey;
-  static constexpr Row kRows[] = {
-    {.api = ApiKey::find_coordinator, .at_broker = groups::find_coordinator, .drawn = kDrawnAsGroup,
+constexpr Rows kGroupAdminRows = {
+    {.api = ApiKey::find_coordinator, .at_broker = find_coordinator, .drawn = kDrawnAsGroup,
         .served = {{1, {0, 8}}, {2, {2, 0}}, {3, {2, 4}}, {4, {3, 0}}, {5, {3, 8}}, {6, {3, 9}}}},
-    {.api = ApiKey::list_groups, .at_broker = groups::list,
+    {.api = ApiKey::list_groups, .at_broker = list,
         .served = {{1, {0, 8}}, {2, {2, 0}}, {3, {2, 4}}, {4, {2, 6}}, {5, {3, 8}}}},
-    {.api = ApiKey::describe_groups, .at_broker = groups::describe,
+    {.api = ApiKey::describe_groups, .at_broker = describe,
         .served = {{1, {0, 8}}, {2, {2, 0}}, {3, {2, 3}}, {5, {2, 4}}, {6, {4, 0}}}},
-    {.api = ApiKey::delete_groups, .at_broker = groups::remove, .served = {{0, {1, 1}}, {1, {2, 0}}, {2, {2, 4}}, {3, {4, 4}}}},
-  };
-  return kRows;
-}
+    {.api = ApiKey::delete_groups, .at_broker = remove, .served = {{0, {1, 1}}, {1, {2, 0}}, {2, {2, 4}}, {3, {4, 4}}}},
+};
 
-}  // namespace hw::wire
+}  // namespace hw::wire::groups

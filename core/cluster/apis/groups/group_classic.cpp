@@ -117,23 +117,15 @@ static void leave(World& world, Broker& broker, const Caller& caller) {
   reply(world, caller, std::move(out));
 }
 
-}  // namespace hw::wire::groups
-
-namespace hw::wire {
-
-std::span<const Row> group_classic_rows() {
-  using protocol::ApiKey;
-  static constexpr Row kRows[] = {
-    {.api = ApiKey::join_group, .at_broker = groups::join, .note = clients::note_member, .drawn = kDrawnAsGroup,
+constexpr Rows kGroupClassicRows = {
+    {.api = ApiKey::join_group, .at_broker = join, .note = clients::note_member, .drawn = kDrawnAsGroup,
         .served = {{2, {0, 8}}, {3, {2, 0}}, {4, {2, 2}}, {5, {2, 3}}, {6, {2, 4}}, {7, {2, 5}}, {9, {3, 2}}}},
-    {.api = ApiKey::sync_group, .at_broker = groups::sync, .drawn = kDrawnAsGroup,
+    {.api = ApiKey::sync_group, .at_broker = sync, .drawn = kDrawnAsGroup,
         .served = {{1, {0, 8}}, {2, {2, 0}}, {3, {2, 3}}, {4, {2, 4}}, {5, {2, 5}}}},
-    {.api = ApiKey::heartbeat, .at_broker = groups::heartbeat, .drawn = kDrawnAsGroup,
+    {.api = ApiKey::heartbeat, .at_broker = heartbeat, .drawn = kDrawnAsGroup,
         .served = {{1, {0, 8}}, {2, {2, 0}}, {3, {2, 3}}, {4, {2, 4}}}},
-    {.api = ApiKey::leave_group, .at_broker = groups::leave, .drawn = kDrawnAsGroup,
+    {.api = ApiKey::leave_group, .at_broker = leave, .drawn = kDrawnAsGroup,
         .served = {{1, {0, 8}}, {2, {2, 0}}, {4, {2, 4}}, {5, {3, 2}}}},
-  };
-  return kRows;
-}
+};
 
-}  // namespace hw::wire
+}  // namespace hw::wire::groups

@@ -149,18 +149,10 @@ static void consumer_describe(World& world, Broker& broker, const Caller& caller
   describe_each<Described>(world, caller, in.group_ids, in.include_authorized_operations, [&](const std::string& id) { return describe_group(world, broker, id); });
 }
 
-}  // namespace hw::wire::groups
-
-namespace hw::wire {
-
-std::span<const Row> group_consumer_rows() {
-  using protocol::ApiKey;
-  static constexpr Row kRows[] = {
-    {.api = ApiKey::consumer_group_heartbeat, .at_broker = groups::consumer_heartbeat, .note = clients::note_consumer, .drawn = kDrawnAsGroup,
+constexpr Rows kGroupConsumerRows = {
+    {.api = ApiKey::consumer_group_heartbeat, .at_broker = consumer_heartbeat, .note = clients::note_consumer, .drawn = kDrawnAsGroup,
         .served = {{0, {3, 7}}, {1, {4, 0}}}},
-    {.api = ApiKey::consumer_group_describe, .at_broker = groups::consumer_describe, .served = {{0, {3, 8}}, {1, {4, 0}}}},
-  };
-  return kRows;
-}
+    {.api = ApiKey::consumer_group_describe, .at_broker = consumer_describe, .served = {{0, {3, 8}}, {1, {4, 0}}}},
+};
 
-}  // namespace hw::wire
+}  // namespace hw::wire::groups

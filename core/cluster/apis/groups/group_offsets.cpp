@@ -392,22 +392,14 @@ static void offset_delete(World& world, Broker& broker, const Caller& caller) {
   coordinator::delete_offsets(world, broker, *group, which, asker_of(caller), std::move(out));
 }
 
-}  // namespace hw::wire::groups
-
-namespace hw::wire {
-
-std::span<const Row> group_offset_rows() {
-  using protocol::ApiKey;
-  static constexpr Row kRows[] = {
-    {.api = ApiKey::offset_commit, .at_broker = groups::offset_commit, .drawn = kDrawnAsGroup,
+constexpr Rows kGroupOffsetRows = {
+    {.api = ApiKey::offset_commit, .at_broker = offset_commit, .drawn = kDrawnAsGroup,
         .served = {{3, {0, 8}}, {4, {2, 0}}, {6, {2, 1}}, {7, {2, 3}}, {8, {2, 4}}, {9, {3, 7}}, {10, {4, 2}}}},
-    {.api = ApiKey::offset_fetch, .at_broker = groups::offset_fetch, .drawn = kDrawnAsGroup,
+    {.api = ApiKey::offset_fetch, .at_broker = offset_fetch, .drawn = kDrawnAsGroup,
         .served = {{3, {0, 8}}, {4, {2, 0}}, {5, {2, 1}}, {6, {2, 4}}, {7, {2, 5}}, {8, {3, 0}}, {9, {3, 7}}, {10, {4, 2}}}},
-    {.api = ApiKey::offset_delete, .at_broker = groups::offset_delete, .served = {{0, {2, 4}}}},
-    {.api = ApiKey::txn_offset_commit, .at_broker = groups::txn_offset_commit, .drawn = kDrawnAsGroup,
+    {.api = ApiKey::offset_delete, .at_broker = offset_delete, .served = {{0, {2, 4}}}},
+    {.api = ApiKey::txn_offset_commit, .at_broker = txn_offset_commit, .drawn = kDrawnAsGroup,
         .served = {{0, {0, 8}}, {1, {2, 0}}, {2, {2, 1}}, {3, {2, 5}}, {4, {3, 8}}, {5, {4, 0}}, {6, {4, 4}}}},
-  };
-  return kRows;
-}
+};
 
-}  // namespace hw::wire
+}  // namespace hw::wire::groups

@@ -268,20 +268,12 @@ void tell(World& world, Broker& broker, const share::Gather& gather) {
   }
 }
 
+constexpr Rows kGroupShareRows = {
+    {.api = ApiKey::share_group_heartbeat, .at_broker = share_heartbeat, .note = clients::note_sharer, .drawn = kDrawnAsGroup, .served = {{1, {4, 1}}}},
+    {.api = ApiKey::share_group_describe, .at_broker = share_describe, .served = {{1, {4, 1}}}},
+    {.api = ApiKey::describe_share_group_offsets, .at_broker = share_offsets, .served = {{0, {4, 1}}, {1, {4, 2}}}},
+    {.api = ApiKey::alter_share_group_offsets, .at_broker = alter_share_offsets, .served = {{0, {4, 1}}}},
+    {.api = ApiKey::delete_share_group_offsets, .at_broker = delete_share_offsets, .served = {{0, {4, 1}}}},
+};
+
 }  // namespace hw::wire::groups
-
-namespace hw::wire {
-
-std::span<const Row> group_share_rows() {
-  using protocol::ApiKey;
-  static constexpr Row kRows[] = {
-    {.api = ApiKey::share_group_heartbeat, .at_broker = groups::share_heartbeat, .note = clients::note_sharer, .drawn = kDrawnAsGroup, .served = {{1, {4, 1}}}},
-    {.api = ApiKey::share_group_describe, .at_broker = groups::share_describe, .served = {{1, {4, 1}}}},
-    {.api = ApiKey::describe_share_group_offsets, .at_broker = groups::share_offsets, .served = {{0, {4, 1}}, {1, {4, 2}}}},
-    {.api = ApiKey::alter_share_group_offsets, .at_broker = groups::alter_share_offsets, .served = {{0, {4, 1}}}},
-    {.api = ApiKey::delete_share_group_offsets, .at_broker = groups::delete_share_offsets, .served = {{0, {4, 1}}}},
-  };
-  return kRows;
-}
-
-}  // namespace hw::wire

@@ -286,19 +286,11 @@ static void streams_description(World& world, Broker&, const Caller& caller) {
   reply(world, caller, std::move(out));
 }
 
-}  // namespace hw::wire::groups
-
-namespace hw::wire {
-
-std::span<const Row> group_streams_rows() {
-  using protocol::ApiKey;
-  static constexpr Row kRows[] = {
-    {.api = ApiKey::streams_group_heartbeat, .at_broker = groups::streams_heartbeat, .note = clients::note_streams, .drawn = kDrawnAsGroup,
+constexpr Rows kGroupStreamsRows = {
+    {.api = ApiKey::streams_group_heartbeat, .at_broker = streams_heartbeat, .note = clients::note_streams, .drawn = kDrawnAsGroup,
         .served = {{0, {4, 2}}, {1, {4, 4}}}},
-    {.api = ApiKey::streams_group_describe, .at_broker = groups::streams_describe, .served = {{0, {4, 2}}, {1, {4, 4}}}},
-    {.api = ApiKey::streams_group_topology_description_update, .at_broker = groups::streams_description, .served = {{0, {4, 4}}}},
-  };
-  return kRows;
-}
+    {.api = ApiKey::streams_group_describe, .at_broker = streams_describe, .served = {{0, {4, 2}}, {1, {4, 4}}}},
+    {.api = ApiKey::streams_group_topology_description_update, .at_broker = streams_description, .served = {{0, {4, 4}}}},
+};
 
-}  // namespace hw::wire
+}  // namespace hw::wire::groups

@@ -27,7 +27,6 @@ Caller caller_of(const Broker& broker, const coordinator::Asker& asker);
 std::optional<std::string> instance_of(const World& world, const std::optional<std::string>& asked);
 
 // --- groups whose assignment the coordinator makes: consumer, share and streams groups --------------------------------------
-inline protocol::Uuid uuid_of(const Topic& topic) { return protocol::Uuid::parse(topic.id).value_or(protocol::Uuid{}); }
 
 /// What every heartbeat says: who, in which group and epoch.
 template <class Beat, class Request>

@@ -92,22 +92,13 @@ void answer_state(World& world, const share::Gather& gather) {
   }
 }
 
-}  // namespace hw::wire::groups
-
-namespace hw::wire {
-
-std::span<const Row> share_state_rows() {
-  using namespace protocol;
-  using share::Ask;
-  static constexpr Row kRows[] = {
-    {.api = ApiKey::initialize_share_group_state, .at_broker = groups::ask_state<InitializeShareGroupStateRequest, Ask::What::initialize>, .served = {{0, {4, 1}}}},
-    {.api = ApiKey::read_share_group_state, .at_broker = groups::ask_state<ReadShareGroupStateRequest, Ask::What::read>, .served = {{0, {4, 1}}}},
-    {.api = ApiKey::write_share_group_state, .at_broker = groups::ask_state<WriteShareGroupStateRequest, Ask::What::write>, .served = {{0, {4, 1}}, {1, {4, 2}}}},
-    {.api = ApiKey::delete_share_group_state, .at_broker = groups::ask_state<DeleteShareGroupStateRequest, Ask::What::remove>, .served = {{0, {4, 1}}}},
-    {.api = ApiKey::read_share_group_state_summary, .at_broker = groups::ask_state<ReadShareGroupStateSummaryRequest, Ask::What::summary>,
+constexpr Rows kShareStateRows = {
+    {.api = ApiKey::initialize_share_group_state, .at_broker = ask_state<protocol::InitializeShareGroupStateRequest, What::initialize>, .served = {{0, {4, 1}}}},
+    {.api = ApiKey::read_share_group_state, .at_broker = ask_state<protocol::ReadShareGroupStateRequest, What::read>, .served = {{0, {4, 1}}}},
+    {.api = ApiKey::write_share_group_state, .at_broker = ask_state<protocol::WriteShareGroupStateRequest, What::write>, .served = {{0, {4, 1}}, {1, {4, 2}}}},
+    {.api = ApiKey::delete_share_group_state, .at_broker = ask_state<protocol::DeleteShareGroupStateRequest, What::remove>, .served = {{0, {4, 1}}}},
+    {.api = ApiKey::read_share_group_state_summary, .at_broker = ask_state<protocol::ReadShareGroupStateSummaryRequest, What::summary>,
         .served = {{0, {4, 1}}, {1, {4, 2}}}},
-  };
-  return kRows;
-}
+};
 
-}  // namespace hw::wire
+}  // namespace hw::wire::groups

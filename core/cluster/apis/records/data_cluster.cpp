@@ -21,7 +21,7 @@ using protocol::MetadataResponse;
 MetadataResponse::Topic describe_topic(const World& world, const Broker& broker, const Topic& topic) {
   MetadataResponse::Topic out;
   out.name = topic.name;
-  out.topic_id = protocol::Uuid::parse(topic.id).value_or(protocol::Uuid{});
+  out.topic_id = uuid_of(topic);
   out.is_internal = topic.internal;
   for (std::size_t i = 0; i < topic.slots.size(); ++i) {
     const PartitionState* s = world.meta.state_seen(topic.slots[i], broker.applied);
@@ -151,16 +151,12 @@ static void api_versions(World& world, Broker& broker, const Caller& caller) {
   reply(world, caller, std::move(out));
 }
 
-std::span<const Row> cluster_rows() {
-  using protocol::ApiKey;
-  static constexpr Row kRows[] = {
+constexpr Rows kClusterRows = {
     {.api = ApiKey::metadata, .at_broker = metadata,
         .served = {{4, {0, 8}}, {5, {1, 0}}, {6, {2, 0}}, {7, {2, 1}}, {8, {2, 3}}, {9, {2, 4}}, {11, {2, 8}}, {12, {3, 1}},
                    {13, {4, 0}}}},
     {.api = ApiKey::api_versions, .at_broker = api_versions, .note = clients::note_software,
         .served = {{1, {0, 8}}, {2, {2, 0}}, {3, {2, 4}}, {4, {3, 9}}, {5, {4, 4}}}},
-  };
-  return kRows;
-}
+};
 
 }  // namespace hw::wire

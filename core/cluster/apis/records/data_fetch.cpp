@@ -211,14 +211,10 @@ std::shared_ptr<const void> translate_fetch(World& world, ExternalConnection& co
   return out;
 }
 
-std::span<const Row> fetch_rows() {
-  using protocol::ApiKey;
-  static constexpr Row kRows[] = {
+constexpr Rows kFetchRows = {
     {.api = ApiKey::fetch, .at_broker = fetch, .drawn = {PacketKind::consume, PacketKind::fetch_answer},
         .served = {{5, {0, 8}}, {6, {1, 0}}, {7, {1, 1}}, {8, {2, 0}}, {10, {2, 1}}, {11, {2, 3}}, {12, {2, 7}}, {13, {3, 1}},
                    {15, {3, 5}}, {16, {3, 7}}, {17, {3, 9}}, {18, {4, 1}}}},
-  };
-  return kRows;
-}
+};
 
 }  // namespace hw::wire

@@ -172,15 +172,11 @@ static void offset_for_leader_epoch(World& world, Broker& broker, const Caller& 
   reply(world, caller, std::move(out));
 }
 
-std::span<const Row> offset_rows() {
-  using protocol::ApiKey;
-  static constexpr Row kRows[] = {
+constexpr Rows kOffsetRows = {
     {.api = ApiKey::list_offsets, .at_broker = list_offsets,
         .served = {{2, {0, 8}}, {3, {2, 0}}, {4, {2, 1}}, {5, {2, 2}}, {6, {2, 8}}, {7, {3, 0}}, {8, {3, 5}}, {9, {3, 9}}, {10, {4, 0}},
                    {11, {4, 2}}}},
     {.api = ApiKey::offset_for_leader_epoch, .at_broker = offset_for_leader_epoch, .served = {{2, {2, 1}}, {3, {2, 3}}, {4, {2, 8}}}},
-  };
-  return kRows;
-}
+};
 
 }  // namespace hw::wire

@@ -287,14 +287,10 @@ Answer translate(World& world, ExternalConnection& connection, const ExternalWai
   return {.request = wait.request, .close = true};
 }
 
-std::span<const Row> produce_rows() {
-  using protocol::ApiKey;
-  static constexpr Row kRows[] = {
+constexpr Rows kProduceRows = {
     {.api = ApiKey::produce, .at_broker = produce, .drawn = {PacketKind::produce, PacketKind::produce_answer},
         .served = {{3, {0, 8}}, {5, {1, 0}}, {6, {2, 0}}, {7, {2, 1}}, {8, {2, 4}}, {9, {2, 8}}, {10, {3, 7}}, {11, {3, 8}}, {12, {4, 0}},
                    {13, {4, 1}}}},
-  };
-  return kRows;
-}
+};
 
 }  // namespace hw::wire

@@ -261,13 +261,9 @@ void end_share_sessions(World& world, Broker& broker, std::int32_t connection) {
   }
 }
 
-std::span<const Row> share_rows() {
-  using protocol::ApiKey;
-  static constexpr Row kRows[] = {
+constexpr Rows kShareRows = {
     {.api = ApiKey::share_fetch, .at_broker = share_fetch, .drawn = {PacketKind::consume, PacketKind::fetch_answer}, .served = {{1, {4, 1}}, {2, {4, 2}}}},
     {.api = ApiKey::share_acknowledge, .at_broker = share_acknowledge, .drawn = kDrawnAsGroup, .served = {{1, {4, 1}}, {2, {4, 2}}}},
-  };
-  return kRows;
-}
+};
 
 }  // namespace hw::wire

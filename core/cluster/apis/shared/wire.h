@@ -2,14 +2,15 @@
 #pragma once
 
 #include <cstdint>
+#include <initializer_list>
 #include <optional>
-#include <span>
 #include <string>
 
 #include "core/api/snapshot.h"
 #include "core/base/types.h"
 #include "core/cluster/model/external_state.h"
 #include "core/cluster/model/messages.h"
+#include "core/cluster/model/metadata.h"
 #include "core/cluster/model/wire_request.h"
 #include "core/cluster/settings/rules.h"
 #include "core/cluster/world/reply.h"
@@ -25,6 +26,7 @@ struct ExternalConnection;
 namespace hw::wire {
 
 using api::PacketKind;
+using protocol::ApiKey;
 
 /// How the window draws the packets of an API.
 struct Drawn {
@@ -37,7 +39,7 @@ inline constexpr Drawn kDrawnAsGroup = {PacketKind::group, PacketKind::group};
 /// is set; requests for the controller are forwarded by the broker that got them (KIP-590), which takes its time and waits while the two
 /// are cut off from each other.
 struct Row {
-  protocol::ApiKey api;
+  ApiKey api;
   void (*at_broker)(World&, Broker&, const Caller&) = nullptr;
   void (*at_controller)(World&, const Caller&) = nullptr;
   /// What a request tells of its client, before it is answered; null: nothing.
@@ -48,12 +50,15 @@ struct Row {
   Since<std::int16_t> served[12] = {};
 };
 /// The rows stand below their functions, a list for each file; find_row knows them all.
-std::span<const Row> admin_topic_rows(), admin_config_rows(), admin_alter_config_rows(), admin_election_rows(), admin_describe_rows(), admin_quorum_rows(),
-    produce_rows(), fetch_rows(), offset_rows(), cluster_rows(), transaction_producer_rows(), transaction_partition_rows(),
-    transaction_inspect_rows(), group_classic_rows(), group_offset_rows(), group_admin_rows(), group_consumer_rows(), group_streams_rows(),
-    group_share_rows(), share_state_rows(), share_rows(), access_rows();
+using Rows = std::initializer_list<Row>;
+extern const Rows kAccessRows, kAdminAlterConfigRows, kAdminConfigRows, kAdminDescribeRows, kAdminElectionRows, kAdminLogDirRows, kAdminQuorumRows,
+    kAdminTopicRows, kClusterRows, kFetchRows, kOffsetRows, kProduceRows, kShareRows, kTransactionInspectRows, kTransactionPartitionRows,
+    kTransactionProducerRows;
+namespace groups {
+extern const Rows kGroupAdminRows, kGroupClassicRows, kGroupConsumerRows, kGroupOffsetRows, kGroupShareRows, kGroupStreamsRows, kShareStateRows;
+}
 /// Null if the API is not served; then it is not advertised either.
-const Row* find_row(protocol::ApiKey api);
+const Row* find_row(ApiKey api);
 /// The versions of the API that a broker of that age serves, as far as they can be spoken here; nothing where it did not have the API.
 /// Before 0.11 nothing was spoken that can still be read: clients are answered as by 0.11.
 std::optional<protocol::VersionRange> served_versions(const protocol::ApiInfo& api, const Preset& preset);
@@ -66,6 +71,7 @@ template <class Node>
 Node broker_row(BrokerId id, const Endpoint& endpoint, const std::string& rack) {
   return {id.v, endpoint.host, endpoint.port, rack.empty() ? std::nullopt : std::optional(rack)};
 }
+inline protocol::Uuid uuid_of(const Topic& topic) { return protocol::Uuid::parse(topic.id).value_or(protocol::Uuid{}); }
 /// A message without a body. An answer to it reaches the caller.
 inline msg::Message as_message(const Caller& caller) { return {.from = caller.from, .to = caller.self, .corr = caller.corr}; }
 /// As a client writes it, or "".

@@ -149,14 +149,10 @@ static void describe_producers(World& world, Broker& broker, const Caller& calle
   reply(world, caller, std::move(out));
 }
 
-std::span<const Row> transaction_inspect_rows() {
-  using protocol::ApiKey;
-  static constexpr Row kRows[] = {
+constexpr Rows kTransactionInspectRows = {
     {.api = ApiKey::describe_producers, .at_broker = describe_producers, .served = {{0, {2, 8}}}},
     {.api = ApiKey::describe_transactions, .at_broker = describe_transactions, .served = {{0, {3, 0}}}},
     {.api = ApiKey::list_transactions, .at_broker = list_transactions, .served = {{0, {3, 0}}, {1, {3, 8}}, {2, {4, 1}}}},
-  };
-  return kRows;
-}
+};
 
 }  // namespace hw::wire

@@ -179,16 +179,12 @@ static void add_offsets_to_txn(World& world, Broker& broker, const Caller& calle
                       {{offsets->index, PartitionIndex{home}}}, 0, txn::Reply{to});
 }
 
-std::span<const Row> transaction_partition_rows() {
-  using protocol::ApiKey;
-  static constexpr Row kRows[] = {
+constexpr Rows kTransactionPartitionRows = {
     {.api = ApiKey::add_partitions_to_txn, .at_broker = begin_several,
         .served = {{0, {0, 8}}, {1, {2, 0}}, {2, {2, 7}}, {3, {2, 8}}, {4, {3, 6}}, {5, {3, 8}}}},
     {.api = ApiKey::add_offsets_to_txn, .at_broker = add_offsets_to_txn,
         .served = {{0, {0, 8}}, {1, {2, 0}}, {2, {2, 7}}, {3, {2, 8}}, {4, {3, 8}}}},
     {.api = ApiKey::write_txn_markers, .at_broker = begin_several, .served = {{1, {2, 8}}, {2, {4, 2}}}},
-  };
-  return kRows;
-}
+};
 
 }  // namespace hw::wire

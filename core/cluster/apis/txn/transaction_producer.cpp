@@ -48,15 +48,11 @@ void tell(World& world, Broker&, const txn::ReplyEnd& to, const txn::Outcome& ou
   tell_producer<EndTxnResponse>(world, to.caller, outcome, 2);
 }
 
-std::span<const Row> transaction_producer_rows() {
-  using protocol::ApiKey;
-  static constexpr Row kRows[] = {
+constexpr Rows kTransactionProducerRows = {
     {.api = ApiKey::init_producer_id, .at_broker = init_producer_id,
         .served = {{0, {0, 8}}, {1, {2, 0}}, {2, {2, 4}}, {3, {2, 5}}, {4, {2, 7}}, {5, {3, 8}}}},
     {.api = ApiKey::end_txn, .at_broker = end_txn,
         .served = {{0, {0, 8}}, {1, {2, 0}}, {2, {2, 7}}, {3, {2, 8}}, {4, {3, 8}}, {5, {4, 0}}}},
-  };
-  return kRows;
-}
+};
 
 }  // namespace hw::wire
