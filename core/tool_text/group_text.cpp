@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "core/tool_text/tool_table.h"
+#include "core/base/printable.h"
 #include "core/base/sort.h"
 
 namespace hw::api {
@@ -18,8 +19,22 @@ std::string state_note(const GroupTable& group) {
   return fmt::format("Warning: Consumer group '{}' is rebalancing.\n\n", group.id);
 }
 
-}  // namespace
+std::string share_note(const GroupTable& group) {
+  return group.state == "Empty" ? fmt::format("Share group '{}' has no active members.\n\n", group.id) : std::string();
+}
 
+/// The ids are chosen by clients.
+GroupTable with_printable_ids(GroupTable group) {
+  group.id = printable(group.id);
+  for (auto& member : group.members) {
+    member.id = printable(member.id);
+    member.client = printable(member.client);
+    member.host = printable(member.host);
+  }
+  return group;
+}
+
+/// "grp6:0,1;other:2", or `none` for an empty assignment.
 std::string assignment_text(const GroupTable::Share& share, const char* none) {
   std::string out;
   for (const auto& [topic, partitions] : share) out += fmt::format("{}{}:{}", out.empty() ? "" : ";", topic, fmt::join(partitions, ","));
@@ -31,6 +46,8 @@ std::string partition_count_text(const GroupTable::Share& share) {
   for (const auto& [topic, partitions] : share) count += partitions.size();
   return std::to_string(count);
 }
+
+}  // namespace
 
 std::string groups_text(const std::vector<GroupLine>& groups) {
   ToolRows rows;
@@ -81,6 +98,34 @@ std::string group_state_text(const GroupTable& raw) {
                                      group.assignor.empty() ? "-" : printable(group.assignor), group.state, std::to_string(group.members.size())};
   return state_note(group) +
          tool_table({group_column(group.id), growing_column("COORDINATOR (ID)", 25), {"ASSIGNMENT-STRATEGY", 20}, {"STATE", 20}, {"#MEMBERS"}}, {row});
+}
+
+std::string share_offsets_text(const GroupTable& raw) {
+  const GroupTable group = with_printable_ids(raw);
+  if (group.offsets.empty()) return {};
+  ToolRows rows;
+  for (const GroupTable::Place& place : group.offsets)
+    rows.push_back({group.id, place.topic, std::to_string(place.partition), number_or_dash(place.committed.v), number_or_dash(place.lag)});
+  return tool_table({group_column(group.id), growing_column("TOPIC"), {"PARTITION", 10}, {"START-OFFSET", 13}, {"LAG"}}, rows);
+}
+
+std::string share_members_text(const GroupTable& raw) {
+  GroupTable group = with_printable_ids(raw);
+  const std::string note = share_note(group);
+  if (group.members.empty()) return note.substr(0, note.find_last_not_of('\n') + 1);
+  stable_sort(group.members, [](const auto& a, const auto& b) { return a.id < b.id; });
+  ToolRows rows;
+  for (const GroupTable::Member& m : group.members)
+    rows.push_back({group.id, m.id, m.host, m.client, partition_count_text(m.share), std::to_string(m.epoch), assignment_text(m.share, "")});
+  return note + tool_table({group_column(group.id), growing_column("CONSUMER-ID"), {"HOST", 15}, growing_column("CLIENT-ID"), {"#PARTITIONS", 12},
+                            {"MEMBER-EPOCH", 13}, {"ASSIGNMENT"}}, rows);
+}
+
+std::string share_state_text(const GroupTable& raw) {
+  const GroupTable group = with_printable_ids(raw);
+  const std::vector<std::string> row{group.id, fmt::format("{}  ({})", group.coordinator, group.coordinator_id.v), group.state,
+                                     std::to_string(group.members.size())};
+  return share_note(group) + tool_table({group_column(group.id), growing_column("COORDINATOR (ID)", 25), {"STATE", 15}, {"#MEMBERS"}}, {row});
 }
 
 }  // namespace hw::api

@@ -1,4 +1,4 @@
-// A consumer group in the columns of kafka-consumer-groups, whoever told of it. Values; any thread. Source: golden/f-groups.
+// A group in the columns of kafka-consumer-groups or kafka-share-groups. Values; any thread. Sources: golden/f-groups, and Kafka 4.4.0.
 #pragma once
 
 #include <cstdint>
@@ -23,6 +23,7 @@ struct GroupTable {
     std::string topic;
     std::int32_t partition = 0;
     Offset committed{-1}, log_end{-1};  // -1: none, or nobody tells
+    std::int64_t lag = -1;              // only of a share group, whose `committed` is its start offset; -1: unknown
   };
   std::string id, state;
   std::string assignor;              // empty: none yet
@@ -47,5 +48,9 @@ std::string groups_text(const std::vector<GroupLine>& groups);
 std::string group_offsets_text(const GroupTable& group);
 std::string group_members_text(const GroupTable& group);
 std::string group_state_text(const GroupTable& group);
+/// The same for a share group. Its offsets are printed in the order given.
+std::string share_offsets_text(const GroupTable& group);
+std::string share_members_text(const GroupTable& group);
+std::string share_state_text(const GroupTable& group);
 
 }  // namespace hw::api

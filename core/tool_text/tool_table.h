@@ -1,4 +1,4 @@
-// The fixed-width tables of Kafka's tools for groups and transactions. Only for the *_text.cpp files of this folder. Any thread.
+// The fixed-width tables of Kafka's tools for groups and transactions. Any thread.
 #pragma once
 
 #include <fmt/format.h>
@@ -7,9 +7,6 @@
 #include <cstdint>
 #include <string>
 #include <vector>
-
-#include "core/base/printable.h"
-#include "core/tool_text/group_text.h"
 
 namespace hw::api {
 
@@ -39,21 +36,5 @@ inline std::string tool_table(std::vector<ToolColumn> columns, const ToolRows& r
     for (std::size_t i = 0; i < columns.size(); ++i) out += fmt::format("{}{:<{}}", i == 0 ? "\n" : " ", row[i], columns[i].width);
   return out;
 }
-
-/// For GroupTable and ShareGroupTable, whose ids are chosen by clients.
-template <class Table>
-Table with_printable_ids(Table group) {
-  group.id = printable(group.id);
-  for (auto& member : group.members) {
-    member.id = printable(member.id);
-    member.client = printable(member.client);
-    member.host = printable(member.host);
-  }
-  return group;
-}
-
-/// "grp6:0,1;other:2", or `none` for an empty assignment.
-std::string assignment_text(const GroupTable::Share& share, const char* none);
-std::string partition_count_text(const GroupTable::Share& share);
 
 }  // namespace hw::api

@@ -1,4 +1,4 @@
-// What a simulation's groups are, for kafka-consumer-groups and kafka-share-groups (core/tool_text/group_text.h, share_group_text.h).
+// What a simulation's groups are, for kafka-consumer-groups and kafka-share-groups (core/tool_text/group_text.h).
 #include <algorithm>
 #include <map>
 #include <set>
@@ -8,8 +8,7 @@
 
 #include "core/cluster/world/coordinator_topics.h"
 #include "core/tool_text/group_text.h"
-#include "core/tool_text/share_group_text.h"
-#include "core/tool_text/streams_text.h"
+#include "core/tool_text/tool_table.h"
 #include "core/base/printable.h"
 #include "core/base/sort.h"
 #include "core/base/text.h"
@@ -103,20 +102,42 @@ api::GroupTable table_of(const World& world, const Home& home) {
   return out;
 }
 
-api::StreamsTable streams_table_of(const coordinator::Group& group) {
-  const auto names = [](const std::set<coordinator::TaskId>& tasks) {
-    std::vector<std::string> out;
-    for (const coordinator::TaskId& task : tasks) out.push_back(fmt::format("{}_{}", task.subtopology, task.partition));
-    return out;
-  };
-  api::StreamsTable out{group.id, group.assignment_epoch, group.streams->topology ? group.streams->topology->epoch : 0, {}};
-  for (const coordinator::Member& m : group.members) {
-    const coordinator::Tasks &has = m.streams->assigned, &target = m.streams->target;
-    out.members.push_back({m.id, m.streams->process, m.client, m.consumer.epoch,
-                           {{"ACTIVE", names(active_of(has))}, {"STANDBY", names(has.standby)}, {"WARMUP", names(has.warmup)},
-                            {"TARGET-ACTIVE", names(active_of(target))}, {"TARGET-STANDBY", names(target.standby)}, {"TARGET-WARMUP", names(target.warmup)}}});
+/// Appends a member's tasks of one kind, as in "ACTIVE: 0:[0,1]; 1:[0];".
+void append_tasks(std::string& out, const char* kind, const std::set<coordinator::TaskId>& tasks) {
+  std::string_view part;
+  for (const coordinator::TaskId& task : tasks) {
+    if (part.empty()) out += fmt::format("{}{}: ", out.empty() ? "" : " ", kind);
+    if (task.subtopology == part)
+      out += fmt::format(",{}", task.partition);
+    else
+      out += fmt::format("{}{}:[{}", part.empty() ? "" : "]; ", task.subtopology, task.partition);
+    part = task.subtopology;
   }
+  if (!part.empty()) out += "];";
+}
+
+std::string streams_tasks_text(const coordinator::StreamsMember& member) {
+  std::string out;
+  append_tasks(out, "ACTIVE", active_of(member.assigned));
+  append_tasks(out, "STANDBY", member.assigned.standby);
+  append_tasks(out, "WARMUP", member.assigned.warmup);
+  append_tasks(out, "TARGET-ACTIVE", active_of(member.target));
+  append_tasks(out, "TARGET-STANDBY", member.target.standby);
+  append_tasks(out, "TARGET-WARMUP", member.target.warmup);
   return out;
+}
+
+/// As kafka-streams-groups --describe --members --verbose prints them (StreamsGroupCommand of Kafka 4.4).
+std::string streams_members_text(const coordinator::Group& group) {
+  const std::string id = printable(group.id);
+  if (group.members.empty()) return fmt::format("Streams group '{}' has no active members.", id);
+  const std::int32_t topology_epoch = group.streams->topology ? group.streams->topology->epoch : 0;
+  api::ToolRows rows;
+  for (const coordinator::Member& m : group.members)
+    rows.push_back({id, std::to_string(group.assignment_epoch), std::to_string(topology_epoch), printable(m.id), "streams", std::to_string(m.consumer.epoch),
+                    printable(m.streams->process), printable(m.client), printable(streams_tasks_text(*m.streams))});
+  return api::tool_table({api::group_column(id), {"TARGET-ASSIGNMENT-EPOCH", 25}, {"TOPOLOGY-EPOCH", 14}, api::growing_column("MEMBER"), {"MEMBER-PROTOCOL", 15},
+                          {"MEMBER-EPOCH", 15}, api::growing_column("PROCESS"), api::growing_column("CLIENT-ID"), {"ASSIGNMENTS"}}, rows);
 }
 
 /// What its share coordinator keeps of that partition; null: nothing, or nobody can be asked.
@@ -129,9 +150,9 @@ const share::Kept* kept_of(const World& world, const share::Key& key) {
   return nullptr;
 }
 
-api::ShareGroupTable share_table_of(const World& world, const Home& home) {
+api::GroupTable share_table_of(const World& world, const Home& home) {
   const coordinator::Group& group = *home.group;
-  api::ShareGroupTable out;
+  api::GroupTable out;
   out.id = group.id;
   out.state = coordinator::state_name(coordinator::state_of(group));
   out.coordinator = address_of(world, home.coordinator->id);
@@ -141,9 +162,9 @@ api::ShareGroupTable share_table_of(const World& world, const Home& home) {
   for (const TopicPartition tp : group.initialized) {
     const share::Kept* kept = kept_of(world, {group.id, tp});
     const std::optional<Offset> end = log_end(world, tp);
-    api::ShareGroupTable::Place& place = out.offsets.emplace_back();
-    place = {world.meta.topic(tp.topic).name, tp.partition.v, kept == nullptr ? Offset{-1} : kept->start, -1};
-    if (place.start.v >= 0 && kept->complete >= 0 && end) place.lag = std::max<std::int64_t>(0, *end - place.start - kept->complete);
+    api::GroupTable::Place& place = out.offsets.emplace_back();
+    place = {world.meta.topic(tp.topic).name, tp.partition.v, kept == nullptr ? Offset{-1} : kept->start};
+    if (place.committed.v >= 0 && kept->complete >= 0 && end) place.lag = std::max<std::int64_t>(0, *end - place.committed - kept->complete);
   }
   stable_sort(out.offsets, [](const auto& a, const auto& b) { return std::tie(a.topic, a.partition) < std::tie(b.topic, b.partition); });
   return out;
@@ -180,9 +201,9 @@ Result<std::string> one_group(const World& world, const std::string& id, const s
                              coordinator::kOffsetsTopic,
                              home.partition)};
   if (home.group == nullptr) return Error{ErrorCode::GROUP_ID_NOT_FOUND, fmt::format("Group {} not found.", printable(id))};
-  if (home.group->type == coordinator::GroupType::streams && view == "members") return streams_members_text(streams_table_of(*home.group));
+  if (home.group->type == coordinator::GroupType::streams && view == "members") return streams_members_text(*home.group);
   if (home.group->type == coordinator::GroupType::share) {
-    const api::ShareGroupTable table = share_table_of(world, home);
+    const api::GroupTable table = share_table_of(world, home);
     return view == "members" ? share_members_text(table) : view == "state" ? share_state_text(table) : share_offsets_text(table);
   }
   const api::GroupTable table = table_of(world, home);
