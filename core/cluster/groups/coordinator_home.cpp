@@ -18,11 +18,6 @@
 namespace hw::coordinator {
 namespace {
 
-// How long the controller is given to make __consumer_offsets before it is asked again.
-constexpr Duration kAskTopicAgain = secs(1);
-// Reading a log takes time: so much, and so much for each of its batches.
-constexpr Duration kLoad = millis(1), kLoadEach = micros(10);
-
 EventReason reason_of_group_event(const World& world, const Broker& broker, const Group& group) {
   const Partition* home = offsets_partition_of(world, group.id);
   const bool has_moved = home != nullptr && home->now().leader != broker.id;
@@ -30,9 +25,6 @@ EventReason reason_of_group_event(const World& world, const Broker& broker, cons
 }
 
 void create_offsets_topic(World& world, Broker& broker) {
-  State& s = broker.groups;
-  if (world.now() - s.asked_topic < kAskTopicAgain) return;
-  s.asked_topic = world.now();
   std::int32_t replication = world.config.offsets_replication;
   if (!world.preset.has(Rule::strict_offsets_replication)) {
     const auto live = static_cast<std::int32_t>(
@@ -41,7 +33,7 @@ void create_offsets_topic(World& world, Broker& broker) {
     replication = std::max(1, std::min(replication, live));
   }
   // Its records are state, which must not go by age (AutoTopicCreationManager).
-  ask(world, node(broker.id), kControllerNode,
+  request_topic(world, broker, broker.groups.asked_topic,
       msg::CreateTopic{kOffsetsTopic, world.config.offsets_partitions, replication,
                        {{"cleanup.policy", "compact"}, {"compression.type", "producer"}, {"segment.bytes", "104857600"}},
                        world.cause});
@@ -69,17 +61,9 @@ void on_group_timer(World& world, Broker& broker, Group& group, const PendingTim
 }  // namespace
 
 ErrorCode find_coordinator(World& world, Broker& broker, const std::string& group, BrokerId* coordinator) {
-  *coordinator = kNoBroker;
   const Topic* topic = find_topic(world, broker, kOffsetsTopic);
-  if (topic == nullptr) {
-    create_offsets_topic(world, broker);
-    return ErrorCode::COORDINATOR_NOT_AVAILABLE;
-  }
-  const PartitionState* s = seen(world, broker, {topic->index, PartitionIndex{coordinator_partition(world, group, topic->slots.size())}});
-  if (s == nullptr || s->leader.v < 0 || !world.meta.alive_seen(s->leader, broker.applied))
-    return ErrorCode::COORDINATOR_NOT_AVAILABLE;
-  *coordinator = s->leader;
-  return ErrorCode::NONE;
+  if (topic == nullptr) create_offsets_topic(world, broker);
+  return find_coordinator_in(world, broker, topic, group, coordinator);
 }
 
 ErrorCode check_owner(const World& world, const Broker& broker, const std::string& group) {
@@ -244,8 +228,7 @@ void on_leader(World& world, Broker& broker, std::int32_t partition) {
   const Replica* r = topic == nullptr ? nullptr : broker.replica(world.meta.slot_of({topic->index, PartitionIndex{partition}}));
   if (r == nullptr) return;
   s.loading.insert(partition);
-  start_timer(world, broker, {PendingTimer::Kind::load, partition, {}, {}},
-              kLoad + kLoadEach * static_cast<std::int64_t>(r->log.entry_count()));
+  start_timer(world, broker, {PendingTimer::Kind::load, partition, {}, {}}, load_time(r->log));
 }
 
 void on_resign(World& world, Broker& broker, std::int32_t partition) {

@@ -9,15 +9,10 @@
 namespace hw::share {
 namespace {
 
-constexpr Duration kAskTopicAgain = secs(1);
-
 // ShareCoordinatorService.shareGroupStateTopicConfigs
 void create_state_topic(World& world, Broker& broker) {
-  State& s = broker.shares;
-  if (world.now() - s.asked_topic < kAskTopicAgain) return;
-  s.asked_topic = world.now();
   const BrokerConfig& c = world.config;
-  hw::ask(world, node(broker.id), kControllerNode,
+  request_topic(world, broker, broker.shares.asked_topic,
           msg::CreateTopic{kStateTopic, c.share_partitions, c.share_replication,
                            {{"cleanup.policy", "delete"},
                             {"compression.type", "producer"},
@@ -65,23 +60,14 @@ bool may_help_later(const Told* told) {
 
 }  // namespace
 
-// SharePartitionKey.asCoordinatorKey
-std::int32_t home_of(const World& world, const Key& key, const Topic& state_topic) {
-  const std::string name = key.first + ":" + world.meta.topic(key.second.topic).id + ":" + std::to_string(key.second.partition.v);
-  return coordinator_partition(world, name, state_topic.slots.size());
+std::string coordinator_key(const World& world, const Key& key) {
+  return key.first + ":" + world.meta.topic(key.second.topic).id + ":" + std::to_string(key.second.partition.v);
 }
 
 ErrorCode find_coordinator(World& world, Broker& broker, const Key& key, BrokerId* coordinator) {
-  *coordinator = kNoBroker;
   const Topic* topic = find_topic(world, broker, kStateTopic);
-  if (topic == nullptr) {
-    create_state_topic(world, broker);
-    return ErrorCode::COORDINATOR_NOT_AVAILABLE;
-  }
-  const PartitionState* s = seen(world, broker, {topic->index, PartitionIndex{home_of(world, key, *topic)}});
-  if (s == nullptr || s->leader.v < 0 || !world.meta.alive_seen(s->leader, broker.applied)) return ErrorCode::COORDINATOR_NOT_AVAILABLE;
-  *coordinator = s->leader;
-  return ErrorCode::NONE;
+  if (topic == nullptr) create_state_topic(world, broker);
+  return find_coordinator_in(world, broker, topic, coordinator_key(world, key), coordinator);
 }
 
 void ask(World& world, Broker& broker, Ask what, After after) {

@@ -9,6 +9,7 @@
 #include "core/base/iso_duration.h"
 #include "core/base/search.h"
 #include "core/cluster/shares/parts.h"
+#include "core/cluster/world/coordinator_topics.h"
 #include "core/cluster/world/group_settings.h"
 #include "core/cluster/world/views.h"
 
@@ -433,7 +434,7 @@ void on_leader(World& world, Broker& broker, TopicPartition tp) {
   Home home;
   home.epoch = r->epoch;
   broker.shares.homes[tp.partition.v] = std::move(home);
-  start_timer(world, broker, {PendingTimer::Kind::load, tp.partition.v, {}, r->epoch.v}, millis(1) + micros(10) * static_cast<std::int64_t>(r->log.entry_count()));
+  start_timer(world, broker, {PendingTimer::Kind::load, tp.partition.v, {}, r->epoch.v}, load_time(r->log));
 }
 
 void on_resign(World& world, Broker& broker, TopicPartition tp) {

@@ -41,8 +41,8 @@ void serve(World& world, Broker& broker, const Ask& ask, NodeId from, std::int64
 void load(World& world, Broker& broker, std::int32_t partition);
 
 // --- asking.cpp -----------------------------------------------------------------------------------------------------------------------
-/// The partition of __share_group_state that keeps it.
-std::int32_t home_of(const World& world, const Key& key, const Topic& state_topic);
+/// The id that decides which partition of __share_group_state keeps it (SharePartitionKey.asCoordinatorKey).
+std::string coordinator_key(const World& world, const Key& key);
 /// The share coordinator's answer to State::asking[tag]; null: none will come.
 void on_told(World& world, Broker& broker, std::int64_t tag, const Told* told);
 void on_told_from(World& world, Broker& broker, std::int64_t corr, const Told* told);

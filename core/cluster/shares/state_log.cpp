@@ -122,7 +122,7 @@ void serve(World& world, Broker& broker, const Ask& ask, NodeId from, std::int64
   using Kind = ShareRecord::Kind;
   const Key key{ask.group, ask.tp};
   const Topic* topic = world.meta.find(kStateTopic);
-  const std::int32_t partition = topic == nullptr ? -1 : home_of(world, key, *topic);
+  const std::int32_t partition = topic == nullptr ? -1 : coordinator_partition(world, coordinator_key(world, key), topic->slots.size());
   const auto home = broker.shares.homes.find(partition);
   if (home == broker.shares.homes.end() || home->second.loading) {
     const ErrorCode error = home == broker.shares.homes.end() ? ErrorCode::NOT_COORDINATOR : ErrorCode::COORDINATOR_LOAD_IN_PROGRESS;

@@ -13,19 +13,12 @@ namespace hw::txn {
 namespace {
 
 constexpr std::int64_t kProducerIdBlock = 1000;  // ProducerIdsBlock.PRODUCER_ID_BLOCK_SIZE
-// How long the controller is given to make __transaction_state before it is asked again.
-constexpr Duration kAskTopicAgain = secs(1);
-// Reading a log takes time: so much, and so much for each of its batches.
-constexpr Duration kLoad = millis(1), kLoadEach = micros(10);
 constexpr Duration kLoadLook = millis(200);
 
 // TransactionStateManager.transactionTopicConfigs
 void create_state_topic(World& world, Broker& broker) {
-  State& s = broker.transactions;
-  if (world.now() - s.asked_topic < kAskTopicAgain) return;
-  s.asked_topic = world.now();
   const BrokerConfig& c = world.config;
-  ask(world, node(broker.id), kControllerNode,
+  request_topic(world, broker, broker.transactions.asked_topic,
       msg::CreateTopic{kStateTopic, c.txn_partitions, c.txn_replication,
                        {{"cleanup.policy", "compact"},
                         {"compression.type", "uncompressed"},
@@ -156,14 +149,9 @@ void defer(World& world, Broker& broker, Duration after, Then what) {
   schedule(world, after, timer::of_transactions(world.place_of(broker.id), tag));
 }
 
-std::int32_t home_of(const World& world, const Broker& broker, const std::string& id) {
-  const Topic* topic = find_topic(world, broker, kStateTopic);
-  return topic == nullptr ? -1 : coordinator_partition(world, id, topic->slots.size());
-}
-
 Place place_of(World& world, Broker& broker, const std::string& id) {
   Place out;
-  out.partition = home_of(world, broker, id);
+  if (const Topic* topic = find_topic(world, broker, kStateTopic)) out.partition = coordinator_partition(world, id, topic->slots.size());
   auto home = broker.transactions.homes.find(out.partition);
   if (home == broker.transactions.homes.end()) {
     out.error = ErrorCode::NOT_COORDINATOR;
@@ -190,16 +178,9 @@ ErrorCode look_up(const World& world, const Broker& broker, const std::string& i
 }
 
 ErrorCode find_coordinator(World& world, Broker& broker, const std::string& transactional_id, BrokerId* coordinator) {
-  *coordinator = kNoBroker;
-  const std::int32_t home = home_of(world, broker, transactional_id);
-  if (home < 0) {
-    create_state_topic(world, broker);
-    return ErrorCode::COORDINATOR_NOT_AVAILABLE;
-  }
-  const PartitionState* s = seen(world, broker, {find_topic(world, broker, kStateTopic)->index, PartitionIndex{home}});
-  if (s == nullptr || s->leader.v < 0 || !world.meta.alive_seen(s->leader, broker.applied)) return ErrorCode::COORDINATOR_NOT_AVAILABLE;
-  *coordinator = s->leader;
-  return ErrorCode::NONE;
+  const Topic* topic = find_topic(world, broker, kStateTopic);
+  if (topic == nullptr) create_state_topic(world, broker);
+  return find_coordinator_in(world, broker, topic, transactional_id, coordinator);
 }
 
 void begin_checking(World& world, Broker& broker) {
@@ -236,7 +217,7 @@ void on_leader(World& world, Broker& broker, std::int32_t partition) {
   Home home;
   home.epoch = r->epoch;
   broker.transactions.homes[partition] = std::move(home);
-  const Duration after = kLoad + kLoadEach * static_cast<std::int64_t>(r->log.entry_count());
+  const Duration after = load_time(r->log);
   defer(world, broker, after, Load{partition, r->epoch, after});
 }
 

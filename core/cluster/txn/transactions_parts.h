@@ -41,8 +41,6 @@ void take(World& world, Broker& broker, const TellAdded& step, const Outcome& ou
 void take(World& world, Broker& broker, const AnswerAdded& step, const Outcome& outcome);
 void take(World& world, Broker& broker, const ProduceGoesOn& step, const Outcome& outcome);
 
-/// The partition of __transaction_state that holds the id; -1 without the topic.
-std::int32_t home_of(const World& world, const Broker& broker, const std::string& id);
 inline bool ending(TransactionState state) { return state == TransactionState::prepare_commit || state == TransactionState::prepare_abort; }
 /// Something is being written about it, or its markers are: nothing else may begin. (Kafka's coordinator prepares the completion as
 /// soon as it sends markers, so both are its pendingTransitionInProgress.)

@@ -19,5 +19,12 @@ inline Slot last_slot_of(const World& world, const std::string& topic, std::int3
 std::int32_t coordinator_partition(const World& world, const std::string& id, std::size_t partitions);
 /// A group's partition of __consumer_offsets, or null without that topic.
 const Partition* offsets_partition_of(const World& world, const std::string& group);
+/// The coordinator of `id` is the leader of its partition of `topic`. Returns COORDINATOR_NOT_AVAILABLE if the topic is null, or if the broker
+/// knows no live leader.
+ErrorCode find_coordinator_in(const World& world, const Broker& broker, const Topic* topic, const std::string& id, BrokerId* coordinator);
+/// Sends the request to the controller, at most once a second. `asked` is when it was last sent.
+void request_topic(World& world, const Broker& broker, Time& asked, msg::CreateTopic request);
+/// How long a new coordinator takes to read this log.
+inline Duration load_time(const PartitionLog& log) { return millis(1) + micros(10) * static_cast<std::int64_t>(log.entry_count()); }
 
 }  // namespace hw
