@@ -197,7 +197,8 @@ TEST_F(TerminalLines, NoOptionIsAcceptedAndIgnored) {
                                       "--execute --reassignment-json" + plan + " --additional"};
   paste(
       "echo request.timeout.ms=7777 > file; echo a | kafka-console-producer --topic t; kafka-console-consumer --topic t --group g");
-  for (const ToolSyntax& tool : tool_table()) {
+  for (const std::string& known : tool_names()) {
+    const ToolSyntax& tool = *find_tool(known);
     for (const std::string& use : uses.at(tool.name)) {
       const std::string line = fmt::format("kafka-{} {}", tool.name, use);
       const std::string plain = effect_of(line);

@@ -31,7 +31,7 @@ std::string help_text(std::string_view word);
 /// The names of all kinds of events, in the order of EventKind.
 const std::vector<std::string>& event_kind_names();
 /// Kafka's tools whose lines are read: "topics" for kafka-topics.sh, ...
-const std::vector<std::string>& tool_names();
+std::vector<std::string> tool_names();
 
 /// "10s", "800ms", "1.5s", "2m", "250us", "1h"; "0" needs no unit. Errors name the text.
 Result<Duration> parse_duration(std::string_view text);

@@ -249,15 +249,6 @@ std::vector<cmd::Reassign> read_plan(const std::string& text, PastedOptions& cal
   return out;
 }
 
-const std::vector<std::string>& tool_names() {
-  static const std::vector<std::string> names = [] {
-    std::vector<std::string> all;
-    for (const ToolSyntax& tool : tool_table()) all.emplace_back(tool.name);
-    return all;
-  }();
-  return names;
-}
-
 bool is_tool_line(const std::vector<Word>& words) {
   if (words.empty()) return false;
   const std::string first = to_lower(words.front().text);

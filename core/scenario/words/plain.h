@@ -193,16 +193,14 @@ void read_field(Reader& reader, std::string_view part, const std::string& what, 
 }
 
 // An option's value.
-inline void read_value(const std::string& text, std::string_view, std::string& out) { out = text; }
-inline void read_value(const std::string& text, std::string_view, std::vector<std::string>& out) { out = split_list(text); }
-inline void read_value(const std::string& text, std::string_view name, std::int64_t& out) {
-  out = read_integer(text, name, kAnyLeast, kAnyMost);
-}
-inline void read_value(const std::string& text, std::string_view name, std::optional<std::int64_t>& out) { read_value(text, name, out.emplace()); }
-inline void read_value(const std::string& text, std::string_view name, Duration& out) { out = read_duration(text, name); }
-inline void read_value(const std::string& text, std::string_view name, std::optional<Time>& out) {
-  Result<Duration> since = parse_duration(text);
-  if (!since.ok()) throw ParseFault{fmt::format("{}: {}", name, since.error().text)};
+inline void read_value(const Word& word, std::string& out) { out = word.value(); }
+inline void read_value(const Word& word, std::vector<std::string>& out) { out = word.list(); }
+inline void read_value(const Word& word, std::int64_t& out) { out = read_integer(word.value(), word.key(), kAnyLeast, kAnyMost); }
+inline void read_value(const Word& word, std::optional<std::int64_t>& out) { read_value(word, out.emplace()); }
+inline void read_value(const Word& word, Duration& out) { out = read_duration(word.value(), word.key()); }
+inline void read_value(const Word& word, std::optional<Time>& out) {
+  Result<Duration> since = parse_duration(word.value());
+  if (!since.ok()) throw ParseFault{fmt::format("{}: {}", word.key(), since.error().text)};
   out = Time{since.value().us};
 }
 
@@ -237,10 +235,9 @@ void read_options(Reader& reader, T& command) {
       [&](const Word& word) {
         bool taken = false;
         each(command, [&](auto& field, std::string_view part) {
-          if constexpr (requires { read_value(word.text, part, field); }) {
+          if constexpr (requires { read_value(word, field); }) {
             if (!is_option(part) || word.key() != option_name(part)) return;
-            if constexpr (std::is_same_v<decltype(field), std::vector<std::string>&>) field = word.list();
-            else read_value(word.value(), option_name(part), field);
+            read_value(word, field);
             if (!word.value().empty()) given.insert(part);
             taken = true;
           }

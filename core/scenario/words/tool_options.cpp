@@ -7,6 +7,7 @@
 
 #include "core/base/search.h"
 #include "core/base/strings.h"
+#include "core/scenario/words/command_text.h"
 #include "core/scenario/words/spelling.h"
 #include "core/scenario/words/topic_pattern.h"
 
@@ -85,7 +86,12 @@ std::string next_value(std::span<const Word> words, std::size_t& at, const std::
 
 }  // namespace
 
-std::span<const ToolSyntax> tool_table() { return kToolTable; }
+std::vector<std::string> tool_names() {
+  std::vector<std::string> names;
+  names.reserve(kToolTable.size());
+  for (const ToolSyntax& tool : kToolTable) names.emplace_back(tool.name);
+  return names;
+}
 
 const ToolSyntax* find_tool(std::string_view name) {
   return first_where(kToolTable, [name](const ToolSyntax& tool) { return tool.name == name; });

@@ -20,7 +20,6 @@ struct ToolSyntax {
   std::string_view common;
   std::string_view simulated;
 };
-std::span<const ToolSyntax> tool_table();
 /// Returns null for a tool that is not simulated.
 const ToolSyntax* find_tool(std::string_view name);
 /// The name without its folder, "kafka-" and ".sh".
