@@ -4,20 +4,15 @@
 
 #include <fmt/format.h>
 
+#include "core/cluster/world/batch_bytes.h"
 #include "core/cluster/world/views.h"
 #include "core/protocol/batch.h"
 
 namespace hw::validator {
 namespace {
 
+using msg::ProducedPart;
 using protocol::TimestampType;
-
-Verdict refuse(ErrorCode error, std::string text) {
-  Verdict v;
-  v.error = error;
-  v.text = std::move(text);
-  return v;
-}
 
 // As the log keeps it under another time than it came with.
 BatchRef stamped(const World& world, const RecordBatch& batch, TimestampType type, std::int64_t newest_ms) {
@@ -45,7 +40,7 @@ protocol::BatchRules rules_of(const World& world, const LogConfig& config, Topic
 }
 
 // A real client's batch: its bytes.
-Verdict check_bytes(protocol::BatchRules rules, const RecordBatch& batch, std::int64_t& newest_ms, Effort& effort) {
+ProducedPart check_bytes(protocol::BatchRules rules, TopicPartition tp, const RecordBatch& batch, std::int64_t& newest_ms, Effort& effort) {
   rules.most_unpacked_bytes = std::min(rules.most_unpacked_bytes, effort.unpacked);
   rules.most_faults = effort.faults;
   const protocol::BatchVerdict found = protocol::validate_batch(batch.stored(), rules);
@@ -53,7 +48,7 @@ Verdict check_bytes(protocol::BatchRules rules, const RecordBatch& batch, std::i
   effort.faults -= std::min(effort.faults, found.faults.size());
   newest_ms = found.max_timestamp_ms;
   if (found.ok()) return {};
-  Verdict v = refuse(found.code, found.text);
+  ProducedPart v = refuse(tp, found.code, found.text);
   // Of what is wrong with a batch Kafka tells the client what its LogValidator found in the records (RecordValidationException).
   if (!found.faults.empty()) v.told = found.text;
   for (const protocol::RecordFault& fault : found.faults) v.faults.push_back({fault.index, fault.text});
@@ -61,44 +56,41 @@ Verdict check_bytes(protocol::BatchRules rules, const RecordBatch& batch, std::i
 }
 
 // A simulated producer's batch has no bytes, and all its records are alike.
-Verdict check_recipe(const protocol::BatchRules& rules, const RecordBatch& batch, std::int64_t newest_ms) {
+ProducedPart check_recipe(const protocol::BatchRules& rules, TopicPartition tp, const RecordBatch& batch, std::int64_t newest_ms) {
   const protocol::RecordFault fault = protocol::judge_record(batch.recipe && batch.recipe->has_key(), newest_ms, 0, rules);
   if (fault.code == ErrorCode::NONE) return {};
-  Verdict v = refuse(fault.code, fault.text);
-  v.told = protocol::summary({&fault, 1}).second;
+  ProducedPart v = refuse(tp, fault.code, fault.text, protocol::summary({&fault, 1}).second);
   v.faults.push_back({0, fault.text});
   return v;
 }
 
 }  // namespace
 
-Verdict check_size(const World& world, const LogConfig& config, TopicPartition tp, const BatchRef& batch) {
-  Verdict v;
+ProducedPart check_size(const World& world, const LogConfig& config, TopicPartition tp, const BatchRef& batch) {
   if (batch->size_bytes > config.max_message_bytes)
-    v = refuse(ErrorCode::MESSAGE_TOO_LARGE,
-               fmt::format("The record batch size in the append to {} is {} bytes which exceeds the maximum configured value of {}.",
-                           world.meta.name_of(tp), batch->size_bytes, config.max_message_bytes));
-  else if (batch->size_bytes > config.segment_bytes)
-    v = refuse(ErrorCode::RECORD_LIST_TOO_LARGE,
-               fmt::format("Message batch size is {} bytes in append to partition {}, which exceeds the maximum configured segment size of {}.",
-                           batch->size_bytes, world.meta.name_of(tp), config.segment_bytes));
-  v.batch = batch;
-  return v;
+    return refuse(tp, ErrorCode::MESSAGE_TOO_LARGE,
+                  fmt::format("The record batch size in the append to {} is {} bytes which exceeds the maximum configured value of {}.",
+                              world.meta.name_of(tp), batch->size_bytes, config.max_message_bytes));
+  if (batch->size_bytes > config.segment_bytes)
+    return refuse(tp, ErrorCode::RECORD_LIST_TOO_LARGE,
+                  fmt::format("Message batch size is {} bytes in append to partition {}, which exceeds the maximum configured segment size of {}.",
+                              batch->size_bytes, world.meta.name_of(tp), config.segment_bytes));
+  return {.tp = tp};
 }
 
-Verdict check(const World& world, const LogConfig& config, TopicPartition tp, const BatchRef& batch, Effort& effort) {
+ProducedPart check(const World& world, const LogConfig& config, TopicPartition tp, BatchRef& batch, Effort& effort) {
   const protocol::BatchRules rules = rules_of(world, config, tp);
-  std::int64_t newest_ms = batch->newest_record() == kNoTime ? -1 : wall_ms(world, batch->newest_record());
+  std::int64_t newest_ms = wire::max_timestamp_ms(world, *batch);
   const std::int64_t said_ms = newest_ms;
-  Verdict v = check_size(world, config, tp, batch);
+  ProducedPart v = check_size(world, config, tp, batch);
   if (v.error == ErrorCode::MESSAGE_TOO_LARGE) return v;
-  Verdict records = batch->stored().empty() ? check_recipe(rules, *batch, newest_ms) : check_bytes(rules, *batch, newest_ms, effort);
+  ProducedPart records = batch->stored().empty() ? check_recipe(rules, tp, *batch, newest_ms) : check_bytes(rules, tp, *batch, newest_ms, effort);
   if (records.error != ErrorCode::NONE) return records;
   if (v.error != ErrorCode::NONE) return v;
   if (config.log_append) v.append_ms = *rules.now_ms;
   // Only where the broker's own clock stamps it, or its header is wrong about its records, is it another one than came.
   if (config.log_append || newest_ms != said_ms)
-    v.batch = stamped(world, *batch, rules.timestamp_type, config.log_append ? v.append_ms : newest_ms);
+    batch = stamped(world, *batch, rules.timestamp_type, config.log_append ? v.append_ms : newest_ms);
   return v;
 }
 

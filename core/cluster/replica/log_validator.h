@@ -6,15 +6,9 @@
 
 namespace hw::validator {
 
-/// Why a batch is refused, or how it goes into the log.
-struct Verdict {
-  ErrorCode error = ErrorCode::NONE;
-  std::string text;   // what the broker's own log says
-  std::string told;   // what its client reads
-  std::vector<msg::RecordFault> faults;
-  BatchRef batch;     // as the log keeps it: another one than was sent where its timestamps are the broker's
-  std::int64_t append_ms = -1;  // message.timestamp.type=LogAppendTime: of that append, ms since 1970
-};
+inline msg::ProducedPart refuse(TopicPartition tp, ErrorCode code, std::string text = {}, std::string told = {}) {
+  return {.tp = tp, .error = code, .text = std::move(text), .told = std::move(told)};
+}
 
 /// What looking at one request may still take, whatever its batches unpack to and however much is wrong with them: the rest of the cluster
 /// waits meanwhile.
@@ -23,9 +17,10 @@ struct Effort {
   std::size_t faults = 100000;                    // told to the client
 };
 
-/// Size, checksum, codec, offsets, keys, timestamps. The batch comes from a client.
-Verdict check(const World& world, const LogConfig& config, TopicPartition tp, const BatchRef& batch, Effort& effort);
+/// Size, checksum, codec, offsets, keys, timestamps. The batch comes from a client. It is replaced where the log keeps it under another
+/// timestamp than it came with.
+msg::ProducedPart check(const World& world, const LogConfig& config, TopicPartition tp, BatchRef& batch, Effort& effort);
 /// Sizes alone, which also a coordinator's own batch must keep to.
-Verdict check_size(const World& world, const LogConfig& config, TopicPartition tp, const BatchRef& batch);
+msg::ProducedPart check_size(const World& world, const LogConfig& config, TopicPartition tp, const BatchRef& batch);
 
 }  // namespace hw::validator

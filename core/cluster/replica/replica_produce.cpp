@@ -23,15 +23,7 @@ namespace hw {
 namespace replica {
 namespace {
 
-// `batch`: the id of what stands in the log; `base` counts only without an error.
-msg::ProducedPart refuse(TopicPartition tp, ErrorCode code, std::string text = {}, std::string told = {}) {
-  msg::ProducedPart out;
-  out.tp = tp;
-  out.error = code;
-  out.text = std::move(text);
-  out.told = std::move(told);
-  return out;
-}
+using validator::refuse;
 
 // What a log says to a producer whose batch it does not take (ProducerAppendInfo).
 msg::ProducedPart refuse_producer(const World& world, const Replica& r, const RecordBatch& batch, ErrorCode error) {
@@ -57,28 +49,21 @@ msg::ProducedPart try_append(World& world, Broker& broker, TopicPartition tp, co
     return refuse(tp, ErrorCode::NOT_ENOUGH_REPLICAS,
                   fmt::format("The size of the current ISR Set({}) is insufficient to satisfy the min.isr requirement of {} for partition {}",
                               join(r->isr), min_isr, world.meta.name_of(tp)));
-  msg::ProducedPart out;
-  out.tp = tp;
   const LogConfig config = broker_settings::of_log(world, broker, tp.topic);
-  validator::Verdict verdict;
-  verdict.batch = batch;
+  msg::ProducedPart out{.tp = tp};
+  BatchRef kept = batch;
   // A marker goes in whatever a topic says of sizes: without it the transaction would never end.
   if (writer == Writer::client)
-    verdict = validator::check(world, config, tp, batch, effort);
+    out = validator::check(world, config, tp, kept, effort);
   else if (!batch->control)
-    verdict = validator::check_size(world, config, tp, batch);
-  if (verdict.error != ErrorCode::NONE) {
-    out = refuse(tp, verdict.error, std::move(verdict.text), std::move(verdict.told));
-    out.faults = std::move(verdict.faults);
-    return out;
-  }
+    out = validator::check_size(world, config, tp, batch);
+  if (out.error != ErrorCode::NONE) return out;
   const AppendRules rules{world.preset.has(Rule::unknown_producer_starts_at_zero), verified || !broker.config.txn_verification};
   SequenceCheck sequence = r->log.check(*batch, rules);
   if (sequence.error == ErrorCode::UNKNOWN_PRODUCER_ID && !world.preset.has(Rule::unknown_producer_is_told))
     sequence.error = ErrorCode::OUT_OF_ORDER_SEQUENCE_NUMBER;
   if (sequence.error != ErrorCode::NONE) return refuse_producer(world, *r, *batch, sequence.error);
   out.appended = true;
-  out.append_ms = verdict.append_ms;
   out.batch = batch->id;
   if (sequence.duplicate_of) {
     out.base = *sequence.duplicate_of;
@@ -88,8 +73,8 @@ msg::ProducedPart try_append(World& world, Broker& broker, TopicPartition tp, co
     }
     return out;
   }
-  if (!log_dirs::can_write(world, broker, *r, verdict.batch->size_bytes)) return refuse(tp, ErrorCode::KAFKA_STORAGE_ERROR);
-  LogEntry entry{r->log.end(), r->epoch, world.now(), std::move(verdict.batch)};
+  if (!log_dirs::can_write(world, broker, *r, kept->size_bytes)) return refuse(tp, ErrorCode::KAFKA_STORAGE_ERROR);
+  LogEntry entry{r->log.end(), r->epoch, world.now(), std::move(kept)};
   r->append(entry, config);
   bookkeeping::appended(world, broker, *r, entry);
   if (config.compact) cleaner::after_write(world, broker, *r);
