@@ -53,7 +53,7 @@ void unclean_return(World& world, BrokerId id, EventSeq cause) {
   const std::vector<BrokerId> alive = may_lead(world, id);
   for (const Partition& p : world.meta.partitions()) {
     if (p.deleted || (!contains(p.now().elr, id) && !contains(p.now().isr, id))) continue;
-    change(world, world.meta.slot_of(p.tp), {.isr = isr_without(p, id), .unclean_shutdown = {id}, .acceptable = alive},
+    change(world, world.meta.slot_of(p.tp), {.isr = all_except(p.now().isr, {id}), .unclean_shutdown = {id}, .acceptable = alive},
            "election.cause.unclean_restart"_msg, {std::to_string(id.v)}, cause);
   }
 }
@@ -290,12 +290,6 @@ Election allowed_election(const World& world, TopicPartition tp) {
   return unclean_enabled(world, world.meta.topic(tp.topic)) ? Election::unclean : Election::online;
 }
 
-std::vector<BrokerId> isr_without(const Partition& partition, BrokerId gone) {
-  std::vector<BrokerId> isr = partition.now().isr;
-  std::erase(isr, gone);
-  return isr;
-}
-
 bool change(World& world, Slot slot, PartitionChange how, Because because, Texts args, const causes::Causes& cause) {
   Partition& p = world.meta.partition(slot);
   const PartitionStateRef old = p.versions.back().second;
@@ -350,11 +344,6 @@ bool decides(const World& world, const msg::Message& m) {
   if (!b.registered || b.epoch != h->epoch) return false;
   if (!knows_offline_replicas(b, h->offline_replicas)) return true;
   return b.fenced ? !h->want_shutdown && h->metadata.v >= b.epoch.v + 1 : h->want_shutdown;
-}
-
-void start(World& world) {
-  schedule(world, world.config.imbalance_check, timer::rebalance());
-  schedule(world, world.config.unclean_interval, timer::unclean_check());
 }
 
 void on_message(World& world, const msg::Message& m) {

@@ -15,8 +15,6 @@
 
 namespace hw::controller {
 
-/// Starts the periodic work (fence checks, preferred and unclean elections).
-void start(World& world);
 /// Schedules a check for when the first session can expire, at the controller or in ZooKeeper.
 void schedule_fence_check(World& world);
 /// A message for the controller.

@@ -4,7 +4,6 @@
 
 #include <fmt/format.h>
 
-#include "core/base/search.h"
 #include "core/base/words.h"
 #include "core/cluster/controller/controller.h"
 #include "core/cluster/controller/controller_parts.h"
@@ -45,21 +44,12 @@ Result<Assignment> place(World& world, std::int32_t partitions, std::int32_t rep
     std::vector<UsableBroker> live;
     for (const BrokerRegistration& b : world.meta.brokers)
       if (b.active()) live.push_back({b.id, by_rack ? b.rack : std::string()});
-    if (live.empty())
-      return Error{ErrorCode::INVALID_REPLICATION_FACTOR, fmt::format("Replication factor: {} larger than available brokers: 0.", replication)};
     return place_shifted(live, partitions, replication, world.random);
   }
   std::vector<UsableBroker> brokers;
   for (const BrokerRegistration& b : world.meta.brokers)
     if (b.registered && !is_cordoned(world, b.id)) brokers.push_back({b.id, b.rack, !b.active()});
-  Result<Assignment> placed = place_striped(brokers, partitions, replication, world.random, world.preset.has(Rule::speaks_of_cordons));
-  if (!placed) return placed;
-  for (const auto& replicas : placed.value())
-    if (none_of(replicas, [&](BrokerId b) { return world.meta.active(b); }))
-      return Error{ErrorCode::INVALID_REPLICATION_FACTOR,
-                   fmt::format("Unable to replicate the partition {} time(s): All brokers are currently fenced or in controlled shutdown.",
-                               replication)};
-  return placed;
+  return place_striped(brokers, partitions, replication, world.random, world.preset.has(Rule::speaks_of_cordons));
 }
 
 PartitionState new_partition(const World& world, std::vector<BrokerId> replicas) {

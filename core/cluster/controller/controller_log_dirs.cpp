@@ -13,8 +13,9 @@ namespace {
 void remove_offline_replica(World& world, const Broker& broker, Slot slot) {
   const Partition& partition = world.meta.partition(slot);
   if (partition.deleted || !contains(partition.now().isr, broker.id)) return;
-  PartitionChange how{
-      .isr = isr_without(partition, broker.id), .election = allowed_election(world, partition.tp), .acceptable = may_lead(world)};
+  PartitionChange how{.isr = all_except(partition.now().isr, {broker.id}),
+                      .election = allowed_election(world, partition.tp),
+                      .acceptable = may_lead(world)};
   // A copy of the cluster for what-if has only some of the replicas.
   const Replica* replica = broker.replica(slot);
   const LogDir& dir = broker.disks.dirs[replica == nullptr ? 0 : replica->dir];

@@ -17,8 +17,6 @@ inline Error invalid_assignment(Text text) { return {ErrorCode::INVALID_REPLICA_
 std::vector<BrokerId> may_lead(const World& world, BrokerId gone = kNoBroker);
 /// The election that the topic's unclean.leader.election.enable allows.
 Election allowed_election(const World& world, TopicPartition tp);
-/// The partition's ISR without that broker.
-std::vector<BrokerId> isr_without(const Partition& partition, BrokerId gone);
 
 // --- controller_sessions.cpp
 /// It is fenced or not any more, or stops: brokers hear of it.

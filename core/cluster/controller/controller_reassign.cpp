@@ -125,10 +125,8 @@ Status reassign(World& world, const cmd::Reassign& how) {
   }
   if (Status fine = check_manual_assignment(world, how.replicas, std::nullopt); !fine) return fine;
   // What a reassignment that still runs was adding is a replica by now, and may lead (PartitionReassignmentReplicas).
-  for (BrokerId b : how.replicas)
-    if (!contains(s.replicas, b)) change_to.adding->push_back(b);
-  for (BrokerId b : s.replicas)
-    if (!contains(how.replicas, b)) change_to.removing->push_back(b);
+  change_to.adding = all_except(how.replicas, s.replicas);
+  change_to.removing = all_except(s.replicas, how.replicas);
   // A move holds both replicas for a while, so only a longer list counts.
   if (Status fine = check_room_for_replicas(world, std::ssize(how.replicas) - std::ssize(s.replicas)); !fine) return fine;
   std::sort(change_to.adding->begin(), change_to.adding->end());
@@ -195,8 +193,7 @@ Result<std::size_t> drain(World& world, BrokerId broker) {
     if (s.is_reassigning())
       return refuse(Text::of("broker.drain.error.reassignment_in_progress"_msg, name, broker.v));
     // The first of the others that can lead now becomes the preferred leader, the broker comes last.
-    std::vector<BrokerId> order = s.replicas;
-    std::erase(order, broker);
+    std::vector<BrokerId> order = all_except(s.replicas, {broker});
     const auto next = std::find_if(order.begin(), order.end(),
                                    [&](BrokerId id) { return contains(s.isr, id) && world.meta.active(id); });
     if (next == order.end() && s.leader == broker)

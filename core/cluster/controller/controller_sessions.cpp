@@ -18,7 +18,7 @@ void move_away(World& world, BrokerId gone, Because because, const Texts& args, 
   const std::vector<BrokerId> alive = may_lead(world, gone);
   for (const Partition& p : world.meta.partitions()) {
     if (p.deleted || (p.now().leader != gone && (led_only || !contains(p.now().isr, gone)))) continue;
-    change(world, world.meta.slot_of(p.tp), {.isr = isr_without(p, gone), .election = allowed_election(world, p.tp), .acceptable = alive},
+    change(world, world.meta.slot_of(p.tp), {.isr = all_except(p.now().isr, {gone}), .election = allowed_election(world, p.tp), .acceptable = alive},
            because, args, cause);
   }
 }

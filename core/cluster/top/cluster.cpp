@@ -107,7 +107,8 @@ void begin(World& world, const std::vector<BrokerId>& down) {
   world.controller.published = world.meta.offset();
   world.controller.next_fence_check = world.now() + world.config.session_timeout;
   schedule_at(world, world.controller.next_fence_check, timer::fence_check());
-  controller::start(world);
+  schedule(world, world.config.imbalance_check, timer::rebalance());
+  schedule(world, world.config.unclean_interval, timer::unclean_check());
 }
 
 // A random UUID on a real cluster; here one that a seed gives again.
