@@ -328,14 +328,9 @@ void Ledger::note_odd(OddRun run) {
     const auto earlier = std::find_if(odd_.rbegin(), odd_.rend(), has_that_copy);
     if (earlier != odd_.rend()) run.other = earlier->other + (run.other.v - earlier->first.v);
   }
-  if (!odd_.empty()) {
-    OddRun& last = odd_.back();
-    const bool next = last.kind == run.kind && last.producer == run.producer && last.tp == run.tp && last.first + last.count == run.first &&
-                      last.error == run.error && last.event == run.event;
-    if (next && (run.kind == OddRun::Kind::late || last.other + last.count == run.other)) {
-      last.count += run.count;
-      return;
-    }
+  if (!odd_.empty() && odd_.back().event == run.event && odd_.back().is_continued_by(run)) {
+    odd_.back().count += run.count;
+    return;
   }
   odd_.push_back(run);
   drop_oldest(odd_);

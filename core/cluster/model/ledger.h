@@ -94,6 +94,12 @@ struct OddRun {
   ErrorCode error = ErrorCode::NONE; // why it was sent again; NONE: it was not, or that is no longer known
   EventSeq event{0};                 // of that error
   std::int64_t batch = -1;           // the first of them
+
+  /// Whether `next` goes on where this run ends. Their events may differ.
+  bool is_continued_by(const OddRun& next) const {
+    return kind == next.kind && producer == next.producer && tp == next.tp && error == next.error && first + count == next.first &&
+           (kind == Kind::late || other + count == next.other);
+  }
 };
 
 /// What a partition's newest leader without everything left out: all of it, also what its producers had not been told of yet and send again.

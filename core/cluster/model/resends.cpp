@@ -16,12 +16,8 @@ constexpr std::size_t kResendRunsMax = 20'000;
 constexpr TopicIndex kUnknownTopic{-1};
 
 void append_or_extend(std::vector<OddRun>& runs, const OddRun& run) {
-  OddRun* last = runs.empty() ? nullptr : &runs.back();
-  const bool continues = last != nullptr && last->kind == run.kind && last->tp == run.tp && last->error == run.error &&
-                         last->first + last->count == run.first &&
-                         (run.kind == OddRun::Kind::late || last->other + last->count == run.other);
-  if (continues) {
-    last->count += run.count;
+  if (!runs.empty() && runs.back().is_continued_by(run)) {
+    runs.back().count += run.count;
   } else {
     runs.push_back(run);
   }

@@ -50,10 +50,6 @@ void for_each_possible_leader(const Partition& partition, BrokerId previous, Vis
 
 }  // namespace
 
-struct Audit::Sums {
-  std::int64_t acked = 0, unconfirmed = 0, failed = 0, acked_lost = 0, unconfirmed_lost = 0, kept = 0, twice = 0, late = 0;
-};
-
 void Audit::look(World& world) {
   if (!world.told.empty()) {
     told_.insert(told_.end(), world.told.begin(), world.told.end());
@@ -96,7 +92,7 @@ void Audit::look_at(const World& world, TopicPartition tp) {
   book.end = log.end();
 }
 
-std::vector<Audit::Sums> Audit::count() const {
+std::vector<LedgerSums> Audit::count() const {
   std::vector<std::vector<Record>> records;
   const auto of = [&](ProducerIndex producer, std::int64_t number) -> Record& {
     const auto p = static_cast<std::size_t>(producer.v), n = static_cast<std::size_t>(number);
@@ -104,8 +100,8 @@ std::vector<Audit::Sums> Audit::count() const {
     if (records[p].size() <= n) records[p].resize(n + 1);
     return records[p][n];
   };
-  std::vector<Sums> out;
-  const auto sums_of = [&](std::size_t p) -> Sums& {
+  std::vector<LedgerSums> out;
+  const auto sums_of = [&](std::size_t p) -> LedgerSums& {
     if (out.size() <= p) out.resize(p + 1);
     return out[p];
   };
@@ -128,16 +124,16 @@ std::vector<Audit::Sums> Audit::count() const {
       }
   }
   for (std::size_t p = 0; p < records.size(); ++p) {
-    Sums& s = sums_of(p);
+    LedgerSums& s = sums_of(p);
     for (const Record& r : records[p]) {
       s.acked += r.fate == Fate::acked;
       s.unconfirmed += r.fate == Fate::unconfirmed;
       s.failed += r.fate == Fate::failed;
-      s.acked_lost += r.fate == Fate::acked && r.copies == 0;
+      s.acked_then_lost += r.fate == Fate::acked && r.copies == 0;
       s.unconfirmed_lost += r.fate == Fate::unconfirmed && r.copies == 0;
-      s.kept += r.fate == Fate::failed && r.copies > 0;
-      s.twice += std::max(r.copies - 1, 0);
-      s.late += r.late;
+      s.kept_unacked += r.fate == Fate::failed && r.copies > 0;
+      s.duplicated += std::max(r.copies - 1, 0);
+      s.out_of_order += r.late;
     }
   }
   return out;
@@ -154,12 +150,12 @@ std::optional<std::string> Audit::compare(const World& world) const {
         return fmt::format("broker {} leads {} in epoch {}, but the metadata does not name it as a leader (at {:.6f} s)", b.id.v,
                            world.meta.name_of(r.tp), r.epoch.v, world.now().seconds());
     }
-  std::vector<Sums> counted = count();
+  std::vector<LedgerSums> counted = count();
   counted.resize(std::max(counted.size(), world.producers.size()));
   const bool all_arrived = quiet(world);
   for (const Producer& p : world.producers) {
     if (p.real) continue;
-    const Sums& s = counted[static_cast<std::size_t>(p.index.v)];
+    const LedgerSums& s = counted[static_cast<std::size_t>(p.index.v)];
     const LedgerSums l = world.ledger.sums(p.index);
     const std::int64_t in_flight = sealed_records(p);
     struct Line {
@@ -168,8 +164,8 @@ std::optional<std::string> Audit::compare(const World& world) const {
     };
     for (const Line& line : {Line{"in flight", l.in_flight, in_flight}, Line{"acknowledged", l.acked, s.acked}, Line{"failed", l.failed, s.failed},
                              Line{"sent", l.sent, in_flight + s.acked + s.unconfirmed + s.failed},
-                             Line{"acknowledged and then lost", l.acked_then_lost, s.acked_lost}, Line{"kept though failed", l.kept_unacked, s.kept},
-                             Line{"duplicated", l.duplicated, s.twice}, Line{"out of order", l.out_of_order, s.late},
+                             Line{"acknowledged and then lost", l.acked_then_lost, s.acked_then_lost}, Line{"kept though failed", l.kept_unacked, s.kept_unacked},
+                             Line{"duplicated", l.duplicated, s.duplicated}, Line{"out of order", l.out_of_order, s.out_of_order},
                              Line{"never acknowledged", l.unconfirmed, s.unconfirmed},
                              Line{"never acknowledged and lost", l.unconfirmed_lost, all_arrived ? s.unconfirmed_lost : l.unconfirmed_lost}})
       if (line.ledger != line.counted)

@@ -29,9 +29,8 @@ class Audit {
     Offset end;               // of the log, as far as it was read
     std::vector<Held> held;
   };
-  struct Sums;
   void look_at(const World& world, TopicPartition tp);
-  std::vector<Sums> count() const;
+  std::vector<LedgerSums> count() const;
 
   std::vector<Book> books_;   // by slot
   std::vector<Told> told_;
