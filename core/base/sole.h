@@ -29,4 +29,12 @@ bool sole_owner(const std::shared_ptr<T>& p) {
   return true;
 }
 
+/// Copies of the cluster share the value until one of them changes it. A missing value is created.
+template <class T>
+T& unshared(std::shared_ptr<T>& value) {
+  if (value == nullptr) value = std::make_shared<T>();
+  if (!sole_owner(value)) value = std::make_shared<T>(*value);
+  return *value;
+}
+
 }  // namespace hw

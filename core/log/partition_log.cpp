@@ -22,12 +22,6 @@ std::int64_t PartitionLog::size_bytes() const {
   return bytes;
 }
 
-Offset PartitionLog::append(BatchRef batch, LeaderEpoch epoch, Time now, const RollRules& roll) {
-  Offset base = end_;
-  append(LogEntry{base, epoch, now, std::move(batch)}, roll);
-  return base;
-}
-
 void PartitionLog::append(const LogEntry& entry, const RollRules& roll) {
   HW_CHECK(entry.base == end_, "a log has no gaps");
   // With records, epochs fall only where KIP-279 is not known; the fetcher checks that.
@@ -74,13 +68,9 @@ void PartitionLog::settle_last_segment() {
 }
 
 void PartitionLog::push(LogEntry entry) {
-  if (chunks_.empty() || chunks_.back()->size == kChunk) {
-    chunks_.push_back(std::make_shared<Chunk>());
-  } else if (!sole_owner(chunks_.back())) {
-    chunks_.back() = std::make_shared<Chunk>(*chunks_.back());
-  }
+  if (chunks_.empty() || chunks_.back()->size == kChunk) chunks_.emplace_back();
   end_ = entry.end();
-  Chunk& chunk = *chunks_.back();
+  Chunk& chunk = unshared(chunks_.back());
   chunk.entries[chunk.size++] = std::move(entry);
 }
 
@@ -105,7 +95,7 @@ std::int64_t PartitionLog::truncate_to(Offset to) {
       continue;
     }
     if (last->entries[last->size - 1].end() <= to) break;
-    if (!sole_owner(last)) last = std::make_shared<Chunk>(*last);
+    unshared(last);
     while (last->size > 0 && last->entries[last->size - 1].end() > to) {
       LogEntry& entry = last->entries[--last->size];
       shrink_segment(entry);

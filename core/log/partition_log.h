@@ -60,9 +60,7 @@ class PartitionLog {
 
   /// Begins a new leader epoch at the log's end (the leader does so before its first append of that epoch).
   void begin_epoch(LeaderEpoch epoch);
-  /// Leader: gives the batch the next offsets. Returns its base offset.
-  Offset append(BatchRef batch, LeaderEpoch epoch, Time now, const RollRules& roll = {});
-  /// Follower: appends what the leader sent; must start at end().
+  /// The entry must start at end().
   void append(const LogEntry& entry, const RollRules& roll = {});
   /// Cuts the log so that end() <= to; a batch that straddles `to` goes whole. Returns the records removed.
   std::int64_t truncate_to(Offset to);

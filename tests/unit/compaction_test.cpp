@@ -45,7 +45,7 @@ TEST(Compaction, WhatIsLeftOfRecordsIsABatchWithoutAny) {
     auto batch = std::make_shared<RecordBatch>();
     batch->count = 2;
     batch->size_bytes = 100;
-    log.append(std::move(batch), LeaderEpoch{i < 100 ? 0 : 1}, Time{i});
+    log.append({log.end(), LeaderEpoch{i < 100 ? 0 : 1}, Time{i}, std::move(batch)});
   }
   log.set_high_watermark(log.end());
   log.clean(Offset{390}, [](const LogEntry& e) { return e.base.v != 50 ? nullptr : e.batch; });

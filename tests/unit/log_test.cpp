@@ -20,7 +20,7 @@ BatchRef batch(std::int32_t count, std::int64_t pid = -1, std::int32_t seq = -1,
 
 PartitionLog filled(int entries, std::int32_t each, LeaderEpoch epoch) {
   PartitionLog log;
-  for (int i = 0; i < entries; ++i) log.append(batch(each), epoch, Time{});
+  for (int i = 0; i < entries; ++i) log.append({log.end(), epoch, Time{}, batch(each)});
   return log;
 }
 
@@ -58,9 +58,9 @@ TEST(PartitionLog, TruncationTakesAStraddlingBatchWhole) {
 TEST(PartitionLog, ACopyKeepsItsOwnTail) {
   PartitionLog log = filled(70, 1, LeaderEpoch{0});
   PartitionLog kept = log;
-  log.append(batch(1), LeaderEpoch{1}, Time{});
+  log.append({log.end(), LeaderEpoch{1}, Time{}, batch(1)});
   log.truncate_to(Offset{10});
-  log.append(batch(5), LeaderEpoch{2}, Time{});
+  log.append({log.end(), LeaderEpoch{2}, Time{}, batch(5)});
   EXPECT_EQ(kept.end(), Offset{70});
   EXPECT_EQ(kept.last_epoch(), LeaderEpoch{0});
   EXPECT_EQ(kept.find(Offset{69})->base, Offset{69});
@@ -69,8 +69,8 @@ TEST(PartitionLog, ACopyKeepsItsOwnTail) {
 
 TEST(PartitionLog, EndOfEpochAnswersAsKafkasCacheDoes) {
   PartitionLog log;
-  for (int i = 0; i < 3; ++i) log.append(batch(10), LeaderEpoch{0}, Time{});
-  for (int i = 0; i < 2; ++i) log.append(batch(10), LeaderEpoch{2}, Time{});
+  for (int i = 0; i < 3; ++i) log.append({log.end(), LeaderEpoch{0}, Time{}, batch(10)});
+  for (int i = 0; i < 2; ++i) log.append({log.end(), LeaderEpoch{2}, Time{}, batch(10)});
   EXPECT_EQ(log.end_of_epoch(LeaderEpoch{0}).end, Offset{30});
   EXPECT_EQ(log.end_of_epoch(LeaderEpoch{1}).end, Offset{30});
   EXPECT_EQ(log.end_of_epoch(LeaderEpoch{1}).epoch, LeaderEpoch{0});
@@ -85,7 +85,7 @@ TEST(PartitionLog, AnEpochWithoutRecordsLeavesNoTrace) {
   PartitionLog log = filled(1, 5, LeaderEpoch{0});
   log.begin_epoch(LeaderEpoch{1});
   log.begin_epoch(LeaderEpoch{2});
-  log.append(batch(1), LeaderEpoch{2}, Time{});
+  log.append({log.end(), LeaderEpoch{2}, Time{}, batch(1)});
   ASSERT_EQ(log.epochs().size(), 2u);
   EXPECT_EQ(log.epochs()[1], (EpochEntry{LeaderEpoch{2}, Offset{5}}));
 }
@@ -99,8 +99,8 @@ TEST(PartitionLog, TruncatingAtTheEndForgetsAConflictingEmptyEpoch) {
 
 TEST(PartitionLog, SequencesOfAnIdempotentProducer) {
   PartitionLog log;
-  log.append(batch(2, 7, 0), LeaderEpoch{0}, Time{});
-  log.append(batch(3, 7, 2), LeaderEpoch{0}, Time{});
+  log.append({log.end(), LeaderEpoch{0}, Time{}, batch(2, 7, 0)});
+  log.append({log.end(), LeaderEpoch{0}, Time{}, batch(3, 7, 2)});
   EXPECT_EQ(log.check(*batch(1, 7, 5), {}).error, ErrorCode::NONE);
   EXPECT_EQ(log.check(*batch(1, 7, 6), {}).error, ErrorCode::OUT_OF_ORDER_SEQUENCE_NUMBER);
   auto again = log.check(*batch(3, 7, 2), {});
@@ -114,8 +114,8 @@ TEST(PartitionLog, SequencesOfAnIdempotentProducer) {
 
 TEST(PartitionLog, TruncationRebuildsProducerState) {
   PartitionLog log;
-  log.append(batch(2, 7, 0), LeaderEpoch{0}, Time{});
-  log.append(batch(2, 7, 2), LeaderEpoch{0}, Time{});
+  log.append({log.end(), LeaderEpoch{0}, Time{}, batch(2, 7, 0)});
+  log.append({log.end(), LeaderEpoch{0}, Time{}, batch(2, 7, 2)});
   log.truncate_to(Offset{2});
   EXPECT_EQ(log.check(*batch(2, 7, 2), {}).error, ErrorCode::NONE);
   EXPECT_FALSE(log.check(*batch(2, 7, 2), {}).duplicate_of.has_value());
@@ -123,7 +123,7 @@ TEST(PartitionLog, TruncationRebuildsProducerState) {
 
 TEST(PartitionLog, OnlyTheLastFiveBatchesAreKnownAsDuplicates) {
   PartitionLog log;
-  for (int i = 0; i < 6; ++i) log.append(batch(1, 7, i), LeaderEpoch{0}, Time{});
+  for (int i = 0; i < 6; ++i) log.append({log.end(), LeaderEpoch{0}, Time{}, batch(1, 7, i)});
   EXPECT_TRUE(log.check(*batch(1, 7, 1), {}).duplicate_of.has_value());
   EXPECT_EQ(log.check(*batch(1, 7, 0), {}).error, ErrorCode::OUT_OF_ORDER_SEQUENCE_NUMBER);
 }
@@ -133,7 +133,7 @@ TEST(LogSegments, RollBySizeAndByTheRecordsOwnTime) {
   PartitionLog log = filled(30, 1000, LeaderEpoch{0});  // 100,000 bytes each
   EXPECT_EQ(log.segments().size(), 1u);
   PartitionLog small;
-  for (int i = 0; i < 30; ++i) small.append(batch(1000), LeaderEpoch{0}, Time{}, {1048576, 604800000});
+  for (int i = 0; i < 30; ++i) small.append({small.end(), LeaderEpoch{0}, Time{}, batch(1000)}, {1048576, 604800000});
   ASSERT_EQ(small.segments().size(), 3u);
   EXPECT_EQ(small.segments()[1].base, Offset{10000});
   EXPECT_EQ(small.segments()[1].bytes, 1000000);
@@ -144,7 +144,7 @@ TEST(LogSegments, RollBySizeAndByTheRecordsOwnTime) {
     b.count = 1;
     b.size_bytes = 100;
     b.created = Time{ms * 1000};
-    aged.append(std::make_shared<const RecordBatch>(b), LeaderEpoch{0}, Time{}, {1048576, 20});
+    aged.append({aged.end(), LeaderEpoch{0}, Time{}, std::make_shared<const RecordBatch>(b)}, {1048576, 20});
   }
   ASSERT_EQ(aged.segments().size(), 3u);
   EXPECT_EQ(aged.segments()[1].base, Offset{3}) << "more than 20 ms after the segment's first record";
@@ -154,7 +154,7 @@ TEST(LogSegments, RollBySizeAndByTheRecordsOwnTime) {
 
 TEST(LogSegments, AreWhatALogsSizeIs) {
   PartitionLog log;
-  for (int i = 0; i < 30; ++i) log.append(batch(1000), LeaderEpoch{0}, Time{}, {1048576, 604800000});
+  for (int i = 0; i < 30; ++i) log.append({log.end(), LeaderEpoch{0}, Time{}, batch(1000)}, {1048576, 604800000});
   log.set_high_watermark(Offset{30000});
   log.set_start(Offset{12000});
   EXPECT_EQ(log.size_bytes(), 3000000) << "a start inside a segment leaves it whole";
@@ -168,13 +168,13 @@ TEST(LogSegments, AreWhatALogsSizeIs) {
   log.delete_segments(1);
   EXPECT_EQ(log.start(), Offset{19000});
   EXPECT_EQ(log.size_bytes(), 0);
-  log.append(batch(10), LeaderEpoch{0}, Time{});
+  log.append({log.end(), LeaderEpoch{0}, Time{}, batch(10)});
   EXPECT_EQ(log.segments().front().base, Offset{19000});
 }
 
 TEST(PartitionLog, ALogThatOnlyStartsElsewhereDoesNotDiverge) {
   PartitionLog leader = filled(10, 10, LeaderEpoch{0});
-  for (int i = 0; i < 10; ++i) leader.append(batch(10), LeaderEpoch{2}, Time{});
+  for (int i = 0; i < 10; ++i) leader.append({leader.end(), LeaderEpoch{2}, Time{}, batch(10)});
   PartitionLog follower = leader;
   leader.set_high_watermark(Offset{200});
   leader.set_start(Offset{50});
@@ -183,16 +183,16 @@ TEST(PartitionLog, ALogThatOnlyStartsElsewhereDoesNotDiverge) {
   EXPECT_EQ(diverges_at(follower, leader), Offset{200});
   EXPECT_EQ(diverges_at(leader, follower), Offset{200});
   follower.truncate_to(Offset{180});
-  follower.append(batch(10), LeaderEpoch{3}, Time{});
+  follower.append({follower.end(), LeaderEpoch{3}, Time{}, batch(10)});
   EXPECT_EQ(diverges_at(follower, leader), Offset{180});
 }
 
 // Since 2.4 a producer is remembered when its records are gone (KIP-360), and goes by its records' own time.
 TEST(ProducerStates, OutliveTheirRecordsUntilTheyAreOld) {
   PartitionLog log;
-  log.append(batch(1, 7, 0), LeaderEpoch{0}, Time{});
-  log.append(batch(1, 8, 0), LeaderEpoch{0}, Time{});
-  log.append(batch(1, 8, 1), LeaderEpoch{0}, Time{});
+  log.append({log.end(), LeaderEpoch{0}, Time{}, batch(1, 7, 0)});
+  log.append({log.end(), LeaderEpoch{0}, Time{}, batch(1, 8, 0)});
+  log.append({log.end(), LeaderEpoch{0}, Time{}, batch(1, 8, 1)});
   log.set_high_watermark(Offset{3});
   log.set_start(Offset{1});
   log.truncate_to(Offset{2});

@@ -29,7 +29,7 @@ BatchRef marker(std::int64_t pid, std::int16_t epoch, bool commit, std::int32_t 
   b->coordinator_epoch = coordinator;
   return b;
 }
-void add(PartitionLog& log, BatchRef b) { log.append(std::move(b), kEpoch, Time{}); }
+void add(PartitionLog& log, BatchRef b) { log.append({log.end(), kEpoch, Time{}, std::move(b)}); }
 void all_committed(PartitionLog& log) { log.set_high_watermark(log.end()); }
 
 TEST(Transactions, LastStableOffsetIsTheHighWatermarkWithoutAny) {

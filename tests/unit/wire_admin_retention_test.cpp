@@ -192,8 +192,8 @@ TEST(PartitionLogStart, EpochsAndEntriesBelowItAreGone) {
     b.size_bytes = count * 10;
     return std::make_shared<const RecordBatch>(b);
   };
-  for (int i = 0; i < 100; ++i) log.append(batch(2), LeaderEpoch{0}, Time{});
-  for (int i = 0; i < 100; ++i) log.append(batch(2), LeaderEpoch{3}, Time{});
+  for (int i = 0; i < 100; ++i) log.append({log.end(), LeaderEpoch{0}, Time{}, batch(2)});
+  for (int i = 0; i < 100; ++i) log.append({log.end(), LeaderEpoch{3}, Time{}, batch(2)});
   log.set_high_watermark(Offset{400});
   log.set_start(Offset{151});
   EXPECT_EQ(log.epochs(), (std::vector<EpochEntry>{{LeaderEpoch{0}, Offset{151}}, {LeaderEpoch{3}, Offset{200}}}));

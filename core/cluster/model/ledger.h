@@ -11,20 +11,11 @@
 
 #include "core/api/ledger_view.h"
 #include "core/base/error_code.h"
-#include "core/base/sole.h"
 #include "core/base/types.h"
 #include "core/cluster/model/lineage.h"
 #include "core/log/partition_log.h"
 
 namespace hw {
-
-/// Copies of the cluster share the value until one of them changes it. A missing value is created.
-template <class T>
-T& unshared(std::shared_ptr<T>& value) {
-  if (value == nullptr) value = std::make_shared<T>();
-  if (!sole_owner(value)) value = std::make_shared<T>(*value);
-  return *value;
-}
 
 /// One batch's fate. The producer tells `fate`; `copies` counts entries with it in the partition's lineage.
 struct BatchFate {

@@ -54,16 +54,10 @@ std::vector<Lineage::Entry> Lineage::take_over(const PartitionLog& log, Offset c
 }
 
 void Lineage::append(const Entry& entry) {
-  if (pieces_.empty() || pieces_.back()->size() >= kPiece) {
-    pieces_.push_back(std::make_shared<Piece>());
-    pieces_.back()->reserve(kPiece);
-  } else if (!sole_owner(pieces_.back())) {
-    auto own = std::make_shared<Piece>();
-    own->reserve(kPiece);
-    own->assign(pieces_.back()->begin(), pieces_.back()->end());
-    pieces_.back() = std::move(own);
-  }
-  pieces_.back()->push_back(entry);
+  if (pieces_.empty() || pieces_.back()->size() >= kPiece) pieces_.emplace_back();
+  Piece& piece = unshared(pieces_.back());
+  piece.reserve(kPiece);
+  piece.push_back(entry);
   note_newest(newest_, entry);
 }
 

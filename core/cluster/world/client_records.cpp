@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/base/sole.h"
+
 namespace hw::client_records {
 namespace {
 

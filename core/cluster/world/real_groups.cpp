@@ -5,6 +5,7 @@
 
 #include "core/base/printable.h"
 #include "core/base/search.h"
+#include "core/base/sole.h"
 
 namespace hw::real_groups {
 namespace {
