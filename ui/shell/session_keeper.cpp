@@ -59,12 +59,7 @@ SessionKeeper::~SessionKeeper() {
   // A save that ended after the removal below would look like the remains of a crash.
   if (saving_) bridge_.ownHost().tell(&api::Sessions::cancel_session, last_save_);
   // What the core saved when it failed is offered at the next start.
-  if (!abandoned_ && !bridge_.ownHost().failure()) QFile::remove(path_);
-}
-
-void SessionKeeper::abandon() {
-  abandoned_ = true;
-  lock_.reset();
+  if (!bridge_.ownHost().failure()) QFile::remove(path_);
 }
 
 QStringList SessionKeeper::leftBehind() const {

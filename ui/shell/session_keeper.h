@@ -30,8 +30,6 @@ class SessionKeeper : public QObject {
   void forget(const QString& path);
   void saveNow();
   void saveIfMoved();
-  /// Leaves the file where it is, as a crash would.
-  void abandon();
 
   struct Run {
     QString path;
@@ -61,7 +59,7 @@ class SessionKeeper : public QObject {
   QTimer timer_;
   api::Moment saved_;
   api::CommandId last_save_ = 0;
-  bool saving_ = false, abandoned_ = false, passing_ = false;
+  bool saving_ = false, passing_ = false;
   bool passes_ = false;  // the run that goes on
   std::shared_ptr<const api::Snapshot> seen_;  // the newest of the run that goes on
 };

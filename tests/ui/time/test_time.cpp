@@ -301,8 +301,9 @@ class TestTime : public QObject, private TimeWindow {
       keeper.saveNow();
       QVERIFY(QFile::exists(keeper.path()));
       path = keeper.path();
-      keeper.abandon();  // as a crash would
+      QVERIFY(QFile::rename(path, path + ".aside"));
     }
+    QVERIFY(QFile::rename(path + ".aside", path));  // A crash would have left it.
     QVERIFY(QFile::exists(path));
     open();
     SessionKeeper keeper(window_->bridge(), folder.path());
