@@ -12,8 +12,7 @@
 #include "core/base/words.h"
 #include "core/cluster/broker/broker_parts.h"
 #include "core/cluster/broker/broker_requests.h"
-#include "core/cluster/clients/consumer.h"
-#include "core/cluster/clients/producer.h"
+#include "core/cluster/clients/client_network.h"
 #include "core/cluster/controller/controller.h"
 #include "core/cluster/groups/coordinator.h"
 #include "core/cluster/replica/cleaner.h"
@@ -195,8 +194,8 @@ void disconnect_all(World& world, Broker& b) {
   for (const auto& [id, wait] : b.waiting_fetches)
     if (wait.from.kind == NodeKind::broker) tell(wait.from, wait.corr);
   producer_requests::on_process_end(world, b.id);
-  for (const auto& [to, corr] : producer::outstanding(world, b.id)) tell(to, corr);
-  for (const auto& [to, corr] : consumer::outstanding(world, b.id)) tell(to, corr);
+  for (const auto& [to, corr] : client::outstanding(world.producers, b.id)) tell(to, corr);
+  for (const auto& [to, corr] : client::outstanding(world.consumers, b.id)) tell(to, corr);
   for (const auto& [to, corr] : external::outstanding(world.external, b.id)) tell(to, corr);
   for (const auto& [to, corr] : txn::outstanding(world, b.id)) tell(to, corr);
   for (const auto& [to, corr] : share::outstanding(world, b.id)) tell(to, corr);

@@ -28,8 +28,6 @@ Status stop(World& world, const cmd::ConsumerStop& command);
 void on_timer(World& world, ConsumerIndex client);
 /// A message to NodeId{NodeKind::consumer, index}.
 void on_message(World& world, const msg::Message& message);
-/// Requests on their way to a broker: (who asked, corr).
-std::vector<std::pair<NodeId, std::int64_t>> outstanding(const World& world, BrokerId broker);
 /// The running consumer of that name, else the stopped one; null if there is none.
 Consumer* find(World& world, const std::string& name);
 const Consumer* find(const World& world, const std::string& name);

@@ -133,8 +133,7 @@ Status check_change(const World& world, const Consumer& c, const ConsumerSetting
 }  // namespace
 
 Consumer* find(World& world, const std::string& name) {
-  auto it = std::find_if(world.consumers.begin(), world.consumers.end(), [&](const Consumer& c) { return c.name == name; });
-  return it == world.consumers.end() ? nullptr : &*it;
+  return first_where(world.consumers, [&](const Consumer& c) { return c.name == name; });
 }
 const Consumer* find(const World& world, const std::string& name) { return find(const_cast<World&>(world), name); }
 
@@ -269,10 +268,6 @@ void on_message(World& world, const msg::Message& m) {
     take_answer(world, c, *request, m);
   }
   run(world, c);
-}
-
-std::vector<std::pair<NodeId, std::int64_t>> outstanding(const World& world, BrokerId broker) {
-  return client::outstanding(world.consumers, broker);
 }
 
 // --- shared by the consumer's files ---

@@ -43,8 +43,6 @@ void on_timer(World& world, ProducerIndex client);
 void on_message(World& world, const msg::Message& message);
 /// All that is left of on_message where clients do nothing more (World::clients_still): records sent with acks=0 did not arrive.
 void hear_of_loss(World& world, const msg::Message& message);
-/// Requests on their way to a broker: (who asked, corr).
-std::vector<std::pair<NodeId, std::int64_t>> outstanding(const World& world, BrokerId broker);
 /// The running producer of that name, else the newest stopped one; null if there is none.
 Producer* find(World& world, const std::string& name);
 const Producer* find(const World& world, const std::string& name);

@@ -325,8 +325,4 @@ void hear_of_loss(World& world, const msg::Message& m) {
     world.never_arrived.insert(world.never_arrived.end(), request->batches.begin(), request->batches.end());
 }
 
-std::vector<std::pair<NodeId, std::int64_t>> outstanding(const World& world, BrokerId broker) {
-  return client::outstanding(world.producers, broker);
-}
-
 }  // namespace hw::producer

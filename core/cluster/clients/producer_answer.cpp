@@ -87,6 +87,16 @@ ProducerBatch part_of(const ProducerBatch& whole, std::int32_t first, std::int32
   return part;
 }
 
+/// Puts a batch before those with later sequences, or first.
+void reenqueue(ProducerPartition& q, ProducerBatch batch) {
+  auto at = q.waiting.begin();
+  if (std::exchange(batch.draining, false))
+    while (at != q.waiting.end() && at->sealed && (at->has_sequence() || at->id < batch.id)) ++at;
+  if (batch.has_sequence())
+    while (at != q.waiting.end() && at->has_sequence() && at->sealed->base_sequence < batch.sealed->base_sequence) ++at;
+  q.waiting.insert(at, std::move(batch));
+}
+
 // RecordAccumulator.splitAndReenqueue. A split does not count as a retry.
 void split(World& world, Producer& p, std::int32_t partition, const ProducerBatch& batch) {
   const std::int32_t half = batch.sealed->count / 2;
@@ -157,15 +167,6 @@ bool take_flying(const World& world, Producer& p, std::int64_t id, std::int32_t&
 }  // namespace
 
 bool splits_batches(const World& world) { return world.preset.has(Rule::splits_batches) && !world.preset.has(FormerRule::unsplit_batches); }
-
-void reenqueue(ProducerPartition& q, ProducerBatch batch) {
-  auto at = q.waiting.begin();
-  if (std::exchange(batch.draining, false))
-    while (at != q.waiting.end() && at->sealed && (at->has_sequence() || at->id < batch.id)) ++at;
-  if (batch.has_sequence())
-    while (at != q.waiting.end() && at->has_sequence() && at->sealed->base_sequence < batch.sealed->base_sequence) ++at;
-  q.waiting.insert(at, std::move(batch));
-}
 
 void renumber(ProducerBatch& batch, std::int64_t producer_id, std::int16_t epoch, std::int32_t sequence) {
   if (!batch.has_sequence()) return;

@@ -28,8 +28,6 @@ inline std::string partition_name(const Producer& p, std::int32_t partition) {
 }
 /// What a record takes in its batch, whose `place`-th it is (DefaultRecord.sizeInBytes).
 std::int64_t record_bytes(const ProducerSettings& s, std::int64_t number, std::size_t place);
-/// A batch of this record alone, as a client reckons before it knows its place (AbstractRecords.estimateSizeInBytesUpperBound).
-std::int64_t estimated_bytes(const ProducerSettings& s, std::int64_t number);
 
 inline Time expiry_of(const ProducerBatch& b) { return b.created + b.settings->delivery_timeout + kExpiryGrain; }
 
@@ -106,8 +104,6 @@ void fail(World& world, Producer& p, std::int32_t partition, const ProducerBatch
 void fail_unbatched(World& world, Producer& p, std::int64_t records, ErrorCode error, const std::string& text);
 /// KIP-360: the producer raises its epoch by itself, and the partition's sequences begin anew.
 void bump_epoch(World& world, Producer& p, std::int32_t partition);
-/// Puts a batch before those with later sequences, or first.
-void reenqueue(ProducerPartition& q, ProducerBatch batch);
 /// Replaces the sequence of a batch, if it has one.
 void renumber(ProducerBatch& batch, std::int64_t producer_id, std::int16_t epoch, std::int32_t sequence);
 /// A batch that leaves the producer for the first time gets its number in the cluster.

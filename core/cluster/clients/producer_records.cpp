@@ -13,8 +13,6 @@ namespace {
 // Faster producers make the records of a millisecond at once.
 constexpr Duration kFinestPace = millis(1);
 
-std::int64_t allocation(const Producer& p) { return std::max(p.settings->batch_size, estimated_bytes(*p.settings, p.next_number)); }
-
 std::int64_t varint_bytes(std::int64_t n) {
   std::int64_t bytes = 1;
   for (std::uint64_t rest = static_cast<std::uint64_t>(n) << 1U; rest > 127; rest >>= 7U) ++bytes;
@@ -33,6 +31,14 @@ std::int64_t content_bytes(const ProducerSettings& s, std::int64_t number) {
   const std::int64_t value = typed != nullptr ? std::ssize(typed->second) : s.record_size;
   return key + varint_bytes(value) + value + 1;
 }
+
+/// A batch of this record alone, as a client reckons before it knows its place (AbstractRecords.estimateSizeInBytesUpperBound).
+std::int64_t estimated_bytes(const ProducerSettings& s, std::int64_t number) {
+  constexpr std::int64_t kRecordOverheadMax = 21;
+  return kBatchOverhead + kRecordOverheadMax + content_bytes(s, number);
+}
+
+std::int64_t allocation(const Producer& p) { return std::max(p.settings->batch_size, estimated_bytes(*p.settings, p.next_number)); }
 
 // Why a record cannot be placed now; empty if it can.
 std::string blocked(const Producer& p) {
@@ -113,11 +119,6 @@ std::int64_t record_bytes(const ProducerSettings& s, std::int64_t number, std::s
   // Attributes and, within the linger of a batch, the timestamp's distance from the first take a byte each.
   const std::int64_t body = 2 + varint_bytes(static_cast<std::int64_t>(place)) + content_bytes(s, number);
   return varint_bytes(body) + body;
-}
-
-std::int64_t estimated_bytes(const ProducerSettings& s, std::int64_t number) {
-  constexpr std::int64_t kRecordOverheadMax = 21;
-  return kBatchOverhead + kRecordOverheadMax + content_bytes(s, number);
 }
 
 Time next_record(const Producer& p) {

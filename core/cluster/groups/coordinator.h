@@ -27,8 +27,6 @@ void on_timer(World& world, Broker& broker, std::int64_t tag);
 /// This broker now leads that partition of __consumer_offsets: reads its log.
 void on_leader(World& world, Broker& broker, std::int32_t offsets_partition);
 void on_resign(World& world, Broker& broker, std::int32_t offsets_partition);
-/// The process is gone, and its memory with it.
-void on_process_end(World& world, Broker& broker);
 /// A write of tag `tag` is committed, or failed.
 void on_committed(World& world, Broker& broker, std::int64_t tag, ErrorCode error);
 /// A transaction's marker is committed in a partition of __consumer_offsets that this broker leads: the offsets that the

@@ -120,6 +120,51 @@ std::pair<TextId, TextId> session_reasons(const Group& group, const Member& memb
   return {"group.member.evicted.consumer_session_timeout"_msg, "group.rebalance.consumer_session_timeout"_msg};
 }
 
+/// Whom what is to belong in that epoch, unless that is known or has to wait.
+void renew_target(World& world, const Broker& broker, Draft& draft) {
+  if (draft.group.generation <= draft.group.assignment_epoch || assigned_just_now(world, broker, draft.group)) return;
+  if (world.preset.has(Rule::assignments_wait)) draft.group.assigned_ms = wall_ms(world);
+  std::vector<std::set<TopicPartition>> before;
+  for (const Member& m : draft.group.members) before.push_back(m.consumer.target);
+  make_target(world, draft.group);
+  for (std::size_t i = 0; i < before.size(); ++i)
+    if (draft.group.members[i].consumer.target != before[i])
+      draft.records.push_back(member_record(draft.group, draft.group.members[i], Kind::target));
+  draft.records.push_back(target_epoch_record(draft.group));
+  report_generation(world, broker, draft.group);
+}
+
+/// Takes members out for good: the others get their partitions at their next heartbeats.
+void fence(World& world, Broker& broker, Group& group, const std::vector<std::string>& members, Text because, EventSeq cause,
+           PendingWrite write = {}) {
+  const std::string id = group.id;
+  const bool back = may_downgrade(broker, group, members);
+  Draft draft{group, {}};
+  for (const std::string& member : members) {
+    add_tombstones(group, member, draft.records);
+    std::erase_if(draft.group.members, [&](const Member& m) { return m.id == member; });
+  }
+  if (back) {
+    downgrade(world, draft);
+    if (keep(world, broker, std::move(draft), std::move(write)) != ErrorCode::NONE) return;
+    Group* now = find_group(broker, id);
+    if (now == nullptr) return;
+    for (Member& m : now->members) keep_alive(world, broker, *now, m);
+    return prepare_rebalance(world, broker, *now, std::move(because), cause);
+  }
+  const bool streams = group.type == GroupType::streams;
+  if (!streams) count_topics(world, broker, draft.group);
+  raise_epoch(draft, std::move(because), cause);
+  if (draft.group.members.empty()) report_generation(world, broker, draft.group);
+  if (draft.group.members.empty() && streams) edit(draft.group.streams).shutdown_by.clear();
+  if (draft.group.members.empty() && (streams || world.preset.has(Rule::empty_groups_are_assigned))) {
+    draft.group.assignment_epoch = draft.group.generation;
+    draft.group.assigned_ms = 0;
+    draft.records.push_back(target_epoch_record(draft.group));
+  }
+  keep(world, broker, std::move(draft), std::move(write));
+}
+
 }  // namespace
 
 PendingWrite answer_with(const Asker& asker, WriteReply told) {
@@ -195,19 +240,6 @@ void raise_epoch(Draft& draft, Text because, EventSeq cause) {
   draft.records.push_back(epoch_record(draft.group));
 }
 
-void renew_target(World& world, const Broker& broker, Draft& draft) {
-  if (draft.group.generation <= draft.group.assignment_epoch || assigned_just_now(world, broker, draft.group)) return;
-  if (world.preset.has(Rule::assignments_wait)) draft.group.assigned_ms = wall_ms(world);
-  std::vector<std::set<TopicPartition>> before;
-  for (const Member& m : draft.group.members) before.push_back(m.consumer.target);
-  make_target(world, draft.group);
-  for (std::size_t i = 0; i < before.size(); ++i)
-    if (draft.group.members[i].consumer.target != before[i])
-      draft.records.push_back(member_record(draft.group, draft.group.members[i], Kind::target));
-  draft.records.push_back(target_epoch_record(draft.group));
-  report_generation(world, broker, draft.group);
-}
-
 bool is_full(const Broker& broker, const Group& group, const std::string& member) {
   return static_cast<std::int32_t>(group.members.size()) >= broker.config.consumer_max_size && find_member(group, member) == nullptr;
 }
@@ -247,36 +279,6 @@ ErrorCode keep(World& world, Broker& broker, Draft draft, PendingWrite write) {
   if (fresh) broker.groups.groups.erase(id);
   else if (Group* still = find_group(broker, id)) *still = std::move(before);
   return error;
-}
-
-void fence(World& world, Broker& broker, Group& group, const std::vector<std::string>& members, Text because, EventSeq cause,
-           PendingWrite write) {
-  const std::string id = group.id;
-  const bool back = may_downgrade(broker, group, members);
-  Draft draft{group, {}};
-  for (const std::string& member : members) {
-    add_tombstones(group, member, draft.records);
-    std::erase_if(draft.group.members, [&](const Member& m) { return m.id == member; });
-  }
-  if (back) {
-    downgrade(world, draft);
-    if (keep(world, broker, std::move(draft), std::move(write)) != ErrorCode::NONE) return;
-    Group* now = find_group(broker, id);
-    if (now == nullptr) return;
-    for (Member& m : now->members) keep_alive(world, broker, *now, m);
-    return prepare_rebalance(world, broker, *now, std::move(because), cause);
-  }
-  const bool streams = group.type == GroupType::streams;
-  if (!streams) count_topics(world, broker, draft.group);
-  raise_epoch(draft, std::move(because), cause);
-  if (draft.group.members.empty()) report_generation(world, broker, draft.group);
-  if (draft.group.members.empty() && streams) edit(draft.group.streams).shutdown_by.clear();
-  if (draft.group.members.empty() && (streams || world.preset.has(Rule::empty_groups_are_assigned))) {
-    draft.group.assignment_epoch = draft.group.generation;
-    draft.group.assigned_ms = 0;
-    draft.records.push_back(target_epoch_record(draft.group));
-  }
-  keep(world, broker, std::move(draft), std::move(write));
 }
 
 void evict(World& world, Broker& broker, Group& group, const Member& member, TextId eviction, Duration deadline, Text because) {

@@ -86,14 +86,9 @@ Refusal group_full(GroupType type, std::int32_t most);
 Refusal find_sender(Group& group, const Beat& beat, Member** member);
 /// The group shares out anew.
 void raise_epoch(Draft& draft, Text because, EventSeq cause);
-/// Whom what is to belong in that epoch, unless that is known or has to wait.
-void renew_target(World& world, const Broker& broker, Draft& draft);
 /// Puts the draft in the group's place and writes it; taken back if the log refuses at once. Nothing to write: `write` is dropped.
 /// A group that does not exist yet is created, and removed again if the log refuses.
 ErrorCode keep(World& world, Broker& broker, Draft draft, PendingWrite write);
-/// Takes members out for good: the others get their partitions at their next heartbeats.
-void fence(World& world, Broker& broker, Group& group, const std::vector<std::string>& members, Text because, EventSeq cause,
-           PendingWrite write = {});
 /// Reports that a member missed a deadline of that length, and fences it. `eviction` is the reason in that report.
 void evict(World& world, Broker& broker, Group& group, const Member& member, TextId eviction, Duration deadline, Text because);
 
@@ -124,8 +119,6 @@ std::int32_t partitions_seen(const World& world, const Broker& broker, const Top
 bool count_topics(const World& world, const Broker& broker, Group& group);
 /// Whether its next assignment has to wait (consumer., share. or streams.assignment.interval.ms; KIP-1263).
 bool assigned_just_now(const World& world, const Broker& broker, const Group& group);
-/// Its target, less the topics that it has given up since that was made.
-std::set<TopicPartition> target_wanted(const World& world, const Member& member);
 /// Shares all partitions out for the group's epoch.
 void make_target(const World& world, Group& group);
 /// Whether others still have partitions that it is to get.

@@ -75,16 +75,14 @@ ErrorCode check_owner(const World& world, const Broker& broker, const std::strin
 }
 
 const Member* find_member(const Group& group, const std::string& id) {
-  auto it = std::find_if(group.members.begin(), group.members.end(), [&](const Member& m) { return m.id == id; });
-  return it == group.members.end() ? nullptr : &*it;
+  return first_where(group.members, [&](const Member& m) { return m.id == id; });
 }
 Member* find_member(Group& group, const std::string& id) {
   return const_cast<Member*>(find_member(static_cast<const Group&>(group), id));
 }
 
 Member* find_static(Group& group, const std::string& instance) {
-  auto it = std::find_if(group.members.begin(), group.members.end(), [&](const Member& m) { return m.instance == instance; });
-  return it == group.members.end() ? nullptr : &*it;
+  return first_where(group.members, [&](const Member& m) { return m.instance == instance; });
 }
 
 const Group* find_group(const Broker& broker, const std::string& id) {
@@ -241,12 +239,6 @@ void on_resign(World& world, Broker& broker, std::int32_t partition) {
     for (Member& member : group.members) fail_waiting(world, broker, group, member, ErrorCode::NOT_COORDINATOR);
   }
   std::erase_if(s.groups, [&](const auto& entry) { return entry.second.partition == partition; });
-}
-
-void on_process_end(World&, Broker& broker) {
-  State fresh;
-  fresh.next_tag = broker.groups.next_tag;
-  broker.groups = std::move(fresh);
 }
 
 }  // namespace hw::coordinator

@@ -34,9 +34,8 @@ std::string select_protocol(const Group& group) {
   const std::vector<std::string> all = candidates(group);
   for (const std::string& name : all) {
     const auto votes_for = [&](const Member& m) {
-      auto first = std::find_if(m.protocols.begin(), m.protocols.end(),
-                                [&](const Protocol& p) { return is_among(all, p.name); });
-      return first != m.protocols.end() && first->name == name;
+      const Protocol* first = first_where(m.protocols, [&](const Protocol& p) { return is_among(all, p.name); });
+      return first != nullptr && first->name == name;
     };
     const auto votes = count_if(group.members, votes_for);
     if (votes > best_votes) best = name, best_votes = votes;
@@ -100,6 +99,11 @@ void add_member(World& world, Broker& broker, Group& group, const JoinRequest& r
   rebalance_or_complete(world, broker, group, Text::of("group.rebalance.member_joined"_msg, request.client), seq);
 }
 
+void complete_join_if_all(World& world, Broker& broker, Group& group) {
+  if (group.state != GroupState::preparing_rebalance || group.initial_delay) return;
+  if (all_joined(group)) complete_join(world, broker, group);
+}
+
 // A static member that comes back without its old id gets a new one; who still uses the old one is fenced.
 void replace_static(World& world, Broker& broker, Group& group, Member& member, const JoinRequest& request, const Asker& asker) {
   const std::string old_id = member.id, old_leader = group.leader, new_id = new_member_id(world, group, *request.instance, true);
@@ -141,6 +145,21 @@ void join_new(World& world, Broker& broker, Group& group, const JoinRequest& req
   group.pending.insert(id);
   start_timer(world, broker, {PendingTimer::Kind::pending_member, group.partition, group.id, id}, request.session_timeout);
   refuse_join(world, broker, asker, ErrorCode::MEMBER_ID_REQUIRED, id);
+}
+
+JoinResult join_result(const Group& group, const Member& member) {
+  JoinResult out;
+  out.generation = group.generation;
+  out.protocol_type = group.protocol_type;
+  out.assignor = group.assignor;
+  out.leader = group.leader;
+  out.member = member.id;
+  if (member.id != group.leader) return out;
+  for (const Member& m : group.members) {
+    auto chosen = std::find_if(m.protocols.begin(), m.protocols.end(), [&](const Protocol& p) { return p.name == group.assignor; });
+    out.members.push_back({m.id, m.instance, chosen == m.protocols.end() ? std::string() : chosen->metadata});
+  }
+  return out;
 }
 
 void rejoin(World& world, Broker& broker, Group& group, Member& member, const JoinRequest& request, const Asker& asker) {
@@ -210,21 +229,6 @@ void join(World& world, Broker& broker, const JoinRequest& request, const Asker&
   rejoin(world, broker, *group, *find_member(*group, request.member), request, asker);
 }
 
-JoinResult join_result(const Group& group, const Member& member) {
-  JoinResult out;
-  out.generation = group.generation;
-  out.protocol_type = group.protocol_type;
-  out.assignor = group.assignor;
-  out.leader = group.leader;
-  out.member = member.id;
-  if (member.id != group.leader) return out;
-  for (const Member& m : group.members) {
-    auto chosen = std::find_if(m.protocols.begin(), m.protocols.end(), [&](const Protocol& p) { return p.name == group.assignor; });
-    out.members.push_back({m.id, m.instance, chosen == m.protocols.end() ? std::string() : chosen->metadata});
-  }
-  return out;
-}
-
 void answer_joining(World& world, const Broker& broker, Member& member, const JoinResult& result) {
   if (!member.joining) return;
   const Asker asker = std::move(*member.joining);
@@ -277,11 +281,6 @@ void complete_join(World& world, Broker& broker, Group& group) {
   }
   group.sync_timer = start_timer(world, broker, {PendingTimer::Kind::sync, group.partition, group.id, {}},
                                  rebalance_timeout(group));
-}
-
-void complete_join_if_all(World& world, Broker& broker, Group& group) {
-  if (group.state != GroupState::preparing_rebalance || group.initial_delay) return;
-  if (all_joined(group)) complete_join(world, broker, group);
 }
 
 void prepare_rebalance(World& world, Broker& broker, Group& group, Text because, EventSeq cause) {

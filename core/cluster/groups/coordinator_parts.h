@@ -99,9 +99,7 @@ void rebalance_or_complete(World& world, Broker& broker, Group& group, Text beca
 /// The protocol that all members of a classic group know and most like best; empty if there is none.
 std::string select_protocol(const Group& group);
 void complete_join(World& world, Broker& broker, Group& group);
-void complete_join_if_all(World& world, Broker& broker, Group& group);
 bool all_joined(const Group& group);
-JoinResult join_result(const Group& group, const Member& member);
 void answer_joining(World& world, const Broker& broker, Member& member, const JoinResult& result);
 void answer_syncing(World& world, const Broker& broker, const Group& group, Member& member, ErrorCode error);
 /// Fails the JoinGroup and the SyncGroup that a member waits for.
@@ -156,7 +154,6 @@ GroupRecord offset_record(const World& world, const Group& group, TopicPartition
 GroupRecord group_tombstone(const Group& group);
 /// Reads a partition's log into memory.
 void load(World& world, Broker& broker, std::int32_t partition);
-ErrorCode group_error(ErrorCode error);
 
 // --- coordinator_records.cpp ------------------------------------------------------------------------------------------------
 /// The batch as Kafka would write it: keys and values of GroupCoordinatorRecordHelpers.

@@ -30,6 +30,19 @@ Refusal find_or_make_share_group(World& world, Broker& broker, const ConsumerBea
   return member == nullptr || beat.epoch == kJoinEpoch ? Refusal{} : check_epoch(*member, beat.epoch);
 }
 
+/// Partitions that a share coordinator knows of, by the coordinator's own record.
+GroupRecord share_partitions_record(const Group& group) {
+  auto parts = std::make_shared<ConsumerMemberRecord>();
+  parts->assigned.assign(group.initialized.begin(), group.initialized.end());
+  parts->revoking.assign(group.initializing.begin(), group.initializing.end());
+  GroupRecord r;
+  r.kind = Kind::share_partitions;
+  r.of_share = true;
+  r.group = group.id;
+  r.consumer = std::move(parts);
+  return r;
+}
+
 /// Has share coordinators told of what the members want and nobody knows there yet.
 void initialize_partitions(World& world, Broker& broker, const std::string& id) {
   Group* group = find_group(broker, id);
@@ -96,18 +109,6 @@ void restore_share_group(World& world, Broker& broker, Group& group) {
   for (Member& m : group.members) keep_alive(world, broker, group, m, session_of(world, broker, group.id));
   // Who was told of them nobody knows; to be told twice does no harm.
   group.initializing.clear();
-}
-
-GroupRecord share_partitions_record(const Group& group) {
-  auto parts = std::make_shared<ConsumerMemberRecord>();
-  parts->assigned.assign(group.initialized.begin(), group.initialized.end());
-  parts->revoking.assign(group.initializing.begin(), group.initializing.end());
-  GroupRecord r;
-  r.kind = Kind::share_partitions;
-  r.of_share = true;
-  r.group = group.id;
-  r.consumer = std::move(parts);
-  return r;
 }
 
 ErrorCode delete_share_group(World& world, Broker& broker, Group& group, std::int64_t of_groups) {

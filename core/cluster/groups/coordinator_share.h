@@ -22,8 +22,6 @@ void on_share_initialized(World& world, Broker& broker, const share::Gather& gat
 /// What was begun by the coordinator before this one.
 void restore_share_group(World& world, Broker& broker, Group& group);
 
-/// Partitions that a share coordinator knows of, by the coordinator's own record.
-GroupRecord share_partitions_record(const Group& group);
 /// Ends a group without members, and what share coordinators keep of it; NONE: gather_done is called then.
 ErrorCode delete_share_group(World& world, Broker& broker, Group& group, std::int64_t gather);
 void end_share_group(World& world, Broker& broker, const share::Gather& gather);

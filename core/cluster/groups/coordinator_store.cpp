@@ -96,8 +96,6 @@ void report_moved(World& world, const Broker& broker, const Group& group, const 
   report(world, std::move(e));
 }
 
-}  // namespace
-
 // CoordinatorOperationExceptionHelper: a failed write is told as what a client must do about it.
 ErrorCode group_error(ErrorCode error) {
   if (const std::optional<ErrorCode> told = failed_local_write(error)) return *told;
@@ -113,6 +111,8 @@ ErrorCode group_error(ErrorCode error) {
       return ErrorCode::UNKNOWN_SERVER_ERROR;
   }
 }
+
+}  // namespace
 
 void gather_done(World& world, Broker& broker, std::int64_t id, const std::string& group, ErrorCode error) {
   auto it = broker.groups.gathers.find(id);

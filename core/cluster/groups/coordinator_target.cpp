@@ -106,6 +106,13 @@ void next_assignment(const Group& group, Member& m, const std::set<TopicPartitio
   m.assignment.assign(kept.begin(), kept.end());
 }
 
+/// Its target, less the topics that it has given up since that was made.
+std::set<TopicPartition> target_wanted(const World& world, const Member& m) {
+  std::set<TopicPartition> out = m.consumer.target;
+  std::erase_if(out, [&](TopicPartition tp) { return !std::ranges::binary_search(m.consumer.wanted, world.meta.topic(tp.topic).name); });
+  return out;
+}
+
 }  // namespace
 
 std::int32_t partitions_seen(const World& world, const Broker& broker, const Topic& topic) {
@@ -181,12 +188,6 @@ bool assigned_just_now(const World& world, const Broker& broker, const Group& gr
                                                                : c.consumer_assignment_interval;
   const std::int64_t interval_ms = group_number(world, group.id, (type_name(group.type) + ".assignment.interval.ms").c_str(), standard.ms());
   return group.assigned_ms != 0 && interval_ms != 0 && wall_ms(world) < group.assigned_ms + interval_ms;
-}
-
-std::set<TopicPartition> target_wanted(const World& world, const Member& m) {
-  std::set<TopicPartition> out = m.consumer.target;
-  std::erase_if(out, [&](TopicPartition tp) { return !std::ranges::binary_search(m.consumer.wanted, world.meta.topic(tp.topic).name); });
-  return out;
 }
 
 void make_target(const World& world, Group& group) {

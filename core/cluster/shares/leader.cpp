@@ -237,6 +237,34 @@ void close_idle(Broker& broker, const std::string& group) {
   });
 }
 
+void on_lock_timer(World& world, Broker& broker, const Key& key, std::int64_t tag) {
+  const auto it = broker.shares.partitions.find(key);
+  if (it == broker.shares.partitions.end() || it->second.lock_timer != tag) return;
+  Partition& p = it->second;
+  p.lock_timer = 0;
+  const Limits limits = limits_of(world, broker, key.first);
+  std::set<std::string> members;
+  for (const auto& [first, run] : p.runs)
+    if (run.state == RecordState::acquired && run.writing == 0 && run.until <= world.now()) members.insert(run.member);
+  std::vector<StateBatch> batches = end_locks(p, limits, world.now());
+  look_at_locks(world, broker, key, p);
+  if (batches.empty()) return;
+  std::int64_t records = 0;
+  for (const StateBatch& b : batches) records += b.last - b.first + 1;
+  const EventSeq told = tell_delivery(world, broker, key, EventTone::trouble, "share.lock_expired"_msg,
+                                      "share.lock_expired.not_acknowledged"_msg,
+                                      {fmt::format("{}", fmt::join(members, ", ")), shown(limits.lock)}, records, event_of(world, key, p));
+  tell_archived(world, broker, key, limits, batches, told);
+  touch(world, key.second);
+  begin_write(world, broker, key, p, std::move(batches), broker.shares.next_tag++, {key, 0, 0, true});
+  look_again(world, broker, key);
+}
+
+void on_wait_over(World& world, Broker& broker, std::int64_t tag) {
+  try_read(world, broker, tag, true);
+  finish(world, broker, tag);
+}
+
 }  // namespace
 
 Replica* led(World& world, Broker& broker, TopicPartition tp) {
@@ -390,34 +418,6 @@ void on_written(World& world, Broker& broker, const Asking& asked, const Told& t
   look_again(world, broker, write.key);
 }
 
-void on_lock_timer(World& world, Broker& broker, const Key& key, std::int64_t tag) {
-  const auto it = broker.shares.partitions.find(key);
-  if (it == broker.shares.partitions.end() || it->second.lock_timer != tag) return;
-  Partition& p = it->second;
-  p.lock_timer = 0;
-  const Limits limits = limits_of(world, broker, key.first);
-  std::set<std::string> members;
-  for (const auto& [first, run] : p.runs)
-    if (run.state == RecordState::acquired && run.writing == 0 && run.until <= world.now()) members.insert(run.member);
-  std::vector<StateBatch> batches = end_locks(p, limits, world.now());
-  look_at_locks(world, broker, key, p);
-  if (batches.empty()) return;
-  std::int64_t records = 0;
-  for (const StateBatch& b : batches) records += b.last - b.first + 1;
-  const EventSeq told = tell_delivery(world, broker, key, EventTone::trouble, "share.lock_expired"_msg,
-                                      "share.lock_expired.not_acknowledged"_msg,
-                                      {fmt::format("{}", fmt::join(members, ", ")), shown(limits.lock)}, records, event_of(world, key, p));
-  tell_archived(world, broker, key, limits, batches, told);
-  touch(world, key.second);
-  begin_write(world, broker, key, p, std::move(batches), broker.shares.next_tag++, {key, 0, 0, true});
-  look_again(world, broker, key);
-}
-
-void on_wait_over(World& world, Broker& broker, std::int64_t tag) {
-  try_read(world, broker, tag, true);
-  finish(world, broker, tag);
-}
-
 void on_readable(World& world, Broker& broker, TopicPartition tp) {
   if (broker.shares.waiting.empty()) return;
   for (const Key& key : keys_of_partition(broker, tp)) look_again(world, broker, key);
@@ -440,12 +440,6 @@ void on_leader(World& world, Broker& broker, TopicPartition tp) {
 void on_resign(World& world, Broker& broker, TopicPartition tp) {
   if (world.meta.topic(tp.topic).name == kStateTopic) broker.shares.homes.erase(tp.partition.v);
   forget_partitions(world, broker, tp);
-}
-
-void on_process_end(World&, Broker& broker) {
-  State fresh;
-  fresh.next_tag = broker.shares.next_tag;
-  broker.shares = std::move(fresh);
 }
 
 std::int64_t start_timer(World& world, Broker& broker, PendingTimer timer, Duration after) {

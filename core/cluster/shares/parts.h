@@ -24,8 +24,6 @@ EventSeq tell_delivery(World& world, const Broker& broker, const Key& key, Event
 void begin_write(World& world, Broker& broker, const Key& key, const Partition& p, std::vector<StateBatch> batches, std::int64_t tag, Write write);
 void on_opened(World& world, Broker& broker, const Asking& asked, const Told& told);
 void on_written(World& world, Broker& broker, const Asking& asked, const Told& told);
-void on_wait_over(World& world, Broker& broker, std::int64_t tag);
-void on_lock_timer(World& world, Broker& broker, const Key& key, std::int64_t tag);
 
 // --- dead_letters.cpp -----------------------------------------------------------------------------------------------------------------
 /// For those of these that are archiving in the partition, which the broker has.

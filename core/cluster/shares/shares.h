@@ -25,7 +25,6 @@ void on_timer(World& world, Broker& broker, std::int64_t tag);
 /// The broker leads that partition under a new epoch, or leads it no more.
 void on_leader(World& world, Broker& broker, TopicPartition tp);
 void on_resign(World& world, Broker& broker, TopicPartition tp);
-void on_process_end(World& world, Broker& broker);
 /// A write to __share_group_state is committed, or failed.
 void on_committed(World& world, Broker& broker, std::int64_t tag, ErrorCode error);
 /// The same of dead letters that the broker wrote into a partition of its own.

@@ -17,6 +17,14 @@ namespace {
 
 bool is_of(const World& world, TopicPartition tp, const char* topic) { return world.meta.topic(tp.topic).name == topic; }
 
+/// The tags go on, so that timers of the earlier process find nothing.
+template <class CoordinatorState>
+void lose_memory(CoordinatorState& state) {
+  CoordinatorState fresh;
+  fresh.next_tag = state.next_tag;
+  state = std::move(fresh);
+}
+
 }  // namespace
 
 void coordinate(World& world, Broker& broker, TopicPartition tp) {
@@ -31,10 +39,10 @@ void resign(World& world, Broker& broker, TopicPartition tp) {
   share::on_resign(world, broker, tp);
 }
 
-void coordinators_gone(World& world, Broker& broker) {
-  coordinator::on_process_end(world, broker);
-  txn::on_process_end(world, broker);
-  share::on_process_end(world, broker);
+void coordinators_gone(World&, Broker& broker) {
+  lose_memory(broker.groups);
+  lose_memory(broker.transactions);
+  lose_memory(broker.shares);
 }
 
 void written(World& world, Broker& broker, TopicPartition tp, const RecordBatch& batch, std::int64_t tag, ErrorCode error) {

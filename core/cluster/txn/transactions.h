@@ -42,7 +42,6 @@ void on_message(World& world, Broker& broker, const msg::Message& message);
 /// This broker now leads that partition of __transaction_state: reads its log.
 void on_leader(World& world, Broker& broker, std::int32_t partition);
 void on_resign(World& world, Broker& broker, std::int32_t partition);
-void on_process_end(World& world, Broker& broker);
 /// A write of tag `tag` to __transaction_state is committed, or failed.
 void on_committed(World& world, Broker& broker, std::int64_t tag, ErrorCode error);
 /// Requests of transactions on their way to that broker: (who asked, corr).

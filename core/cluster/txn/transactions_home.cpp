@@ -227,12 +227,6 @@ void on_resign(World&, Broker& broker, std::int32_t partition) {
   std::erase_if(s.marker_requests, [partition](const auto& x) { return x.second.partition == partition; });
 }
 
-void on_process_end(World&, Broker& broker) {
-  State fresh;
-  fresh.next_tag = broker.transactions.next_tag;
-  broker.transactions = std::move(fresh);
-}
-
 std::vector<std::pair<NodeId, std::int64_t>> outstanding(const World& world, BrokerId broker) {
   std::vector<std::pair<NodeId, std::int64_t>> out;
   for (const Broker& b : world.brokers) {

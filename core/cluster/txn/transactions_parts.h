@@ -19,12 +19,7 @@ void defer(World& world, Broker& broker, Duration after, Then then);
 /// For a step that another one stands before.
 inline ThenRef after_it(Then then) { return std::make_shared<const Then>(std::move(then)); }
 
-// Each step (core/cluster/model/txn_then.h), beside what leads to it.
-void take(World& world, Broker& broker, const Nothing& step, const Outcome& outcome);
-void take(World& world, Broker& broker, const Reply& step, const Outcome& outcome);
-void take(World& world, Broker& broker, const Forget& step, const Outcome& outcome);
-void take(World& world, Broker& broker, const Load& step, const Outcome& outcome);
-void take(World& world, Broker& broker, const LookForTimeouts& step, const Outcome& outcome);
+// The steps (core/cluster/model/txn_then.h) that are defined after go_on or in other files, each beside what leads to it.
 void take(World& world, Broker& broker, const LookForSilence& step, const Outcome& outcome);
 void take(World& world, Broker& broker, const TellProducer& step, const Outcome& outcome);
 void take(World& world, Broker& broker, const Fenced& step, const Outcome& outcome);

@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "core/base/search.h"
 #include "core/cluster/apis/groups/groups.h"
 #include "core/cluster/apis/shared/answer_room.h"
 #include "core/cluster/apis/shared/clients.h"
@@ -88,8 +89,7 @@ namespace {
 using ShareOffsets = protocol::DescribeShareGroupOffsetsResponse;
 
 ShareOffsets::Group::Topic& topic_in(ShareOffsets::Group& group, const std::string& name, const Topic* topic) {
-  const auto known = std::find_if(group.topics.begin(), group.topics.end(), [&](const auto& t) { return t.topic_name == name; });
-  if (known != group.topics.end()) return *known;
+  if (auto* known = first_where(group.topics, [&](const auto& t) { return t.topic_name == name; })) return *known;
   auto& out = group.topics.emplace_back();
   out.topic_name = name;
   if (topic != nullptr) out.topic_id = uuid_of(*topic);

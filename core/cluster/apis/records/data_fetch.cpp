@@ -89,8 +89,7 @@ PartitionData data_of(const World& world, const msg::FetchedPart& part, const Fe
 FetchSessionPart* kept_of(FetchSession& session, std::size_t i, const FetchSessionPart& part) {
   auto& parts = session.parts;
   if (i < parts.size() && key_of(parts[i]) == key_of(part)) return &parts[i];
-  auto found = std::find_if(parts.begin(), parts.end(), [&](const FetchSessionPart& p) { return key_of(p) == key_of(part); });
-  return found == parts.end() ? nullptr : &*found;
+  return first_where(parts, [&](const FetchSessionPart& p) { return key_of(p) == key_of(part); });
 }
 
 std::shared_ptr<const FetchResponse> response_of(World& world, Broker& broker, const FetchContext& context, std::int16_t version,
