@@ -3,6 +3,7 @@
 
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace hw {
 
@@ -22,6 +23,15 @@ inline std::string to_lower(std::string_view text) {
 }
 
 constexpr bool has_substring(std::string_view text, std::string_view part) { return text.find(part) != std::string_view::npos; }
+
+/// The parts between the separators, including empty ones, so there is at least one. They point into `text`.
+inline std::vector<std::string_view> split_at(std::string_view text, char separator) {
+  std::vector<std::string_view> parts;
+  for (std::size_t end = 0; (end = text.find(separator)) != std::string_view::npos; text.remove_prefix(end + 1))
+    parts.push_back(text.substr(0, end));
+  parts.push_back(text);
+  return parts;
+}
 
 /// The word as a POSIX shell reads it back. It is quoted unless it has only letters, digits and `plain_marks`.
 inline std::string shell_word(std::string_view word, std::string_view plain_marks = "_-+=/.,:@%") {

@@ -9,18 +9,6 @@
 #include "core/base/words.h"
 
 namespace hw::remote {
-namespace {
-
-std::vector<std::string> parts_of(const std::string& text) {
-  std::vector<std::string> out;
-  for (std::size_t from = 0, end = 0; end != std::string::npos; from = end + 1) {
-    end = text.find(',', from);
-    out.emplace_back(trim(text.substr(from, end == std::string::npos ? end : end - from)));
-  }
-  return out;
-}
-
-}  // namespace
 
 Result<Address> read_address(const std::string& written) {
   std::string text(trim(written));
@@ -39,10 +27,10 @@ Result<Address> read_address(const std::string& written) {
 
 Result<std::vector<Address>> read_addresses(const std::string& text) {
   std::vector<Address> out;
-  std::vector<std::string> parts = parts_of(text);
-  if (parts.size() > 1 && parts.back().empty()) parts.pop_back();
-  for (const std::string& part : parts) {
-    Result<Address> one = read_address(part);
+  std::vector<std::string_view> parts = split_at(text, ',');
+  if (parts.size() > 1 && trim(parts.back()).empty()) parts.pop_back();
+  for (const std::string_view part : parts) {
+    Result<Address> one = read_address(std::string(trim(part)));
     if (!one.ok()) return one.error();
     out.push_back(std::move(one.value()));
   }
@@ -54,7 +42,8 @@ std::string shown(const Address& a) { return a.host.find(':') == std::string::np
 Result<AddressMap> AddressMap::read(const std::string& text) {
   AddressMap out;
   if (text.empty()) return out;
-  for (const std::string& part : parts_of(text)) {
+  for (const std::string_view written : split_at(text, ',')) {
+    const std::string part(trim(written));
     const std::size_t sign = part.find('=');
     if (sign == std::string::npos || sign + 1 == part.size())
       return Error{ErrorCode::INVALID_REQUEST, Text::of("attach.error.invalid_address_mapping"_msg, part)};

@@ -122,10 +122,8 @@ Result<std::string> read_setting_file(const ClientSetting& location) {
 
 std::vector<std::string> split_setting_list(std::string_view value) {
   std::vector<std::string> out;
-  while (!value.empty()) {
-    const std::size_t end = std::min(value.find(','), value.size());
-    if (const std::string_view item = trim(value.substr(0, end)); !item.empty()) out.emplace_back(item);
-    value.remove_prefix(std::min(end + 1, value.size()));
+  for (const std::string_view part : split_at(value, ',')) {
+    if (const std::string_view item = trim(part); !item.empty()) out.emplace_back(item);
   }
   return out;
 }

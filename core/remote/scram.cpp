@@ -6,6 +6,7 @@
 #include <openssl/evp.h>
 #include <openssl/hmac.h>
 
+#include "core/base/strings.h"
 #include "core/base/words.h"
 
 namespace hw::remote {
@@ -39,11 +40,8 @@ std::string client_key_of(ScramHash hash, const std::string& password, const std
 
 /// The value of "r=..." in "r=...,s=...,i=..."; empty where there is none.
 std::string_view attribute(std::string_view message, char name) {
-  while (!message.empty()) {
-    const std::string_view one = message.substr(0, message.find(','));
+  for (const std::string_view one : split_at(message, ','))
     if (one.size() >= 2 && one[0] == name && one[1] == '=') return one.substr(2);
-    message.remove_prefix(std::min(one.size() + 1, message.size()));
-  }
   return {};
 }
 

@@ -7,6 +7,7 @@
 #include <openssl/rand.h>
 
 #include "core/base/search.h"
+#include "core/base/strings.h"
 #include "core/base/words.h"
 #include "core/protocol/generated/access.h"
 
@@ -31,13 +32,6 @@ std::string random_text(std::size_t size) {
   std::string out(size, '\0');
   HW_CHECK(RAND_bytes(reinterpret_cast<unsigned char*>(out.data()), static_cast<int>(size)) == 1, "no randomness");
   for (char& c : out) c = kSigns[static_cast<unsigned char>(c) % kSigns.size()];
-  return out;
-}
-
-std::vector<std::string_view> parts_of(std::string_view text, char between) {
-  std::vector<std::string_view> out;
-  for (std::size_t end; (end = text.find(between)) != std::string_view::npos; text.remove_prefix(end + 1)) out.push_back(text.substr(0, end));
-  out.push_back(text);
   return out;
 }
 
@@ -180,7 +174,7 @@ Login::Told Login::evaluate(std::string_view token) {
 
 // RFC 4616: whom to act for, who it is, the password; a zero byte between each.
 Login::Told Login::plain(std::string_view token) {
-  const std::vector<std::string_view> parts = parts_of(token, '\0');
+  const std::vector<std::string_view> parts = split_at(token, '\0');
   if (parts.size() != 3) return refused(fmt::format("Invalid SASL/PLAIN response: expected 3 tokens, got {}", std::min<std::size_t>(parts.size(), 4)));
   if (parts[1].empty()) return refused("Authentication failed: username not specified");
   if (parts[2].empty()) return refused("Authentication failed: password not specified");
@@ -202,7 +196,7 @@ Error Login::scram_refused(Text why) {
 
 // RFC 5802: "n,[a=whom to act for],[m=...,]n=who,r=nonce[,more]"; channels are not bound.
 Login::Told Login::scram_first(std::string_view token) {
-  const std::vector<std::string_view> parts = parts_of(token, ',');
+  const std::vector<std::string_view> parts = split_at(token, ',');
   std::size_t at = 2;
   if (parts.size() > at && parts[at].starts_with("m=")) ++at;
   const bool whole = parts.size() >= at + 2 && parts[0] == "n" && (parts[1].empty() || parts[1].starts_with("a=")) && parts[at].starts_with("n=") &&
@@ -225,7 +219,7 @@ Login::Told Login::scram_final(std::string_view token) {
   const std::size_t proof_at = token.rfind(",p=");
   if (proof_at == std::string_view::npos) return scram_refused("sasl.server.invalid_final_message"_msg);
   const std::string_view without_proof = token.substr(0, proof_at);
-  const std::vector<std::string_view> parts = parts_of(without_proof, ',');
+  const std::vector<std::string_view> parts = split_at(without_proof, ',');
   const Result<std::string> proof = remote::from_base64(token.substr(proof_at + 3));
   if (parts.size() < 2 || !parts[0].starts_with("c=") || !parts[1].starts_with("r=") || !proof.ok())
     return scram_refused("sasl.server.invalid_final_message"_msg);

@@ -12,23 +12,13 @@
 #include "core/cluster/settings/setting_views.h"
 #include "core/scenario/words/command_text.h"
 #include "core/scenario/words/lexer.h"
+#include "core/scenario/words/reader.h"
 #include "core/scenario/words/spelling.h"
 #include "core/system/memory_limit.h"
 #include "core/system/system.h"
 
 namespace hw::server {
 namespace {
-
-std::vector<std::string> split(const std::string& text, char at, std::size_t most) {
-  std::vector<std::string> out{""};
-  for (const char c : text) {
-    if (c == at && out.size() < most)
-      out.emplace_back();
-    else
-      out.back() += c;
-  }
-  return out;
-}
 
 // The number of key=value words that a command reads from the text. It is 0 if the text holds anything else, such as a comment or an
 // open quote, which would swallow the options after it.
@@ -56,7 +46,7 @@ Result<std::string> setting_in_command(std::string_view option, const std::strin
 
 std::string racks_in_command(const std::vector<std::string>& given) {
   if (given.empty()) return {};
-  std::vector<std::string> racks = split(clean_command(fmt::format("racks={}", fmt::join(given, ","))), ',', SIZE_MAX);
+  std::vector<std::string> racks = scenario::split_list(clean_command(fmt::format("racks={}", fmt::join(given, ","))));
   racks.front().erase(0, racks.front().find('=') + 1);
   for (std::string& rack : racks) rack = std::string(trim(rack));
   const std::string plain = fmt::format("racks={}", fmt::join(racks, ","));
@@ -65,7 +55,7 @@ std::string racks_in_command(const std::vector<std::string>& given) {
 
 Result<std::string> topic_command(const std::string& topic) {
   const std::string option = "--topic " + redact_secrets(topic);
-  const std::vector<std::string> parts = split(topic, ':', 4);
+  const std::vector<std::string> parts = scenario::split_list(topic, ':');
   if (parts.size() < 3) return Error{ErrorCode::INVALID_REQUEST, option + ": expected NAME:PARTITIONS:RF[:key=value,...]"};
   // The name may be in quotes already, as it is in a command.
   std::string name = clean_command(parts[0]);
@@ -73,9 +63,10 @@ Result<std::string> topic_command(const std::string& topic) {
   std::string line = fmt::format("topic create {} {} {}", scenario::in_quotes(name), scenario::quoted_setting("partitions", clean_command(parts[1])),
                                  scenario::quoted_setting("replication", clean_command(parts[2])));
   if (parts.size() == 3) return line;
+  const std::string rest = fmt::to_string(fmt::join(parts.begin() + 3, parts.end(), ":"));
   // A comma also separates the items of a value, as in cleanup.policy=compact,delete.
   std::vector<std::string> settings;
-  for (const std::string& piece : split(redact_secrets(parts[3]), ',', SIZE_MAX)) {
+  for (const std::string& piece : scenario::split_list(redact_secrets(rest))) {
     const std::string item = clean_command(piece);
     if (item == "if-not-exists") line += ' ' + item;
     else if (settings.empty() || item.empty() || has_substring(item, "=")) settings.push_back(item);
