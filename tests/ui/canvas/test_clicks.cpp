@@ -9,6 +9,7 @@
 
 #include "core/api/source.h"
 #include "fake_snapshot.h"
+#include "tests/ui/canvas_probe.h"
 #include "tests/ui/window_program.h"
 #include "ui/canvas/layout/legend.h"
 #include "ui/canvas/layout/menu.h"
@@ -32,7 +33,7 @@ struct Rig {
     QObject::connect(&canvas, &ClusterCanvas::messageRequested, [this](const QString& t) { messages.push_back(t); });
   }
   void click(const QString& id) {
-    const QRectF r = canvas.controlRect(id);
+    const QRectF r = CanvasProbe::rectOf(canvas, id);
     QVERIFY2(!r.isEmpty(), qPrintable(id));
     QTest::mouseClick(&canvas, Qt::LeftButton, {}, r.center().toPoint());
   }
@@ -105,7 +106,7 @@ class TestClicks : public QObject {
   void aMarkInTheLegendSaysWhatItMeans() {
     Rig rig(fake::article());
     const auto said = [&](int entry) {
-      const QPoint at = rig.canvas.controlRect(QStringLiteral("legend/%1").arg(entry)).center().toPoint();
+      const QPoint at = CanvasProbe::rectOf(rig.canvas, QStringLiteral("legend/%1").arg(entry)).center().toPoint();
       QHelpEvent help(QEvent::ToolTip, at, rig.canvas.mapToGlobal(at));
       QCoreApplication::sendEvent(&rig.canvas, &help);
       return QToolTip::text();
@@ -162,7 +163,7 @@ class TestClicks : public QObject {
     auto s = fake::article();
     s->paused = true;
     Rig rig(s);
-    QTRY_VERIFY(!rig.canvas.controlRect("packet/101").isEmpty());
+    QTRY_VERIFY(!CanvasProbe::rectOf(rig.canvas, "packet/101").isEmpty());
     const auto picked = [&] {  // it comes out from under its broker first
       rig.click("packet/101");
       return !rig.selections.empty() && rig.selections.back() == Selection::ofPacket(MessageId{101});
@@ -319,11 +320,11 @@ class TestClicks : public QObject {
     rig.canvas.activateWindow();
     rig.canvas.setFocus();
     QStringList seen;
-    for (int i = 0; i < 200 && rig.canvas.focusedControl() != QLatin1String("broker/2/power"); ++i) {
+    for (int i = 0; i < 200 && CanvasProbe::focusedControl(rig.canvas) != QLatin1String("broker/2/power"); ++i) {
       QTest::keyClick(&rig.canvas, Qt::Key_Tab);
-      seen << rig.canvas.focusedControl();
+      seen << CanvasProbe::focusedControl(rig.canvas);
     }
-    QCOMPARE(rig.canvas.focusedControl(), QStringLiteral("broker/2/power"));
+    QCOMPARE(CanvasProbe::focusedControl(rig.canvas), QStringLiteral("broker/2/power"));
     QVERIFY(seen.contains(QStringLiteral("broker/0/lag")));
     QTest::keyClick(&rig.canvas, Qt::Key_Space);
     QVERIFY(rig.last<cmd::BrokerAction>());
@@ -332,18 +333,18 @@ class TestClicks : public QObject {
     QCOMPARE(rig.last<cmd::LagBroker>()->lag, millis(50));
     rig.canvas.focusControl("cell/test_repli-0/0");
     QTest::keyClick(&rig.canvas, Qt::Key_Right);
-    QCOMPARE(rig.canvas.focusedControl(), QStringLiteral("cell/test_repli-0/1"));
+    QCOMPARE(CanvasProbe::focusedControl(rig.canvas), QStringLiteral("cell/test_repli-0/1"));
     QTest::keyClick(&rig.canvas, Qt::Key_Down);
-    QCOMPARE(rig.canvas.focusedControl(), QStringLiteral("cell/test_repli-1/1"));
+    QCOMPARE(CanvasProbe::focusedControl(rig.canvas), QStringLiteral("cell/test_repli-1/1"));
     QTest::keyClick(&rig.canvas, Qt::Key_Return);
     QCOMPARE(rig.selections.back().broker.v, 1);
   }
   void hintGoesWithTheFirstCommand() {
     Rig rig(fake::article());
     rig.canvas.setHint(QStringLiteral("Click here"));
-    QVERIFY(!rig.canvas.controlRect("hint").isEmpty());
+    QVERIFY(!CanvasProbe::rectOf(rig.canvas, "hint").isEmpty());
     rig.click("broker/2/power");
-    QVERIFY(rig.canvas.controlRect("hint").isEmpty());
+    QVERIFY(CanvasProbe::rectOf(rig.canvas, "hint").isEmpty());
   }
   void screenReadersSeeTheControls() {
     Rig rig(fake::broken());

@@ -6,6 +6,7 @@
 #include <QPushButton>
 
 #include "painted_texts.h"
+#include "tests/ui/canvas_probe.h"
 #include "tests/ui/window_program.h"
 #include "ui/language/language.h"
 #include "ui/shell/stage.h"
@@ -67,7 +68,7 @@ class TestMatrix : public QObject, private HandWindow {
   }
   int legendEntries() {
     int count = 0;
-    while (!canvas().controlRect(QStringLiteral("legend/%1").arg(count)).isEmpty()) ++count;
+    while (!CanvasProbe::rectOf(canvas(), QStringLiteral("legend/%1").arg(count)).isEmpty()) ++count;
     return count;
   }
 
@@ -107,16 +108,17 @@ class TestMatrix : public QObject, private HandWindow {
     run("advance 4s");
     expectText("heartbeat/1", "6 of 9 s since the last heartbeat");
     QVERIFY(pixelsIn("heartbeat/1", Tone::trouble) > early + 20);
-    QVERIFY(QTest::qWaitFor([this] { return (show(), !canvas().controlRect("heir/orders-1/2").isEmpty()); }, tests::kPatienceMs));
+    QVERIFY(QTest::qWaitFor([this] { return (show(), !CanvasProbe::rectOf(canvas(), "heir/orders-1/2").isEmpty()); },
+                            tests::kPatienceMs));
     expectText("cell/orders-4/0", "Becomes leader in 3.0 s");
-    QVERIFY(canvas().controlRect("heir/orders-1/0").isEmpty());
+    QVERIFY(CanvasProbe::rectOf(canvas(), "heir/orders-1/0").isEmpty());
     expectText("producer/checkout", "losses");
     // A dead leader is louder than a healthy one.
     QVERIFY(pixelsIn("cell/orders-1/1", Tone::loss) > 3 * pixelsIn("cell/orders-0/0", Tone::leader));
     run("advance 4s");
     QCOMPARE(textsIn("heartbeat/1"), "fenced");
     expectText("cell/orders-1/2", "New leader");
-    QVERIFY(canvas().controlRect("heir/orders-1/2").isEmpty());
+    QVERIFY(CanvasProbe::rectOf(canvas(), "heir/orders-1/2").isEmpty());
   }
 
   void aQuorumUsesTheSamePlace() {
@@ -197,7 +199,7 @@ class TestMatrix : public QObject, private HandWindow {
     QCOMPARE(shown().time.undo, "topic alter t replication=3");
     expectText("topic/t", "2 being reassigned");
     run("advance 1s");
-    QVERIFY(!canvas().controlRect("copy/t-0/2").isEmpty());
+    QVERIFY(!CanvasProbe::rectOf(canvas(), "copy/t-0/2").isEmpty());
     QCOMPARE(shown().topics[0]->partitions[0]->isr.size(), 3U);
     QCOMPARE(clickAndAnswer("topic/t/replication/2", QMessageBox::RejectRole), "");
     run("advance 1s");
@@ -266,11 +268,11 @@ class TestMatrix : public QObject, private HandWindow {
     QVERIFY(window_->timeBar().track()->story().rows().rows().empty());
     QCOMPARE(textFaults(*window_), QStringList());
     point({400, 300});
-    QVERIFY(canvas().showsPointerHalo());
+    QVERIFY(CanvasProbe::showsPointerHalo(canvas()));
     leave();
-    QVERIFY(!canvas().showsPointerHalo());
+    QVERIFY(!CanvasProbe::showsPointerHalo(canvas()));
     point({410, 300});
-    QTRY_VERIFY(!canvas().showsPointerHalo());
+    QTRY_VERIFY(!CanvasProbe::showsPointerHalo(canvas()));
   }
 };
 

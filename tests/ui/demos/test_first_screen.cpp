@@ -18,6 +18,7 @@
 #include <QToolButton>
 
 #include "painted_texts.h"
+#include "tests/ui/canvas_probe.h"
 #include "tests/ui/window_program.h"
 #include "ui/caption/caption_strip.h"
 #include "ui/dialogs/dialogs.h"
@@ -194,8 +195,8 @@ class TestFirstScreen : public QObject, private HandWindow {
     open();
     click("broker/2/power");
     run("advance 100ms");
-    QVERIFY(!canvas().controlRect("crown/test_repli-0").isEmpty());
-    QVERIFY(canvas().controlRect("crown/test_repli-1").isEmpty());
+    QVERIFY(!CanvasProbe::rectOf(canvas(), "crown/test_repli-0").isEmpty());
+    QVERIFY(CanvasProbe::rectOf(canvas(), "crown/test_repli-1").isEmpty());
     run("advance 60s");
     QCOMPARE(headline(), "Broker 2 stopped. 2 new leaders: test_repli-0 on broker 0, test_repli-4 on broker 1.");
     QTRY_COMPARE(
@@ -243,7 +244,7 @@ class TestFirstScreen : public QObject, private HandWindow {
     }
     expectText("cell/test_repli-0/" + cell, mark);
     QVERIFY2(explanation().contains(reason), qPrintable(headline() + " " + explanation()));
-    QVERIFY(canvas().controlRect("crown/test_repli-0").isEmpty());
+    QVERIFY(CanvasProbe::rectOf(canvas(), "crown/test_repli-0").isEmpty());
   }
 
   void aLaggingFollowerShowsItsLagAndACountdown() {

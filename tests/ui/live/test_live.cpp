@@ -10,6 +10,7 @@
 
 #include <algorithm>
 
+#include "tests/ui/canvas_probe.h"
 #include "tests/ui/window_program.h"
 #include "ui/shared/selection.h"
 #include "ui/theme/theme.h"
@@ -58,7 +59,7 @@ class TestLive : public QObject, private HandWindow {
     show();
     return window_->bridge().current();
   }
-  QRectF control(const QString& id) { return window_->canvas().controlRect(id); }
+  QRectF control(const QString& id) { return CanvasProbe::rectOf(window_->canvas(), id); }
   void click(const QString& id) {
     settle();
     QTRY_VERIFY2(!control(id).isEmpty(), qPrintable(id));

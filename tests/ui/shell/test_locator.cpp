@@ -7,6 +7,7 @@
 #include <QTemporaryDir>
 #include <QTreeWidget>
 
+#include "tests/ui/canvas_probe.h"
 #include "tests/ui/window_program.h"
 #include "ui/dialogs/keys_dialog.h"
 #include "ui/docks/console_panel.h"
@@ -137,17 +138,17 @@ class TestLocator : public QObject, private HandWindow {
     window_->showFirstHint();
     settle();
     const ClusterCanvas& canvas = window_->canvas();
-    const QRectF hint = canvas.controlRect(QStringLiteral("hint"));
+    const QRectF hint = CanvasProbe::rectOf(canvas, QStringLiteral("hint"));
     QVERIFY(!hint.isEmpty());
     for (const QString& id : canvas.controlIds()) QVERIFY2(!canvas.controlRect(id).intersects(hint), qPrintable(id));
     QTest::mouseClick(&window_->canvas(), Qt::LeftButton, {}, hint.center().toPoint());
     settle();
-    QVERIFY(canvas.controlRect(QStringLiteral("hint")).isEmpty());
+    QVERIFY(CanvasProbe::rectOf(canvas, QStringLiteral("hint")).isEmpty());
     startCore(scenario::Session::article(), {.paused = true});
     openWindow(QSize(1440, 900), settings_.get());
     window_->showFirstHint();
     settle();
-    QVERIFY(window_->canvas().controlRect(QStringLiteral("hint")).isEmpty());
+    QVERIFY(CanvasProbe::rectOf(window_->canvas(), QStringLiteral("hint")).isEmpty());
   }
 
   void framesAreKept() {

@@ -1,5 +1,4 @@
 // ClusterCanvas: its controls by their ids, for tests and screen readers.
-#include "ui/canvas/layout/caption_layout.h"
 #include "ui/canvas/layout/difference_words.h"
 #include "ui/canvas/widget/canvas_impl.h"
 #include "ui/canvas/widget/cluster_canvas.h"
@@ -27,25 +26,6 @@ Html CanvasImpl::tipOf(const Control& c) const {
 
 QRectF ClusterCanvas::controlRect(const QString& id) const {
   d_->ensure();
-  if (id.startsWith(QLatin1String("packet/"))) {
-    for (const TrafficMark& mark : d_->trafficMarks())
-      if (mark.track && id == QStringLiteral("packet/%1").arg(mark.track->packet.id.v)) return mark.rect.adjusted(-2, -2, 2, 2);
-    return {};
-  }
-  if (id.startsWith(QLatin1String("legend/"))) {
-    const auto n = static_cast<std::size_t>(id.mid(7).toUInt());
-    return n < d_->scene.legend.size() ? d_->scene.legend[n].rect : QRectF();
-  }
-  if (id == QLatin1String("hint")) return d_->hintRect();
-  if (id == QLatin1String("caption")) return layoutCaption(d_->scene).place;
-  if (id.startsWith(QLatin1String("crown/"))) {
-    const Control* row = d_->scene.find(QStringLiteral("partition/") + id.mid(6));
-    return row ? d_->crowns.crownRect(d_->scene, row->target.partition, d_->fonts) : QRectF();
-  }
-  if (const Control* cell = id.startsWith(QLatin1String("copy/")) || id.startsWith(QLatin1String("heir/")) ? d_->scene.find(QStringLiteral("cell/") + id.mid(5)) : nullptr) {
-    if (id.startsWith(QLatin1String("copy/"))) return d_->crowns.copyRect(d_->scene, cell->target.partition, cell->target.broker);
-    return std::ranges::count(d_->scene.countdowns, cell->rect, &Countdown::cell) > 0 ? cell->rect : QRectF();
-  }
   const Control* c = d_->scene.find(id);
   return c ? d_->scene.visibleRect(*c) : QRectF();
 }

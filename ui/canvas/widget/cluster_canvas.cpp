@@ -314,7 +314,6 @@ std::shared_ptr<const explain::RecentChanges> ClusterCanvas::recentChanges() con
 void ClusterCanvas::setShowSides(bool on) { d_->setOption(d_->view.sides, on); }
 void ClusterCanvas::setPresenting(bool on) { d_->setOption(d_->view.presenting, on); }
 bool ClusterCanvas::showDetails() const { return d_->view.details; }
-bool ClusterCanvas::showsPointerHalo() const { return d_->halo.isActive(); }
 void ClusterCanvas::setReducedMotion(bool on) {
   if (d_->reduced_motion == on) return;
   d_->reduced_motion = on;
@@ -341,7 +340,6 @@ void ClusterCanvas::announce(const QString& sentence) {
   QAccessibleEvent alert(this, QAccessible::Alert);
   QAccessible::updateAccessibility(&alert);
 }
-QString ClusterCanvas::focusedControl() const { return d_->focused; }
 
 void ClusterCanvas::resizeEvent(QResizeEvent* e) {
   QWidget::resizeEvent(e);

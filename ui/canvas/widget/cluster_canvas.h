@@ -73,7 +73,6 @@ class ClusterCanvas : public QWidget {
   bool waits() const;
   /// Enlarges all but the controls, hides the legend, and draws a halo around the pointer while it moves.
   void setPresenting(bool on);
-  bool showsPointerHalo() const;
   void setShowButtons(bool on);    // on by default
   void setShowSides(bool on);      // producers and consumers; on by default
   /// Shows one partition record by record in the place of the table; {-1,-1}: the table again.
@@ -96,8 +95,8 @@ class ClusterCanvas : public QWidget {
 
   /// Where a control is, in widget coordinates; empty when it is not in view. For tests and screen readers. Ids:
   /// "broker/2", "broker/2/power|kill|lag", "broker/2/pause" (while paused), "heartbeat/2", "rack/NAME[/isolate|/kill]", "rack-link/A/B", "add/broker|topic", "topic/NAME", "topic/NAME/min_isr|replication/2",
-  /// "topic/NAME/unclean", "crown/NAME-0" and "copy/NAME-0/2" (while they travel), "heir/NAME-0/2", "partition/NAME-0[/records]", "cell/NAME-0/2", "producer/P",
-  /// "producer/P/acks/0|1|all", "reruns[/update|/failure|/own|/ACKS/MIN_ISR]", "consumer/C", "group/G", "died", "packet/123", "add/producer", "add/consumer", "hint", "caption". With one partition's
+  /// "topic/NAME/unclean", "partition/NAME-0[/records]", "cell/NAME-0/2", "producer/P",
+  /// "producer/P/acks/0|1|all", "reruns[/update|/failure|/own|/ACKS/MIN_ISR]", "consumer/C", "group/G", "died", "add/producer", "add/consumer". With one partition's
   /// records in sight: "records/2" (a broker's row), "records/back", "records/head", "records/gone".
   QRectF controlRect(const QString& id) const;
   /// Ids of everything that can be reached by keyboard, in order.
@@ -106,7 +105,6 @@ class ClusterCanvas : public QWidget {
   bool activate(const QString& id);
   QString controlName(const QString& id) const;
   QString controlTip(const QString& id) const;
-  QString focusedControl() const;
   /// What is picked here is selected everywhere, and the other way round.
   void share(Selected& selected);
   /// Screen readers say it now: a broker died, records are lost.
@@ -178,6 +176,7 @@ class ClusterCanvas : public QWidget {
 
  private:
   friend class CanvasAccessible;
+  friend struct CanvasProbe;  // in the tests
   std::unique_ptr<CanvasImpl> d_;
 };
 
