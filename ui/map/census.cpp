@@ -4,17 +4,10 @@
 #include <map>
 #include <unordered_map>
 
+#include "ui/canvas/paint/piece_cache.h"
+
 namespace hw::ui::map {
 namespace {
-
-class Look {
- public:
-  void mix(std::uint64_t v) { value_ = (value_ ^ v) * 0x100000001b3u; }
-  std::uint64_t value() const { return value_; }
-
- private:
-  std::uint64_t value_ = 0xcbf29ce484222325u;
-};
 
 /// All partitions by explain::PartitionStatus, each under its worst, in the order of the snapshot.
 using ByTrouble = std::array<std::vector<const api::PartitionView*>, 9>;
@@ -28,7 +21,7 @@ ByTrouble byTrouble(const api::Snapshot& s, bool internal) {
   return out;
 }
 
-void countBrokers(Census& out, const api::Snapshot& s, Look& look) {
+void countBrokers(Census& out, const api::Snapshot& s, canvas::PieceLook& look) {
   std::map<std::string, Rack> racks;
   for (std::size_t i = 0; i < s.brokers.size(); ++i) {
     const api::BrokerView& b = *s.brokers[i];
@@ -38,9 +31,9 @@ void countBrokers(Census& out, const api::Snapshot& s, Look& look) {
     rack.leads += b.leads;
     rack.not_up += !canvas::brokerIsUp(b);
     ++out.brokers[static_cast<std::size_t>(brokerTrouble(b))];
-    look.mix(static_cast<std::uint64_t>(b.state) << 8 | static_cast<std::uint64_t>(b.registration));
-    look.mix(static_cast<std::uint64_t>(b.leads));
-    look.mix(static_cast<std::uint64_t>(b.lag.us));
+    look.add(static_cast<std::uint64_t>(b.state) << 8 | static_cast<std::uint64_t>(b.registration));
+    look.add(static_cast<std::uint64_t>(b.leads));
+    look.add(static_cast<std::uint64_t>(b.lag.us));
     out.largest_id = std::max(out.largest_id, b.id.v);
     out.most_leads = std::max(out.most_leads, b.leads);
   }
@@ -69,7 +62,7 @@ bool suits(const api::Snapshot& snapshot) {
 
 Census census(const api::Snapshot& s, bool internal) {
   Census out;
-  Look look;
+  canvas::PieceLook look;
   out.tiles.resize(s.brokers.size());
   countBrokers(out, s, look);
   std::unordered_map<std::int32_t, std::size_t> place;  // by broker id, which may be any number
@@ -88,12 +81,12 @@ Census census(const api::Snapshot& s, bool internal) {
           out.at_floor += floor;
           if (p.name.size() > out.longest_name.size()) out.longest_name = p.name;
           out.not_preferred += p.leader.v >= 0 && p.preferred.v >= 0 && p.leader != p.preferred;
-          look.mix(static_cast<std::uint64_t>(p.id.topic.v) << 40 ^ static_cast<std::uint64_t>(p.id.partition.v) << 8 ^ trouble);
-          look.mix(static_cast<std::uint64_t>(p.leader.v) << 8 ^ p.isr.size());
-          look.mix(floor);
+          look.add(static_cast<std::uint64_t>(p.id.topic.v) << 40 ^ static_cast<std::uint64_t>(p.id.partition.v) << 8 ^ trouble);
+          look.add(static_cast<std::uint64_t>(p.leader.v) << 8 ^ p.isr.size());
+          look.add(floor);
         }
         for (const api::ReplicaView& r : p.replicas) {
-          if (leaders) look.mix(static_cast<std::uint64_t>(r.broker.v) << 1 | (r.in_isr ? 1u : 0u));
+          if (leaders) look.add(static_cast<std::uint64_t>(r.broker.v) << 1 | (r.in_isr ? 1u : 0u));
           const auto at_broker = r.leader == leaders ? place.find(r.broker.v) : place.end();
           if (at_broker == place.end()) continue;
           out.tiles[at_broker->second].push_back({partition, static_cast<explain::PartitionStatus>(trouble), r.leader, floor});
@@ -101,7 +94,7 @@ Census census(const api::Snapshot& s, bool internal) {
       }
   }
   for (const api::GroupView& g : s.groups) out.stuck_groups += !g.stuck.empty();
-  out.look = look.value();
+  out.look = look.sum();
   return out;
 }
 

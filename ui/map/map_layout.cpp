@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <cmath>
 
+#include "core/base/search.h"
+
 namespace hw::ui::map {
 namespace {
 
@@ -99,8 +101,7 @@ QRectF TileBox::markRect(std::size_t index) const {
 }
 
 const TileBox* MapLayout::tileAt(QPointF at) const {
-  const auto found = std::find_if(tiles.begin(), tiles.end(), [&](const TileBox& t) { return t.rect.contains(at); });
-  return found == tiles.end() ? nullptr : &*found;
+  return first_where(tiles, [at](const TileBox& t) { return t.rect.contains(at); });
 }
 
 int MapLayout::markAt(const TileBox& t, QPointF at, std::size_t marks) const {

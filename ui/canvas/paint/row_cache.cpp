@@ -139,11 +139,11 @@ const QImage& RowCache::update(const Fonts& f, const Scene& s, const Selection& 
     const api::PartitionView* part = partitionOf(*s.snapshot, l.rows[static_cast<std::size_t>(row)]);
     if (!part) continue;
     Key& k = keys[static_cast<std::size_t>(row - a)];
-    k = {part, lookOfRow(s, row), marksOf(s.compared.of(part->id))};
+    k = {lookOfRow(s, row), marksOf(s.compared.of(part->id))};
     if (whole_) continue;
     const Key& old = keys_[static_cast<std::size_t>(row - a)];
     // The same version is the same picture, also where the object is another.
-    const bool same = old.part && old.look.states == k.look.states && old.differs == k.differs && s.snapshot->now >= last_->now;
+    const bool same = old.look.states == k.look.states && old.differs == k.differs && s.snapshot->now >= now_;
     if (!same || old.look.logs != k.look.logs) dirty.emplace_back(row, same ? scaleRect(s, f, row) : l.rowRect(row));
   }
   painted_ = whole_ ? b - a : static_cast<int>(dirty.size());
@@ -166,7 +166,7 @@ const QImage& RowCache::update(const Fonts& f, const Scene& s, const Selection& 
   frame_ = std::move(frame);
   first_ = a;
   keys_ = std::move(keys);
-  last_ = s.snapshot;
+  now_ = s.snapshot->now;
   whole_ = false;
   return image_;
 }

@@ -42,7 +42,6 @@ class RowCache {
 
  private:
   struct Key {
-    const api::PartitionView* part = nullptr;
     RowLook look;
     std::uint64_t differs = 0;  // what its marks of difference tell
   };
@@ -62,7 +61,7 @@ class RowCache {
   Frame frame_;
   int first_ = 0;
   std::vector<Key> keys_;
-  std::shared_ptr<const api::Snapshot> last_;  // keeps the keys' pointers from being given to others
+  Time now_;  // The moment of the last update.
   bool whole_ = true;
   int painted_ = 0;
 };
