@@ -2,7 +2,6 @@
 #include <QFormLayout>
 #include <QPointer>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 #include "core/scenario/run/host_words.h"
 #include "ui/dialogs/dialogs.h"
@@ -19,9 +18,7 @@ CommandDialog::CommandDialog(const QString& title, const QString& okText, HostBr
   // A dialog without a parent belongs to its creator.
   setAttribute(Qt::WA_DeleteOnClose, parent != nullptr);
   setWindowTitle(title);
-  auto* box = new QVBoxLayout(this);
-  box->setContentsMargins(scaled(18), scaled(16), scaled(18), scaled(14));
-  box->setSpacing(scaled(10));
+  auto* box = paddedColumn(this, {18, 16, 18, 14}, 10);
   form_ = new QFormLayout;
   form_->setHorizontalSpacing(scaled(12));
   form_->setVerticalSpacing(scaled(8));

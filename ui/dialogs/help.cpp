@@ -31,8 +31,7 @@ QDialog* frame(const QString& title, QWidget* body, QWidget* parent, std::functi
   auto* dialog = new QDialog(parent);
   dialog->setAttribute(Qt::WA_DeleteOnClose);
   dialog->setWindowTitle(title);
-  auto* box = new QVBoxLayout(dialog);
-  box->setContentsMargins(scaled(18), scaled(16), scaled(18), scaled(14));
+  auto* box = paddedColumn(dialog, {18, 16, 18, 14});
   box->addWidget(body, 1);
   auto* buttons = makeDialogButtons(dialog, QDialogButtonBox::Close, Help::tr("Close"));
   buttons->button(QDialogButtonBox::Close)->setAccessibleName(Help::tr("Close"));

@@ -6,7 +6,6 @@
 #include <QRegularExpression>
 #include <QScrollBar>
 #include <QTextBlock>
-#include <QVBoxLayout>
 
 #include "core/base/command_input.h"
 #include "core/base/printable.h"
@@ -14,7 +13,6 @@
 #include "core/base/secret_lines.h"
 #include "core/scenario/run/next_words.h"
 #include "ui/language/language.h"
-#include "ui/shared/style.h"
 #include "ui/shared/text.h"
 #include "ui/widgets/builders.h"
 
@@ -153,9 +151,7 @@ void ConsoleEdit::keyPressEvent(QKeyEvent* event) {
 }
 
 ConsolePanel::ConsolePanel(HostBridge& bridge, QWidget* parent) : LivePanel(1000, parent), bridge_(bridge) {
-  auto* box = new QVBoxLayout(this);
-  box->setContentsMargins(scaled(8), scaled(6), scaled(8), scaled(8));
-  box->setSpacing(scaled(6));
+  auto* box = paddedColumn(this, {8, 6, 8, 8}, 6);
   view_ = makeOutputView(QPlainTextEdit::WidgetWidth, this);
   view_->setMaximumBlockCount(5000);
   view_->setUndoRedoEnabled(false);

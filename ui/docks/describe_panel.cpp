@@ -11,7 +11,6 @@
 #include <QTextBlock>
 #include <QToolButton>
 #include <QToolTip>
-#include <QVBoxLayout>
 
 #include "ui/language/core_text.h"
 #include "ui/shared/signs.h"
@@ -51,9 +50,7 @@ void CopyLine::setText(const QString& text) {
 }
 
 DescribePanel::DescribePanel(HostBridge& bridge, QWidget* parent) : LivePanel(250, parent), bridge_(bridge) {
-  auto* box = new QVBoxLayout(this);
-  box->setContentsMargins(scaled(10), scaled(6), scaled(8), scaled(8));
-  box->setSpacing(scaled(4));
+  auto* box = paddedColumn(this, {10, 6, 8, 8}, 4);
   topics_ = new QComboBox(this);
   topics_->setSizeAdjustPolicy(QComboBox::AdjustToContents);
   topics_->setMaximumWidth(scaled(280));

@@ -8,14 +8,13 @@
 #include <QScrollBar>
 #include <QTextBlock>
 #include <QTextBrowser>
-#include <QVBoxLayout>
 
 #include "core/base/search.h"
 #include "ui/language/core_text.h"
 #include "ui/language/language.h"
-#include "ui/shared/style.h"
 #include "ui/shared/text.h"
 #include "ui/theme/theme.h"
+#include "ui/widgets/builders.h"
 
 namespace hw::ui {
 namespace {
@@ -70,8 +69,7 @@ IncidentPanel::IncidentPanel(QWidget* parent)
   summary_->setWordWrapMode(QTextOption::WrapAtWordBoundaryOrAnywhere);
   auto* buttons = new QHBoxLayout;
   for (QWidget* widget : std::initializer_list<QWidget*>{progress_, cancel_, save_, report_}) buttons->addWidget(widget);
-  auto* column = new QVBoxLayout(this);
-  column->setContentsMargins(scaled(6), scaled(4), scaled(6), scaled(6));
+  auto* column = paddedColumn(this, {6, 4, 6, 6});
   incidents_->hide();
   column->addWidget(incidents_);
   column->addWidget(summary_, 1);

@@ -11,7 +11,6 @@
 #include "ui/docks/table_panel.h"
 #include "ui/language/language.h"
 #include "ui/models/record_table_model.h"
-#include "ui/shared/style.h"
 #include "ui/shared/text.h"
 #include "ui/widgets/builders.h"
 #include "ui/widgets/controls.h"
@@ -39,8 +38,7 @@ RecordsPanel::RecordsPanel(QWidget* parent)
   tools->addWidget(range_, 1);
   tools->addWidget(older_);
   tools->addWidget(newer_);
-  auto* rows = new QVBoxLayout(this);
-  rows->setContentsMargins(scaled(8), scaled(6), scaled(4), 0);
+  auto* rows = paddedColumn(this, {8, 6, 4, 0});
   rows->addLayout(tools);
   rows->addWidget(table_);
 

@@ -62,12 +62,7 @@ QLineEdit* makeFilter(TableProxy* proxy, const Words& name, QWidget* parent) {
   return filter;
 }
 
-QVBoxLayout* panelLayout(QWidget* panel) {
-  auto* box = new QVBoxLayout(panel);
-  box->setContentsMargins(scaled(8), scaled(6), scaled(4), 0);
-  box->setSpacing(scaled(4));
-  return box;
-}
+QVBoxLayout* panelLayout(QWidget* panel) { return paddedColumn(panel, {8, 6, 4, 0}, 4); }
 
 void onRowOpened(QTableView* table, const std::function<void(const QModelIndex&)>& opened) {
   for (const auto signal : {&QTableView::clicked, &QTableView::activated})

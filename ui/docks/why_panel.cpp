@@ -3,7 +3,6 @@
 #include <QHBoxLayout>
 #include <QPainter>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 #include "core/explain/ancestry.h"
 #include "ui/bridge/host_bridge.h"
@@ -106,9 +105,7 @@ EventTone WhyPanel::toneOf(const api::WhyStep& step) {
 
 QWidget* WhyPanel::rowOf(const api::WhyStep& step, QWidget* body) {
   auto* row = new QWidget(body);
-  auto* words = new QVBoxLayout(row);
-  words->setContentsMargins(0, 0, 0, scaled(5));
-  words->setSpacing(0);
+  auto* words = paddedColumn(row, {0, 0, 0, 5}, 0);
   const QString role = roleOf(step);
   const QString sentence = coreFilled(step.text, step.args);
   QString when = text::clock(step.at);
@@ -147,9 +144,7 @@ QWidget* WhyPanel::rowOf(const api::WhyStep& step, QWidget* body) {
 
 void WhyPanel::build() {
   auto* body = new QWidget;
-  auto* list = new QVBoxLayout(body);
-  list->setContentsMargins(scaled(10), scaled(8), scaled(10), scaled(8));
-  list->setSpacing(0);
+  auto* list = paddedColumn(body, {10, 8, 10, 8}, 0);
   if (steps_.empty()) {
     auto* hint = wrappingLabel(tr("To see a chain of causes here, click an event, a range of lost records in the Ledger panel, or \"Why?\" next to a client's error."),
                            "dim", body);

@@ -83,8 +83,7 @@ ExportDialog::ExportDialog(HostBridge& bridge, ExportSource source, HostFactory 
   upper->setSpacing(scaled(16));
   upper->addWidget(preview_, 0, Qt::AlignTop);
   upper->addWidget(fields_, 1);
-  auto* all = new QVBoxLayout(this);
-  all->setContentsMargins(scaled(18), scaled(16), scaled(18), scaled(14));
+  auto* all = paddedColumn(this, {18, 16, 18, 14});
   all->addLayout(upper, 1);
   for (QLabel* label : {summary_, error_}) {
     label->setTextFormat(Qt::PlainText);

@@ -8,7 +8,6 @@
 #include <QPushButton>
 #include <QScrollBar>
 #include <QTimer>
-#include <QVBoxLayout>
 
 #include "ui/language/language.h"
 #include "ui/lessons/choice_button.h"
@@ -92,9 +91,7 @@ void LessonPage::build() {
   area_ = makeScrollArea(this);
   area_->setFocusPolicy(Qt::NoFocus);
   auto* inner = new QWidget(area_);
-  auto* box = new QVBoxLayout(inner);
-  box->setContentsMargins(scaled(12), scaled(4), scaled(12), scaled(12));
-  box->setSpacing(scaled(8));
+  auto* box = paddedColumn(inner, {12, 4, 12, 12}, 8);
   title_ = wrappingLabel({}, "name", inner);
   words_ = richLabel(inner);
   goals_ = new GoalList(player_, inner);
@@ -152,9 +149,7 @@ void LessonPage::build() {
 
 QWidget* LessonPage::buildFoot() {
   auto* foot = new QWidget(this);
-  auto* rows = new QVBoxLayout(foot);
-  rows->setContentsMargins(scaled(12), scaled(8), scaled(12), scaled(8));
-  rows->setSpacing(scaled(6));
+  auto* rows = paddedColumn(foot, {12, 8, 12, 8}, 6);
   auto* ways = new QHBoxLayout;
   back_ = new QPushButton(foot);
   restart_ = new QPushButton(foot);

@@ -5,7 +5,6 @@
 #include <QPushButton>
 #include <QStackedWidget>
 #include <QStyledItemDelegate>
-#include <QVBoxLayout>
 
 #include "ui/language/core_text.h"
 #include "ui/language/language.h"
@@ -46,9 +45,7 @@ LessonsPanel::LessonsPanel(HostBridge& bridge, QWidget* parent, QSettings* setti
   stack_ = new QStackedWidget(this);
   all->addWidget(stack_);
   auto* home = new QWidget(stack_);
-  auto* box = new QVBoxLayout(home);
-  box->setContentsMargins(scaled(12), scaled(6), scaled(12), scaled(10));
-  box->setSpacing(scaled(6));
+  auto* box = paddedColumn(home, {12, 6, 12, 10}, 6);
   intro_ = wrappingLabel({}, "dim", home);
   farewell_ = wrappingLabel({}, home);
   farewell_->hide();

@@ -7,7 +7,6 @@
 #include <QLineEdit>
 #include <QPushButton>
 #include <QTreeWidget>
-#include <QVBoxLayout>
 #include <algorithm>
 #include <utility>
 
@@ -16,6 +15,7 @@
 #include "ui/shared/style.h"
 #include "ui/shell/search_status.h"
 #include "ui/theme/theme.h"
+#include "ui/widgets/builders.h"
 #include "ui/widgets/controls.h"
 
 namespace hw::ui {
@@ -43,9 +43,7 @@ Locator::Locator(QWidget* window) : QFrame(window), window_(window) {
   setObjectName(QStringLiteral("locator"));
   setProperty("role", "card");
   setAutoFillBackground(true);
-  auto* box = new QVBoxLayout(this);
-  box->setContentsMargins(scaled(8), scaled(8), scaled(8), scaled(8));
-  box->setSpacing(scaled(6));
+  auto* box = paddedColumn(this, {8, 8, 8, 8}, 6);
   edit_ = new QLineEdit(this);
   letClear(edit_);
   list_ = new QTreeWidget(this);

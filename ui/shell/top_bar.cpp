@@ -41,9 +41,7 @@ double TopBar::tickToSpeed(int tick) {
 TopBar::TopBar(QWidget* parent) : QWidget(parent) {
   setProperty("role", "topbar");
   setAttribute(Qt::WA_StyledBackground);
-  auto* rows = new QVBoxLayout(this);
-  rows->setContentsMargins(scaled(6), 0, scaled(10), scaled(4));
-  rows->setSpacing(0);
+  auto* rows = paddedColumn(this, {6, 0, 10, 4}, 0);
   menu_row_ = new QWidget(this);
   auto* first = flushRow(menu_row_, scaled(8));
   menu_bar_ = new QMenuBar(this);

@@ -2,6 +2,7 @@
 
 #include <QDialog>
 
+#include "ui/shared/style.h"
 #include "ui/theme/theme.h"
 #include "ui/widgets/controls.h"
 
@@ -19,6 +20,12 @@ QHBoxLayout* flushRow(QWidget* parent, int spacing) {
   row->setContentsMargins({});
   row->setSpacing(spacing);
   return row;
+}
+
+QVBoxLayout* paddedColumn(QWidget* parent, QMargins margins, int spacing) {
+  auto* column = flushColumn(parent, spacing < 0 ? -1 : scaled(spacing));
+  column->setContentsMargins(scaled(margins.left()), scaled(margins.top()), scaled(margins.right()), scaled(margins.bottom()));
+  return column;
 }
 
 QScrollArea* makeScrollArea(QWidget* parent) {

@@ -17,6 +17,8 @@ namespace hw::ui {
 /// A layout without margins. A spacing of -1 is that of the style.
 QVBoxLayout* flushColumn(QWidget* parent, int spacing = -1);
 QHBoxLayout* flushRow(QWidget* parent, int spacing = -1);
+/// The margins and the spacing are at scale 1, and go through scaled().
+QVBoxLayout* paddedColumn(QWidget* parent, QMargins margins, int spacing = -1);
 /// Its content is as wide as the area, and scrolls only up and down.
 QScrollArea* makeScrollArea(QWidget* parent);
 /// Its parts cannot be collapsed.

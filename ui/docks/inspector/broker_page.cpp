@@ -159,8 +159,7 @@ class BrokerPage : public InspectorPage {
   void buildAlarm() {
     alarm_ = add(new QFrame(this));
     alarm_->setProperty("role", "alarm");
-    auto* inner = new QVBoxLayout(alarm_);
-    inner->setContentsMargins(scaled(10), scaled(8), scaled(10), scaled(8));
+    auto* inner = paddedColumn(alarm_, {10, 8, 10, 8});
     auto* head = new QLabel(tr("If it fails now"), alarm_);
     setTone(head, Tone::loss);
     head->setFont(boldFont(head->font()));

@@ -6,9 +6,7 @@
 namespace hw::ui {
 
 InspectorPage::InspectorPage(HostBridge& bridge, QWidget* parent) : QWidget(parent), bridge_(bridge) {
-  auto* outer = new QVBoxLayout(this);
-  outer->setContentsMargins(scaled(12), scaled(2), scaled(12), scaled(12));
-  outer->setSpacing(scaled(6));
+  auto* outer = paddedColumn(this, {12, 2, 12, 12}, 6);
   gone_ = wrappingLabel({}, "dim", this);
   gone_->hide();
   outer->addWidget(gone_);
