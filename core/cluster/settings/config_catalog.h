@@ -42,7 +42,6 @@ struct ConfigDef {
   const char* of_broker = nullptr; // topics, groups: the broker's setting that stands in
   bool hidden = false;             // none of Kafka's public ones: DescribeConfigs tells it only where it was set
   DefaultBefore before[3] = {};    // in older versions of Kafka, rising; those without a version are no entries
-  const char* other = nullptr;     // a value worth comparing a run with
   KafkaVersion since{};            // of those that came after 4.1 (recorded-rules/from-4.1-to-4.4.txt)
   KafkaVersion list_since{};       // of a text that Kafka calls a list from that version on
 

@@ -38,17 +38,16 @@ std::vector<SettingView> settings_of(SettingOf whose, const std::string& preset)
   for (const ConfigDef& def : rows_of(whose)) {
     if ((whose == SettingOf::broker && def.read == nullptr) || !exists_in(def, age)) continue;
     if (def.name == "replica.lag.max.messages" && !age.has(Rule::lag_by_messages)) continue;
-    out.push_back({std::string(def.name), text(default_of(def, age)), text(def.other), text(def.about)});
+    out.push_back({std::string(def.name), text(default_of(def, age)), text(def.about)});
   }
   // A level of the cluster rather than a setting of its brokers, but given with them.
   if (whose == SettingOf::broker && age.has(Rule::knows_elr)) {
     const auto at = std::find_if(out.begin(), out.end(), [](const SettingView& v) { return v.name > setting::kElrVersion; });
-    out.insert(at, {setting::kElrVersion, age.has(Rule::elr) ? "1" : "0", age.has(Rule::elr) ? "0" : "1",
-                    wording_of("console.config.about.elr_version"_msg)});
+    out.insert(at, {setting::kElrVersion, age.has(Rule::elr) ? "1" : "0", wording_of("console.config.about.elr_version"_msg)});
   }
   if (whose == SettingOf::broker && age.has(Rule::voters_change)) {
     const auto at = std::find_if(out.begin(), out.end(), [](const SettingView& v) { return v.name > setting::kKraftVersion; });
-    out.insert(at, {setting::kKraftVersion, "1", "0", wording_of("console.config.about.kraft_version"_msg)});
+    out.insert(at, {setting::kKraftVersion, "1", wording_of("console.config.about.kraft_version"_msg)});
   }
   return out;
 }

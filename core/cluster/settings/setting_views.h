@@ -12,7 +12,6 @@ enum class SettingOf : std::uint8_t { producer, consumer, topic, broker };
 
 struct SettingView {
   std::string name, standard;  // what it is without being told; may be empty
-  std::string other;           // a value worth comparing a run with; empty: none
   std::string about;           // what it does, in a sentence; may be empty
 };
 /// By name; of a broker's those that do something.
