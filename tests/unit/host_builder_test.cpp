@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "core/cluster/top/cluster.h"
+#include "core/cluster/top/settled.h"
 #include "core/analysis/what_if.h"
 #include "core/picture/snapshot_builder.h"
 
@@ -43,8 +44,8 @@ struct Scene {
   }
   void advance(Duration span) { cluster.advance_to(cluster.now() + span); }
   void settle() {
-    for (int i = 0; i < 600 && !cluster.settled(); ++i) advance(millis(100));
-    ASSERT_TRUE(cluster.settled());
+    for (int i = 0; i < 600 && !is_settled(cluster.world(), kNever); ++i) advance(millis(100));
+    ASSERT_TRUE(is_settled(cluster.world(), kNever));
   }
   void act(cmd::BrokerVerb verb, int broker) { run(cmd::BrokerAction{verb, BrokerId{broker}, 0}); }
   void set(const std::string& key, const std::string& value) { run(cmd::SetTopic{"test_repli", key, value}); }

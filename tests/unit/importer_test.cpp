@@ -7,6 +7,7 @@
 #include <sstream>
 #include <tuple>
 
+#include "core/cluster/top/settled.h"
 #include "core/importer/lose.h"
 #include "core/importer/plan.h"
 #include "core/importer/read.h"
@@ -492,7 +493,7 @@ TEST(ImportPlan, IsUnderWayInTheClusterThatIsOpened) {
   Cluster cluster = session.value().cluster();
   cluster.check_after_every_event(true);
   EXPECT_EQ(cluster.world().meta.partition(Slot{1}).now().adding, (std::vector<BrokerId>{BrokerId{2}}));
-  for (int i = 0; i < 100 && !cluster.settled(); ++i) cluster.advance_to(cluster.now() + millis(500));
+  for (int i = 0; i < 100 && !is_settled(cluster.world(), kNever); ++i) cluster.advance_to(cluster.now() + millis(500));
   EXPECT_EQ(join(cluster.world().meta.partition(Slot{1}).now().replicas), "2,1");
   EXPECT_EQ(join(cluster.world().meta.partition(Slot{2}).now().replicas), "2,1");
 }

@@ -23,7 +23,6 @@
 #include "core/cluster/settings/former_rules.h"
 #include "core/cluster/top/client_waits.h"
 #include "core/cluster/top/operations.h"
-#include "core/cluster/top/settled.h"
 #include "core/cluster/world/controllers.h"
 #include "core/cluster/world/members.h"
 #include "core/cluster/zookeeper/zookeeper.h"
@@ -340,7 +339,5 @@ std::optional<std::string> Cluster::find_violation() const {
     if (auto found = audit_->compare(world_)) return found;
   return invariants::check_groups(world_);
 }
-
-bool Cluster::settled() const { return is_settled(world_, kNever); }
 
 }  // namespace hw

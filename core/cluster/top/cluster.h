@@ -52,10 +52,6 @@ class Cluster {
   /// The line a finished `produce` prints; nothing while it runs.
   std::optional<std::string> produce_output(ProducerIndex client) const;
 
-  /// Nothing but idle traffic is left: every live replica has what its leader has, ISR and high watermarks have followed,
-  /// no broker is between two states, no one-shot producer is busy.
-  bool settled() const;
-
   /// Keeps what arrives for somebody who draws it. Between few brokers each fetch is played then, also those that bring nothing.
   void draw_packets(bool on);
 
