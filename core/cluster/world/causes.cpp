@@ -216,6 +216,22 @@ Causes faults_of_follower(const World& world, Slot slot, BrokerId leader, const 
   return out;
 }
 
+/// The newest event that can have let a follower catch up.
+EventSeq catching_up(const World& world, const Partition& partition, Slot slot, BrokerId leader, BrokerId follower) {
+  const Broker* b = world.broker(follower);
+  if (b == nullptr) return EventSeq{0};
+  EventSeq out = newest(newest(b->state_event, b->fault_event), link(world, node(leader), node(follower)));
+  if (const Replica* r = b->replica(slot); r != nullptr && r->throttle_reported) return r->fault_event;
+  if (const Replica* r = b->replica(slot)) out = newest(out, r->fault_event);
+  if (contains(partition.now().adding, follower)) out = newest(out, partition.reassign_event);
+  // A fenced broker cannot join, whatever it has fetched.
+  for (const NodeId controller : names_of_controller(world))
+    if (!link_is_faulty(world, node(follower), controller)) out = newest(out, link(world, node(follower), controller));
+  // It may reach a new leader although it could not reach the old one.
+  const bool elected = partition.leader_event != world.meta.topic(partition.tp.topic).event;
+  return elected ? newest(out, partition.leader_event) : out;
+}
+
 /// The changes that gave min.insync.replicas its present value.
 Causes min_isr_changes(const World& world, const Topic& topic) {
   const std::int64_t newest_change = newest(topic.config_event, world.controller.config_event).v;
@@ -262,21 +278,6 @@ Causes lag(const World& world, const Partition& partition, Slot slot, BrokerId l
   // It can learn of its partition just before the leader removes it.
   if (changed.v == 0) changed = metadata_link_faults(world, *b, Time{}).first();
   return world.preset.has(Rule::lag_by_messages) ? newest(changed, senders(world, world.meta.topic(partition.tp.topic).name)) : changed;
-}
-
-EventSeq catching_up(const World& world, const Partition& partition, Slot slot, BrokerId leader, BrokerId follower) {
-  const Broker* b = world.broker(follower);
-  if (b == nullptr) return EventSeq{0};
-  EventSeq out = newest(newest(b->state_event, b->fault_event), link(world, node(leader), node(follower)));
-  if (const Replica* r = b->replica(slot); r != nullptr && r->throttle_reported) return r->fault_event;
-  if (const Replica* r = b->replica(slot)) out = newest(out, r->fault_event);
-  if (contains(partition.now().adding, follower)) out = newest(out, partition.reassign_event);
-  // A fenced broker cannot join, whatever it has fetched.
-  for (const NodeId controller : names_of_controller(world))
-    if (!link_is_faulty(world, node(follower), controller)) out = newest(out, link(world, node(follower), controller));
-  // It may reach a new leader although it could not reach the old one.
-  const bool elected = partition.leader_event != world.meta.topic(partition.tp.topic).event;
-  return elected ? newest(out, partition.leader_event) : out;
 }
 
 Causes joining(const World& world, const Partition& partition, Slot slot, BrokerId leader, BrokerId follower) {

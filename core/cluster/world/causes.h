@@ -51,8 +51,6 @@ EventSeq log_dirs(const Broker& broker);
 EventSeq return_of(const World& world, const Broker& broker);
 /// Every fault that keeps a follower behind its leader.
 Causes lag(const World& world, const Partition& partition, Slot slot, BrokerId leader, BrokerId follower);
-/// The newest event that can have let a follower catch up.
-EventSeq catching_up(const World& world, const Partition& partition, Slot slot, BrokerId leader, BrokerId follower);
 /// Why a follower joins the ISR.
 Causes joining(const World& world, const Partition& partition, Slot slot, BrokerId leader, BrokerId follower);
 /// The start of a controlled shutdown. The broker may have been killed or paused since it sent its request.

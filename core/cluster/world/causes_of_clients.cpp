@@ -9,8 +9,7 @@ namespace hw::causes {
 namespace {
 
 const Consumer* consumer_named(const World& world, const std::string& name) {
-  auto it = std::find_if(world.consumers.begin(), world.consumers.end(), [&](const Consumer& c) { return c.name == name; });
-  return it == world.consumers.end() ? nullptr : &*it;
+  return first_where(world.consumers, [&](const Consumer& c) { return c.name == name; });
 }
 
 EventSeq connection(const World& world, std::int32_t id) {

@@ -10,10 +10,9 @@ namespace hw {
 
 /// Null: the group goes by the broker's.
 inline const std::string* own_group_setting(const World& world, const std::string& group, const char* key) {
-  const auto own = world.meta.dynamic_groups.find(group);
-  if (own == world.meta.dynamic_groups.end()) return nullptr;
-  const auto it = own->second.find(key);
-  return it == own->second.end() ? nullptr : &it->second;
+  const cmd::Settings& own = settings_under(world.meta.dynamic_groups, group);
+  const auto it = own.find(key);
+  return it == own.end() ? nullptr : &it->second;
 }
 inline std::int64_t group_number(const World& world, const std::string& group, const char* key, std::int64_t otherwise) {
   const std::string* own = own_group_setting(world, group, key);

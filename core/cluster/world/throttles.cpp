@@ -62,6 +62,14 @@ std::optional<std::int64_t> reassignment_rate(const World& world, BrokerId broke
   return found->second;
 }
 
+/// The rate in bytes per second, if the broker's replica of the partition is throttled on that side.
+std::optional<std::int64_t> rate_of(const World& world, const Broker& broker, Side side, TopicPartition tp) {
+  if (world.preset.has(FormerRule::throttle_per_second)) return std::nullopt;
+  if (const auto rate = reassignment_rate(world, broker.id, side, tp)) return rate;
+  const std::optional<std::int64_t>& rate = quota_of(broker, side).rate;
+  return rate && is_listed(world, broker, side, tp) ? rate : std::nullopt;
+}
+
 bool has_expired(const ReplicationQuotas& quotas, const ReplicationQuota::Sample& sample, Time now) {
   return now - sample.last >= quotas.window * quotas.windows;
 }
@@ -131,13 +139,6 @@ void configure(const World& world, Broker& broker) {
   broker.quotas.window = secs(config_number(broker_configs(), world.static_settings, "replication.quota.window.size.seconds"));
   broker.quotas.leader.rate = configured_rate(world, broker, Side::leader);
   broker.quotas.follower.rate = configured_rate(world, broker, Side::follower);
-}
-
-std::optional<std::int64_t> rate_of(const World& world, const Broker& broker, Side side, TopicPartition tp) {
-  if (world.preset.has(FormerRule::throttle_per_second)) return std::nullopt;
-  if (const auto rate = reassignment_rate(world, broker.id, side, tp)) return rate;
-  const std::optional<std::int64_t>& rate = quota_of(broker, side).rate;
-  return rate && is_listed(world, broker, side, tp) ? rate : std::nullopt;
 }
 
 bool holds_back(World& world, const Broker& broker, Side side, TopicPartition tp, BrokerId follower) {

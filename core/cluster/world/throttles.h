@@ -19,9 +19,6 @@ inline bool may_apply(const World& world, const Broker& broker, Side side) {
   return (side == Side::leader ? broker.quotas.leader : broker.quotas.follower).rate || !world.controller.throttles.empty();
 }
 
-/// The rate in bytes per second, if the broker's replica of the partition is throttled on that side.
-std::optional<std::int64_t> rate_of(const World& world, const Broker& broker, Side side, TopicPartition tp);
-
 /// Whether the broker must leave the partition out of a fetch of `follower`, which is not in sync. The first time, it reports why.
 bool holds_back(World& world, const Broker& broker, Side side, TopicPartition tp, BrokerId follower);
 
