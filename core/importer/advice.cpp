@@ -11,6 +11,9 @@
 namespace hw::importer {
 namespace {
 
+/// Worst first.
+enum class AdviceKind : std::uint8_t { other_ids, plan_blocks_writes, plan_leaders, rf_below_min_isr, min_isr_is_rf, one_rack, two_in_a_rack, min_isr_in_one_rack, internal_rf, leaders, replicas };
+
 class Adviser {
  public:
   Adviser(const Layout& before, const Layout& layout) : before_(before), layout_(layout) {}
@@ -20,15 +23,15 @@ class Adviser {
     look_at_ids();
     look_at_balance();
     look_at_plan();
-    if (found_.contains(Advice::About::plan_leaders)) found_.erase(Advice::About::leaders);
+    if (found_.contains(AdviceKind::plan_leaders)) found_.erase(AdviceKind::leaders);
     std::vector<Advice> out;
     for (auto& [about, advice] : found_) out.push_back(std::move(advice));
     return out;
   }
 
  private:
-  void add(Advice::About about, const Place& place, const hw::Text& text) {
-    const auto [it, fresh] = found_.try_emplace(about, Advice{about, text, place, 1});
+  void add(AdviceKind about, const Place& place, const hw::Text& text) {
+    const auto [it, fresh] = found_.try_emplace(about, Advice{text, place, 1});
     if (!fresh) ++it->second.count;
   }
 
@@ -40,10 +43,10 @@ class Adviser {
       const Place name = place_of(t.name, static_cast<std::int32_t>(i));
       const auto rf = static_cast<std::int64_t>(p.target().size());
       if (least > rf)
-        add(Advice::About::rf_below_min_isr, name, hw::Text::of("import.advice.min_isr_above_replication_factor"_msg, least, rf, rf));
+        add(AdviceKind::rf_below_min_isr, name, hw::Text::of("import.advice.min_isr_above_replication_factor"_msg, least, rf, rf));
       else if (least == rf && rf > 1)
-        add(Advice::About::min_isr_is_rf, name, hw::Text::of("import.advice.min_isr_equals_replication_factor"_msg, rf));
-      if (internal && rf == 1) add(Advice::About::internal_rf, name, "import.advice.internal_topic_single_replica"_msg);
+        add(AdviceKind::min_isr_is_rf, name, hw::Text::of("import.advice.min_isr_equals_replication_factor"_msg, rf));
+      if (internal && rf == 1) add(AdviceKind::internal_rf, name, "import.advice.internal_topic_single_replica"_msg);
       look_at_racks(name, p, least);
     }
   }
@@ -57,12 +60,12 @@ class Adviser {
     }
     const std::set<std::string> racks(of_replicas.begin(), of_replicas.end());
     if (const std::string rack = api::rack_meeting_min_isr(of_replicas, min_isr); !rack.empty())
-      add(Advice::About::min_isr_in_one_rack, name, hw::Text::of("import.advice.min_isr_in_one_rack"_msg, rack, min_isr));
+      add(AdviceKind::min_isr_in_one_rack, name, hw::Text::of("import.advice.min_isr_in_one_rack"_msg, rack, min_isr));
     if (racks_ < 2 || p.replicas.size() < 2) return;
     if (racks.size() == 1)
-      add(Advice::About::one_rack, name, hw::Text::of("import.advice.single_rack"_msg, *racks.begin()));
+      add(AdviceKind::one_rack, name, hw::Text::of("import.advice.single_rack"_msg, *racks.begin()));
     else if (racks.size() < std::min(p.replicas.size(), racks_))
-      add(Advice::About::two_in_a_rack, name, "import.advice.shared_rack"_msg);
+      add(AdviceKind::two_in_a_rack, name, "import.advice.shared_rack"_msg);
   }
 
   static std::size_t rack_count(const Layout& layout) {
@@ -80,7 +83,7 @@ class Adviser {
       (b.down ? gone : alive).push_back(b.id);
     }
     if (alive.empty() || gone.empty()) return;
-    add(Advice::About::other_ids, place_of(gone.front()), hw::Text::of("import.advice.broker_ids_changed"_msg, hw::join(alive), hw::join(gone)));
+    add(AdviceKind::other_ids, place_of(gone.front()), hw::Text::of("import.advice.broker_ids_changed"_msg, hw::join(alive), hw::join(gone)));
   }
 
   /// A broker that the plan empties is meant to have nothing.
@@ -104,8 +107,8 @@ class Adviser {
         for (const BrokerId id : p.replicas)
           if (replicas.contains(id)) ++replicas[id];
       }
-    skew(Advice::About::leaders, leaders, "import.advice.leader_skew"_msg);
-    skew(Advice::About::replicas, replicas, "import.advice.replica_skew"_msg);
+    skew(AdviceKind::leaders, leaders, "import.advice.leader_skew"_msg);
+    skew(AdviceKind::replicas, replicas, "import.advice.replica_skew"_msg);
   }
 
   void look_at_plan() {
@@ -126,7 +129,7 @@ class Adviser {
         if (target != targets.end()) look_at_writes(place_of(t.name, static_cast<std::int32_t>(i)), p, *target->second, layout_.min_isr(t));
       }
     const auto most = [](const auto& each) { return std::ranges::max_element(each, {}, [](const auto& one) { return one.second; })->second; };
-    if (!before.empty() && most(after) > most(before)) skew(Advice::About::plan_leaders, after, "import.advice.plan_leader_skew"_msg);
+    if (!before.empty() && most(after) > most(before)) skew(AdviceKind::plan_leaders, after, "import.advice.plan_leader_skew"_msg);
   }
 
   /// Min ISR is capped at the number of replicas, so it rises as soon as a reassignment adds replicas, before they are in sync.
@@ -135,10 +138,10 @@ class Adviser {
     const std::int64_t added = count_if(target, [&](BrokerId id) { return !contains(p.replicas, id); });
     const std::int64_t needed = std::min(min_isr, now + added);
     if (in_sync >= std::min(min_isr, now) && in_sync < needed)
-      add(Advice::About::plan_blocks_writes, name, hw::Text::of("import.advice.plan_blocks_writes"_msg, needed));
+      add(AdviceKind::plan_blocks_writes, name, hw::Text::of("import.advice.plan_blocks_writes"_msg, needed));
   }
 
-  void skew(Advice::About about, const std::map<BrokerId, std::int64_t>& each, TextId text) {
+  void skew(AdviceKind about, const std::map<BrokerId, std::int64_t>& each, TextId text) {
     if (each.size() < 2) return;
     const auto less = [](const auto& a, const auto& b) { return a.second < b.second; };
     const auto [least, most] = std::minmax_element(each.begin(), each.end(), less);
@@ -153,7 +156,7 @@ class Adviser {
   const Layout& before_;
   const Layout& layout_;
   const std::set<BrokerId> hosts_before_ = hosts_in(before_), hosts_ = hosts_in(layout_);
-  std::map<Advice::About, Advice> found_;
+  std::map<AdviceKind, Advice> found_;
   const std::size_t racks_ = rack_count(layout_);
 };
 

@@ -9,7 +9,6 @@
 namespace hw::importer {
 
 struct Advice {
-  enum class About : std::uint8_t { other_ids, plan_blocks_writes, plan_leaders, rf_below_min_isr, min_isr_is_rf, one_rack, two_in_a_rack, min_isr_in_one_rack, internal_rf, leaders, replicas } about = About::other_ids;
   hw::Text text;          // with its reason
   Place place;            // an example; nothing: about the whole
   std::size_t count = 1;  // partitions that it is true of

@@ -46,7 +46,4 @@ void report_problems(const TopicEvidence& evidence, Layout& layout);
 void add_quorum_assumption(Layout& layout, bool of_rack);
 void add_rack_assumption(Layout& layout);
 
-/// "t-0, t-1 and 12 more"
-hw::Text some_of(const std::vector<Place>& places);
-
 }  // namespace hw::importer

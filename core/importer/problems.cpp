@@ -10,6 +10,14 @@
 namespace hw::importer {
 namespace {
 
+/// "t-0, t-1 and 12 more"
+hw::Text some_of(const std::vector<Place>& places) {
+  constexpr std::size_t kPlacesShown = 6;
+  std::string names;
+  for (std::size_t i = 0; i < std::min(places.size(), kPlacesShown); ++i) names += (i == 0 ? "" : ", ") + shown(places[i]);
+  return places.size() > kPlacesShown ? hw::Text::of("import.and_more"_msg, names, places.size() - kPlacesShown) : hw::Text(names);
+}
+
 void remark_on(const std::vector<Place>& places, Remark::Kind kind, TextId text, Layout& layout) {
   if (!places.empty()) layout.remarks.push_back({kind, {}, hw::Text::of(text, places.size(), some_of(places)), places.front()});
 }
@@ -85,13 +93,6 @@ void add_partition_evidence(const TopicAccount& topic, const PartitionAccount& r
 }
 
 }  // namespace
-
-hw::Text some_of(const std::vector<Place>& places) {
-  constexpr std::size_t kPlacesShown = 6;
-  std::string names;
-  for (std::size_t i = 0; i < std::min(places.size(), kPlacesShown); ++i) names += (i == 0 ? "" : ", ") + shown(places[i]);
-  return places.size() > kPlacesShown ? hw::Text::of("import.and_more"_msg, names, places.size() - kPlacesShown) : hw::Text(names);
-}
 
 void TopicEvidence::add_topic(const TopicAccount& topic, const std::map<std::int32_t, PartitionAccount>& rows) {
   const auto min_isr = topic.settings.find(setting::kMinIsr);
