@@ -126,8 +126,6 @@ void ImportDialog::buildFound() {
   connect(open_, &QPushButton::clicked, this, [this] { openIt(); });
 }
 
-void ImportDialog::setText(const QString& text) { text_->setPlainText(text); }
-
 void ImportDialog::addFiles(const QStringList& paths) {
   files_ += paths;
   files_.removeDuplicates();

@@ -24,7 +24,6 @@ class ImportDialog : public QDialog {
   Q_OBJECT
  public:
   ImportDialog(HostBridge& bridge, QWidget* parent);
-  void setText(const QString& text);
   void addFiles(const QStringList& paths);
   /// Reads all again, at once.
   void look();

@@ -21,33 +21,42 @@
 
 namespace hw::ui {
 
-CopyLine::CopyLine(const Words& label, const Words& name, QWidget* parent) : QWidget(parent) {
-  auto* box = flushRow(this, scaled(6));
-  auto* caption = roleLabel({}, "small", this);
-  box->addWidget(caption);
-  line_ = new QLineEdit(this);
-  line_->setReadOnly(true);
-  line_->setFont(Theme::instance().mono());
-  line_->setProperty("mono", true);
-  copy_ = signButton(Sign::copy, this, Tone::text_dim);
-  inEveryLanguage(this, [this, caption, label, name] {
-    caption->setText(label());
-    line_->setAccessibleName(name());
-    copy_->setToolTip(tr("Copy"));
-    copy_->setAccessibleName(tr("Copy: %1").arg(name()));
-  });
-  connect(copy_, &QToolButton::clicked, this, [this] { QGuiApplication::clipboard()->setText(line_->text()); });
-  box->addWidget(line_, 1);
-  box->addWidget(copy_);
-}
+/// A labelled line of text with a button that copies it.
+class CopyLine : public QWidget {
+  Q_DECLARE_TR_FUNCTIONS(hw::ui::CopyLine)
+ public:
+  CopyLine(const Words& label, const Words& name, QWidget* parent) : QWidget(parent) {
+    auto* box = flushRow(this, scaled(6));
+    auto* caption = roleLabel({}, "small", this);
+    box->addWidget(caption);
+    line_ = new QLineEdit(this);
+    line_->setReadOnly(true);
+    line_->setFont(Theme::instance().mono());
+    line_->setProperty("mono", true);
+    copy_ = signButton(Sign::copy, this, Tone::text_dim);
+    inEveryLanguage(this, [this, caption, label, name] {
+      caption->setText(label());
+      line_->setAccessibleName(name());
+      copy_->setToolTip(tr("Copy"));
+      copy_->setAccessibleName(tr("Copy: %1").arg(name()));
+    });
+    connect(copy_, &QToolButton::clicked, this, [this] { QGuiApplication::clipboard()->setText(line_->text()); });
+    box->addWidget(line_, 1);
+    box->addWidget(copy_);
+  }
 
-void CopyLine::setText(const QString& text) {
-  if (line_->text() == text) return;
-  line_->setText(text);
-  line_->setToolTip(text);
-  line_->setCursorPosition(0);
-  copy_->setEnabled(!text.isEmpty());
-}
+  void setText(const QString& text) {
+    if (line_->text() == text) return;
+    line_->setText(text);
+    line_->setToolTip(text);
+    line_->setCursorPosition(0);
+    copy_->setEnabled(!text.isEmpty());
+  }
+
+ private:
+  QLineEdit* line_;
+  QToolButton* copy_;
+};
 
 DescribePanel::DescribePanel(HostBridge& bridge, QWidget* parent) : LivePanel(250, parent), bridge_(bridge) {
   auto* box = paddedColumn(this, {10, 6, 8, 8}, 4);

@@ -4,26 +4,14 @@
 #include "ui/bridge/host_bridge.h"
 #include "ui/docks/live_panel.h"
 #include "ui/docks/topic_description.h"
-#include "ui/language/language.h"
 
 class QComboBox;
-class QLineEdit;
 class QPlainTextEdit;
 class QToolButton;
 
 namespace hw::ui {
 
-/// A labelled line of text with a button that copies it.
-class CopyLine : public QWidget {
-  Q_OBJECT
- public:
-  CopyLine(const Words& label, const Words& name, QWidget* parent = nullptr);
-  void setText(const QString& text);
-
- private:
-  QLineEdit* line_;
-  QToolButton* copy_;
-};
+class CopyLine;
 
 class DescribePanel : public LivePanel {
   Q_OBJECT

@@ -37,6 +37,24 @@ constexpr std::array<std::pair<Tone, const char*>, 21> kTones{{{Tone::window, "w
                                                                {Tone::quiet, "quiet"},
                                                                {Tone::high_watermark, "hw"}}};
 
+/// The shapes of paintEventGlyph(), which glyph() refers to.
+Html symbols() {
+  const auto symbol = [](const char* id, const char* shape, Attributes more) {
+    more.emplace_back("fill", QStringLiteral("currentColor"));
+    return tag("symbol", {{"id", QLatin1String(id)}, {"viewBox", QStringLiteral("-6 -6 12 12")}}, tag(shape, more));
+  };
+  const auto path = [](const char* d) { return Attributes{{"d", QLatin1String(d)}}; };
+  const auto circle = [](const char* r) { return Attributes{{"r", QLatin1String(r)}}; };
+  const Html cross = tag("symbol", {{"id", QStringLiteral("g-trouble")}, {"viewBox", QStringLiteral("-6 -6 12 12")}},
+                         tag("path", {{"stroke", QStringLiteral("currentColor")}, {"stroke-width", QStringLiteral("2.4")},
+                                      {"stroke-linecap", QStringLiteral("round")}, {"d", QStringLiteral("M-3.2-3.2L3.2 3.2M3.2-3.2L-3.2 3.2")}}));
+  return tag("svg", {{"width", QStringLiteral("0")}, {"height", QStringLiteral("0")}, {"style", QStringLiteral("position:absolute")},
+                     {"aria-hidden", QStringLiteral("true")}},
+             element("defs", symbol("g-crown", "path", path("M-5.2-3L-2.4-.4L0-4.6L2.4-.4L5.2-3L4.2 4L-4.2 4Z")) +
+                                 symbol("g-quiet", "circle", circle("1.8")) + symbol("g-good", "path", path("M0-4.4L4.6 3.6L-4.6 3.6Z")) +
+                                 symbol("g-notice", "circle", circle("4")) + cross + symbol("g-loss", "path", path("M0-5.4L5.4 0L0 5.4L-5.4 0Z"))));
+}
+
 }  // namespace
 
 QString toneClass(Tone tone) {
@@ -53,24 +71,6 @@ QString symbolOf(EventKind kind, EventTone tone) {
 Html glyph(EventKind kind, EventTone tone) {
   return tag("svg", {{"class", QStringLiteral("g ") + toneClass(text::tone(tone))}, {"aria-hidden", QStringLiteral("true")}},
              tag("use", {{"href", QLatin1Char('#') + symbolOf(kind, tone)}}, {}));
-}
-
-// The shapes of paintEventGlyph (ui/signs.cpp).
-Html symbols() {
-  const auto symbol = [](const char* id, const char* shape, Attributes more) {
-    more.emplace_back("fill", QStringLiteral("currentColor"));
-    return tag("symbol", {{"id", QLatin1String(id)}, {"viewBox", QStringLiteral("-6 -6 12 12")}}, tag(shape, more));
-  };
-  const auto path = [](const char* d) { return Attributes{{"d", QLatin1String(d)}}; };
-  const auto circle = [](const char* r) { return Attributes{{"r", QLatin1String(r)}}; };
-  const Html cross = tag("symbol", {{"id", QStringLiteral("g-trouble")}, {"viewBox", QStringLiteral("-6 -6 12 12")}},
-                         tag("path", {{"stroke", QStringLiteral("currentColor")}, {"stroke-width", QStringLiteral("2.4")},
-                                      {"stroke-linecap", QStringLiteral("round")}, {"d", QStringLiteral("M-3.2-3.2L3.2 3.2M3.2-3.2L-3.2 3.2")}}));
-  return tag("svg", {{"width", QStringLiteral("0")}, {"height", QStringLiteral("0")}, {"style", QStringLiteral("position:absolute")},
-                     {"aria-hidden", QStringLiteral("true")}},
-             element("defs", symbol("g-crown", "path", path("M-5.2-3L-2.4-.4L0-4.6L2.4-.4L5.2-3L4.2 4L-4.2 4Z")) +
-                                 symbol("g-quiet", "circle", circle("1.8")) + symbol("g-good", "path", path("M0-4.4L4.6 3.6L-4.6 3.6Z")) +
-                                 symbol("g-notice", "circle", circle("4")) + cross + symbol("g-loss", "path", path("M0-5.4L5.4 0L0 5.4L-5.4 0Z"))));
 }
 
 QString page(const QString& title, const Html& body) {

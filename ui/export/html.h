@@ -13,11 +13,9 @@ namespace hw::ui::html {
 
 /// "t-loss": the class that colours a text or a drawing.
 QString toneClass(Tone tone);
-/// The sign of an event, as the window draws it; from the symbols() of the page.
+/// The sign of an event, as the window draws it; it refers to a symbol that page() defines.
 Html glyph(EventKind kind, EventTone tone);
 QString symbolOf(EventKind kind, EventTone tone);
-/// Definitions that glyph() refers to.
-Html symbols();
 
 struct TableOptions {
   std::function<QString(int row)> link;  // the href of a row's first cell; empty: none

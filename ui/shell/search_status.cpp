@@ -33,6 +33,4 @@ void SearchStatus::showSummary(const QString& summary) {
   show();
 }
 
-QString SearchStatus::text() const { return label_->text(); }
-
 }  // namespace hw::ui

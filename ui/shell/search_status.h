@@ -18,7 +18,6 @@ class SearchStatus : public QWidget {
 
   void showProgress(const api::SearchProgress& progress);
   void showSummary(const QString& summary);
-  QString text() const;
   QPushButton* cancelButton() const { return cancel_; }
 
  private:

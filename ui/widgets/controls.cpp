@@ -54,6 +54,8 @@ QString breakable(QString text) {
 
 namespace {
 
+QString withoutBreaks(QString text) { return text.remove(QChar(0x200B)); }
+
 /// What is copied has none of the marks that breakable() made.
 class PlainCopy : public QObject {
  public:
@@ -90,8 +92,6 @@ class PlainCopy : public QObject {
 };
 
 }  // namespace
-
-QString withoutBreaks(QString text) { return text.remove(QChar(0x200B)); }
 
 void letClear(QLineEdit* edit) {
   edit->setClearButtonEnabled(true);

@@ -118,8 +118,6 @@ QLabel* roleLabel(const QString& text, const char* role, QWidget* parent = nullp
 QFrame* lineOf(QWidget* parent = nullptr);
 /// Names of settings and errors are one long word; lets a line end after each dot or underscore.
 QString breakable(QString text);
-/// The text as it was.
-QString withoutBreaks(QString text);
 /// A button in the line takes away what was typed. It has a name, and Tab passes it by.
 void letClear(QLineEdit* edit);
 /// A label of which a person may select and copy: what is copied is the text as it was.

@@ -66,8 +66,6 @@ void SettingsEdit::setPreset(const std::string& preset) {
   sayAbout();
 }
 
-QString SettingsEdit::about() const { return about_->text(); }
-
 const api::SettingView* SettingsEdit::find(const QString& name) const {
   return first_where(all_, [&](const api::SettingView& s) { return QString::fromStdString(s.name) == name; });
 }

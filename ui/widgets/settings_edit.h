@@ -21,8 +21,6 @@ class SettingsEdit : public QWidget {
   /// Whose defaults hold, and which settings there are.
   void setPreset(const std::string& preset);
   QPlainTextEdit* lines() const { return lines_; }
-  QLineEdit* search() const { return search_; }
-  QString about() const;
 
   /// Adds it with its default, to be changed; where it stands already, goes there.
   void add(const QString& name);

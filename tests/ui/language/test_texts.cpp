@@ -5,6 +5,7 @@
 #include <QDir>
 #include <QLabel>
 #include <QLineEdit>
+#include <QPlainTextEdit>
 #include <QTabWidget>
 
 #include "painted_texts.h"
@@ -265,17 +266,17 @@ class TestTexts : public QObject, private HandWindow {
         [&] { return new ReassignDialog(first, bridge, nullptr); },
         [&] {
           auto* dialog = new ImportDialog(bridge, nullptr);
-          dialog->setText(QStringLiteral("Topic: t Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: 1,2,3\nafter broker 3 was stopped:\n"
-                                         "Topic: t Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: 1,2\nbroker.id=1\nbroker.rack=a # first\n"));
+          dialog->findChild<QPlainTextEdit*>()->setPlainText(QStringLiteral("Topic: t Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: 1,2,3\nafter broker 3 was stopped:\n"
+                                                                            "Topic: t Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: 1,2\nbroker.id=1\nbroker.rack=a # first\n"));
           dialog->look();
           return dialog;
         },
         [&] {
           auto* dialog = new ImportDialog(bridge, nullptr);
           dialog->setWindowTitle(QStringLiteral("import plan"));
-          dialog->setText(QStringLiteral("broker.id=1\nbroker.rack=a\nbroker.id=2\nbroker.rack=b\nbroker.id=3\nbroker.rack=b\n"
-                                         "Topic: t Partition: 0 Leader: 1 Replicas: 1,2 Isr: 1,2\nTopic: t Partition: 1 Leader: 3 Replicas: 3,1 Isr: 3,1\n"
-                                         "Topic: t Partition: 2 Leader: 2 Replicas: 2,3,1 Isr: 2,3,1\n"));
+          dialog->findChild<QPlainTextEdit*>()->setPlainText(QStringLiteral("broker.id=1\nbroker.rack=a\nbroker.id=2\nbroker.rack=b\nbroker.id=3\nbroker.rack=b\n"
+                                                                            "Topic: t Partition: 0 Leader: 1 Replicas: 1,2 Isr: 1,2\nTopic: t Partition: 1 Leader: 3 Replicas: 3,1 Isr: 3,1\n"
+                                                                            "Topic: t Partition: 2 Leader: 2 Replicas: 2,3,1 Isr: 2,3,1\n"));
           dialog->findChild<QTabWidget*>()->setCurrentIndex(1);
           dialog->findChild<ImportPlan*>()->findChild<QLineEdit*>()->setText(QStringLiteral("3"));
           dialog->look();

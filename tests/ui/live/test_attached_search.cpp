@@ -5,6 +5,7 @@
 #include "core/attach/tool.h"
 #include "core/server/core_thread.h"
 
+#include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
 
@@ -52,7 +53,8 @@ class TestAttachedSearch : public QObject {
     locator->choose();
     QTRY_COMPARE(locator->shown().size(), 3);
     QVERIFY(locator->isVisible());
-    QCOMPARE(locator->findChild<SearchStatus*>()->text(), QStringLiteral("Searched all 3 records in 1 partition."));
+    QCOMPARE(locator->findChild<SearchStatus*>()->findChild<QLabel*>()->text(),
+             QStringLiteral("Searched all 3 records in 1 partition."));
     QCOMPARE(searches, 1);
   }
 
@@ -91,7 +93,7 @@ class TestAttachedSearch : public QObject {
     SourceBar bar;
     bar.apply(snapshot);
     QVERIFY(bar.said().contains(QStringLiteral("Connection refused")));
-    QVERIFY(bar.findChild<SearchStatus*>()->text().contains(QStringLiteral("20 of up to 300 records")));
+    QVERIFY(bar.findChild<SearchStatus*>()->findChild<QLabel*>()->text().contains(QStringLiteral("20 of up to 300 records")));
     QVERIFY(bar.cancelSearchButton()->isVisible());
     source.search.reset();
     snapshot.source = std::make_shared<api::SourceView>(source);

@@ -74,11 +74,11 @@ class TestDialogs : public QObject {
     NewClusterDialog dialog(bridge, nullptr);
     auto* edit = dialog.findChild<SettingsEdit*>();
     QVERIFY(edit);
-    edit->search()->completer()->setCompletionPrefix(QStringLiteral("LAG.TIME"));
-    QCOMPARE(edit->search()->completer()->completionCount(), 1);
+    edit->findChild<QLineEdit*>()->completer()->setCompletionPrefix(QStringLiteral("LAG.TIME"));
+    QCOMPARE(edit->findChild<QLineEdit*>()->completer()->completionCount(), 1);
     edit->add(QStringLiteral("replica.lag.time.max.ms"));
     QCOMPARE(edit->lines()->toPlainText(), QStringLiteral("replica.lag.time.max.ms=30000"));
-    QVERIFY(!edit->about().isEmpty());
+    QVERIFY(!edit->findChild<QLabel*>()->text().isEmpty());
     edit->lines()->insertPlainText(QStringLiteral("5000"));  // its value is selected, to be typed over
     edit->add(QStringLiteral("replica.lag.time.max.ms"));    // goes there, and adds none
     const auto commands = dialog.commands();
@@ -127,7 +127,7 @@ class TestDialogs : public QObject {
     auto* remarks = named<QTreeWidget>(dialog, "Findings");
     auto* choice = dialog->findChild<QComboBox*>();
     const auto look = [&](const char* text) {
-      dialog->setText(QString::fromLatin1(text));
+      dialog->findChild<QPlainTextEdit*>()->setPlainText(QString::fromLatin1(text));
       dialog->look();
       bridge.poll();
     };
@@ -159,8 +159,8 @@ class TestDialogs : public QObject {
     auto* dialog = new ImportDialog(bridge, nullptr);
     const QPointer<ImportDialog> there(dialog);
     dialog->show();
-    dialog->setText(QStringLiteral("Topic: t Partition: 0 Leader: 3 Replicas: 3,1 Isr: 3,1\nTopic: t Partition: 1 Leader: 1 Replicas: 1,3 Isr: 1,3\n"
-                                   "Topic: t Partition: 2 Leader: 2 Replicas: 2 Isr: 2\n"));
+    dialog->findChild<QPlainTextEdit*>()->setPlainText(QStringLiteral("Topic: t Partition: 0 Leader: 3 Replicas: 3,1 Isr: 3,1\nTopic: t Partition: 1 Leader: 1 Replicas: 1,3 Isr: 1,3\n"
+                                                                      "Topic: t Partition: 2 Leader: 2 Replicas: 2 Isr: 2\n"));
     const auto look = [&] {
       dialog->look();
       bridge.poll();
@@ -205,7 +205,7 @@ class TestDialogs : public QObject {
     auto* dialog = new ImportDialog(bridge, nullptr);
     const QPointer<ImportDialog> there(dialog);
     dialog->show();
-    dialog->setText(QStringLiteral("some words\nTopic: t\tPartitionCount: 2\tReplicationFactor: 1\tConfigs: \n\tTopic: t\tPartition: 0\tLeader: 1\tReplicas: 1\tIsr: 1\n"));
+    dialog->findChild<QPlainTextEdit*>()->setPlainText(QStringLiteral("some words\nTopic: t\tPartitionCount: 2\tReplicationFactor: 1\tConfigs: \n\tTopic: t\tPartition: 0\tLeader: 1\tReplicas: 1\tIsr: 1\n"));
     dialog->look();
     bridge.poll();
     api::Imported::Place place;

@@ -341,9 +341,9 @@ class TestWindow : public QObject, private HandWindow {
     for (const auto& [words, expected] : cases) {
       window_->files().askImport();
       auto* dialog = window_->findChild<ImportDialog*>();
-      dialog->setText(QStringLiteral("broker.id=6\nbackground.threads=1\nbackground.threads=2\n"
-                                     "Topic: orders\tPartitionCount: 2\tReplicationFactor: 2\tConfigs: min.insync.replicas=2\n"
-                                     "\tTopic: orders\tPartition: 0\tLeader: 5\tReplicas: 5,6\tIsr: 5,6\n"));
+      dialog->findChild<QPlainTextEdit*>()->setPlainText(QStringLiteral("broker.id=6\nbackground.threads=1\nbackground.threads=2\n"
+                                                                        "Topic: orders\tPartitionCount: 2\tReplicationFactor: 2\tConfigs: min.insync.replicas=2\n"
+                                                                        "\tTopic: orders\tPartition: 0\tLeader: 5\tReplicas: 5,6\tIsr: 5,6\n"));
       dialog->look();
       settle();
       for (auto* tree : dialog->findChildren<QTreeWidget*>())
