@@ -52,8 +52,6 @@ struct PollLoopView {
   Duration work;
   std::int32_t max_poll_records = 0;
   Duration max_poll_interval;
-  /// When the poll interval ends. It is set only while the member works on records.
-  std::optional<Time> poll_due;
   /// The member exceeded its poll interval and has not rejoined yet.
   bool overran = false;
   /// "before" or "after", as the `commit` setting has it. It is empty for automatic commits.

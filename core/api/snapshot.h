@@ -109,7 +109,7 @@ struct ControllerView {
   BrokerId inside{-1};               // the broker that it is a part of; -1: none
   BrokerState state = BrokerState::running;
   ControllerRole role = ControllerRole::follower;
-  std::int32_t epoch = 0, leader = -1;  // as it knows
+  std::int32_t epoch = 0;            // as it knows
   std::int64_t log_end = 0, high_watermark = 0, behind = 0;  // behind: the one that leads
   bool voter = true;                 // else an observer
   bool joins = false;                // is to vote as soon as it has caught up
@@ -333,8 +333,7 @@ enum class GroupState : std::uint8_t { empty, preparing_rebalance, completing_re
 
 /// A member of a streams group (KIP-1071), with its tasks: "0_2" is partition 2 of subtopology 0.
 struct StreamsMemberView {
-  std::string client, process;       // the instance that it runs in
-  std::int32_t epoch = 0;
+  std::string client;
   std::vector<std::string> active, standby, warmup;
   std::vector<std::string> awaited;  // active ones that it is to get, and others have not given back yet
   bool operator==(const StreamsMemberView&) const = default;

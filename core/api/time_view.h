@@ -30,7 +30,6 @@ struct BranchView {
   std::string name;                                    // Empty unless the user named it.
   std::string first_command;                           // text of the command that made it; empty for the first branch
   Time fork, begin, end;                               // When it leaves its parent, and the period that can be shown.
-  EventSeq first_event{1};                             // its own events begin there
   std::shared_ptr<const std::vector<Mark>> marks;      // its own, rising; never null
   std::shared_ptr<const std::vector<Sample>> metrics;  // its own, rising; never null
   Text first_action;                                   // What `first_command` did, in words. It may be empty.

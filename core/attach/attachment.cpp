@@ -209,7 +209,6 @@ void Attachment::fill_time(api::Snapshot& out) const {
   branch.id = BranchId{0};
   branch.begin = branch.fork = time.begin;
   branch.end = time.end;
-  branch.first_event = EventSeq{course_.first_event()};
   branch.marks = course_.marks();
   branch.metrics = samples_;
   time.branches.push_back(std::move(branch));

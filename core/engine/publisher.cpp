@@ -166,7 +166,6 @@ api::BranchView Publisher::branch_view(Travel& travel, const history::Timeline::
     if (const Event& event = *end->event(seq); event.outside) view.first_action = Text(event.title, event.args);
   view.begin = timeline.begin_of(branch.id).at;
   view.end = branch.end.at;
-  view.first_event = branch.first_event;
   view.marks = marks_[branch.id].list;
   view.metrics = travel.gauges().of(branch.id);
   return view;

@@ -112,8 +112,6 @@ std::vector<std::string> task_names(const std::set<coordinator::TaskId>& tasks) 
 StreamsMemberView streams_member_picture(const coordinator::Member& m) {
   StreamsMemberView v;
   v.client = m.client;
-  v.process = m.streams->process;
-  v.epoch = m.consumer.epoch;
   const std::set<coordinator::TaskId> active = coordinator::active_of(m.streams->assigned);
   std::set<coordinator::TaskId> awaited = coordinator::active_of(m.streams->target);
   for (const coordinator::TaskId& task : active) awaited.erase(task);

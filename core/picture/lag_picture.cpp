@@ -228,7 +228,6 @@ void show_poll_loop(const World& world, const Consumer& c, ConsumerView& view) {
   loop.max_poll_records = c.settings.max_poll_records;
   loop.max_poll_interval = c.settings.max_poll_interval;
   loop.overran = c.running && (c.loop.overran || (c.loop.overrun_event.v > 0 && c.generation < 0));
-  if (c.loop.step == PollLoop::Step::processing && !loop.overran) loop.poll_due = c.loop.polled_at + c.settings.max_poll_interval;
   view.lag = 0;
   for (std::size_t i = 0; i < c.assigned.size(); ++i) {
     AssignedPartition& shown = view.assigned[i];

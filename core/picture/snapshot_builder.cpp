@@ -59,7 +59,6 @@ std::vector<ControllerView> controller_pictures(const World& world) {
     v.state = static_cast<BrokerState>(c.state);
     v.role = c.role == QuorumRole::leader ? ControllerRole::leader : c.role == QuorumRole::follower ? ControllerRole::follower : ControllerRole::undecided;
     v.epoch = c.epoch;
-    v.leader = c.leader;
     v.log_end = c.log.end;
     v.high_watermark = c.high_watermark;
     v.behind = std::max<std::int64_t>(0, end - c.log.end);

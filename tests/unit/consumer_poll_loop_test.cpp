@@ -64,8 +64,10 @@ TEST(PollLoopSnapshot, ShowsTheOverrunAndThePoisonRecord) {
   lab.wait(secs(3));
   EXPECT_EQ(first_partition(lab).owner, ConsumerIndex{0});
   EXPECT_EQ(first_partition(lab).lag, 8);
-  ASSERT_TRUE(loop().poll_due);
-  lab.cluster().advance_to(*loop().poll_due);
+  const PollLoop& polling = lab.world().consumers.at(0).loop;
+  ASSERT_EQ(polling.step, PollLoop::Step::processing);
+  ASSERT_FALSE(loop().overran);
+  lab.cluster().advance_to(polling.polled_at + secs(6));
   EXPECT_TRUE(loop().overran);
   EXPECT_EQ(first_partition(lab).owner, ConsumerIndex{-1});
   EXPECT_EQ(first_partition(lab).lag, 10);

@@ -297,7 +297,7 @@ TEST(HostTime, ActingInThePastMakesABranch) {
   const std::string old_end = text_of(*desk.at(Time{20000000}));
   desk.events();
   desk.core().seek(Time{2000000});
-  desk.at(Time{2000000});
+  const std::int64_t events_at_fork = desk.at(Time{2000000})->events;
   EXPECT_FALSE(desk.run("kill broker 9").ok);
   EXPECT_EQ(desk.core().latest()->time.branches.size(), 1u) << "what is refused makes no branch";
   EXPECT_TRUE(desk.run("describe test_repli").ok);
@@ -312,7 +312,7 @@ TEST(HostTime, ActingInThePastMakesABranch) {
   EXPECT_EQ(s->brokers[1]->state, api::BrokerState::killed);
   const std::vector<Event> events = desk.events();
   ASSERT_FALSE(events.empty());
-  EXPECT_EQ(events.front().seq, s->time.branches[1].first_event) << "numbers begin again where the branch begins";
+  EXPECT_EQ(events.front().seq, EventSeq{events_at_fork + 1}) << "numbers begin again where the branch begins";
   desk.run("advance 5s");
   desk.core().switch_branch(BranchId{0});
   s = desk.until([](const api::Snapshot& x) { return x.time.branch == BranchId{0}; });
