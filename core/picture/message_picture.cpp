@@ -22,13 +22,17 @@ wire::Drawn drawn(protocol::ApiKey api) {
   return row == nullptr ? wire::Drawn{} : row->drawn;
 }
 
+/// Fills the kind, the records and the first error. The partition is the one that is looked at if it has records or an error, else the first
+/// with records, else the first with an error.
 struct Describe {
   TopicPartition looked;
-  BodyPicture out;
+  PacketView& out;
+
+  bool is_loud() const { return out.records > 0 || out.error != 0; }
 
   void note(TopicPartition tp, std::int64_t records, ErrorCode error) {
     const bool loud = records > 0 || error != ErrorCode::NONE;
-    const bool first = records > 0 ? out.records == 0 : loud && !out.loud();
+    const bool first = records > 0 ? out.records == 0 : loud && !is_loud();
     const bool found = looked.topic.v >= 0 && out.partition == looked;
     if (loud && !found && (first || tp == looked)) out.partition = tp;
     out.records += records;
@@ -52,7 +56,7 @@ struct Describe {
     out.kind = PacketKind::produce_answer;
     for (const msg::ProducedPart& part : m.parts) {
       note(part.tp, 0, part.error);
-      if (out.partition.topic.v < 0 || (part.tp == looked && !out.loud())) out.partition = part.tp;
+      if (out.partition.topic.v < 0 || (part.tp == looked && !is_loud())) out.partition = part.tp;
     }
   }
   void operator()(const msg::ShareFetch& m) {
@@ -219,7 +223,6 @@ void complete_wire_requests(std::vector<PacketView>& packets) {
 PacketView arrived(const World& world, const PacketTrace& t, TopicPartition looked) {
   PacketView p = packet_picture(world, *t.message, looked, true);
   p.arrives = t.arrived;
-  p.delivered = true;
   p.held = false;
   return p;
 }
@@ -233,35 +236,23 @@ int rank(const PacketView& p) {
 }  // namespace
 
 PacketView packet_picture(const World& world, const msg::Message& m, TopicPartition looked, bool delivered) {
-  const BodyPicture body = describe_message(m, looked);
   PacketView p;
+  Describe describe{looked, p};
+  visit([&describe](const auto& body) { describe(body); }, m.body);
+  // An answer to a fetch does not say whose fetch it was.
+  if (p.kind == PacketKind::fetch_answer && m.to.kind != NodeKind::broker) p.kind = PacketKind::consume_answer;
   p.id = m.id;
-  p.kind = body.kind;
   p.from = drawn_as(world, m.from, p.kind);
   p.to = drawn_as(world, m.to, p.kind);
   p.sent = m.sent;
   p.arrives = m.arrives;
+  p.delivered = delivered;
   p.held = m.held;
-  p.partition = body.partition;
-  p.records = body.records;
-  p.error = body.error;
   p.client = client_of(p.from, p.to);
   p.correlation = m.corr;
   if (const auto* request = get_if<msg::Produce>(&m.body)) p.acks = static_cast<Acks>(request->acks);
   p.parts = parts_of(world, m, looked, delivered);
   return p;
-}
-
-BodyPicture describe_body(const msg::Body& body, TopicPartition looked) {
-  Describe describe{looked, {}};
-  visit([&describe](const auto& m) { describe(m); }, body);
-  return describe.out;
-}
-
-BodyPicture describe_message(const msg::Message& message, TopicPartition looked) {
-  BodyPicture out = describe_body(message.body, looked);
-  if (out.kind == PacketKind::fetch_answer && message.to.kind != NodeKind::broker) out.kind = PacketKind::consume_answer;
-  return out;
 }
 
 std::vector<PacketView> packet_pictures(const World& world, std::size_t arrived_from, std::size_t max, TopicPartition looked) {

@@ -17,6 +17,15 @@ BatchRef batch(std::int32_t count) {
   return b;
 }
 
+/// A message between two brokers.
+PacketView describe_body(msg::Body body, TopicPartition looked = {}) {
+  msg::Message m;
+  m.from = kB0;
+  m.to = kB1;
+  m.body = std::move(body);
+  return packet_picture(World(), m, looked);
+}
+
 TEST(HostPackets, Kinds) {
   auto kind = [](msg::Body body) { return describe_body(body).kind; };
   EXPECT_EQ(kind(msg::Heartbeat{}), PacketKind::heartbeat);
@@ -43,9 +52,9 @@ TEST(HostPackets, FetchesOfFollowersAndOfConsumers) {
   m.from = kB0;
   m.to = kB1;
   m.body = msg::FetchAnswer{};
-  EXPECT_EQ(describe_message(m).kind, PacketKind::fetch_answer);
+  EXPECT_EQ(packet_picture(World(), m).kind, PacketKind::fetch_answer);
   m.to = kC0;
-  EXPECT_EQ(describe_message(m).kind, PacketKind::consume_answer);
+  EXPECT_EQ(packet_picture(World(), m).kind, PacketKind::consume_answer);
 }
 
 TEST(HostPackets, RecordsAndErrors) {
@@ -54,7 +63,7 @@ TEST(HostPackets, RecordsAndErrors) {
   fetched.parts[0].tp = kP0;
   fetched.parts[1].tp = kP1;
   fetched.parts[1].entries.push_back(LogEntry{Offset{5}, LeaderEpoch{0}, Time{}, batch(7)});
-  BodyPicture picture = describe_body(fetched);
+  PacketView picture = describe_body(fetched);
   EXPECT_EQ(picture.partition, kP1) << "the first with records";
   EXPECT_EQ(picture.records, 7);
   EXPECT_EQ(picture.error, 0);
@@ -86,8 +95,9 @@ TEST(HostPackets, RecordsAndErrors) {
   picture = describe_body(refused);
   EXPECT_EQ(picture.partition, kP1);
   EXPECT_EQ(picture.records, 0);
-  EXPECT_TRUE(picture.loud());
-  EXPECT_FALSE(describe_body(msg::Fetch{}).loud());
+  EXPECT_NE(picture.error, 0);
+  EXPECT_EQ(describe_body(msg::Fetch{}).records, 0);
+  EXPECT_EQ(describe_body(msg::Fetch{}).error, 0);
 }
 
 TEST(HostPackets, OnTheirWayHeldAndArrived) {
