@@ -160,10 +160,4 @@ std::shared_ptr<const Differences> Comparer::compare(std::shared_ptr<const api::
   return out;
 }
 
-Differences compare(const api::Snapshot& here, const api::Snapshot& beside) {
-  // The snapshots are used only during this call.
-  const auto borrow = [](const api::Snapshot& s) { return std::shared_ptr<const api::Snapshot>(std::shared_ptr<void>(), &s); };
-  return *Comparer().compare(borrow(here), borrow(beside));
-}
-
 }  // namespace hw::explain

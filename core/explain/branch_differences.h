@@ -61,10 +61,8 @@ struct Differences {
   bool empty() const { return partitions.empty() && brokers.empty() && lost[0] == lost[1]; }
 };
 
-/// Matches topics by name, and leaves out internal topics.
-Differences compare(const api::Snapshot& here, const api::Snapshot& beside);
-
-/// Compares a series of snapshot pairs. It visits only the partitions that changed since the last pair.
+/// Compares a series of snapshot pairs. It visits only the partitions that changed since the last pair. It matches topics by name,
+/// and leaves out internal topics.
 class Comparer {
  public:
   std::shared_ptr<const Differences> compare(std::shared_ptr<const api::Snapshot> here,

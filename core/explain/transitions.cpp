@@ -10,6 +10,27 @@ namespace {
 
 using api::kUnknownBroker;
 
+enum class ElectionKind : std::uint8_t { clean, unclean, unknown };
+
+/// `after` must have a leader.
+ElectionKind kind_of_election(const Transition& transition) {
+  const ObservedPartition& before = transition.before;
+  const ObservedPartition& after = transition.after;
+  if (transition.reported_unclean) return ElectionKind::unclean;
+  if (transition.evidence == Evidence::complete_log) return ElectionKind::clean;
+  const bool was_in_isr = is_among(before.isr, after.leader);
+  const bool was_in_elr = is_among(before.elr, after.leader);
+  if (transition.evidence == Evidence::incomplete_log)
+    return was_in_isr || was_in_elr ? ElectionKind::clean : ElectionKind::unknown;
+  const bool next_epoch = before.leader_epoch.v >= 0 && after.leader_epoch.v <= before.leader_epoch.v + 1;
+  // Between two polls, a broker can crash, leave the ISR, register again and be elected as the last known leader.
+  if (was_in_isr) return before.leader_epoch.v < 0 || next_epoch ? ElectionKind::clean : ElectionKind::unknown;
+  // A member of the ELR leaves it when it registers after an unclean shutdown, and may be elected a moment later.
+  if (was_in_elr) return transition.leader_was_running ? ElectionKind::clean : ElectionKind::unknown;
+  // Nobody can join the ISR of a partition without a leader. Otherwise, it may have joined since the previous poll.
+  return before.leader.v < 0 && (next_epoch || after.isr.size() == 1) ? ElectionKind::unclean : ElectionKind::unknown;
+}
+
 std::optional<ObservedChange> leader_change(const Transition& transition) {
   const BrokerId leader = transition.after.leader;
   if (leader == transition.before.leader && !transition.reported_unclean) return std::nullopt;
@@ -72,24 +93,6 @@ void describe_election(const ObservedPartition& before, const ObservedPartition&
 }
 
 }  // namespace
-
-ElectionKind kind_of_election(const Transition& transition) {
-  const ObservedPartition& before = transition.before;
-  const ObservedPartition& after = transition.after;
-  if (transition.reported_unclean) return ElectionKind::unclean;
-  if (transition.evidence == Evidence::complete_log) return ElectionKind::clean;
-  const bool was_in_isr = is_among(before.isr, after.leader);
-  const bool was_in_elr = is_among(before.elr, after.leader);
-  if (transition.evidence == Evidence::incomplete_log)
-    return was_in_isr || was_in_elr ? ElectionKind::clean : ElectionKind::unknown;
-  const bool next_epoch = before.leader_epoch.v >= 0 && after.leader_epoch.v <= before.leader_epoch.v + 1;
-  // Between two polls, a broker can crash, leave the ISR, register again and be elected as the last known leader.
-  if (was_in_isr) return before.leader_epoch.v < 0 || next_epoch ? ElectionKind::clean : ElectionKind::unknown;
-  // A member of the ELR leaves it when it registers after an unclean shutdown, and may be elected a moment later.
-  if (was_in_elr) return transition.leader_was_running ? ElectionKind::clean : ElectionKind::unknown;
-  // Nobody can join the ISR of a partition without a leader. Otherwise, it may have joined since the previous poll.
-  return before.leader.v < 0 && (next_epoch || after.isr.size() == 1) ? ElectionKind::unclean : ElectionKind::unknown;
-}
 
 std::optional<ObservedChange> change_of(const Transition& transition, Aspect aspect) {
   if (aspect == Aspect::leader) return leader_change(transition);

@@ -43,11 +43,6 @@ struct Transition {
   bool leader_was_running = false;
 };
 
-enum class ElectionKind : std::uint8_t { clean, unclean, unknown };
-
-/// `after` must have a leader.
-ElectionKind kind_of_election(const Transition& transition);
-
 /// A transition has at most one event for each.
 enum class Aspect : std::uint8_t { leader, isr, reassignment };
 

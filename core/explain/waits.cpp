@@ -22,15 +22,14 @@ bool awaits_election(cmd::ElectionKind kind, const api::TopicView& topic, const 
 }
 
 std::optional<PendingElection> pending_election(cmd::ElectionKind kind, const api::Snapshot& snapshot) {
-  PendingElection election{kind, 0, kind == cmd::ElectionKind::unclean ? snapshot.unclean_check : snapshot.preferred_check};
+  PendingElection election{kind, kind == cmd::ElectionKind::unclean ? snapshot.unclean_check : snapshot.preferred_check};
   const api::TopicView* last = nullptr;
   api::for_each_user_partition(snapshot, [&](const api::TopicView& topic, const api::PartitionView& partition) {
     if (!awaits_election(kind, topic, partition)) return;
-    ++election.partitions;
     if (last != &topic) election.commands.emplace_back(cmd::Elect{kind, topic.name});
     last = &topic;
   });
-  return election.partitions > 0 ? std::optional(std::move(election)) : std::nullopt;
+  return election.commands.empty() ? std::nullopt : std::optional(std::move(election));
 }
 
 bool delays_reassignment(const api::PartitionView& partition, const api::ReplicaView& replica) {

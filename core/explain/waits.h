@@ -13,7 +13,6 @@ namespace hw::explain {
 /// Partitions that could get a leader, or their preferred leader, and wait for the controller's periodic check.
 struct PendingElection {
   cmd::ElectionKind kind = cmd::ElectionKind::preferred;
-  int partitions = 0;
   /// It is not set if automatic rebalancing is off.
   std::optional<api::PeriodicCheck> check;
   /// These run the election now.

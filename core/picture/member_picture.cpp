@@ -16,19 +16,20 @@ bool was_killed(const World& world, const Consumer& consumer) {
   return event != nullptr && event->reason == EventReason::killed;
 }
 
+/// The group as its coordinator has it in memory, or null.
+const coordinator::Group* coordinated_group(const World& world, const std::string& group) {
+  const Broker* broker = coordinator_of(world, group);
+  if (broker == nullptr) return nullptr;
+  const auto found = broker->groups.groups.find(group);
+  return found != broker->groups.groups.end() && broker->groups.loaded.contains(found->second.partition) ? &found->second : nullptr;
+}
+
 }  // namespace
 
 const Broker* coordinator_of(const World& world, const std::string& group) {
   const Partition* home = offsets_partition_of(world, group);
   const Broker* broker = home == nullptr ? nullptr : world.broker(home->now().leader);
   return broker != nullptr && broker->process_alive() ? broker : nullptr;
-}
-
-const coordinator::Group* coordinated_group(const World& world, const std::string& group) {
-  const Broker* broker = coordinator_of(world, group);
-  if (broker == nullptr) return nullptr;
-  const auto found = broker->groups.groups.find(group);
-  return found != broker->groups.groups.end() && broker->groups.loaded.contains(found->second.partition) ? &found->second : nullptr;
 }
 
 const coordinator::Member* lingering_member(const coordinator::Group& group, const Consumer& consumer) {

@@ -11,8 +11,6 @@ namespace hw::api {
 
 /// The broker that coordinates the group according to the controller. Null if there is none, or its process is gone.
 const Broker* coordinator_of(const World& world, const std::string& group);
-/// The group as that broker has it in memory, or null.
-const coordinator::Group* coordinated_group(const World& world, const std::string& group);
 
 /// The consumer's earlier process if the coordinator still counts it as a member, or null.
 const coordinator::Member* lingering_member(const coordinator::Group& group, const Consumer& consumer);

@@ -9,6 +9,10 @@ namespace hw::explain::branch_differences_test {
 
 using tests::ExplainedRun;
 
+Differences compare(const api::Snapshot& here, const api::Snapshot& beside) {
+  return *Comparer().compare(std::make_shared<const api::Snapshot>(here), std::make_shared<const api::Snapshot>(beside));
+}
+
 ExplainedRun after(const std::vector<std::string>& lines) {
   ExplainedRun run({"cluster brokers=3", "topic create t assignment=0:1:2", "topic create u assignment=1:2", "advance 1s"});
   run.run(lines);

@@ -21,6 +21,10 @@ using namespace hw::ui::canvas;
 
 namespace {
 
+Differences compare(const api::Snapshot& here, const api::Snapshot& beside) {
+  return *Comparer().compare(std::make_shared<const api::Snapshot>(here), std::make_shared<const api::Snapshot>(beside));
+}
+
 using Change = std::function<void(api::PartitionView&)>;
 
 /// A copy with one partition changed; the others are shared.

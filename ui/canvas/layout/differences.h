@@ -7,7 +7,7 @@
 namespace hw::ui::canvas {
 
 using explain::at, explain::other, explain::Side;
-using explain::BrokerDifference, explain::compare, explain::Comparer, explain::Differences, explain::PartitionDifference, explain::ReplicaDifference;
+using explain::BrokerDifference, explain::Comparer, explain::Differences, explain::PartitionDifference, explain::ReplicaDifference;
 namespace differs = explain::differs;
 
 /// What one canvas marks.
