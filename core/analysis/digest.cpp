@@ -239,7 +239,6 @@ void Digest::refusal(const World& world, const Event& e) {
 void Digest::say(std::size_t at) {
   Coming& c = found_[at];
   const Sum& sum = sums_[at];
-  c.records = sum.records;
   const std::string broker = std::to_string(c.broker.v);
   std::vector<Coming::Phrase> out;
   const auto add = [&](TextId text, Texts args) { out.push_back({text, std::move(args)}); };

@@ -28,8 +28,6 @@ class WhatIf {
   /// Whom somebody looks at: found out before others, and again after each other row while it is not of the same moment. {-1} and an
   /// empty rack: nobody.
   void look_first(BrokerId broker, std::string rack);
-  /// Brokers and racks; 0 before the first call of work().
-  std::size_t row_count() const { return rows_.size(); }
   /// Another cluster, branch or moment: rows found so far say nothing about it.
   void forget();
   /// Never null.

@@ -64,8 +64,6 @@ WhySteps explain(const World& world, const ToldError& told);
 /// What a producer waits for that has heard nothing for longer than a healthy answer takes, and what it will be told when; else nothing.
 WhySteps why_waits(const World& world, const Producer& producer);
 WhySteps why_waits(const World& world, const Consumer& c);
-/// The causes of a wait, and its obstacle. The arguments of `headline` are the client and the partition.
-WhySteps why_obstacle(const World& world, ClientIndex client, const api::ClientWait& wait, TextId headline);
 /// Why a simulated consumer makes no progress: it exceeds its poll interval, or a poison record blocks it. Empty if neither applies.
 WhySteps why_processing(const World& world, const Consumer& c);
 

@@ -362,7 +362,7 @@ Texts producer_values(const World& world, const ToldError& told) {
   Texts v(10, "?");
   const Topic* topic = nullptr;
   v[0] = id_or(told.broker, "?");
-  v[1] = told.producer == nullptr ? Text("why.value.the_partition"_msg) : Text(told.producer->topic);
+  v[1] = told.producer->topic;
   if (slot.v >= 0) {
     topic = &world.meta.topic(told.partition.topic);
     const PartitionState& now = world.meta.partition(slot).now();
@@ -373,7 +373,6 @@ Texts producer_values(const World& world, const ToldError& told) {
     v[8] = join(missing_because(world, told, Absence::down));
   }
   v[9] = special_value(world, told, topic);
-  if (told.producer == nullptr) return v;
   v[4] = told.producer->name;
   if (settings_of(told) == nullptr) {
     v[6] = v[7] = "why.value.client_setting"_msg;

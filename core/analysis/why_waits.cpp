@@ -142,6 +142,39 @@ TextId outlook_of(const Producer& p, const HeldUp& held) {
                                   : "why.wait.outlook.request_timeout_then_retry"_msg;
 }
 
+/// The causes of a wait, and its obstacle. The arguments of `headline` are the client and the partition.
+WhySteps why_obstacle(const World& world, ClientIndex client, const api::ClientWait& wait, TextId headline) {
+  const api::Obstacle& obstacle = wait.obstacle;
+  const Producer* p = client.producer.v < 0 ? nullptr : &world.producers[static_cast<std::size_t>(client.producer.v)];
+  const Consumer* c = p != nullptr ? nullptr : &world.consumers[static_cast<std::size_t>(client.consumer.v)];
+  WhySteps out = chain_of(world, causes::of_obstacle(world, p != nullptr ? node(p->index) : node(c->index), obstacle));
+  const auto add = [&](WhyRole role, Time at, TextId text, Texts args) {
+    out.push_back({.role = role, .at = at, .broker = obstacle.leader, .partition = wait.partition, .client = client, .text = text, .args = std::move(args)});
+  };
+  const std::string topics = p != nullptr ? p->topic : fmt::format("{}", fmt::join(c->topics, ", "));
+  const auto name_of = [&](TopicPartition tp) { return world.meta.slot_of(tp).v < 0 ? topics : world.meta.name_of(tp); };
+  add(WhyRole::told, wait.since, headline, {p != nullptr ? p->name : c->name, name_of(wait.partition)});
+  if (obstacle.reason == StallReason::offsets_topic && obstacle.detail != obstacle.reason)
+    add(WhyRole::rule, world.now(), "why.wait.offsets_partition"_msg, {name_of(obstacle.partition), api::obstacle_text(obstacles::behind(obstacle.detail, obstacle))});
+  else
+    add(WhyRole::rule, world.now(), "why.wait.obstacle"_msg, {name_of(obstacle.is_known() ? obstacle.partition : wait.partition), api::obstacle_text(obstacle)});
+  if (obstacle.detail == StallReason::no_topic) add(WhyRole::remedy, world.now(), "why.fix.create_missing_topic"_msg, {});
+  if (p != nullptr && producer::is_transactional(*p) && obstacle.detail == StallReason::coordinator && std::ssize(world.brokers) < world.config.txn_replication)
+    add(WhyRole::rule, world.now(), "why.wait.transaction_topic"_msg, {std::to_string(world.config.txn_replication)});
+  if (world.meta.slot_of(obstacle.partition).v < 0) return out;
+  const Topic& topic = world.meta.topic(obstacle.partition.topic);
+  const PartitionState& state = world.meta.state(obstacle.partition);
+  for (const Producer& writer : world.producers) {
+    if (obstacle.detail != StallReason::open_transaction || !writer.transaction.open || writer.topic != topic.name) continue;
+    add(WhyRole::remedy, world.now(), "why.fix.run"_msg, {"producer commit " + writer.name});
+    out.back().commands = fmt::format("producer commit \"{}\"", writer.name);
+  }
+  if (topic.internal && state.replicas.size() == 1) add(WhyRole::rule, world.now(), "why.wait.one_offsets_replica"_msg, {});
+  if (obstacle.detail == StallReason::min_isr)
+    add(WhyRole::rule, world.now(), "why.wait.isr_size"_msg, {join(state.isr), std::to_string(min_isr_of(world, topic))});
+  return out;
+}
+
 }  // namespace
 
 WhySteps why_waits(const World& world, const Producer& p) {
@@ -173,38 +206,6 @@ WhySteps why_waits(const World& world, const Producer& p) {
   if (say.instead.empty()) return out;
   add(WhyRole::remedy, world.now(), say.instead);
   add_further_repairs(world, p, say.scope, out);
-  return out;
-}
-
-WhySteps why_obstacle(const World& world, ClientIndex client, const api::ClientWait& wait, TextId headline) {
-  const api::Obstacle& obstacle = wait.obstacle;
-  const Producer* p = client.producer.v < 0 ? nullptr : &world.producers[static_cast<std::size_t>(client.producer.v)];
-  const Consumer* c = p != nullptr ? nullptr : &world.consumers[static_cast<std::size_t>(client.consumer.v)];
-  WhySteps out = chain_of(world, causes::of_obstacle(world, p != nullptr ? node(p->index) : node(c->index), obstacle));
-  const auto add = [&](WhyRole role, Time at, TextId text, Texts args) {
-    out.push_back({.role = role, .at = at, .broker = obstacle.leader, .partition = wait.partition, .client = client, .text = text, .args = std::move(args)});
-  };
-  const std::string topics = p != nullptr ? p->topic : fmt::format("{}", fmt::join(c->topics, ", "));
-  const auto name_of = [&](TopicPartition tp) { return world.meta.slot_of(tp).v < 0 ? topics : world.meta.name_of(tp); };
-  add(WhyRole::told, wait.since, headline, {p != nullptr ? p->name : c->name, name_of(wait.partition)});
-  if (obstacle.reason == StallReason::offsets_topic && obstacle.detail != obstacle.reason)
-    add(WhyRole::rule, world.now(), "why.wait.offsets_partition"_msg, {name_of(obstacle.partition), api::obstacle_text(obstacles::behind(obstacle.detail, obstacle))});
-  else
-    add(WhyRole::rule, world.now(), "why.wait.obstacle"_msg, {name_of(obstacle.is_known() ? obstacle.partition : wait.partition), api::obstacle_text(obstacle)});
-  if (obstacle.detail == StallReason::no_topic) add(WhyRole::remedy, world.now(), "why.fix.create_missing_topic"_msg, {});
-  if (p != nullptr && producer::is_transactional(*p) && obstacle.detail == StallReason::coordinator && std::ssize(world.brokers) < world.config.txn_replication)
-    add(WhyRole::rule, world.now(), "why.wait.transaction_topic"_msg, {std::to_string(world.config.txn_replication)});
-  if (world.meta.slot_of(obstacle.partition).v < 0) return out;
-  const Topic& topic = world.meta.topic(obstacle.partition.topic);
-  const PartitionState& state = world.meta.state(obstacle.partition);
-  for (const Producer& writer : world.producers) {
-    if (obstacle.detail != StallReason::open_transaction || !writer.transaction.open || writer.topic != topic.name) continue;
-    add(WhyRole::remedy, world.now(), "why.fix.run"_msg, {"producer commit " + writer.name});
-    out.back().commands = fmt::format("producer commit \"{}\"", writer.name);
-  }
-  if (topic.internal && state.replicas.size() == 1) add(WhyRole::rule, world.now(), "why.wait.one_offsets_replica"_msg, {});
-  if (obstacle.detail == StallReason::min_isr)
-    add(WhyRole::rule, world.now(), "why.wait.isr_size"_msg, {join(state.isr), std::to_string(min_isr_of(world, topic))});
   return out;
 }
 

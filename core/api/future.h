@@ -31,7 +31,6 @@ struct Coming {
   std::vector<Phrase> phrases;   // one sentence, with commas between them
   Phrase because;                // why; empty text: that is said by what was done
   bool decisive = false;         // one of its events is (EventKindRow)
-  std::int64_t records = 0;      // that it is about: those lost, cut off, back
   std::vector<TopicPartition> out_of_isr;  // whose ISR the broker leaves then; topics that are not internal
   std::vector<std::pair<TopicPartition, std::int32_t>> isr_sizes;  // Of the ISRs that it changes, afterwards. 0 without a leader.
   std::vector<std::pair<TopicPartition, BrokerId>> elected;        // The leaders that it elects.

@@ -34,7 +34,4 @@ struct WhyStep {
   Time until{};             // The last of several moments, if it is later than `at`.
 };
 
-/// "event", "told", "rule", "copy", "remedy".
-const char* role_name(WhyRole role);
-
 }  // namespace hw::history

@@ -37,16 +37,16 @@ void rounds(benchmark::State& state, Cluster cluster) {
   history::WhatIf search;
   std::int64_t rows = 0;
   for (auto _ : state) {
-    std::size_t left = std::max<std::size_t>(1, search.row_count());
+    std::size_t left = std::max<std::size_t>(1, search.table()->rows.size());
     cluster.advance_to(cluster.now() + millis(1));
     while (left > 0)
       if (search.work(cluster, 100000)) {
-        if (rows++ == 0) left = search.row_count();
+        if (rows++ == 0) left = search.table()->rows.size();
         --left;
       }
   }
   state.SetItemsProcessed(rows);
-  state.counters["rows"] = static_cast<double>(search.row_count());
+  state.counters["rows"] = static_cast<double>(search.table()->rows.size());
 }
 
 using Clock = std::chrono::steady_clock;

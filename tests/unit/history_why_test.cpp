@@ -14,6 +14,11 @@ using testing::Contains;
 using testing::HasSubstr;
 using testing::Not;
 
+const char* role_name(WhyRole role) {
+  static constexpr const char* kNames[] = {"event", "told", "rule", "copy", "remedy"};
+  return kNames[static_cast<std::size_t>(role)];
+}
+
 std::vector<std::string> sentences(const WhySteps& steps) {
   std::vector<std::string> out;
   for (const WhyStep& s : steps) out.push_back(std::string(role_name(s.role)) + ": " + render(s.text, s.args) + "; " + render(s.because, s.args));

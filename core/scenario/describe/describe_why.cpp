@@ -19,8 +19,8 @@ std::string label_of(const history::WhyStep& step) {
   if (step.role == history::WhyRole::remedy) return render("console.why.role.fix"_msg);
   if (step.role == history::WhyRole::told) return render("console.why.role.response"_msg);
   if (step.role == history::WhyRole::copy) return render("console.why.role.replica"_msg);
-  if (step.role == history::WhyRole::event && step.event.v > 0) return fmt::format("event {}", step.event.v);
-  return history::role_name(step.role);
+  if (step.role == history::WhyRole::rule) return "rule";
+  return step.event.v > 0 ? fmt::format("event {}", step.event.v) : "event";
 }
 
 std::string partitions_of(const history::IfDied& died) {
