@@ -7,6 +7,7 @@
 #include "core/engine/engine.h"
 #include "core/scenario/run/compare.h"
 #include "core/scenario/run/session_file.h"
+#include "core/system/output_file.h"
 
 namespace hw::engine {
 namespace {
@@ -259,8 +260,8 @@ void Engine::save_scenario(api::CommandId id, const std::string& path) {
   if (!records()) return say(id, "save scenario", not_recorded());
   arrive();
   say(id, "save scenario",
-      scenario::save_scenario(path, *travel_.timeline(), session_.made_by(), travel_.timeline()->current(),
-                              history::place_of(travel_.shown().world())));
+      os::replace_file(path, scenario::scenario_of(*travel_.timeline(), session_.made_by(), travel_.timeline()->current(),
+                                                   history::place_of(travel_.shown().world()))));
 }
 
 }  // namespace hw::engine

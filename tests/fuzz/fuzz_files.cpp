@@ -15,8 +15,8 @@
 #include "core/base/printable.h"
 #include "core/base/text_lines.h"
 #include "core/scenario/run/play.h"
-#include "core/scenario/run/session_file.h"
 #include "core/scenario/words/command_text.h"
+#include "tests/read_session.h"
 
 namespace hw::fuzz {
 namespace {

@@ -16,6 +16,7 @@
 #include "core/scenario/run/session_file.h"
 #include "core/scenario/words/command_text.h"
 #include "where.h"
+#include "tests/read_session.h"
 #include "tests/seeds.h"
 
 namespace hw::scenario {

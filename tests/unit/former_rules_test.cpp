@@ -13,6 +13,7 @@
 #include "core/scenario/run/session_file.h"
 #include "core/scenario/run/session_outcome.h"
 #include "lines.h"
+#include "read_session.h"
 #include "where.h"
 
 namespace hw::scenario::former_rules_test {

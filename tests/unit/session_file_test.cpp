@@ -13,6 +13,7 @@
 #include "core/scenario/run/link.h"
 #include "core/scenario/run/play.h"
 #include "core/scenario/words/command_text.h"
+#include "read_session.h"
 #include "recorded_run.h"
 #include "where.h"
 

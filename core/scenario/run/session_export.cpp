@@ -4,7 +4,6 @@
 #include "core/base/catalog.h"
 #include "core/scenario/run/session_file.h"
 #include "core/scenario/words/with_preset.h"
-#include "core/system/output_file.h"
 
 namespace hw::scenario {
 
@@ -32,11 +31,6 @@ std::string scenario_of(const history::Timeline& timeline, const cmd::CreateClus
   advance_to(upto.at);
   if (clients) out = wording_of("console.session.file.export.real_clients_omitted"_msg) + out;
   return out;
-}
-
-Status save_scenario(const std::string& path, const history::Timeline& timeline, const cmd::CreateCluster& made_by, BranchId branch,
-                     history::Place upto) {
-  return os::replace_file(path, scenario_of(timeline, made_by, branch, upto));
 }
 
 }  // namespace hw::scenario

@@ -140,7 +140,7 @@ class Opening {
     const std::string type = version_ == 1 ? "branch" : line.at("type").get<std::string>();
     if (type == "branch") return begin_branch(line);
     if (type == "end") ended_ = true;
-    else if (!is_outcome_line(type) || !read_outcome_line(line, saved_)) return here("session.file.invalid_value"_msg);
+    else if (!read_outcome_line(line, saved_)) return here("session.file.invalid_value"_msg);
     if (saved_.branches.size() > kSessionBranchesMax) return here(Text::of("session.file.too_many_branches"_msg, kSessionBranchesMax));
     return Done{};
   }
@@ -411,7 +411,9 @@ class Opening {
   }
 };
 
-Result<OpenedSession> replay_session(const std::string& path, std::istream& in, const SessionMonitor& monitor, SessionRules rules = {}) {
+}  // namespace
+
+Result<OpenedSession> replay_session(const std::string& path, std::istream& in, const SessionMonitor& monitor, SessionRules rules) {
   try {
     return Opening(path, in, kPresetOfRelease010, monitor, rules).run();
   } catch (const SavedByFad878c&) {
@@ -420,8 +422,6 @@ Result<OpenedSession> replay_session(const std::string& path, std::istream& in, 
     return Opening(path, in, kPresetOfFad878c, monitor, rules).run();
   }
 }
-
-}  // namespace
 
 bool is_session_file(const std::string& path) { return api::holds_session(first_bytes_of(path, api::kSessionPeekBytes)); }
 
@@ -439,11 +439,6 @@ Result<OpenedSession> open_session(const std::string& path, const SessionMonitor
   const Result<std::shared_ptr<std::istream>> in = open_session_stream(path);
   if (!in) return in.error();
   return replay_session(path, *in.value(), monitor, rules);
-}
-
-Result<OpenedSession> read_session(const std::string& path, std::string_view bytes, const SessionMonitor& monitor) {
-  std::istringstream in{std::string(bytes)};
-  return replay_session(path, in, monitor);
 }
 
 }  // namespace hw::scenario

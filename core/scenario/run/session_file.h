@@ -6,7 +6,6 @@
 #include <memory>
 #include <optional>
 #include <string>
-#include <string_view>
 
 #include "core/api/saved_run.h"
 #include "core/base/result.h"
@@ -31,8 +30,8 @@ struct SessionRules {
 /// Runs through all of it, which may take long: a file may say any number of events. The monitor is asked every few thousand of them; once it
 /// says to stop that is an error. A truncated file opens as far as it goes, with a warning. Errors: `path:line: ...`.
 Result<OpenedSession> open_session(const std::string& path, const SessionMonitor& monitor = {}, SessionRules rules = {});
-/// The same for a file's bytes.
-Result<OpenedSession> read_session(const std::string& path, std::string_view bytes, const SessionMonitor& monitor = {});
+/// The same for a stream, which must be able to seek to its start.
+Result<OpenedSession> replay_session(const std::string& path, std::istream& in, const SessionMonitor& monitor, SessionRules rules);
 
 /// Looks only at the first bytes of a regular file.
 bool is_session_file(const std::string& path);
@@ -41,8 +40,5 @@ Result<std::shared_ptr<std::istream>> open_session_stream(const std::string& pat
 
 /// The commands of a branch up to `upto`, with the time between them, as a scenario. Real clients are left out, with a comment.
 std::string scenario_of(const history::Timeline& timeline, const cmd::CreateCluster& made_by, BranchId branch, history::Place upto);
-/// The same as a file.
-Status save_scenario(const std::string& path, const history::Timeline& timeline, const cmd::CreateCluster& made_by, BranchId branch,
-                     history::Place upto);
 
 }  // namespace hw::scenario

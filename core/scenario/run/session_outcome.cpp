@@ -222,8 +222,6 @@ void write_outcome(const api::SavedBranch& outcome, const std::function<void(con
 
 bool is_outcome_detail(std::string_view type) { return type == "event" || type == "partition"; }
 
-bool is_outcome_line(std::string_view type) { return type == "outcome" || type == "delivery" || is_outcome_detail(type); }
-
 bool read_outcome_line(const json& line, api::SavedRun& run) {
   using Brokers = std::vector<std::int32_t>;
   const auto type = line.at("type").get<std::string>();
@@ -236,7 +234,7 @@ bool read_outcome_line(const json& line, api::SavedRun& run) {
                             .digest = line.at("digest").get<std::uint32_t>()});
     return true;
   }
-  if (run.branches.empty()) return false;
+  if (run.branches.empty() || (type != "delivery" && !is_outcome_detail(type))) return false;
   api::SavedBranch& branch = run.branches.back();
   if (type == "delivery") {
     api::SavedDelivery delivery{.producer = saved_text(line, "producer")};

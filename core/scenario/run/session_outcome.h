@@ -19,12 +19,11 @@ void correct_deliveries(api::SavedBranch& saved, const World& replayed);
 
 void write_outcome(const api::SavedBranch& outcome, const std::function<void(const nlohmann::json&)>& write_line);
 
-/// Whether a line of this type belongs to the outcome. Details are the lines that a link may leave out.
-bool is_outcome_line(std::string_view type);
+/// Details are the lines of the outcome that a link may leave out.
 bool is_outcome_detail(std::string_view type);
 
-/// Adds such a line to `run`. Throws nlohmann::json::exception if a value is missing or has the wrong type. Returns false if the
-/// line belongs to no branch.
+/// Adds a line of the outcome to `run`. Throws nlohmann::json::exception if a value is missing or has the wrong type. Returns
+/// false if the line has another type or belongs to no branch.
 bool read_outcome_line(const nlohmann::json& line, api::SavedRun& run);
 
 /// Describes the first difference, or returns nothing if the replay has the saved outcome.
