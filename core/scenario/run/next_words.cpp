@@ -12,7 +12,7 @@ namespace {
 
 using Strings = std::vector<std::string>;
 
-Strings split_at(std::string_view text, char separator) {
+Strings split_nonempty(std::string_view text, char separator) {
   Strings out = split_list(text, separator);
   std::erase(out, "");
   return out;
@@ -27,21 +27,21 @@ struct Part {
   std::string key() const { return text.substr(0, text.find('=') + 1); }
   Strings words() const {
     Strings out;
-    for (const std::string& word : split_at(text, '|'))
+    for (const std::string& word : split_nonempty(text, '|'))
       if ((word.front() >= 'a' && word.front() <= 'z' && word.find("->") == std::string::npos) || word == "*") out.push_back(word);
     return out;
   }
   /// Whether this word may stand here; a name may be any.
   bool takes(const std::string& word) const {
     const Strings known = words();
-    return known.size() < split_at(text, '|').size() || is_among(known, word);
+    return known.size() < split_nonempty(text, '|').size() || is_among(known, word);
   }
 };
 
 /// "[members|state]" may be left out, "..." and a "|" between settings say nothing here.
 std::vector<Part> parts_of(std::string_view form) {
   std::vector<Part> out;
-  for (std::string text : split_at(form, ' ')) {
+  for (std::string text : split_nonempty(form, ' ')) {
     if (text == "|" || text.starts_with("...")) continue;
     Part part;
     part.optional = text.front() == '[';
@@ -83,7 +83,7 @@ void add_next(const std::vector<Part>& form, const Strings& before, const std::s
     if (!part.is_setting() || !named) continue;
     if (part.key() == "key=") {
       for (const std::string& key : settings_of(before)) out.push_back(key + '=');
-    } else if (const Strings values = split_at(part.text.substr(part.key().size()), '|'); last.starts_with(part.key()) && values.size() > 1) {
+    } else if (const Strings values = split_nonempty(part.text.substr(part.key().size()), '|'); last.starts_with(part.key()) && values.size() > 1) {
       for (const std::string& value : values) out.push_back(part.key() + value);
     } else {
       out.push_back(part.key());
@@ -101,12 +101,12 @@ void add_next(const std::vector<Part>& form, const Strings& before, const std::s
 Strings next_words(std::string_view line) {
   Strings out;
   const std::size_t cut = line.find_last_of(" \t") + 1;  // npos + 1 is 0
-  const Strings before = split_at(line.substr(0, cut), ' ');
+  const Strings before = split_nonempty(line.substr(0, cut), ' ');
   if (before.empty()) {
     out = command_words();
     for (const std::string& tool : tool_names()) out.push_back("kafka-" + tool + ".sh");
   } else {
-    for (const std::string& form : split_at(usage_of(before.front()), '\n'))
+    for (const std::string& form : split_nonempty(usage_of(before.front()), '\n'))
       add_next(parts_of(form), before, std::string(line.substr(cut)), out);
   }
   std::sort(out.begin(), out.end());

@@ -110,13 +110,8 @@ std::int32_t read_index(std::string_view text, std::string_view what) { return s
 BrokerId read_broker(std::string_view text) { return BrokerId{read_index(text, "broker")}; }
 
 std::vector<std::string> split_list(std::string_view text, char separator) {
-  std::vector<std::string> out;
-  for (;;) {
-    const std::size_t end = text.find(separator);
-    out.emplace_back(text.substr(0, end));
-    if (end == std::string_view::npos) return out;
-    text.remove_prefix(end + 1);
-  }
+  const std::vector<std::string_view> parts = split_at(text, separator);
+  return {parts.begin(), parts.end()};
 }
 
 std::vector<BrokerId> read_brokers(std::string_view text, char separator) {
