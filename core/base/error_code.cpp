@@ -310,6 +310,12 @@ constexpr Row kRows[] = {
      "The supplied topology epoch is outdated."},
     {ErrorCode::SHARE_SESSION_LIMIT_REACHED, "SHARE_SESSION_LIMIT_REACHED",
      "The limit of share sessions has been reached.", kRetriable},
+    {ErrorCode::GROUP_DELETION_FAILED, "GROUP_DELETION_FAILED",
+     "DeleteGroups could not complete; see the error message on the per-group result for details."},
+    {ErrorCode::STREAMS_TOPOLOGY_DESCRIPTION_UPDATE_FAILED, "STREAMS_TOPOLOGY_DESCRIPTION_UPDATE_FAILED",
+     "The broker could not process the topology description update; see the error message for details."},
+    {ErrorCode::CONTROLLER_ID_NOT_REGISTERED, "CONTROLLER_ID_NOT_REGISTERED",
+     "The given controller ID was not registered."},
 };
 
 const Row& row(ErrorCode code) {
