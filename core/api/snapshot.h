@@ -419,7 +419,6 @@ struct PeriodicCheck {
 struct ListenerView {
   BrokerId broker;
   std::string address;  // "127.0.0.1:9092"
-  std::string state;    // "listening", "silent" (its process hangs), "refusing" (it does not run), or why it cannot listen
   bool listening = false;
 };
 

@@ -153,7 +153,7 @@ void Attachment::publish() {
   out->number = ++number_;
   out->source = source();
   for (const auto& [id, b] : course_.seen().brokers)
-    if (!b.told.host.empty()) out->listeners.push_back({id, remote::shown(options_.watch.map(b.told)), b.alive ? "listening" : render("attach.listener.not_in_metadata"_msg), b.alive});
+    if (!b.told.host.empty()) out->listeners.push_back({id, remote::shown(options_.watch.map(b.told)), b.alive});
   if (!shown_ && options_.hands) options_.hands->add_to(*out);
   if (!shown_) sample(*out);
   fill_time(*out);

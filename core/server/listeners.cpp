@@ -47,7 +47,7 @@ struct Listeners::Impl {
     Mode mode = Mode::refusing;
     std::uint64_t turn = 0;    // of accepting; what comes of an older one begins no other
     bool accepting = false;
-    std::string trouble;
+    bool failure_reported = false;
     asio::steady_timer again;  // accepting goes on after a shortage of descriptors
 
     void stop_accepting() {
@@ -113,6 +113,11 @@ struct Listeners::Impl {
     give(external::Warned{Text::of("server.error.cannot_accept"_msg, connections.size(), error.message())});
   }
 
+  /// A port is tried again and again, so only the first failure is reported.
+  void report_failure(Port& p, const Text& why) {
+    if (!std::exchange(p.failure_reported, true)) give(external::Warned{why});
+  }
+
   error_code bind(Port& p, std::int32_t port) {
     p.stop_accepting();
     error_code error = bind_port(p.acceptor, options.bind, port);
@@ -144,7 +149,7 @@ struct Listeners::Impl {
     std::int32_t wanted = options.port;
     for (const Broker& b : world.brokers) {
       if (ports.size() < former_ports.size() && former_ports[ports.size()] != 0) wanted = former_ports[ports.size()];
-      ports.push_back(std::make_shared<Port>(Port{b.id, tcp::acceptor(io), 0, Mode::serving, 0, false, {}, asio::steady_timer(io)}));
+      ports.push_back(std::make_shared<Port>(Port{b.id, tcp::acceptor(io), 0, Mode::serving, 0, false, false, asio::steady_timer(io)}));
       if (Status found = find_port(*ports.back(), wanted); !found) {
         ports.clear();
         return found;
@@ -157,7 +162,7 @@ struct Listeners::Impl {
     return Done{};
   }
 
-  /// Ports for brokers that joined since. One that gets none says so where its port would stand.
+  /// Ports for brokers that joined since. The event log names one that gets none.
   bool add_ports(const World& world) {
     bool any = false;
     for (std::size_t i = 0; i < world.brokers.size(); ++i) {
@@ -165,8 +170,8 @@ struct Listeners::Impl {
       if (i < ports.size() && ports[i]->broker == id) continue;
       if (any_of(ports, [&](const PortRef& p) { return p->broker == id; })) continue;
       const std::int32_t wanted = options.port == 0 || ports.empty() ? 0 : ports.back()->port + 1;
-      ports.push_back(std::make_shared<Port>(Port{id, tcp::acceptor(io), 0, Mode::refusing, 0, false, {}, asio::steady_timer(io)}));
-      if (const Status found = find_port(*ports.back(), wanted); !found) ports.back()->trouble = found.error().text;
+      ports.push_back(std::make_shared<Port>(Port{id, tcp::acceptor(io), 0, Mode::refusing, 0, false, false, asio::steady_timer(io)}));
+      if (const Status found = find_port(*ports.back(), wanted); !found) report_failure(*ports.back(), found.error().text);
       any = changed = true;
     }
     return any;
@@ -245,11 +250,11 @@ struct Listeners::Impl {
     }
     if (before == Mode::refusing) {
       p.acceptor.listen(kBacklog, error);
-      p.trouble = error ? error.message() : std::string();
       if (error) {
         p.mode = Mode::refusing;  // tried again with the next look
-        return;
+        return report_failure(p, Text::of("server.error.cannot_listen_again"_msg, p.broker.v, host_and_port(options.bind, p.port), error.message()));
       }
+      p.failure_reported = false;
     }
     if (mode == Mode::silent) {
       // The listening socket stays: the kernel goes on accepting for a process that hangs.
@@ -357,7 +362,6 @@ std::optional<std::vector<api::ListenerView>> Listeners::new_pictures() {
     api::ListenerView view;
     view.broker = p->broker;
     view.address = host_and_port(host_told(impl_->options), p->port);
-    view.state = p->mode == Mode::serving ? "listening" : p->mode == Mode::silent ? "silent" : p->trouble.empty() ? "refusing" : p->trouble;
     view.listening = p->mode == Mode::serving;
     out.push_back(std::move(view));
   }

@@ -379,6 +379,33 @@ TEST_F(Ports, TheyRestWhileALessonRuns) {
   EXPECT_EQ(again.frame().substr(0, 4), int32(2));
 }
 
+TEST_F(Ports, ABrokerReportsOnceThatAnotherProgramTookItsPort) {
+  open();
+  EXPECT_EQ(run("kill broker 1"), "");
+  const int other = ::socket(AF_INET, SOCK_STREAM, 0), on = 1;
+  setsockopt(other, SOL_SOCKET, SO_REUSEADDR, &on, sizeof on);
+  sockaddr_in where{};
+  where.sin_family = AF_INET;
+  where.sin_port = htons(static_cast<std::uint16_t>(ports_[1]));
+  where.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
+  const auto wait_for = [](const auto& holds) {
+    for (int i = 0; i < kPatienceMs && !holds(); ++i) std::this_thread::sleep_for(1ms);
+  };
+  wait_for([&] { return Socket(ports_[1]).refused(); });
+  ASSERT_EQ(::bind(other, reinterpret_cast<sockaddr*>(&where), sizeof where), 0);
+  ASSERT_EQ(::listen(other, 1), 0);
+
+  EXPECT_EQ(run("start broker 1"), "");
+  const std::string report = "broker 1 cannot listen on 127.0.0.1:" + std::to_string(ports_[1]) + " again";
+  wait_for([&] { return run("events kind=warning").find(report) != std::string::npos; });
+  ::close(other);
+  wait_for([&] { return !Socket(ports_[1]).refused(); });
+  expect_alive();
+  const std::string warnings = run("events kind=warning");
+  EXPECT_THAT(warnings, HasSubstr(report));
+  EXPECT_EQ(warnings.find(report), warnings.rfind(report)) << warnings;
+}
+
 TEST_F(Ports, TheyAreTheSameAfterALesson) {
   open();
   const auto addresses = [&](std::size_t wanted) {

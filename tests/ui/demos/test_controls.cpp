@@ -293,7 +293,7 @@ class TestControls : public QObject, private HandWindow {
       open(tests::session({"cluster brokers=" + std::to_string(brokers)}));
       std::vector<api::ListenerView> listeners(brokers);
       for (int id = 0; id < brokers; ++id)
-        listeners[id] = {BrokerId{id}, "127.0.0.1:" + std::to_string(9092 + id), "", id == brokers - 1};
+        listeners[id] = {BrokerId{id}, "127.0.0.1:" + std::to_string(9092 + id), id == brokers - 1};
       const QString running = QString::fromStdString(listeners.back().address);
       core_->engine().set_listeners(listeners);
       run("advance 1s");

@@ -47,7 +47,7 @@ class TestWindow : public QObject, private HandWindow {
   void open(scenario::Session session, QSize size = QSize(1280, 720)) { start(std::move(session), {.paused = true}, size); }
   void openPorts() {
     std::vector<api::ListenerView> ports;
-    for (int b = 0; b < 3; ++b) ports.push_back({BrokerId{b}, "127.0.0.1:" + std::to_string(9092 + b), "listening", true});
+    for (int b = 0; b < 3; ++b) ports.push_back({BrokerId{b}, "127.0.0.1:" + std::to_string(9092 + b), true});
     core_->engine().set_listeners(ports);
     core_->work();
     settle();

@@ -191,7 +191,7 @@ class TestWhy : public QObject, private HandWindow {
   void linesToCopyNameTheRealPort() {
     open({"cluster brokers=3", "topic create t assignment=0:1:2", "advance 1s"});
     QVERIFY(window_->bridge().toolLine(cmd::TopicDelete{"t"}).contains(QStringLiteral("localhost:9092")));
-    core_->engine().set_listeners({{BrokerId{0}, "127.0.0.1:7777", "listening", true}});
+    core_->engine().set_listeners({{BrokerId{0}, "127.0.0.1:7777", true}});
     core_->work();
     show();
     const QString address = QStringLiteral("127.0.0.1:7777");
