@@ -112,6 +112,9 @@ class TestRacks : public QObject, private TimeWindow {
     start(tests::session({"cluster brokers=4 racks=a,b", "topic create t partitions=2 replication=4"}), {.paused = true});
     const QAccessibleTableInterface* table = QAccessible::queryAccessibleInterface(&matrix())->tableInterface();
     for (int column = 0; column < 4; ++column) QCOMPARE(table->cellAt(0, column)->tableCellInterface()->columnIndex(), column);
+    for (int column = 1; column < 4; ++column)
+      QVERIFY(table->cellAt(0, column - 1)->rect().left() < table->cellAt(0, column)->rect().left());
+    QCOMPARE(table->columnDescription(1), "Broker 2");
   }
 
   void threeRacksOfThreeAreGroupedWithoutOverlaps() {

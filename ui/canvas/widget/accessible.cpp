@@ -82,7 +82,11 @@ class CanvasAccessible : public QAccessibleWidget, public QAccessibleTableInterf
 
  private:
   static std::size_t at(int i) { return static_cast<std::size_t>(i); }
-  const std::vector<std::shared_ptr<const api::BrokerView>>& brokers() const { return canvas_.snapshot->brokers; }
+  /// In the order of the columns on the screen, which groups them by rack.
+  const std::vector<const api::BrokerView*>& brokers() const {
+    canvas_.ensure();
+    return canvas_.scene.layout.brokers;
+  }
   bool inColumns(int column) const { return column >= 0 && column < columnCount(); }
   ClusterCanvas* widget_;
   CanvasImpl& canvas_;
@@ -187,11 +191,7 @@ class ControlAccessible : public QAccessibleInterface,
   bool isSelected() const override { return state().selected; }
   QList<QAccessibleInterface*> columnHeaderCells() const override { return {parent_->childFor(QStringLiteral("broker/%1").arg(id_.section(QLatin1Char('/'), -1)))}; }
   QList<QAccessibleInterface*> rowHeaderCells() const override { return {parent_->childFor(QStringLiteral("partition/") + id_.section(QLatin1Char('/'), 1, -2))}; }
-  int columnIndex() const override {
-    for (int column = 0; control() && column < parent_->columnCount(); ++column)
-      if (parent_->canvas().snapshot->brokers[static_cast<std::size_t>(column)]->id == control()->target.broker) return column;
-    return -1;
-  }
+  int columnIndex() const override { return control() ? parent_->canvas().scene.layout.columnOf(control()->target.broker) : -1; }
   int rowIndex() const override {
     const auto all = parent_->partitions();
     const auto found = std::find_if(all.begin(), all.end(), [&](const api::PartitionView* p) { return control() && p->id == control()->target.partition; });
