@@ -14,7 +14,7 @@ namespace hw::server {
 
 struct ListenOptions;
 
-/// Closes what was open and binds it there, without listening: connections are refused, and nobody else gets the port. `address` is an IP address or
+/// Closes what was open and binds it there, without listening: connections are refused, and no client socket gets the port. `address` is an IP address or
 /// "localhost"; port 0: any free one.
 boost::system::error_code bind_port(boost::asio::ip::tcp::acceptor& acceptor, const std::string& address, std::int32_t port);
 

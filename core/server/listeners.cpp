@@ -245,10 +245,14 @@ struct Listeners::Impl {
     if (mode == Mode::refusing) {
       const bool reset = b.state == ProcessState::killed;
       bind(p, p.port);
+      // With this option, another server could listen on the port while it is only bound.
+      p.acceptor.set_option(asio::socket_base::reuse_address(false), error);
       for (const auto& c : connections_to(p.broker)) c->end(reset);
       return;
     }
     if (before == Mode::refusing) {
+      // The connections of the former process may still linger on the port.
+      p.acceptor.set_option(asio::socket_base::reuse_address(true), error);
       p.acceptor.listen(kBacklog, error);
       if (error) {
         p.mode = Mode::refusing;  // tried again with the next look

@@ -379,28 +379,35 @@ TEST_F(Ports, TheyRestWhileALessonRuns) {
   EXPECT_EQ(again.frame().substr(0, 4), int32(2));
 }
 
-TEST_F(Ports, ABrokerReportsOnceThatAnotherProgramTookItsPort) {
+TEST_F(Ports, AnotherServerCannotTakeThePortOfAKilledBroker) {
   open();
+  Socket client(ports_[1]);
+  client.send(api_versions(1));
+  EXPECT_FALSE(client.frame().empty());
   EXPECT_EQ(run("kill broker 1"), "");
-  const int other = ::socket(AF_INET, SOCK_STREAM, 0), on = 1;
-  setsockopt(other, SOL_SOCKET, SO_REUSEADDR, &on, sizeof on);
-  sockaddr_in where{};
-  where.sin_family = AF_INET;
-  where.sin_port = htons(static_cast<std::uint16_t>(ports_[1]));
-  where.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
-  const auto wait_for = [](const auto& holds) {
-    for (int i = 0; i < kPatienceMs && !holds(); ++i) std::this_thread::sleep_for(1ms);
+  const auto wait_until_listening_is = [this](bool wanted) {
+    for (int i = 0; i < kPatienceMs; ++i, std::this_thread::sleep_for(1ms))
+      if (const auto s = core_.latest(); s->listeners.size() == 3 && s->listeners[1].listening == wanted) return;
   };
-  wait_for([&] { return Socket(ports_[1]).refused(); });
-  ASSERT_EQ(::bind(other, reinterpret_cast<sockaddr*>(&where), sizeof where), 0);
-  ASSERT_EQ(::listen(other, 1), 0);
+  wait_until_listening_is(false);
+
+  CoreThread other(tests::session({"cluster brokers=1"}));
+  const Result<std::string> opened = other.listen({.port = ports_[1]});
+  ASSERT_TRUE(opened.ok()) << opened.error().text;
+  EXPECT_THAT(opened.value(), testing::Not(HasSubstr(":" + std::to_string(ports_[1]))));
 
   EXPECT_EQ(run("start broker 1"), "");
-  const std::string report = "broker 1 cannot listen on 127.0.0.1:" + std::to_string(ports_[1]) + " again";
-  wait_for([&] { return run("events kind=warning").find(report) != std::string::npos; });
-  ::close(other);
-  wait_for([&] { return !Socket(ports_[1]).refused(); });
+  wait_until_listening_is(true);
   expect_alive();
+}
+
+TEST_F(Ports, ANewBrokerReportsOnceThatNoPortIsLeft) {
+  ASSERT_TRUE(core_.listen({.port = 65533}).ok());
+  run("broker add 3");
+  const std::string report = "broker 3 cannot listen";
+  for (int i = 0; i < 2000 && run("events kind=warning").find(report) == std::string::npos; ++i) std::this_thread::sleep_for(1ms);
+  // Once it has started, the broker tries again at every turn.
+  run("advance 10s");
   const std::string warnings = run("events kind=warning");
   EXPECT_THAT(warnings, HasSubstr(report));
   EXPECT_EQ(warnings.find(report), warnings.rfind(report)) << warnings;
