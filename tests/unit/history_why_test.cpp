@@ -262,7 +262,7 @@ TEST(HistoryWhy, AConsumerWithoutItsCoordinator) {
   lab.say("advance 1s");
   const std::vector<std::string> said = error_of(lab, "c");
   EXPECT_THAT(said, Contains(HasSubstr(" killed;")));
-  EXPECT_THAT(said, Contains(HasSubstr("told: Consumer c has read nothing from t-")));
+  EXPECT_THAT(said, Contains(HasSubstr("told: Consumer c has been waiting since this time to read from t-")));
   EXPECT_THAT(said, Contains(HasSubstr("is unavailable")));
 }
 
