@@ -103,6 +103,10 @@ EventsPanel::EventsPanel(EventModel* model, QWidget* parent) : QWidget(parent), 
   connect(bar, &QScrollBar::rangeChanged, this, [this, bar](int, int max) {
     if (following_) bar->setValue(max);
   });
+  // The event that the user looked back at is gone with its cluster.
+  connect(model_, &EventModel::rowsRemoved, this, [this] {
+    if (model_->rowCount() == 0) following_ = true;
+  });
 }
 
 void EventsPanel::buildKinds(QToolButton* button) {

@@ -262,6 +262,10 @@ class TestDocks : public QObject {
     QTest::mouseClick(panel.table()->viewport(), Qt::LeftButton, {}, panel.table()->visualRect(panel.table()->currentIndex()).center());
     QCOMPARE(picked.count(), 1);
     QCOMPARE(picked[0][0].value<EventSeq>().v, 50);
+    // The events of a new cluster are followed again.
+    model.clear();
+    model.append(many);
+    QTRY_VERIFY(bar->value() == bar->maximum() && bar->maximum() > 0);
   }
 
   void whyShowsTheChainAndItsLinksWork() {
