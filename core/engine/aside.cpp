@@ -96,7 +96,10 @@ void Aside::follow_remedies(const Travel& travel, const Course& course, Clock::t
   }
   const Time at = travel.shown().now();
   const bool same = remedies_of_ == course && at >= remedies_from_, wrong = remedier_.told() != nullptr;
-  if (same && (at - remedies_from_ < (wrong ? kWrongAgain : kWellAgain) || now - remedies_given_ < kRemediesAgain)) return;
+  // A fix is judged by the losses that are still to come, so a new loss outdates the answer.
+  const auto& lost = travel.shown().world().ledger.lost_now();
+  const bool recent = at - remedies_from_ < (wrong ? kWrongAgain : kWellAgain) && lost == remedies_lost_;
+  if (same && (recent || now - remedies_given_ < kRemediesAgain)) return;
   // A healthy cluster without events needs a new look only when the last one no longer reaches this far.
   const auto& events = travel.shown().world().events;
   const bool quiet = !wrong && (events.empty() || events.back()->time <= remedies_from_);
@@ -104,6 +107,7 @@ void Aside::follow_remedies(const Travel& travel, const Course& course, Clock::t
   remedies_of_ = course;
   remedies_from_ = at;
   remedies_given_ = now;
+  remedies_lost_ = lost;
   // Where nobody has acted since, the last answer stands until the next one is there.
   remedier_.begin(way_to(travel), same ? Remedier::Before::stands : Remedier::Before::is_void);
   background_.wake();

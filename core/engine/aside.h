@@ -3,6 +3,7 @@
 #pragma once
 
 #include <functional>
+#include <map>
 #include <optional>
 #include <string>
 
@@ -85,6 +86,7 @@ class Aside {
   Time ahead_from_, remedies_from_;
   Time ahead_copied_, deaths_copied_;
   Clock::time_point remedies_given_;
+  std::map<TopicPartition, std::int64_t> remedies_lost_;
   bool clients_ = false;
   std::uint64_t view_ = 0;
   std::optional<history::Place> deaths_at_;
