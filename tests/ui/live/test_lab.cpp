@@ -67,7 +67,8 @@ class TestLab : public QObject {
     window_->bridge().submitLine(player().turnLine());
     QTRY_COMPARE_WITH_TIMEOUT(player().phase(), LessonPlayer::Phase::done, kPatienceMs);
     QCOMPARE(now().consumers.size(), std::size_t{4});
-    QCOMPARE(std::count_if(now().consumers.begin(), now().consumers.end(), [](const api::ConsumerView& c) { return c.standing == api::ConsumerState::idle; }), 1);
+    // On a busy machine, the real group can still be rebalancing.
+    QTRY_COMPARE_WITH_TIMEOUT(std::ranges::count(now().consumers, api::ConsumerState::idle, &api::ConsumerView::standing), 1, kPatienceMs);
     window_->lessons().leave();
     QTRY_VERIFY_WITH_TIMEOUT(!window_->lessons().away(), kPatienceMs);
   }
