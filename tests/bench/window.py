@@ -113,7 +113,7 @@ def main() -> None:
     parser.add_argument("--rounds", type=int, default=3, help="runs of each program, of which the median counts (default: 3)")
     arguments = parser.parse_args()
 
-    with running(["Xvfb", "-displayfd", "1", "-screen", "0", "1920x1080x24", "-nolisten", "tcp"]) as server:
+    with running(["Xvfb", "-noreset", "-displayfd", "1", "-screen", "0", "1920x1080x24", "-nolisten", "tcp"]) as server:
         assert server.stdout is not None
         screen = Screen(":" + server.stdout.readline().strip())
         rounds = [[measure(program, screen, arguments.seconds) for program in arguments.programs] for _ in range(arguments.rounds)]

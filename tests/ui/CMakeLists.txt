@@ -84,7 +84,8 @@ set_tests_properties(ui.first_screen.tall_fonts PROPERTIES LABELS ui
                      ENVIRONMENT "${environment};FONTCONFIG_FILE=${CMAKE_CURRENT_SOURCE_DIR}/tall_fonts.conf")
 
 # The real executable under Xvfb with a window manager. It needs the Python of the system, which has pyatspi.
-set(tour xvfb-run --auto-servernum "--server-args=-screen 0 1280x720x24" dbus-run-session --
+# Without -noreset, the server restarts when a probe disconnects, and drops a window manager that is connecting.
+set(tour xvfb-run --auto-servernum "--server-args=-noreset -screen 0 1280x720x24" dbus-run-session --
     /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/end_to_end/test_tour.py $<TARGET_FILE:highwater>)
 hw_test(ui.end_to_end ui DEFAULT ${tour})
 hw_test(ui.end_to_end.full ui FULL ${tour} --full)
