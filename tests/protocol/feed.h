@@ -13,7 +13,7 @@ inline Status feed(FrameSplitter& splitter, std::string_view bytes) {
   while (!bytes.empty()) {
     const std::span<char> into = splitter.room();
     const std::size_t count = std::min(into.size(), bytes.size());
-    std::copy_n(bytes.data(), count, into.data());
+    bytes.copy(into.data(), count);
     bytes.remove_prefix(count);
     if (Status status = splitter.filled(count); !status) return status;
   }
