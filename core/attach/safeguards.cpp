@@ -5,6 +5,7 @@
 #include <set>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "core/attach/offset_reset.h"
 #include "core/attach/watcher.h"

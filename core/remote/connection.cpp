@@ -8,6 +8,7 @@
 #include <boost/asio.hpp>
 #include <boost/asio/ssl.hpp>
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "core/base/words.h"
 #include "core/protocol/frame_splitter.h"

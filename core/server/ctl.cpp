@@ -6,6 +6,7 @@
 
 #include <boost/asio/ip/tcp.hpp>
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "core/base/command_reader.h"
 #include "core/base/decode.h"

@@ -1,6 +1,7 @@
 #include "core/tool_text/transactions_text.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "core/tool_text/tool_table.h"
 #include "core/base/printable.h"

@@ -1,5 +1,6 @@
 // The findings that follow from the delivery report alone.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <set>

@@ -1,5 +1,6 @@
 // Compares the topics that the application wrote with the ids that it confirmed, and with the records that it was fed.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 

@@ -1,6 +1,7 @@
 #include "core/verify/fault_script.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <array>

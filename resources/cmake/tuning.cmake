@@ -44,8 +44,11 @@ if(HIGHWATER_QUICK_BUILD AND NOT MSVC)
     endif()
   endif()
   # The sanitizer build checks the format strings at compile time, so this one need not.
-  if(NOT HIGHWATER_SANITIZE)
+  # fmt 11 has no switch for that.
+  if(NOT HIGHWATER_SANITIZE AND fmt_VERSION VERSION_LESS 11)
     add_compile_definitions(FMT_CONSTEVAL=)
+  elseif(NOT HIGHWATER_SANITIZE AND fmt_VERSION VERSION_GREATER_EQUAL 12)
+    add_compile_definitions(FMT_USE_CONSTEVAL=0)
   endif()
 endif()
 

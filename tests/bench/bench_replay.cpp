@@ -10,6 +10,7 @@
 #include <fstream>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "core/protocol/batch_build.h"
 #include "core/protocol/generated/metadata_log.h"

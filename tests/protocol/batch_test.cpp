@@ -1,5 +1,6 @@
 // Record batches: those that Kafka wrote, ours, and damaged ones.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 

@@ -15,6 +15,7 @@
 #include <iostream>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "core/base/checks_throw.h"
 #include "core/cluster/apis/gate/frames.h"

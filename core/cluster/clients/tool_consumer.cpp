@@ -1,5 +1,6 @@
 // The output and the limits of the console consumer.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "core/base/exception_class.h"
 #include "core/cluster/clients/client_network.h"

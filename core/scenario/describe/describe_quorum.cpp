@@ -1,5 +1,6 @@
 // kafka-metadata-quorum describe, from the answer that a real client gets.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 

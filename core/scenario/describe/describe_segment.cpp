@@ -1,5 +1,6 @@
 // kafka-dump-log, in the forms of Kafka 4.4 and 2.8.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 

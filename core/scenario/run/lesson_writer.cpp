@@ -1,5 +1,6 @@
 // Writes a lesson in the form that lesson.cpp reads. All that was not edited is copied from the lines of its source.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <map>

@@ -1,5 +1,6 @@
 // Turns a session file into a link. A link holds the session as plain text, because the link compresses it again.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "core/base/json.h"
 #include "core/scenario/run/link.h"

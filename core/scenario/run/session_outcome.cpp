@@ -1,6 +1,7 @@
 #include "core/scenario/run/session_outcome.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <zlib.h>
 
 #include <algorithm>

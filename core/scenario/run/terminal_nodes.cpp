@@ -1,5 +1,6 @@
 // The lines that stop and start a node: docker, Kafka's server scripts and kill.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <re2/re2.h>
 
 #include <algorithm>

@@ -1,5 +1,6 @@
 // Finds the program that a stage of a shell line names, behind wrappers such as sudo and timeout.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <re2/re2.h>
 
 #include <algorithm>

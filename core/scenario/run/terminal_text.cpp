@@ -1,5 +1,6 @@
 // The programs that make and filter text in a pipe.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <re2/re2.h>
 
 #include <algorithm>

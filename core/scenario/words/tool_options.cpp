@@ -1,6 +1,7 @@
 #include "core/scenario/words/tool_options.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <array>

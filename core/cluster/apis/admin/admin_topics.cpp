@@ -5,6 +5,7 @@
 #include <string_view>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "core/cluster/apis/admin/admin.h"
 #include "core/cluster/controller/controller.h"
