@@ -45,7 +45,7 @@ struct CreateCluster {
   std::vector<BrokerId> voters;    // Node ids of the controllers, in place of `controllers`. One that is also in `ids` is combined.
   std::vector<std::string> controller_racks;  // The racks of the dedicated controllers, in turn.
   std::string rules;               // The release of Highwater whose rules apply, such as "0.3". Empty for this release.
-  std::uint64_t corrected = 0;     // Former rules of that release that do not apply, a bit each. It finds the rule that a run depends on.
+  std::vector<std::string> corrected;  // Names of that release's rules that do not apply. It finds the rule that a run depends on.
   std::vector<std::pair<std::string, BrokerId>> names;  // The services and containers of the nodes. The first of a node is shown.
 };
 

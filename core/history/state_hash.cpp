@@ -50,7 +50,10 @@ class Hash : public ValueHash<Hash> {
     (void)id;  // for people
     all(from, to, sent, arrives, corr, is_answer, held, disk_waited, body);
   }
-  void struct_(const Preset& preset) { add(preset.name), add(preset.rules), add(preset.former); }
+  void struct_(const Preset& preset) {
+    add(preset.name), add(preset.rules);
+    for (const bool applies : preset.former) add(applies);
+  }
   template <class Request>
   void struct_(const RequestQueue<Request>& queue) { all(queue.corr, queue.waiting); }
   void struct_(const sim::Links& links) { add(links.base()), add(links.faults()); }

@@ -46,7 +46,7 @@ TEST(FormerRules, EachHasASessionThatDependsOnIt) {
       const Result<OpenedSession> opened = open_session(path);
       ASSERT_EQ(warning_of(opened), "");
       EXPECT_EQ(opened.value().session.cluster().world().preset.release, *release);
-      const Result<OpenedSession> corrected = open_session(path, {}, {.corrected = bit_of(row.rule)});
+      const Result<OpenedSession> corrected = open_session(path, {}, {.corrected = {std::string(row.name)}});
       EXPECT_TRUE(!warning_of(corrected).empty() || digest_of(corrected) != digest_of(opened)) << "the rule makes no difference";
     }
   }

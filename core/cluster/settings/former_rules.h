@@ -2,16 +2,16 @@
 // correction never deletes the former behaviour: it moves behind `preset.has(FormerRule::x)`. Constant data; any thread.
 #pragma once
 
+#include <algorithm>
 #include <array>
-#include <cstdint>
-#include <optional>
+#include <cstddef>
 #include <string_view>
 
 #include "core/cluster/settings/rules.h"
 
 namespace hw {
 
-enum class FormerRule : std::uint8_t {
+enum class FormerRule : int {  // NOLINT(performance-enum-size): the list grows with each release, and is never stored.
   throttle_per_second,
   request_of_old_session,
   share_start_moves_back,
@@ -75,7 +75,7 @@ struct FormerRuleRow {
 /// Oldest first. The last is this release. A patch release corrects no rule.
 inline constexpr auto kReleases = std::to_array<std::string_view>({"0.1", "0.2", "0.3", "0.4", "0.5"});
 
-/// In the order of FormerRule. tests/released has a session for each, which the release before `ended` saved.
+/// In the order of FormerRule, oldest first. tests/released has a session for each, which the release before `ended` saved.
 inline constexpr auto kFormerRules = std::to_array<FormerRuleRow>({
     {FormerRule::throttle_per_second, "throttle-per-second", "0.2",
      "A replication throttle applies only on the leader, which forgets each second what it has sent"},
@@ -175,21 +175,14 @@ static_assert(
       return kFormerRules.size() == static_cast<std::size_t>(FormerRule::count);
     }(),
     "each former rule has its row");
-static_assert(kFormerRules.size() <= 64, "Preset::former has a bit for each");
 static_assert(std::string_view(HIGHWATER_VERSION).starts_with(kReleases.back()), "a new release is added to kReleases");
 
-constexpr std::uint64_t bit_of(FormerRule rule) { return std::uint64_t{1} << static_cast<unsigned>(rule); }
-
-/// The former rules of one of kReleases, a bit each. Nothing for any other text.
-constexpr std::optional<std::uint64_t> former_rules_of(std::string_view release) {
-  std::optional<std::uint64_t> out;
-  for (const std::string_view later : kReleases) {
-    for (const FormerRuleRow& row : kFormerRules) {
-      if (out && row.ended == later) *out |= bit_of(row.rule);
-    }
-    if (later == release) out = 0;
-  }
-  return out;
+/// Whether a run under the rules of `release` has that rule. It is false for a text that is not one of kReleases.
+constexpr bool has_former_rule(std::string_view release, const FormerRuleRow& row) {
+  return std::ranges::find(kReleases, release) < std::ranges::find(kReleases, row.ended);
 }
+
+/// Whether a later release corrected a rule of `release`.
+constexpr bool has_former_rules(std::string_view release) { return has_former_rule(release, kFormerRules.back()); }
 
 }  // namespace hw

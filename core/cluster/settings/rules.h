@@ -196,7 +196,7 @@ static_assert([] {
 static_assert(static_cast<unsigned>(Rule::count) <= 64, "Preset::rules has a bit for each");
 
 /// What an earlier release of Highwater did: former_rules.h.
-enum class FormerRule : std::uint8_t;
+enum class FormerRule : int;
 
 /// An age of Kafka as a cluster follows it.
 struct Preset {
@@ -204,9 +204,9 @@ struct Preset {
   KafkaVersion version;
   std::uint64_t rules = 0;  // a bit each
   std::string release;       // The earlier release of Highwater whose rules apply, or empty.
-  std::uint64_t former = 0;  // Its former rules, a bit each.
+  std::vector<bool> former;  // By FormerRule. It is empty under the rules of this release.
 
-  bool has(FormerRule rule) const { return (former >> static_cast<unsigned>(rule) & 1) != 0; }
+  bool has(FormerRule rule) const { return !former.empty() && former[static_cast<std::size_t>(rule)]; }
   bool has(Rule rule) const { return (rules >> static_cast<unsigned>(rule) & 1) != 0; }
   /// A cluster may differ from its age in a rule that a setting switches (eligible.leader.replicas.version).
   void set(Rule rule, bool on);

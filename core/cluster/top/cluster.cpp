@@ -178,10 +178,13 @@ Result<Cluster> Cluster::create(const cmd::CreateCluster& how) {
   if (!fine) return fine.error();
   std::optional<Preset> preset = find_preset(how.preset);
   if (!preset) return bad(Text::of("cluster.error.unknown_preset"_msg, how.preset, fmt::join(preset_names(), ", ")));
-  const std::optional<std::uint64_t> former = former_rules_of(how.rules.empty() ? kReleases.back() : how.rules);
-  if (!former) return bad(Text::of("cluster.error.unknown_rules"_msg, how.rules, fmt::join(kReleases, ", ")));
-  preset->former = *former & ~how.corrected;
-  if (*former != 0) preset->release = how.rules;
+  if (!how.rules.empty() && !is_among(kReleases, how.rules))
+    return bad(Text::of("cluster.error.unknown_rules"_msg, how.rules, fmt::join(kReleases, ", ")));
+  if (has_former_rules(how.rules)) {
+    preset->release = how.rules;
+    for (const FormerRuleRow& row : kFormerRules)
+      preset->former.push_back(has_former_rule(how.rules, row) && !is_among(how.corrected, row.name));
+  }
   const bool has_quorum = how.controllers > 0 || !how.voters.empty();
   if (has_quorum && !preset->has(Rule::kraft)) return bad(Text::of("cluster.error.controllers_need_kraft"_msg, preset->name));
   if (how.controllers < 0 || how.controllers + std::ssize(how.voters) > kControllersMax) return bad(Text::of("quorum.error.too_many_controllers"_msg, kControllersMax));

@@ -28,8 +28,8 @@ bool has_just_happened(const World& world, EventKind kind) {
   return any_of(world.events, [&](const auto& event) { return event->kind == kind && world.now() - event->time <= secs(1); });
 }
 
-Trial try_rules(Scenario scenario, std::string_view release, std::uint64_t corrected, const std::vector<LessonPause>& pauses,
-                std::int64_t step_limit) {
+Trial try_rules(Scenario scenario, std::string_view release, const std::vector<std::string>& corrected,
+                const std::vector<LessonPause>& pauses, std::int64_t step_limit) {
   for_each_cluster(scenario, [&](cmd::CreateCluster& cluster) {
     cluster.rules = release;
     cluster.corrected = corrected;
@@ -54,7 +54,7 @@ Trial try_rules(Scenario scenario, std::string_view release, std::uint64_t corre
   return Trial::passes;
 }
 
-bool passes_under(const Scenario& scenario, std::string_view release, std::uint64_t corrected = 0) {
+bool passes_under(const Scenario& scenario, std::string_view release, const std::vector<std::string>& corrected = {}) {
   return try_rules(scenario, release, corrected, {}, INT64_MAX) == Trial::passes;
 }
 
@@ -87,7 +87,7 @@ Text fall_back_to_older_rules(Scenario& scenario) {
   for (std::vector<LessonPause> pauses = pauses_of(scenario);; pauses.clear()) {
     for (std::size_t newer = kReleases.size(); newer > 0; --newer) {
       const std::string release(kReleases.at(newer - 1));
-      const Trial trial = try_rules(scenario, release, 0, pauses, kStepsChecked);
+      const Trial trial = try_rules(scenario, release, {}, pauses, kStepsChecked);
       if (trial == Trial::too_long) return "scenario.rules.not_checked"_msg;
       if (trial == Trial::fails) continue;
       if (release == kReleases.back()) return {};
@@ -107,8 +107,10 @@ std::string older_rules_hint(const Scenario& scenario, bool rejected) {
     // Where either of two rules gives the former result, neither is necessary, so the second round names those that suffice.
     for (const bool alone : {false, true}) {
       for (const FormerRuleRow& row : kFormerRules) {
-        const std::uint64_t bit = former_rules_of(*release).value_or(0) & bit_of(row.rule);
-        if (bit != 0 && passes_under(scenario, *release, alone ? ~bit : bit) == alone)
+        std::vector<std::string> corrected;
+        for (const FormerRuleRow& other : kFormerRules)
+          if ((other.rule != row.rule) == alone) corrected.emplace_back(other.name);
+        if (has_former_rule(*release, row) && passes_under(scenario, *release, corrected) == alone)
           rules += english("console.play.former_rule"_msg, std::string(row.ended), std::string(row.says)) + '\n';
       }
       if (!rules.empty()) break;

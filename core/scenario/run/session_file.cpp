@@ -188,7 +188,7 @@ class Opening {
     if (made_by == nullptr) return here("session.file.invalid_cluster_command"_msg);
     // A run that was itself opened from an earlier release names its rules.
     const std::string release = saved_.program.substr(0, saved_.program.rfind('.'));
-    if (made_by->rules.empty() && former_rules_of(release).value_or(0) != 0) made_by->rules = release;
+    if (made_by->rules.empty() && has_former_rules(release)) made_by->rules = release;
     if (rules_.todays && !made_by->rules.empty()) replaced_rules_ = std::exchange(made_by->rules, {});
     made_by->corrected = rules_.corrected;
     return *made_by;

@@ -25,7 +25,7 @@ struct OpenedSession {
 /// By default, a session replays under the rules of the release that saved it.
 struct SessionRules {
   bool todays = false;
-  std::uint64_t corrected = 0;  // As in cmd::CreateCluster.
+  std::vector<std::string> corrected;  // As in cmd::CreateCluster.
 };
 /// Runs through all of it, which may take long: a file may say any number of events. The monitor is asked every few thousand of them; once it
 /// says to stop that is an error. A truncated file opens as far as it goes, with a warning. Errors: `path:line: ...`.
