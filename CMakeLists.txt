@@ -6,10 +6,10 @@ if(HIGHWATER_PREFER_CLANG AND NOT CMAKE_CXX_COMPILER AND NOT DEFINED ENV{CXX})
     set(CMAKE_CXX_COMPILER ${HW_CLANG} CACHE FILEPATH "The C++ compiler")
   endif()
 endif()
-project(Highwater VERSION 0.5.0 LANGUAGES CXX)
+project(Highwater VERSION 0.6.0 LANGUAGES CXX)
 # The day of this version: every time that a package holds, so that two builds give the same bytes.
 if(NOT DEFINED ENV{SOURCE_DATE_EPOCH})
-  set(ENV{SOURCE_DATE_EPOCH} 1798675200)
+  set(ENV{SOURCE_DATE_EPOCH} 1798934400)
 endif()
 set(HW_RELEASE_EPOCH $ENV{SOURCE_DATE_EPOCH})
 set(CMAKE_AUTORCC_OPTIONS --format-version 1)  # later ones have the times of the files

@@ -87,6 +87,7 @@ Text fall_back_to_older_rules(Scenario& scenario) {
   for (std::vector<LessonPause> pauses = pauses_of(scenario);; pauses.clear()) {
     for (std::size_t newer = kReleases.size(); newer > 0; --newer) {
       const std::string release(kReleases.at(newer - 1));
+      if (release != kReleases.back() && !has_former_rules(release)) continue;
       const Trial trial = try_rules(scenario, release, {}, pauses, kStepsChecked);
       if (trial == Trial::too_long) return "scenario.rules.not_checked"_msg;
       if (trial == Trial::fails) continue;
@@ -102,7 +103,7 @@ std::string older_rules_hint(const Scenario& scenario, bool rejected) {
   const std::string repair =
       english(rejected ? "console.play.passes_under_older_rules.edit"_msg : "console.play.passes_under_older_rules.record"_msg);
   for (auto release = kReleases.rbegin() + 1; release != kReleases.rend(); ++release) {
-    if (!passes_under(scenario, *release)) continue;
+    if (!has_former_rules(*release) || !passes_under(scenario, *release)) continue;
     std::string rules;
     // Where either of two rules gives the former result, neither is necessary, so the second round names those that suffice.
     for (const bool alone : {false, true}) {
