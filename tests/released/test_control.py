@@ -35,6 +35,8 @@ class Control(ReleasedTest):
             self.assertIs(response["ok"], exchange["ok"], exchange)
             self.assertRegex(response["output"], exchange["output"])
             self.assertRegex(response["error"], exchange["error"])
+            if "warning" in exchange:
+                self.assertRegex(response.get("warning", ""), exchange["warning"])
             if "records" in exchange:
                 self.assertEqual(len(response.get("records", [])), len(exchange["records"]), response)
                 for record, frozen in zip(response.get("records", []), exchange["records"], strict=True):

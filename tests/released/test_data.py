@@ -2,6 +2,7 @@
 
 import base64
 import json
+import pathlib
 import re
 import shutil
 import unittest
@@ -139,6 +140,38 @@ class Data(ReleasedTest):
         self.assertEqual([event for event, _ in events[: len(expected)]], [event for event, _ in expected])
         for (_, text), (_, pattern) in zip(events, expected, strict=False):
             self.assertRegex(text, pattern)
+
+    def serve_with_a_failed_disk(self) -> str:
+        """Returns the addresses of a cluster in which the replica of t-0 on broker 2 is offline."""
+        process, ready = self.serve("--set", "log.dirs=/a,/b")
+        for line in ("topic create t assignment=1:2:3", "settle", "fail-disk broker 2 dir=/a", "advance 3s", "settle"):
+            print(line, file=process.stdin, flush=True)
+            self.assertIs(json.loads(process.stdout.readline())["ok"], True, line)
+        return ready["bootstrap_servers"]
+
+    def changes_appended_to(self, history: list[dict], servers: str) -> list[dict]:
+        """Attaches with this stored history, and returns the lines that are appended to it."""
+        file = self.folder / "data/Highwater/Highwater/clusters/disk.jsonl"
+        file.parent.mkdir(parents=True, exist_ok=True)
+        file.write_text("".join(json.dumps(change) + "\n" for change in history), encoding="utf-8")
+        self.output("highwater", "attach", "--text", "--name", "disk", servers, given="topics\nquit\n")
+        return [json.loads(line) for line in lines_of(file)[len(history) :]]
+
+    @for_each_release("data/failed-disk.jsonl")
+    def test_attach_reads_and_writes_offline_replicas(self, _release: pathlib.Path) -> None:
+        """No text shows a stored offline replica, but `attach` appends a partition's state only if it differs from the last."""
+        header, *stored = (json.loads(line) for line in lines_of(self.folder / "failed-disk.jsonl"))
+        servers = self.serve_with_a_failed_disk()
+        written = self.changes_appended_to([header], servers)
+        self.assertEqual([change.get("offline") for change in written if "of" in change], [stored[-1]["offline"]])
+        # A topic's id is random, and another id would make it another topic.
+        (topic_id,) = (change["id"] for change in written if "topic" in change)
+        stored = [{**change, "id": topic_id} if "topic" in change else change for change in stored]
+        appended = self.changes_appended_to([header, *stored], servers)
+        self.assertEqual([change for change in appended if "of" in change], [], "the stored state was not read whole")
+        del stored[-1]["offline"]
+        appended = self.changes_appended_to([header, *stored], servers)
+        self.assertTrue(any("offline" in change for change in appended), "the key is not compared, so this test shows nothing")
 
     @for_each_release("data/Highwater.conf")
     def test_the_window_takes_the_stored_settings(self, _release):
