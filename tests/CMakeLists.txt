@@ -57,6 +57,7 @@ hw_google_tests(sim sim FULL
   Check.RandomFaultsOfKafka0*
   Check.RandomFaultsOfKafka28
   Check.RandomFaultsOfKafka44WithControllersThatFail
+  Claims.E*
   ClientRecords.WhatWhyErrorPromisesComesTrue
   Determinism.RandomRunsTo200
   Determinism/EveryScenario.*

@@ -2,6 +2,8 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
+#include <optional>
 #include <vector>
 
 #include "core/base/text.h"
@@ -50,6 +52,8 @@ struct Obstacle {
   std::vector<BrokerId> brokers;
   /// False if it only delays the client.
   bool blocks = false;
+  /// The events behind it. They are known only in a snapshot and in the reasons of a stall.
+  std::vector<EventSeq> causes;
 
   bool is_known() const { return reason != StallReason::unknown; }
 };
@@ -69,6 +73,34 @@ struct ClientWait {
   bool had_other_reason = false;
   /// A consumer has read records during that stall, so it did not begin on all its partitions.
   bool is_partial = false;
+};
+
+/// A client's present wait for one partition. The partition is not set if the client waits as a whole.
+struct WaitView {
+  TopicPartition partition;
+  Time since;
+  /// Of many waits with a similar obstacle, only the first few have its causes.
+  Obstacle obstacle;
+  bool is_stall = false;
+  /// The records that have failed during this wait.
+  std::int64_t failed = 0;
+};
+
+/// What a client's record says about the present. Every claim about a client comes from this.
+struct ClientRecordView {
+  std::vector<WaitView> waits;
+  /// The causes of its present stall so far. They may have ended.
+  std::vector<EventSeq> stall_causes;
+  /// The recent mean time to an acknowledgement, or the age of the oldest record that it has read lately. It is zero if there
+  /// were no records, or if they had waited in a stall.
+  Duration latency;
+  /// The faults on the path of those records.
+  std::vector<EventSeq> latency_causes;
+  /// Its newest acknowledgement or read.
+  std::optional<Time> progressed_at;
+  EventSeq error_event{0};
+  /// The partitions to which a producer has written, in the order of their first records. It may be null.
+  std::shared_ptr<const std::vector<PartitionIndex>> written;
 };
 
 /// A short clause, such as "the high watermark does not advance: follower 2 is behind".

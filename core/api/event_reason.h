@@ -43,7 +43,9 @@ enum class EventReason : std::uint8_t {
   /// A producer was asked to send a fixed number of records.
   records_requested,
   /// A broker that is cut off changed its own copy of a group, which has moved on.
-  former_coordinator
+  former_coordinator,
+  /// A fault that delays a broker, a replica or a link, and does not stop it.
+  slowdown
 };
 
 /// A reason together with the message that words it.

@@ -25,9 +25,13 @@ struct StallPeriod {
   ClientIndex client;
   /// The longest wait of one partition.
   Duration longest_gap;
-
-  /// Shorter stalls overlap, and no partition waited for about the whole time.
-  bool is_intermittent() const { return extent == Extent::partial && longest_gap + secs(2) < end - start; }
+  /// The partitions on which a client stalled, and all partitions of their topics. Both are 0 if a client stalled as a whole.
+  int stalled_partitions = 0;
+  int topic_partitions = 0;
+  /// The clients that stalled, and those that were at work.
+  int stalled_clients = 0;
+  int active_clients = 0;
+  std::vector<EventSeq> causes;
 };
 
 /// The writes of all producers, or the reads of all consumers.

@@ -45,13 +45,7 @@ struct LostCount {
 };
 
 /// The records that one election left out of one partition, including those that the deposed leader accepted afterwards.
-struct ElectionLoss {
-  std::int64_t lost = 0;
-  /// Those of `lost` that were sent with acks=0.
-  std::int64_t unconfirmed = 0;
-  /// A later election has brought them back, so they are not in `lost`.
-  std::int64_t recovered = 0;
-};
-using ElectionLosses = std::map<std::pair<TopicPartition, EventSeq>, ElectionLoss>;
+/// Those that a later election has brought back do not count.
+using ElectionLosses = std::map<std::pair<TopicPartition, EventSeq>, std::int64_t>;
 
 }  // namespace hw::api

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "core/api/broker_faults.h"
+#include "core/api/client_wait.h"
 #include "core/api/event.h"
 #include "core/api/future.h"
 #include "core/api/if_died.h"
@@ -177,7 +178,6 @@ struct ReplicaView {
   Replication replication;           // Of a follower.
   bool fenced = false;               // Its broker runs, and is fenced.
   bool stale_leader = false;         // Its fenced broker has not learned that it lost the leadership.
-  bool stale_commits = false;        // That leader still reaches all of the ISR that it knows, so it commits writes.
   bool awaited_outside_isr = false;  // It caught up within the lag limit, so the high watermark waits for it as for an ISR member.
 
   /// Every view shows this status.
@@ -247,7 +247,6 @@ struct PendingRecordsView;  // client_views.h
 struct SentRecordView;
 struct LingeringMemberView;
 struct StalledReadsView;
-struct ClientWait;
 
 struct ProducerView {
   ProducerIndex index;
@@ -285,6 +284,7 @@ struct ProducerView {
   double records_per_s = 0;                           // Acknowledged, or sent with acks=0, in the last complete interval.
   bool sends_one_record = false;                      // It has count=1.
   bool takes_input = false;                           // It is a console producer at its prompt.
+  std::shared_ptr<const ClientRecordView> record;     // Only a simulation has it.
   bool has_offered_all = false;                       // It has reached its count, and only waits for responses.
 
   /// Without sequences, only the reordering that retries cause can be seen, so a count of 0 says nothing.
@@ -326,6 +326,7 @@ struct ConsumerView {
   std::string rack;                 // client.rack
   std::vector<std::string> topics;  // The subscription, if it is known. Unlike `assigned`, it outlasts a stop.
   std::shared_ptr<const ClientWait> wait;  // Set while it is slow or stalled.
+  std::shared_ptr<const ClientRecordView> record;  // Only a simulation has it.
 };
 
 /// What GroupView::state says in Kafka's words.
@@ -470,6 +471,7 @@ struct Snapshot {
   std::optional<OperationView> rolling_restart, balancing;
   std::vector<InjectionView> injections;
   std::vector<LostCount> lost;        // by partition, rising; only those that miss some
+  std::vector<Obstacle> obstacles;    // Those of the first few partitions with each kind of trouble, and a missing controller.
   ElectionLosses election_losses;     // Only a simulation knows them.
   std::vector<ListenerView> listeners;
   std::shared_ptr<const WhatIfTable> what_if;  // of each broker and rack, as of the moments it says; null: not asked for

@@ -86,6 +86,8 @@ struct Note {
   std::string group;
   /// It can name a partition more than once.
   std::vector<Affected> affected;
+  /// Each of its elections chose the last known leader, which Kafka does even with unclean elections off.
+  bool elects_last_known_leader = false;
 };
 
 struct Story {

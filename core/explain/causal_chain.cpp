@@ -6,7 +6,6 @@
 
 #include "core/api/client_views.h"
 #include "core/api/snapshot_lookup.h"
-#include "core/api/source.h"
 #include "core/base/search.h"
 #include "core/explain/ancestry.h"
 
@@ -97,53 +96,26 @@ std::vector<const Event*> with_whole_reassignment(std::vector<const Event*> root
 }
 
 /// `losses` are the chain's losses in one partition.
-LossCounts loss_in(const std::vector<const Event*>& losses, const RecentEvents& recent, const api::Snapshot& snapshot) {
-  const TopicPartition id = losses.front()->partition;
-  LossCounts counts;
+std::int64_t loss_in(const std::vector<const Event*>& losses, const api::Snapshot& snapshot) {
+  std::int64_t lost = 0;
   std::set<EventSeq> elections;
   for (const Event* event : losses) {
     // The event has the count of its own moment, which a deposed leader or a later election changes.
-    const auto current = snapshot.election_losses.find({id, event->cause});
+    const auto current = snapshot.election_losses.find({event->partition, event->cause});
     if (current == snapshot.election_losses.end()) {
-      counts.lost += event->count;
-      if (const auto* loss = event->knows<fact::Loss>(); loss != nullptr && !loss->acknowledged) counts.unconfirmed += event->count;
+      lost += event->count;
     } else if (elections.insert(event->cause).second) {
-      counts.lost += current->second.lost;
-      counts.unconfirmed += current->second.unconfirmed;
-      counts.recovered += current->second.recovered;
+      lost += current->second;
     }
   }
-  for (const Event* event : recent.all)
-    if (event->kind == EventKind::records_back && event->partition == id && event->cause == losses.front()->cause)
-      counts.recovered_earlier += event->count;
-  return counts;
-}
-
-std::int64_t divergent_records(const api::Snapshot& snapshot, TopicPartition id) {
-  const api::PartitionView* partition = api::partition_in(snapshot, id);
-  if (partition == nullptr || !api::has(snapshot, api::Capability::internals)) return 0;
-  std::int64_t most = 0;
-  for (const api::ReplicaView& replica : partition->replicas)
-    if (replica.divergent_from.v >= 0) most = std::max(most, replica.leo - replica.divergent_from);
-  return most;
+  return lost;
 }
 
 }  // namespace
 
-std::set<TopicPartition> CausalChain::partitions_with(EventKind kind) const {
-  std::set<TopicPartition> found;
-  for (const Event* event : effects)
-    if (event->kind == kind) found.insert(event->partition);
-  return found;
-}
-
 const Event* CausalChain::latest(EventKind kind) const {
   const auto found = std::find_if(effects.rbegin(), effects.rend(), [kind](const Event* event) { return event->kind == kind; });
   return found == effects.rend() ? nullptr : *found;
-}
-
-bool CausalChain::changes_partitions() const {
-  return any_of(effects, [](const Event* event) { return changes_partition(*event); });
 }
 
 bool CausalChain::starts_with(const Event& root) const {
@@ -232,24 +204,12 @@ bool has_finished_sending(const Event& action, const api::Snapshot& snapshot) {
   return producer == nullptr || (producer->unanswered == 0 && snapshot.now - action.time >= api::kUsualWait);
 }
 
-LossCounts loss_of(const CausalChain& chain, const RecentEvents& recent, const api::Snapshot& snapshot) {
+LossCounts loss_of(const CausalChain& chain, const api::Snapshot& snapshot) {
   std::map<TopicPartition, std::vector<const Event*>> losses;
   for (const Event* event : chain.effects)
     if (event->kind == EventKind::records_lost) losses[event->partition].push_back(event);
   LossCounts total;
-  bool truncated = false;
-  for (const auto& entry : losses) {
-    const LossCounts counts = loss_in(entry.second, recent, snapshot);
-    total.lost += counts.lost;
-    total.unconfirmed += counts.unconfirmed;
-    total.recovered += counts.recovered;
-    total.recovered_earlier += counts.recovered_earlier;
-    const std::int64_t divergent = divergent_records(snapshot, entry.first);
-    total.unacknowledged += divergent - counts.lost;
-    truncated = truncated || divergent < counts.lost;
-  }
-  // The divergent records include the lost ones only until a replica truncates them.
-  if (truncated) total.unacknowledged = 0;
+  for (const auto& entry : losses) total.lost += loss_in(entry.second, snapshot);
   std::int64_t unreplicated = 0;
   bool lost_acks_all = false;
   for (const api::ProducerView& producer : snapshot.producers) {
@@ -262,13 +222,6 @@ LossCounts loss_of(const CausalChain& chain, const RecentEvents& recent, const a
   total.is_due_to_acks = total.lost > 0 && unreplicated > 0 && !lost_acks_all &&
                          chain.latest(EventKind::leader_unclean) == nullptr && chain.latest(EventKind::leader_changed) != nullptr;
   return total;
-}
-
-std::int64_t records_lost_in_run(const api::Snapshot& snapshot) {
-  std::int64_t records = 0;
-  for (const api::LostCount& lost : snapshot.lost)
-    if (api::partition_in(snapshot, lost.partition) != nullptr) records += lost.records;
-  return records;
 }
 
 }  // namespace hw::explain

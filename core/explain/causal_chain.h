@@ -1,7 +1,6 @@
 // Selects the causes that a summary of the recent events names, and their effects.
 #pragma once
 
-#include <set>
 #include <vector>
 
 #include "core/explain/recent_events.h"
@@ -17,9 +16,6 @@ struct CausalChain {
 
   /// Returns null if no effect has that kind.
   const Event* latest(EventKind kind) const;
-  std::set<TopicPartition> partitions_with(EventKind kind) const;
-  /// Whether a leader or an ISR changed, or records were lost.
-  bool changes_partitions() const;
   bool starts_with(const Event& root) const;
 };
 
@@ -47,24 +43,14 @@ struct Reassignments {
 
 Reassignments reassignments_of(const CausalChain& chain, const RecentEvents& recent, const api::Snapshot& snapshot);
 
-/// The numbers of one loss. A view that shows several of them needs this to say how they relate.
 struct LossCounts {
-  /// Records that a producer took as written, and that the leader does not have.
+  /// Records that a producer took as written, and that the leader does not have. Those that an election has brought back do not
+  /// count.
   std::int64_t lost = 0;
-  /// Records that an election has brought back. They are deducted from `lost`.
-  std::int64_t recovered = 0;
-  /// Records of an earlier loss that the same election has brought back.
-  std::int64_t recovered_earlier = 0;
-  /// Those of `lost` that were sent with acks=0.
-  std::int64_t unconfirmed = 0;
-  /// Further divergent records of the former leader, which it had not acknowledged.
-  std::int64_t unacknowledged = 0;
   /// They all had acks=0 or acks=1, and no election was unclean.
   bool is_due_to_acks = false;
 };
 
-LossCounts loss_of(const CausalChain& chain, const RecentEvents& recent, const api::Snapshot& snapshot);
-/// The records that the partitions which still exist have lost since the run began.
-std::int64_t records_lost_in_run(const api::Snapshot& snapshot);
+LossCounts loss_of(const CausalChain& chain, const api::Snapshot& snapshot);
 
 }  // namespace hw::explain

@@ -7,39 +7,6 @@
 #include "core/base/search.h"
 
 namespace hw::explain {
-namespace {
-
-NextFailure worst_effect_of(const history::IfDied& result) {
-  if (result.acked_records_lost > 0) return NextFailure::loses_records;
-  if (result.quorum_lost) return NextFailure::loses_quorum;
-  if (result.partitions_offline > 0 || result.internal_offline > 0) return NextFailure::takes_offline;
-  return result.partitions_under_min_isr > 0 ? NextFailure::stops_acks_all : NextFailure::survived;
-}
-
-NextFailure next_failure_of(const api::Snapshot& snapshot, Time changed) {
-  NextFailure worst = NextFailure::unknown;
-  if (!snapshot.what_if) return worst;
-  for (const api::IfDiedRow& row : snapshot.what_if->rows) {
-    if (row.broker == kNoBroker || !row.alive) continue;
-    if (!row.known || row.as_of < changed || row.as_of > snapshot.now) return NextFailure::unknown;
-    worst = std::max(worst, worst_effect_of(row.as_set));
-  }
-  return worst;
-}
-
-BrokerId awaited_follower(const api::StallPeriod* writes, const api::Snapshot& snapshot, const RecentEvents& recent) {
-  const BrokerId id = recent.actions.back()->broker;
-  const auto fences = [id](const Event& event) { return event.kind == EventKind::broker_fenced && event.broker == id; };
-  const auto shrinks = [](const Event& event) {
-    return event.kind == EventKind::isr_shrunk && event.reason == EventReason::broker_fenced;
-  };
-  if (writes == nullptr || writes->extent != api::StallPeriod::Extent::total || !recent.latest(fences) || !recent.latest(shrinks))
-    return kNoBroker;
-  const api::BrokerView* broker = api::broker_in(snapshot, id);
-  return broker != nullptr && broker->state == api::BrokerState::killed ? broker->id : kNoBroker;
-}
-
-}  // namespace
 
 DeliveryTotals delivery_totals_of(const api::Snapshot& snapshot) {
   DeliveryTotals totals;
@@ -58,47 +25,14 @@ DeliveryTotals delivery_totals_of(const api::Snapshot& snapshot) {
   return totals;
 }
 
-std::optional<Aftermath> aftermath_of(const api::Snapshot& snapshot, const RecentEvents& recent) {
-  if (!snapshot.experience || recent.actions.empty()) return std::nullopt;
-  const auto stall_since_action = [&recent](const api::RecordFlow& flow) {
-    return !flow.stalls.empty() && flow.stalls.back().end + api::kUsualWait >= recent.actions.front()->time ? &flow.stalls.back()
-                                                                                                            : nullptr;
-  };
-  // The brokers do not see how long a real producer waits.
-  const std::optional<Time> seen = snapshot.experience->real_producer_seen;
-  if (seen && *seen + api::kUsualWait >= recent.actions.front()->time) return std::nullopt;
-  const auto is_measured = [](const api::ProducerView& producer) { return producer.running && !producer.real; };
-  if (snapshot.experience->writes.is_stalled() || snapshot.experience->reads.is_stalled() ||
-      none_of(snapshot.producers, is_measured))
-    return std::nullopt;
-  Aftermath aftermath{stall_since_action(snapshot.experience->writes), stall_since_action(snapshot.experience->reads),
-                      delivery_totals_of(snapshot)};
-  const Event* election = recent.latest([](const Event& event) { return row_of(event.kind).election; });
-  const bool has_handed_over = election != nullptr && snapshot.now - election->time > api::kUsualWait * 2;
-  if (aftermath.writes == nullptr && aftermath.reads == nullptr && !has_handed_over) return std::nullopt;
-  const Event* change = recent.latest([](const Event& event) {
-    return event.outside || row_of(event.kind).election || event.kind == EventKind::isr_shrunk ||
-           event.kind == EventKind::isr_expanded;
-  });
-  aftermath.next_failure = next_failure_of(snapshot, change == nullptr ? Time{} : change->time);
-  aftermath.awaited_follower = awaited_follower(aftermath.writes, snapshot, recent);
-  return aftermath;
-}
-
-bool lacks_coordinator(const api::ConsumerView& consumer) {
-  if (!consumer.running || !consumer.wait || !consumer.wait->is_stall) return false;
-  const api::StallReason reason = consumer.wait->obstacle.reason;
-  return reason == api::StallReason::coordinator || reason == api::StallReason::offsets_topic;
-}
-
-const api::ConsumerView* consumer_without_coordinator(const api::Snapshot& snapshot) {
-  return first_where(snapshot.consumers, lacks_coordinator);
+Duration time_overdue(const api::ProducerView& producer, Time now) {
+  return now - producer.waits_since.value_or(now) - millis(producer.linger_ms);
 }
 
 std::set<TopicPartition> blocking_offsets_partitions(const api::Snapshot& snapshot) {
   std::set<TopicPartition> partitions;
   for (const api::ConsumerView& consumer : snapshot.consumers)
-    if (lacks_coordinator(consumer) && consumer.wait->obstacle.reason == api::StallReason::offsets_topic)
+    if (consumer.wait && consumer.wait->is_stall && consumer.wait->obstacle.reason == api::StallReason::offsets_topic)
       partitions.insert(consumer.wait->obstacle.partition);
   // A topic that cannot be created has no partition to draw.
   std::erase_if(partitions, [](TopicPartition partition) { return partition.topic.v < 0; });
@@ -109,13 +43,6 @@ std::set<TopicPartition> blocking_offsets_partitions(const api::Snapshot& snapsh
     });
   }
   return partitions;
-}
-
-std::string stalled_client(const api::Snapshot& snapshot) {
-  const auto is_stalled = [](const auto& client) { return client.wait && client.wait->is_stall; };
-  if (const auto* producer = first_where(snapshot.producers, is_stalled)) return producer->name;
-  const auto* consumer = first_where(snapshot.consumers, is_stalled);
-  return consumer == nullptr ? std::string() : consumer->name;
 }
 
 ReadProgress read_progress_of(const api::Snapshot& snapshot, const api::ConsumerView& consumer) {

@@ -1,11 +1,10 @@
 // What failures have cost the application, and whether a consumer has all that was written.
 #pragma once
 
-#include <optional>
 #include <set>
 
 #include "core/api/experience.h"
-#include "core/explain/recent_events.h"
+#include "core/api/snapshot.h"
 
 namespace hw::explain {
 
@@ -26,31 +25,11 @@ DeliveryTotals delivery_totals_of(const api::Snapshot& snapshot);
 /// Each partition counts as stalled only after its own next record has waited, so a new stall looks smaller than it is.
 inline bool has_known_extent(const api::StallPeriod& stall) { return !stall.continues || stall.end - stall.start >= secs(4); }
 
-/// The worst that the death of one more broker would do, in rising order.
-enum class NextFailure : std::uint8_t { unknown, survived, stops_acks_all, loses_quorum, takes_offline, loses_records };
+/// How long the producer's oldest record has waited, beyond linger.ms.
+Duration time_overdue(const api::ProducerView& producer, Time now);
 
-/// An incident that has ended. It points into the snapshot.
-struct Aftermath {
-  /// Each is null if there was no such stall since the last action.
-  const api::StallPeriod* writes = nullptr;
-  const api::StallPeriod* reads = nullptr;
-  DeliveryTotals totals;
-  NextFailure next_failure = NextFailure::unknown;
-  /// A killed broker that stopped all writes, also where it only followed.
-  BrokerId awaited_follower = kNoBroker;
-};
-/// Returns nothing while a client waits, or if the last action neither ended a stall nor moved a leader.
-std::optional<Aftermath> aftermath_of(const api::Snapshot& snapshot, const RecentEvents& recent);
-
-/// The first consumer that is stalled by its coordinator or __consumer_offsets, which no partition of its topic shows. It may be
-/// null.
-const api::ConsumerView* consumer_without_coordinator(const api::Snapshot& snapshot);
-bool lacks_coordinator(const api::ConsumerView& consumer);
 /// The partitions of __consumer_offsets whose state stalls a consumer.
 std::set<TopicPartition> blocking_offsets_partitions(const api::Snapshot& snapshot);
-
-/// The name of the first stalled producer, or else consumer. It is empty if none is stalled.
-std::string stalled_client(const api::Snapshot& snapshot);
 
 struct ReadProgress {
   enum class Kind : std::uint8_t {

@@ -1,24 +1,19 @@
 #include "core/explain/client_targets.h"
 
 #include <algorithm>
-#include <string>
-#include <utility>
 
 #include "core/api/snapshot_lookup.h"
-#include "core/base/search.h"
-#include "core/explain/replica_status.h"
 
 namespace hw::explain {
 namespace {
 
 template <class Visit>
 void for_each_target(const api::Snapshot& snapshot, const api::ProducerView& producer, const Visit& visit) {
-  if (!producer.running) return;
-  for (const auto& topic : snapshot.topics) {
-    if (topic->name != producer.topic) continue;
-    for (const auto& partition : topic->partitions)
-      if (partition->leader.v >= 0 && (producer.partition < 0 || producer.partition == partition->id.partition.v))
-        visit(partition->leader, partition->id);
+  const auto topic = std::ranges::find(snapshot.topics, producer.topic, &api::TopicView::name);
+  if (!producer.running || !producer.record || !producer.record->written || topic == snapshot.topics.end()) return;
+  for (const PartitionIndex index : *producer.record->written) {
+    const api::PartitionView* partition = api::partition_in(snapshot, {(*topic)->index, index});
+    if (partition != nullptr && partition->leader.v >= 0) visit(partition->leader, partition->id);
   }
 }
 
@@ -50,33 +45,10 @@ std::vector<int> partitions_served_by(const api::Snapshot& snapshot, BrokerId br
     return served;
   };
   std::vector<int> counts;
-  // A topic can have thousands of partitions, so it is scanned once for all its producers.
-  std::map<std::pair<std::string, std::int32_t>, int> by_destination;
-  for (const api::ProducerView& producer : snapshot.producers) {
-    if (!producer.running) {
-      counts.push_back(0);
-      continue;
-    }
-    const auto [known, added] = by_destination.try_emplace({producer.topic, producer.partition}, 0);
-    if (added) known->second = count(producer);
-    counts.push_back(known->second);
-  }
+  counts.reserve(snapshot.producers.size() + snapshot.consumers.size());
+  for (const api::ProducerView& producer : snapshot.producers) counts.push_back(count(producer));
   for (const api::ConsumerView& consumer : snapshot.consumers) counts.push_back(count(consumer));
   return counts;
-}
-
-int unavailable_partitions(const api::Snapshot& snapshot, const api::ProducerView& producer) {
-  const auto topic = std::ranges::find(snapshot.topics, producer.topic, &api::TopicView::name);
-  if (topic == snapshot.topics.end()) return 0;
-  return static_cast<int>(count_if((*topic)->partitions, [&producer](const auto& partition) {
-    return (producer.partition < 0 || producer.partition == partition->id.partition.v) &&
-           status_of(*partition) >= PartitionStatus::unreachable_leader;
-  }));
-}
-
-bool targets_are_exact(const api::ProducerView& producer) {
-  return !producer.real &&
-         (producer.partition >= 0 || producer.key_mode.empty() || producer.key_mode == "none" || producer.key_mode == "sequence");
 }
 
 }  // namespace hw::explain

@@ -1,6 +1,5 @@
 #include "core/explain/outlook.h"
 
-#include <map>
 #include <set>
 
 #include "core/api/client_wait.h"
@@ -12,89 +11,8 @@
 namespace hw::explain {
 namespace {
 
-// An ISR that shrinks can grow again at once, under a new leader. The state after this time is what matters.
-constexpr Duration kSettlingTime = secs(1);
 // The leaders check their ISRs separately, and the controller takes their requests one after the other.
 constexpr Duration kSameEvent = millis(100);
-
-struct RemainingIsr {
-  int size = 0;
-  std::set<BrokerId> leaving;
-  /// Those that the leader removes. The others are fenced, and stay once they have returned.
-  std::set<BrokerId> lagging;
-};
-
-using Remaining = std::map<TopicPartition, RemainingIsr>;
-
-Remaining isrs_after_next(const std::vector<const api::Coming*>& expected) {
-  Remaining isrs;
-  for (const TopicPartition id : expected.front()->out_of_isr) isrs[id];
-  for (const api::Coming* event : expected) {
-    if (event->at > expected.front()->at + kSettlingTime) break;
-    for (const auto& [id, size] : event->isr_sizes) {
-      if (!isrs.contains(id)) continue;
-      // A lagging follower that returns at once will leave again.
-      if (event->kind != EventKind::isr_expanded || !isrs[id].lagging.contains(event->broker)) isrs[id].size = size;
-    }
-    for (const TopicPartition id : event->out_of_isr) {
-      if (!isrs.contains(id)) continue;
-      isrs[id].leaving.insert(event->broker);
-      if (event->kind == EventKind::isr_shrunk) isrs[id].lagging.insert(event->broker);
-    }
-  }
-  return isrs;
-}
-
-bool commits_resume(const api::PartitionView& partition, const std::set<BrokerId>& leaving, const api::Snapshot& snapshot) {
-  bool waits_now = false;
-  for (const api::ReplicaView& replica : partition.replicas) {
-    const bool holds_up = holds_up_commits(replica.status());
-    if (replica.in_isr && !leaving.contains(replica.broker) && (holds_up || !replica.online)) return false;
-    waits_now = waits_now || (holds_up && replica.behind_since);
-  }
-  // A broker that is cut off from the controller does not learn of the new ISR.
-  return waits_now && none_of(snapshot.links, [](const api::LinkView& link) {
-           return link.cut && link.to.kind == NodeKind::broker && link.from.kind == NodeKind::controller;
-         });
-}
-
-bool sends_no_heartbeats(const api::Snapshot& snapshot, BrokerId id) {
-  const api::BrokerView* broker = api::broker_in(snapshot, id);
-  return broker != nullptr && (broker->state == api::BrokerState::killed || broker->state == api::BrokerState::paused);
-}
-
-RemainingIsrs remaining_isrs(const Remaining& isrs, const api::Snapshot& snapshot) {
-  RemainingIsrs remaining;
-  if (isrs.empty()) return remaining;
-  api::for_each_user_partition(snapshot, [&remaining](const api::TopicView&, const api::PartitionView& partition) {
-    remaining.some_are_under_min_isr = remaining.some_are_under_min_isr || partition.under_min_isr;
-  });
-  std::set<std::pair<int, int>> sizes_and_minimums;
-  std::size_t enough = 0;
-  std::size_t unblocked = 0;
-  for (const auto& [id, isr] : isrs) {
-    const api::PartitionView* partition = api::partition_in(snapshot, id);
-    if (partition == nullptr || partition->under_min_isr) continue;
-    if (isr.size == 0) continue;
-    const int min_isr = min_isr_in_force(snapshot, *partition);
-    if (isr.size < min_isr) {
-      ++remaining.fall_under_min_isr;
-      continue;
-    }
-    // A member that is down but not fenced yet will leave too.
-    const auto is_doomed = [&snapshot, &leaving = isr.leaving](const api::ReplicaView& replica) {
-      return replica.in_isr && sends_no_heartbeats(snapshot, replica.broker) && !leaving.contains(replica.broker);
-    };
-    if (any_of(partition->replicas, is_doomed)) continue;
-    sizes_and_minimums.emplace(isr.size, min_isr);
-    ++enough;
-    if (commits_resume(*partition, isr.leaving, snapshot)) ++unblocked;
-  }
-  if (enough < isrs.size() || sizes_and_minimums.size() != 1) return remaining;
-  std::tie(remaining.size, remaining.min_isr) = *sizes_and_minimums.begin();
-  remaining.commits_resume = unblocked == enough;
-  return remaining;
-}
 
 /// The forecast omits a failure that soon follows another, so the one that it lists need not be the next.
 bool is_failing_already(const api::Coming& event, const api::Snapshot& snapshot) {
@@ -131,13 +49,10 @@ std::vector<const api::Coming*> next_events(const api::Snapshot& snapshot) {
 Outlook outlook_of(const api::Snapshot& snapshot) {
   const std::vector<const api::Coming*> expected = expected_events(snapshot);
   if (expected.empty()) return {};
-  Outlook outlook{expected.front(), remaining_isrs(isrs_after_next(expected), snapshot)};
+  Outlook outlook{expected.front()};
   for (const api::Coming* event : expected) {
     if (outlook.loss == nullptr && event->kind == EventKind::records_lost) outlook.loss = event;
     if (outlook.recovery == nullptr && event->recovers) outlook.recovery = event;
-  }
-  for (const auto& [partition, id] : outlook.next->elected) {
-    if (outlook.next->kind == EventKind::broker_fenced && sends_no_heartbeats(snapshot, id)) outlook.dead_successors.insert(id);
   }
   return outlook;
 }

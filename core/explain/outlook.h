@@ -1,8 +1,6 @@
-// Selects what "Next" says from the forecast: the next event, what it leaves of the ISRs, and a coming loss or recovery.
+// Selects from the forecast: the next event, a coming loss or recovery, and the coming leaders.
 #pragma once
 
-#include <optional>
-#include <set>
 #include <vector>
 
 #include "core/api/snapshot.h"
@@ -14,26 +12,12 @@ std::vector<const api::Coming*> expected_events(const api::Snapshot& snapshot);
 /// The first of them, with those that come at the same moment.
 std::vector<const api::Coming*> next_events(const api::Snapshot& snapshot);
 
-/// What the next event leaves of the ISRs that it shrinks.
-struct RemainingIsrs {
-  int fall_under_min_isr = 0;
-  bool some_are_under_min_isr = false;
-  /// Both are set if every one of those ISRs keeps this size, and it is enough for this min ISR.
-  std::optional<int> size;
-  int min_isr = 0;
-  /// Each of them loses every member that holds up its high watermark.
-  bool commits_resume = false;
-};
-
 /// The pointers are into the snapshot, and null if there is no such event.
 struct Outlook {
   const api::Coming* next = nullptr;
-  RemainingIsrs isrs;
   /// The first loss of records, and the first recovery of a partition, a producer or lost records. Either may be `next`.
   const api::Coming* loss = nullptr;
   const api::Coming* recovery = nullptr;
-  /// Brokers that `next` elects although they are down, because their sessions have not timed out.
-  std::set<BrokerId> dead_successors;
 };
 
 Outlook outlook_of(const api::Snapshot& snapshot);

@@ -142,43 +142,6 @@ std::vector<api::LinkView> unexplained_links(const api::Snapshot& snapshot, cons
   return links;
 }
 
-void add_once(std::vector<std::string>& names, const std::string& name) {
-  if (!name.empty() && !is_among(names, name)) names.push_back(name);
-}
-
-void add_quorum(const api::Snapshot& snapshot, Split& split) {
-  split.quorum_lost = snapshot.failures_tolerated < 0;
-  split.quorum_everywhere = true;
-  for (const api::ControllerView& controller : snapshot.controllers) {
-    if (!controller.voter || controller.state != api::BrokerState::running) continue;
-    if (controller.reaches_majority) add_once(split.quorum_racks, controller.rack);
-    split.quorum_everywhere = split.quorum_everywhere && controller.reaches_majority;
-  }
-}
-
-void add_partition_writes(const api::Snapshot& snapshot, const api::PartitionView& partition, Split& split) {
-  ++split.partitions;
-  for (const api::ReplicaView& replica : partition.replicas) {
-    if (!replica.stale_leader || split.stale_leaders++ > 0) continue;
-    split.stale_partition = &partition;
-    split.stale_leader = replica.broker;
-  }
-  const api::ReplicaView* leader = api::replica_in(partition, partition.leader);
-  const auto stale = std::ranges::find_if(partition.replicas, &api::ReplicaView::stale_commits);
-  if (stale != partition.replicas.end()) ++split.stale_committing;
-  if (leader == nullptr || !leader->online) return;
-  const auto blocks_commits = [](const api::ReplicaView& replica) {
-    const api::ReplicaFault fault = replica.replication.fault;
-    return replica.in_isr && (!replica.online || fault == api::ReplicaFault::link_cut || fault == api::ReplicaFault::frozen);
-  };
-  if (partition.under_min_isr || any_of(partition.replicas, blocks_commits)) {
-    split.only_acks_1 += static_cast<int>(stale == partition.replicas.end());
-    return;
-  }
-  ++split.committing;
-  add_once(split.committing_racks, api::broker_in(snapshot, partition.leader)->rack);
-}
-
 }  // namespace
 
 const Rack* Racks::find(const std::string& name) const {
@@ -196,30 +159,16 @@ Racks racks_of(const api::Snapshot& snapshot) {
   return racks;
 }
 
-Split split_of(const api::Snapshot& snapshot) {
-  // Only a simulation knows which followers a cut holds up.
-  if (snapshot.links.empty() || !api::has(snapshot, api::Capability::internals)) return {};
-  const Racks racks = racks_of(snapshot);
-  Split split{.isolated_brokers = racks.isolated_brokers};
-  // Of two racks that cannot reach each other, neither is the one that is cut off.
-  const auto is_cut_off = [&racks](const Rack& rack) { return rack.isolated && (rack.isolated_since || racks.all.size() > 2); };
-  for (const Rack& rack : racks.all)
-    if (is_cut_off(rack)) split.isolated_racks.push_back(rack.name);
-  for (const RackLink& link : racks.links) {
-    const Rack& first = racks.all[link.first];
-    const Rack& second = racks.all[link.second];
-    if (link.faults.cut && !is_cut_off(first) && !is_cut_off(second)) split.cuts.emplace_back(first.name, second.name);
+std::vector<std::string> quorum_side_of(const api::Snapshot& snapshot) {
+  std::vector<std::string> racks;
+  bool is_split = false;
+  for (const api::ControllerView& controller : snapshot.controllers) {
+    if (!controller.voter || controller.state != api::BrokerState::running) continue;
+    if (controller.rack.empty()) return {};
+    if (controller.reaches_majority && !is_among(racks, controller.rack)) racks.push_back(controller.rack);
+    is_split = is_split || !controller.reaches_majority;
   }
-  if (!split.exists()) return split;
-  add_quorum(snapshot, split);
-  split.isolated_producer = first_where(snapshot.producers, [&racks](const api::ProducerView& each) {
-    const Rack* rack = racks.find(each.rack);
-    return each.running && rack != nullptr && rack->isolated_since;
-  });
-  api::for_each_user_partition(snapshot, [&](const api::TopicView&, const api::PartitionView& partition) {
-    add_partition_writes(snapshot, partition, split);
-  });
-  return split;
+  return is_split ? racks : std::vector<std::string>();
 }
 
 BrokerId empty_broker_of(const api::Snapshot& snapshot) {

@@ -1,4 +1,4 @@
-// The racks of a cluster, the links between them, and what a split between them means. All of it is read from the links between
+// The racks of a cluster, the links between them, and which of them have the quorum. All of it is read from the links between
 // nodes, so it also holds for faults that were set one link at a time.
 #pragma once
 
@@ -45,37 +45,8 @@ struct Racks {
 
 Racks racks_of(const api::Snapshot& snapshot);
 
-/// A cluster with an isolated rack or broker, or with a cut between two racks.
-struct Split {
-  std::vector<std::string> isolated_racks;
-  std::set<BrokerId> isolated_brokers;
-  /// The cut links between racks that are not isolated.
-  std::vector<std::pair<std::string, std::string>> cuts;
-  /// The racks whose controllers reach a majority of the voters. It is empty if none does, or if the racks have no voters.
-  std::vector<std::string> quorum_racks;
-  bool quorum_lost = false;
-  /// Every running controller reaches a majority, so the split does not decide who has the quorum.
-  bool quorum_everywhere = false;
-
-  int partitions = 0;
-  /// The partitions that commit acks=all writes, and the racks of their leaders.
-  int committing = 0;
-  std::vector<std::string> committing_racks;
-  /// The other partitions whose leader still accepts acks=1 writes.
-  int only_acks_1 = 0;
-  /// The partitions in which a fenced leader commits for the clients on its side, because its whole ISR is there.
-  int stale_committing = 0;
-  /// The replicas that still act as leaders, and the first of them.
-  int stale_leaders = 0;
-  const api::PartitionView* stale_partition = nullptr;
-  BrokerId stale_leader = kNoBroker;
-  /// The first running producer in an isolated rack.
-  const api::ProducerView* isolated_producer = nullptr;
-
-  bool exists() const { return !isolated_racks.empty() || !isolated_brokers.empty() || !cuts.empty(); }
-};
-
-Split split_of(const api::Snapshot& snapshot);
+/// The racks whose controllers reach a majority of the voters. It is empty unless a running voter is cut off from that majority.
+std::vector<std::string> quorum_side_of(const api::Snapshot& snapshot);
 
 /// A running broker that has no replica, while another has several. It is kNoBroker if there is none.
 BrokerId empty_broker_of(const api::Snapshot& snapshot);

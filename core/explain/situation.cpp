@@ -1,129 +1,130 @@
 #include "core/explain/situation.h"
 
-#include "core/api/snapshot_lookup.h"
+#include <algorithm>
+
 #include "core/base/search.h"
+#include "core/base/sort.h"
+#include "core/explain/change_claims.h"
+#include "core/explain/client_claims.h"
+#include "core/explain/partition_claims.h"
 
 namespace hw::explain {
 namespace {
 
-// For this long, an action or a change keeps the attention from a problem that has another cause.
-constexpr Duration kTimeToRead = secs(5);
+constexpr std::size_t kClaimsInLine = 2;
 
-bool is_new(const CausalChain& chain, Time now) {
-  const auto ends_recently = [now](const std::vector<const Event*>& events) {
-    return !events.empty() && now - events.back()->time < kTimeToRead;
-  };
-  return ends_recently(chain.roots) || ends_recently(chain.effects);
+bool belong_together(const Claim& a, const Claim& b) {
+  return overlap(a.causes, b.causes) && (a.partitions.empty() || b.partitions.empty() || overlap(a.partitions, b.partitions));
 }
 
-/// An outage that the last action is causing now matters more than the late effects of an earlier one, unless those lost records.
-void prefer_cause_of_outage(Situation& now, const api::Snapshot& snapshot, const RecentEvents& recent) {
-  if (now.outage.partitions == 0 || now.outage.from_chain > 0 || now.chain.latest(EventKind::records_lost) != nullptr) return;
-  CausalChain chain = chain_of_last_action(recent);
-  // A fault that has had no effect yet would read as a second cause of the outage.
-  std::erase_if(chain.roots, [&](const Event* root) {
-    const bool is_fault = root->kind == EventKind::replica_fault || root->kind == EventKind::network_fault;
-    return is_fault && none_of(chain.effects, [&](const Event* effect) { return &root_of(*effect, recent) == root; });
-  });
-  const Outage outage = outage_of(snapshot, chain, recent);
-  if (chain.roots.empty() || outage.from_chain == 0) return;
-  now.chain = std::move(chain);
-  now.outage = outage;
+bool has_claim(const Claims& claims, std::initializer_list<ClaimKind> kinds) {
+  return any_of(claims, [kinds](const Claim& claim) { return is_among(kinds, claim.kind); });
 }
 
-void drop_unrelated_incident_or_chain(Situation& now, const api::Snapshot& snapshot, const RecentEvents& recent) {
-  const Event* incident = now.incident.event;
-  const CausalChain& chain = now.chain;
-  if (!now.incident.exists() || chain.roots.empty()) return;
-  if (incident != nullptr ? chain.starts_with(root_of(*incident, recent)) : chain.roots.back()->client.any()) return;
-  const bool older_than_chain = incident == nullptr || incident->time <= chain.roots.back()->time;
-  if ((is_new(chain, snapshot.now) && (older_than_chain || chain.changes_partitions())) || now.outage.from_chain > 0) {
-    now.incident = {};
-  } else {
-    now.chain = {};
-    now.outage = outage_of(snapshot, now.chain, recent);
+class Selection {
+ public:
+  explicit Selection(Situation& now) : now_(now), lead_(now.claims.front()), causes_(lead_.causes) {
+    const Place place = row_of(lead_.kind).place;
+    if (place == Place::line) now_.line.push_back(lead_);
+    if (place != Place::line && place != Place::none) now_.headline = lead_;
+    for (const Claim& claim : now_.claims)
+      if (&claim != &lead_ && !now_.headline && fits(claim, Place::headline)) now_.headline = taken(claim);
+    for (const Claim& claim : now_.claims)
+      if (&claim != &lead_ && now_.line.size() < kClaimsInLine && fits_line(claim)) now_.line.push_back(taken(claim));
+    if (place == Place::own_headline) causes_.clear();
   }
-}
 
-bool stall_comes_first(const Situation& now, const api::Snapshot& snapshot, const RecentEvents& recent) {
-  if (!now.stall.exists() || now.outage.partitions > 0 || now.incident.exists() || now.loss.lost > 0) return false;
-  const auto is_slowdown = [](const Event* event) {
-    return event->kind == EventKind::network_fault || event->kind == EventKind::replica_fault;
-  };
-  // The stall names its fault anyway, and of several faults that were set together, that one matters.
-  const bool is_its_fault = !now.chain.changes_partitions() && all_of(now.chain.roots, is_slowdown) &&
-                            any_of(recent.actions, [&now](const Event* action) { return now.stall.fault.was_set_by(*action); });
-  return is_its_fault || !is_new(now.chain, snapshot.now);
-}
+  const std::vector<EventSeq>& causes() const { return causes_; }
 
-const Event* election_to_explain(const Situation& now) {
-  const auto rank = [](const Event* event) { return std::pair(event->kind != EventKind::leader_unclean, event->partition); };
-  const Event* found = nullptr;
-  for (const Event* event : now.chain.effects) {
-    const auto* election = event->knows<fact::Election>();
-    const auto change = now.changes.leaders.find(event->partition);
-    if (election == nullptr || change == now.changes.leaders.end() || change->second.to != election->to) continue;
-    if (found == nullptr || rank(event) <= rank(found)) found = event;
+ private:
+  bool fits(const Claim& claim, Place place) const {
+    return (row_of(claim.kind).place == place || row_of(claim.kind).place == Place::either) && belong_together(lead_, claim);
   }
-  return found;
+
+  bool fits_line(const Claim& claim) const {
+    if (!fits(claim, Place::line) || has_claim(now_.line, {claim.kind})) return false;
+    if (now_.headline && (now_.headline->kind == claim.kind || !overlap(now_.headline->causes, claim.causes))) return false;
+    // A client's trouble would read as the effect of the partitions in the headline.
+    if (now_.headline && !claim.clients.empty() && !belong_together(*now_.headline, claim)) return false;
+    // A calm claim must not play down a client's trouble.
+    if (row_of(claim.kind).mood == Mood::calm) return lead_.clients.empty() && lead_.kind != ClaimKind::unowned;
+    // It says less than a worse status of the same partitions.
+    if (claim.kind == ClaimKind::under_replicated && (!now_.line.empty() || row_of(shown_first().kind).mood == Mood::alarm))
+      return false;
+    // The last claim is dropped first where the words do not suffice, so it must not add a cause to the headline.
+    return now_.line.empty() || std::ranges::includes(causes_, claim.causes);
+  }
+
+  const Claim& shown_first() const { return now_.headline ? *now_.headline : lead_; }
+
+  /// The caption names every cause of the trouble that it mentions.
+  const Claim& taken(const Claim& claim) {
+    if (row_of(claim.kind).mood == Mood::calm) return claim;
+    causes_.insert(causes_.end(), claim.causes.begin(), claim.causes.end());
+    sort_unique(causes_);
+    return claim;
+  }
+
+  Situation& now_;
+  const Claim& lead_;
+  std::vector<EventSeq> causes_;
+};
+
+/// The newest event that made one of the claim's partitions offline, or shrank its ISR.
+EventSeq event_of_state(const Claim& claim, const ClaimEvidence& evidence) {
+  const EventKind kind = claim.kind == ClaimKind::offline ? EventKind::leader_none : EventKind::isr_shrunk;
+  const Event* event = evidence.recent.latest(
+      [&](const Event& each) { return each.kind == kind && std::ranges::binary_search(claim.partitions, each.partition); });
+  return event != nullptr ? event->seq : claim.causes.empty() ? EventSeq{0} : claim.causes.back();
 }
 
-bool joined_while_lagging(const CausalChain& chain, const api::Snapshot& snapshot) {
-  const Event* expanded = chain.latest(EventKind::isr_expanded);
-  const api::PartitionView* partition = expanded == nullptr ? nullptr : api::partition_in(snapshot, expanded->partition);
-  return partition != nullptr && any_of(partition->replicas, [&snapshot](const api::ReplicaView& replica) {
-           return replica.in_isr && replica.behind > 0 &&
-                  replica.replication.delay >= least_delay_to_leave_isr(snapshot.lag_time_max);
-         });
+void choose_subject(Situation& now, const ClaimEvidence& evidence) {
+  const Claim& lead = now.claims.front();
+  const bool tells_loss = now.headline && now.headline->kind == ClaimKind::lost;
+  if (!lead.clients.empty() && !tells_loss) {
+    // A consumer often stalls because the producer does.
+    const ClientIndex* producer = first_where(lead.clients, [](ClientIndex client) { return client.producer.v >= 0; });
+    now.client = producer != nullptr ? *producer : lead.clients.front();
+    return;
+  }
+  const Claim& claim = now.headline ? *now.headline : lead;
+  now.event = claim.event;
+  if (now.event.v == 0 && row_of(claim.kind).mood > Mood::calm) now.event = event_of_state(claim, evidence);
 }
 
-const Event* subject_of(const Situation& now, const api::Snapshot& snapshot, const RecentEvents& recent) {
-  if (now.blocked_consumer != nullptr && !now.stall_comes_first && now.loss.lost == 0) return nullptr;
-  if (now.stall_comes_first) return event_of(now.stall.fault, recent.log, snapshot);
-  for (const EventKind kind : {EventKind::records_lost, EventKind::leader_none, EventKind::leader_unclean,
-                               EventKind::leader_changed, EventKind::isr_shrunk, EventKind::isr_expanded})
-    if (const Event* event = now.chain.latest(kind))
-      return now.election != nullptr && now.election->kind == kind ? now.election : event;
-  return now.incident.event;
-}
-
-/// Under the headline of a later event, such as a leader rebalance, a stall would read as its effect.
-bool ended_before(const Aftermath& aftermath, const CausalChain& chain) {
-  const api::StallPeriod* stall = aftermath.writes != nullptr ? aftermath.writes : aftermath.reads;
-  return stall != nullptr && !chain.roots.empty() && stall->end + api::kUsualWait < chain.roots.front()->time;
+Mood mood_of(const Claim& claim, const ClaimEvidence& evidence) {
+  if (claim.kind != ClaimKind::incident) return row_of(claim.kind).mood;
+  const Event& event = *evidence.find(claim.event);
+  if (event.tone == EventTone::loss || (event.tone == EventTone::trouble && event.kind == EventKind::log_dir)) return Mood::alarm;
+  return event.tone >= EventTone::notice ? Mood::notice : Mood::calm;
 }
 
 }  // namespace
 
 Situation situation_of(const api::Snapshot& snapshot, const RecentEvents& recent) {
-  Situation now{.chain = most_serious_chain(recent),
-                .incident = incident_of(snapshot, recent),
-                .stall = stall_of(snapshot),
-                .split = split_of(snapshot),
-                .waits = waits_of(snapshot)};
-  now.outage = outage_of(snapshot, now.chain, recent);
-  prefer_cause_of_outage(now, snapshot, recent);
-  drop_unrelated_incident_or_chain(now, snapshot, recent);
-  now.changes = changes_of(now.chain.effects);
-  std::erase_if(now.changes.leaders, [&snapshot](const auto& entry) {
-    const api::PartitionView* partition = api::partition_in(snapshot, entry.first);
-    return partition == nullptr || partition->leader != entry.second.to;
-  });
-  now.loss = loss_of(now.chain, recent, snapshot);
-  now.stall_comes_first = stall_comes_first(now, snapshot, recent);
+  using enum ClaimKind;
+  const ClaimEvidence evidence(snapshot, recent);
+  Situation now{.election = pending_election_of(snapshot), .changes = marked_changes(evidence)};
+  add_client_claims(evidence, now.claims);
+  add_partition_claims(evidence, now.election, now.claims);
+  add_change_claims(evidence, now.claims);
+  stable_sort(now.claims, [](const Claim& a, const Claim& b) { return a.kind < b.kind; });
+
+  const bool is_blocked = has_claim(now.claims, {stalled, offline, unreachable_leaders, under_min_isr, commits_wait, quorum_side});
   // The balance of leaders matters only once writes work.
-  const bool is_blocked = now.outage.partitions > 0 || now.stall.exists();
-  if (now.waits.election && (now.split.exists() || (is_blocked && now.waits.election->kind == cmd::ElectionKind::preferred)))
-    now.waits.election.reset();
-  now.under_replication = under_replication_of(snapshot, now.stall_comes_first ? CausalChain{} : now.chain);
-  if (!is_blocked && !now.incident.exists()) now.aftermath = aftermath_of(snapshot, recent);
-  if (now.aftermath && ended_before(*now.aftermath, now.chain)) now.aftermath.reset();
-  if (now.outage.partitions == 0 && !is_new(now.chain, snapshot.now)) now.blocked_consumer = consumer_without_coordinator(snapshot);
-  // Electing the preferred leaders would not help that consumer.
-  if (now.blocked_consumer != nullptr) now.waits.election.reset();
-  now.joined_while_lagging = joined_while_lagging(now.chain, snapshot);
-  now.election = election_to_explain(now);
-  if (const Event* subject = subject_of(now, snapshot, recent)) now.subject = subject->seq;
+  if (is_blocked && now.election && now.election->kind == cmd::ElectionKind::preferred) now.election.reset();
+  if (is_blocked) std::erase_if(now.claims, [](const Claim& claim) { return claim.kind == preferred_check; });
+  const bool acted_on_consumer = !recent.actions.empty() && recent.actions.back()->client.consumer.v >= 0;
+  now.countdown = countdown_of(snapshot, now.election,
+                               {.is_blocked = is_blocked,
+                                .lacks_leader = has_claim(now.claims, {offline, unreachable_leaders}),
+                                .concerns_group = acted_on_consumer || has_claim(now.claims, {unowned, incident})});
+  if (now.claims.empty()) return now;
+
+  now.causes = evidence.named(Selection(now).causes());
+  if (now.headline) now.mood = mood_of(*now.headline, evidence);
+  for (const Claim& claim : now.line) now.mood = std::max(now.mood, mood_of(claim, evidence));
+  choose_subject(now, evidence);
   return now;
 }
 

@@ -90,6 +90,7 @@ Note take_shared_note(std::vector<const Note*>& notes) {
     if (std::abs((note->at - shared.at).us) > kSameMoment.us) return false;
     if (note != first && note->kind == shared.kind && counts_partitions(shared)) {
       shared.affected.insert(shared.affected.end(), note->affected.begin(), note->affected.end());
+      shared.elects_last_known_leader = shared.elects_last_known_leader && note->elects_last_known_leader;
       return true;
     }
     const bool same = can_share && note->label.id() == shared.label.id();

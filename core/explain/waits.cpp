@@ -4,9 +4,7 @@
 
 #include "core/api/snapshot_lookup.h"
 #include "core/api/source.h"
-#include "core/explain/outage.h"
 #include "core/explain/outlook.h"
-#include "core/explain/replica_status.h"
 
 namespace hw::explain {
 namespace {
@@ -32,53 +30,18 @@ std::optional<PendingElection> pending_election(cmd::ElectionKind kind, const ap
   return election.commands.empty() ? std::nullopt : std::optional(std::move(election));
 }
 
-bool delays_reassignment(const api::PartitionView& partition, const api::ReplicaView& replica) {
-  if (replica.in_isr || replica.removing || (replica.online && replica.replication.delay.us == 0)) return false;
-  // A reassignment that only removes replicas waits until those that remain are in sync.
-  return replica.adding || (partition.adding.empty() && !partition.removing.empty());
-}
-
-bool needs_two_fetches(const api::ReplicaView& replica, Duration limit) {
-  const Duration delay = replica.replication.delay;
-  return !replica.in_isr && !replica.adding && replica.online && delay < limit && delay >= least_delay_to_leave_isr(limit);
-}
-
-void add_slow_members(Waits& waits, const api::Snapshot& snapshot) {
-  std::set<TopicPartition> shrinking;
-  for (const api::Coming* event : expected_events(snapshot)) shrinking.insert(event->out_of_isr.begin(), event->out_of_isr.end());
-  api::for_each_user_partition(snapshot, [&](const api::TopicView&, const api::PartitionView& partition) {
-    bool keeps_slow_member = false;
-    for (const api::ReplicaView& replica : partition.replicas) {
-      if (replica.leader || !replica.in_isr || !replica.online || replica.behind != 0) continue;
-      if (replica.replication.delay <= snapshot.lag_time_max || shrinking.contains(partition.id)) continue;
-      waits.caught_up_despite_lag.insert(replica.broker);
-      keeps_slow_member = true;
-    }
-    if (keeps_slow_member) ++waits.isrs_despite_lag;
-  });
-}
-
 }  // namespace
 
-Waits waits_of(const api::Snapshot& snapshot) {
-  Waits waits;
-  if (!api::has(snapshot, api::Capability::internals)) return waits;
-  if (!lacks_controller(snapshot)) {
-    waits.election = pending_election(cmd::ElectionKind::unclean, snapshot);
-    if (!waits.election && !snapshot.rolling_restart && !snapshot.balancing)
-      waits.election = pending_election(cmd::ElectionKind::preferred, snapshot);
-  }
-  api::for_each_user_partition(snapshot, [&](const api::TopicView&, const api::PartitionView& partition) {
-    if (partition.high_watermark_is_stale && !partition.under_min_isr) ++waits.stale_high_watermarks;
-    for (const api::ReplicaView& replica : partition.replicas) {
-      if (delays_reassignment(partition, replica)) waits.awaited_by_reassignment.insert(replica.broker);
-      if (needs_two_fetches(replica, snapshot.lag_time_max)) waits.delay_below_lag_limit = replica.replication.delay;
-    }
-  });
-  add_slow_members(waits, snapshot);
-  for (const api::ProducerView& producer : snapshot.producers)
-    if (producer.draining > 0) waits.draining_producer = &producer;
-  return waits;
+bool lacks_controller(const api::Snapshot& snapshot) {
+  return snapshot.zookeeper ? !snapshot.zookeeper->runs
+                            : !snapshot.controllers.empty() && (snapshot.controller < 0 || snapshot.failures_tolerated < 0);
+}
+
+std::optional<PendingElection> pending_election_of(const api::Snapshot& snapshot) {
+  if (!api::has(snapshot, api::Capability::internals) || lacks_controller(snapshot)) return std::nullopt;
+  std::optional<PendingElection> unclean = pending_election(cmd::ElectionKind::unclean, snapshot);
+  if (unclean || snapshot.rolling_restart || snapshot.balancing) return unclean;
+  return pending_election(cmd::ElectionKind::preferred, snapshot);
 }
 
 std::optional<Time> end_of_long_wait(const api::Snapshot& snapshot, const std::optional<PendingElection>& election) {

@@ -57,6 +57,10 @@ Text short_label(const Event& event) {
   return {event.title, event.args};
 }
 
+bool elects_last_known_leader(const Event& event) {
+  return event.knows<fact::Election>() != nullptr && event.knows<fact::Election>()->last_known_leader;
+}
+
 }  // namespace
 
 bool NoteTaker::is_repeat(const Event& event) {
@@ -79,6 +83,7 @@ bool NoteTaker::joins_recent_note(const Event& event) {
     if (notes[i].kind != event.kind || notes[i].is_action != event.outside) continue;
     Note& note = notes_.edit()[i];
     note.tone = std::max(note.tone, event.tone);
+    note.elects_last_known_leader = note.elects_last_known_leader && elects_last_known_leader(event);
     note.affected.push_back({event.partition, event.count});
     return true;
   }
@@ -99,6 +104,7 @@ void NoteTaker::take(const Event& event) {
   if (event.cause == rack_action_ && (event.kind == EventKind::broker_state || event.kind == EventKind::controller)) return;
   if (!deserves_note(event) || is_repeat(event) || joins_recent_note(event)) return;
   Note note{event.time, event.kind, event.tone, event.outside, Text(event.title, event.args), short_label(event), {}, {}};
+  note.elects_last_known_leader = elects_last_known_leader(event);
   const bool of_group = event.kind == EventKind::group_rebalance || event.kind == EventKind::group_member;
   if (of_group && !event.args.empty()) note.group = event.args.front().english();
   // An error stands for its repeats on other partitions too.

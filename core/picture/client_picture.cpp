@@ -17,6 +17,7 @@
 #include "core/cluster/world/coordinator_topics.h"
 #include "core/picture/lag_picture.h"
 #include "core/picture/member_picture.h"
+#include "core/picture/obstacle_picture.h"
 
 namespace hw::api {
 namespace {
@@ -28,7 +29,9 @@ LedgerView ledger_picture(const LedgerSums& s) {
 }
 
 void show_record(const World& world, const Producer& p, ProducerView& v) {
-  if (const auto wait = client_waits::present(world, p.index)) v.wait = std::make_shared<const ClientWait>(*wait);
+  const std::vector<client_waits::PartitionWait> waits = client_waits::of(world, p.index);
+  if (const auto wait = client_waits::longest(world, p.index, waits)) v.wait = std::make_shared<const ClientWait>(*wait);
+  v.record = record_picture(world, p.index, waits);
   if (p.real) return;
   const client_waits::Backlog backlog = client_waits::backlog_of(world, p);
   // With acks=0, a record in a socket counts as sent although no broker has it.
@@ -36,8 +39,8 @@ void show_record(const World& world, const Producer& p, ProducerView& v) {
   v.unanswered = backlog.records + v.undelivered;
   v.draining = backlog.draining;
   v.waits_since = backlog.since;
-  v.longest_ack_wait = backlog.longest_wait;
   const ClientRecord& record = client_records::of(world, p.index);
+  v.longest_ack_wait = std::max(backlog.longest_wait, record.longest_unconfirmed_wait);
   v.acked_at = record.progressed_at;
   v.ack_latency = record.recent_latency.mean;
   v.retried = record.retried;

@@ -7,6 +7,7 @@
 #include "core/cluster/top/client_waits.h"
 #include "core/cluster/world/coordinator_topics.h"
 #include "core/picture/lag_picture.h"
+#include "core/picture/obstacle_picture.h"
 
 namespace hw::api {
 namespace {
@@ -63,6 +64,7 @@ std::shared_ptr<const LingeringMemberView> lingering_picture(const World& world,
 
 void show_waits(const World& world, ConsumerView& view) {
   std::vector<client_waits::PartitionWait> waits = client_waits::of(world, view.index);
+  view.record = record_picture(world, view.index, waits);
   // This member only reports that wait for its group, and goes on reading its own partitions.
   std::erase_if(waits, [](const client_waits::PartitionWait& wait) { return wait.obstacle.reason == StallReason::unowned; });
   if (const auto wait = client_waits::longest(world, view.index, waits)) view.wait = std::make_shared<const ClientWait>(*wait);

@@ -13,7 +13,6 @@
 #include "core/cluster/model/streams_state.h"
 #include "core/cluster/replica/replica.h"
 #include "core/cluster/world/batch_bytes.h"
-#include "core/cluster/world/broker_settings.h"
 #include "core/cluster/world/throttles.h"
 #include "core/cluster/top/follower_conditions.h"
 
@@ -187,15 +186,6 @@ std::optional<Time> appended_at(const PartitionLog& leader, std::int64_t behind)
   return entry == nullptr ? std::nullopt : std::optional(entry->appended);
 }
 
-bool commits_with_own_isr(const World& world, BrokerId id, const Replica& leader) {
-  const auto follows = [&](BrokerId member) {
-    const Replica* follower = world.replica(member, leader.slot);
-    return member == id || (follower != nullptr && world.broker(member)->working() && follower->leader == id && !follower->frozen &&
-                            are_linked(world, node(id), node(member)));
-  };
-  return std::ssize(leader.isr) >= broker_settings::min_isr(world, *world.broker(id), leader) && all_of(leader.isr, follows);
-}
-
 ReplicaView replica_picture(const World& world, const std::vector<Standing>& standings, const PartitionState& s, BrokerId id,
                             Slot slot, const Broker* leading, const Replica* leader, bool detail, bool& undecided) {
   ReplicaView r;
@@ -223,7 +213,6 @@ ReplicaView replica_picture(const World& world, const std::vector<Standing>& sta
   r.online = r.online && !r.dir_offline;
   r.fenced = r.fenced && !r.dir_offline;
   r.stale_leader = r.fenced && !r.leader && replica->role == Replica::Role::leader;
-  r.stale_commits = r.stale_leader && commits_with_own_isr(world, id, *replica);
   r.throttled = r.online && !r.in_isr && throttles::applies(world, replica->tp, id);
   r.frozen = replica->frozen;
   r.slow = replica->slow;

@@ -12,6 +12,7 @@
 #include "core/cluster/world/members.h"
 #include "core/picture/client_picture.h"
 #include "core/picture/message_picture.h"
+#include "core/picture/obstacle_picture.h"
 #include "core/picture/records_picture.h"
 #include "core/scenario/words/command_text.h"
 
@@ -288,6 +289,7 @@ void SnapshotBuilder::refresh_partition(const World& world, Slot slot) {
   picture.view->version = ++version_;
   if (kept.view != nullptr) count(world, kept, -1);
   kept.view = std::move(picture.view);
+  kept.troubles = troubles_of(*kept.view);
   count(world, kept, +1);
   mark_topic(p.tp.topic);
 }
@@ -451,6 +453,10 @@ std::shared_ptr<Snapshot> SnapshotBuilder::build(World& world, const Detail& det
   for (const InjectionRule& rule : world.injections.rules)
     out->injections.push_back({rule.id, scenario::format_command(rule.command), rule.command.client.value_or(""), rule.hits, rule.active()});
   for (const auto& [tp, records] : world.ledger.lost_now()) out->lost.push_back({tp, records});
+  ObstacleSample obstacles(world);
+  for (const Kept& kept : partitions_)
+    if (kept.troubles != 0 && !kept.internal) obstacles.add(*kept.view, kept.troubles);
+  out->obstacles = obstacles.take(*out);
   out->election_losses = world.ledger.election_losses();
   out->records = records_picture(world, detail.records);
   out->can_bring_back = can_bring_back(world);

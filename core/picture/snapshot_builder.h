@@ -45,6 +45,7 @@ class SnapshotBuilder {
   struct Kept {
     std::shared_ptr<const PartitionView> view;
     bool detail = false, internal = false, dirty = false;
+    unsigned troubles = 0;  // troubles_of() its view
   };
   /// Sums over the partitions of topics that are not internal, for one broker.
   struct Counts {

@@ -55,10 +55,24 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n partition(s) stopped for up to %1</source>
+        <source>%1 of %n consumer(s)</source>
         <translation>
-            <numerusform>%n partition stopped for %1</numerusform>
-            <numerusform>%n partitions stopped for up to %1</numerusform>
+            <numerusform>%1 of %n consumer</numerusform>
+            <numerusform>%1 of %n consumers</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %n partition(s)</source>
+        <translation>
+            <numerusform>%1 of %n partition</numerusform>
+            <numerusform>%1 of %n partitions</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %n producer(s)</source>
+        <translation>
+            <numerusform>%1 of %n producer</numerusform>
+            <numerusform>%1 of %n producers</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -69,10 +83,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n record(s) lost and some writes stopped for %1</source>
+        <source>%n record(s) lost and stalls for %1</source>
         <translation>
-            <numerusform>%n record lost and some writes stopped for %1</numerusform>
-            <numerusform>%n records lost and some writes stopped for %1</numerusform>
+            <numerusform>%n record lost and stalls for %1</numerusform>
+            <numerusform>%n records lost and stalls for %1</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -89,13 +103,6 @@
             <numerusform>Up to date, but its group skipped %n records</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>Writes to %n partition(s) stopped for up to %1 (%2).</source>
-        <translation>
-            <numerusform>Writes to %n partition stopped for %1 (%2).</numerusform>
-            <numerusform>Writes to %n partitions stopped for up to %1 (%2).</numerusform>
-        </translation>
-    </message>
 </context>
 <context>
     <name>GroupPage</name>
@@ -110,45 +117,38 @@
 <context>
     <name>Narrator</name>
     <message numerus="yes">
-        <source>%1 joined the ISR of %n partition(s).</source>
+        <source>%1 (1 of %n cause(s)).</source>
         <translation>
-            <numerusform>%1 joined the ISR of %n partition.</numerusform>
-            <numerusform>%1 joined the ISR of %n partitions.</numerusform>
+            <numerusform>%1 (1 of %n cause).</numerusform>
+            <numerusform>%1 (1 of %n causes).</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%1 lag, so new records are not committed on %n partition(s).</source>
+        <source>%1 joined %n ISR(s).</source>
         <translation>
-            <numerusform>%1 lag, so new records are not committed on %n partition.</numerusform>
-            <numerusform>%1 lag, so new records are not committed on %n partitions.</numerusform>
+            <numerusform>%1 joined %n ISR.</numerusform>
+            <numerusform>%1 joined %n ISRs.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%1 lags, so new records are not committed on %n partition(s).</source>
+        <source>%1 left %n ISR(s).</source>
         <translation>
-            <numerusform>%1 lags, so new records are not committed on %n partition.</numerusform>
-            <numerusform>%1 lags, so new records are not committed on %n partitions.</numerusform>
+            <numerusform>%1 left %n ISR.</numerusform>
+            <numerusform>%1 left %n ISRs.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%1 left the ISR of %n partition(s).</source>
+        <source>%1 truncated %n record(s).</source>
         <translation>
-            <numerusform>%1 left the ISR of %n partition.</numerusform>
-            <numerusform>%1 left the ISR of %n partitions.</numerusform>
+            <numerusform>%1 truncated %n record.</numerusform>
+            <numerusform>%1 truncated %n records.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%1 of %n partition(s)</source>
+        <source>%1 truncated up to %n record(s) each.</source>
         <translation>
-            <numerusform>%1 of %n partition</numerusform>
-            <numerusform>%1 of %n partitions</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1, %2 other(s) recovered</source>
-        <translation>
-            <numerusform>%1, %2 other recovered</numerusform>
-            <numerusform>%1, %2 others recovered</numerusform>
+            <numerusform>%1 truncated up to %n record each.</numerusform>
+            <numerusform>%1 truncated up to %n records each.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -173,10 +173,17 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n leader(s) elected.</source>
+        <source>%n client(s) stalled.</source>
         <translation>
-            <numerusform>%n leader elected.</numerusform>
-            <numerusform>%n leaders elected.</numerusform>
+            <numerusform>%n client stalled.</numerusform>
+            <numerusform>%n clients stalled.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n consumer(s) stalled.</source>
+        <translation>
+            <numerusform>%n consumer stalled.</numerusform>
+            <numerusform>%n consumers stalled.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -187,31 +194,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n link(s) between racks are cut.</source>
+        <source>%n new leader(s).</source>
         <translation>
-            <numerusform>%n link between racks are cut.</numerusform>
-            <numerusform>%n links between racks are cut.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n more from other causes.</source>
-        <translation>
-            <numerusform>%n more from other causes.</numerusform>
-            <numerusform>%n more from other causes.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n new leader(s): %1.</source>
-        <translation>
-            <numerusform>%n new leader: %1.</numerusform>
-            <numerusform>%n new leaders: %1.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n new replica(s) not in sync yet.</source>
-        <translation>
-            <numerusform>%n new replica not in sync yet.</numerusform>
-            <numerusform>%n new replicas not in sync yet.</numerusform>
+            <numerusform>%n new leader.</numerusform>
+            <numerusform>%n new leaders.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -236,13 +222,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n partition(s) still have an old leader, such as broker %1, which thinks that it leads %2.</source>
-        <translation>
-            <numerusform>%n partition still has an old leader, such as broker %1, which thinks that it leads %2.</numerusform>
-            <numerusform>%n partitions still have an old leader, such as broker %1, which thinks that it leads %2.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n partition(s) under min ISR.</source>
         <translation>
             <numerusform>%n partition under min ISR.</numerusform>
@@ -257,17 +236,52 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n record(s) lost</source>
+        <source>%n producer(s) stalled.</source>
         <translation>
-            <numerusform>%n record lost</numerusform>
-            <numerusform>%n records lost</numerusform>
+            <numerusform>%n producer stalled.</numerusform>
+            <numerusform>%n producers stalled.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>After an unclean shutdown, Kafka waits for %1, and then elects the last known leader of %n partition(s).</source>
+        <source>%n record(s) failed.</source>
         <translation>
-            <numerusform>After an unclean shutdown, Kafka waits for %1, and then elects the last known leader of %n partition.</numerusform>
-            <numerusform>After an unclean shutdown, Kafka waits for %1, and then elects the last known leader of %n partitions.</numerusform>
+            <numerusform>%n record failed.</numerusform>
+            <numerusform>%n records failed.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n record(s) lost (%1 in total).</source>
+        <translation>
+            <numerusform>%n record lost (%1 in total).</numerusform>
+            <numerusform>%n records lost (%1 in total).</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n record(s) lost.</source>
+        <translation>
+            <numerusform>%n record lost.</numerusform>
+            <numerusform>%n records lost.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n replica(s) joined the ISR.</source>
+        <translation>
+            <numerusform>%n replica joined the ISR.</numerusform>
+            <numerusform>%n replicas joined the ISR.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n replica(s) left the ISR.</source>
+        <translation>
+            <numerusform>%n replica left the ISR.</numerusform>
+            <numerusform>%n replicas left the ISR.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n unclean election(s).</source>
+        <translation>
+            <numerusform>%n unclean election.</numerusform>
+            <numerusform>%n unclean elections.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -278,87 +292,24 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>Broker %1 is %n record(s) behind, so %2 cannot commit them.</source>
+        <source>Commits wait on %n partition(s).</source>
         <translation>
-            <numerusform>Broker %1 is %n record behind, so %2 cannot commit it.</numerusform>
-            <numerusform>Broker %1 is %n records behind, so %2 cannot commit them.</numerusform>
+            <numerusform>Commits wait on %n partition.</numerusform>
+            <numerusform>Commits wait on %n partitions.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>Commits on %n other partition(s) wait for %1, still in the ISR.</source>
+        <source>It joined %n ISR(s).</source>
         <translation>
-            <numerusform>Commits on %n other partition wait for %1, still in the ISR.</numerusform>
-            <numerusform>Commits on %n other partitions wait for %1, still in the ISR.</numerusform>
+            <numerusform>It joined %n ISR.</numerusform>
+            <numerusform>It joined %n ISRs.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>Commits on %n partition(s) are delayed by %1.</source>
+        <source>It left %n ISR(s).</source>
         <translation>
-            <numerusform>Commits on %n partition are delayed by %1.</numerusform>
-            <numerusform>Commits on %n partitions are delayed by %1.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>In total, %n record(s) lost.</source>
-        <translation>
-            <numerusform>In total, %n record lost.</numerusform>
-            <numerusform>In total, %n records lost.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Min ISR is met, but the high watermark of %n partition(s) moves only with the next write, retry or ISR change.</source>
-        <translation>
-            <numerusform>Min ISR is met, but the high watermark of %n partition moves only with the next write, retry or ISR change.</numerusform>
-            <numerusform>Min ISR is met, but the high watermark of %n partitions moves only with the next write, retry or ISR change.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Of %n divergent record(s): %1.</source>
-        <translation>
-            <numerusform>Of %n divergent record: %1.</numerusform>
-            <numerusform>Of %n divergent records: %1.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Of %n lost record(s): %1.</source>
-        <translation>
-            <numerusform>Of %n lost record: %1.</numerusform>
-            <numerusform>Of %n lost records: %1.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>On %n partition(s), a fenced leader still commits acks=all writes for the clients on its side.</source>
-        <translation>
-            <numerusform>On %n partition, a fenced leader still commits acks=all writes for the clients on its side.</numerusform>
-            <numerusform>On %n partitions, a fenced leader still commits acks=all writes for the clients on its side.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>On %n partition(s), only acks=1 and acks=0 continue, for clients that reach the leader.</source>
-        <translation>
-            <numerusform>On %n partition, only acks=1 and acks=0 continue, for clients that reach the leader.</numerusform>
-            <numerusform>On %n partitions, only acks=1 and acks=0 continue, for clients that reach the leader.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Producer %1 is slow: %n record(s) waiting, for up to %2.</source>
-        <translation>
-            <numerusform>Producer %1 is slow: %n record waiting, for up to %2.</numerusform>
-            <numerusform>Producer %1 is slow: %n records waiting, for up to %2.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Producer %1 is stalled: %n record(s) waiting, for up to %2.</source>
-        <translation>
-            <numerusform>Producer %1 is stalled: %n record waiting, for up to %2.</numerusform>
-            <numerusform>Producer %1 is stalled: %n records waiting, for up to %2.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Producer %1 still has %n record(s) in flight with its previous settings.</source>
-        <translation>
-            <numerusform>Producer %1 still has %n record in flight with its previous settings.</numerusform>
-            <numerusform>Producer %1 still has %n records in flight with its previous settings.</numerusform>
+            <numerusform>It left %n ISR.</numerusform>
+            <numerusform>It left %n ISRs.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -376,101 +327,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>Still offline: %n partition(s).</source>
-        <translation>
-            <numerusform>Still offline: %n partition.</numerusform>
-            <numerusform>Still offline: %n partitions.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Still under min ISR: %n partition(s).</source>
-        <translation>
-            <numerusform>Still under min ISR: %n partition.</numerusform>
-            <numerusform>Still under min ISR: %n partitions.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Still unreachable: %n leader(s).</source>
-        <translation>
-            <numerusform>Still unreachable: %n leader.</numerusform>
-            <numerusform>Still unreachable: %n leaders.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>The ISR keeps %1 on %n partition(s) where no record is missing.</source>
-        <translation>
-            <numerusform>The ISR keeps %1 on %n partition where no record is missing.</numerusform>
-            <numerusform>The ISR keeps %1 on %n partitions where no record is missing.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>The ISR keeps %n replica(s), enough for min ISR %1, so commits resume.</source>
-        <translation>
-            <numerusform>The ISR keeps %n replica, enough for min ISR %1, so commits resume.</numerusform>
-            <numerusform>The ISR keeps %n replicas, enough for min ISR %1, so commits resume.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>The ISR keeps %n replica(s), enough for min ISR %1.</source>
-        <translation>
-            <numerusform>The ISR keeps %n replica, enough for min ISR %1.</numerusform>
-            <numerusform>The ISR keeps %n replicas, enough for min ISR %1.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>The ISR of %n partition(s) lacks %1.</source>
-        <translation>
-            <numerusform>The ISR of %n partition lacks %1.</numerusform>
-            <numerusform>The ISRs of %n partitions lack %1.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>The ISR of %n partition(s) lacks replicas on %1.</source>
-        <translation>
-            <numerusform>The ISR of %n partition lacks replicas on %1.</numerusform>
-            <numerusform>The ISRs of %n partitions lack replicas on %1.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>The logs do not have the state of %n partition(s).</source>
         <translation>
             <numerusform>The logs do not have the state of %n partition.</numerusform>
             <numerusform>The logs do not have the state of %n partitions.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>The new replica of %2 on broker %1 is %n record(s) behind.</source>
-        <translation>
-            <numerusform>The new replica of %2 on broker %1 is %n record behind.</numerusform>
-            <numerusform>The new replica of %2 on broker %1 is %n records behind.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>The throttled new replica of %2 on broker %1 is %n record(s) behind.</source>
-        <translation>
-            <numerusform>The throttled new replica of %2 on broker %1 is %n record behind.</numerusform>
-            <numerusform>The throttled new replica of %2 on broker %1 is %n records behind.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Then %n more partition(s) will be under min ISR and reject acks=all.</source>
-        <translation>
-            <numerusform>Then %n more partition will be under min ISR and reject acks=all.</numerusform>
-            <numerusform>Then %n more partitions will be under min ISR and reject acks=all.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Then %n partition(s) will be under min ISR and reject acks=all.</source>
-        <translation>
-            <numerusform>Then %n partition will be under min ISR and reject acks=all.</numerusform>
-            <numerusform>Then %n partitions will be under min ISR and reject acks=all.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>and %n more</source>
-        <translation>
-            <numerusform>and %n more</numerusform>
-            <numerusform>and %n more</numerusform>
         </translation>
     </message>
 </context>
@@ -552,6 +412,13 @@
         <translation>
             <numerusform>%n broker</numerusform>
             <numerusform>%n brokers</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n last known leader(s) elected</source>
+        <translation>
+            <numerusform>%n last known leader elected</numerusform>
+            <numerusform>%n last known leaders elected</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -809,13 +676,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n partition(s) unavailable</source>
-        <translation>
-            <numerusform>%n partition unavailable</numerusform>
-            <numerusform>%n partitions unavailable</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n partition(s) under min ISR</source>
         <translation>
             <numerusform>%n partition under min ISR</numerusform>
@@ -1015,13 +875,6 @@
         <translation>
             <numerusform>%n partition on broker %1</numerusform>
             <numerusform>%n partitions on broker %1</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>≤ %n partition(s) on broker %1</source>
-        <translation>
-            <numerusform>≤ %n partition on broker %1</numerusform>
-            <numerusform>≤ %n partitions on broker %1</numerusform>
         </translation>
     </message>
 </context>

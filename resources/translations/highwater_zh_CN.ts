@@ -760,6 +760,24 @@
         <source>%1 lost</source>
         <translation>%1 条丢失</translation>
     </message>
+    <message numerus="yes">
+        <source>%1 of %n consumer(s)</source>
+        <translation>
+            <numerusform>%n 个消费者中的 %1 个</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %n partition(s)</source>
+        <translation>
+            <numerusform>%n 个分区中的 %1 个</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %n producer(s)</source>
+        <translation>
+            <numerusform>%n 个生产者中的 %1 个</numerusform>
+        </translation>
+    </message>
     <message>
         <source>%1 processed twice</source>
         <translation>%1 条重复处理</translation>
@@ -789,6 +807,10 @@
         <translation>%1（持续中）</translation>
     </message>
     <message>
+        <source>%1 stalled for up to %2</source>
+        <translation>%1停滞，最长 %2</translation>
+    </message>
+    <message>
         <source>%1 unavailable</source>
         <translation>%1 不可用</translation>
     </message>
@@ -809,21 +831,15 @@
         <translation>%1；%2</translation>
     </message>
     <message numerus="yes">
-        <source>%n partition(s) stopped for up to %1</source>
-        <translation>
-            <numerusform>%n 个分区停止最长 %1</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n record(s) lost and %1 without writes</source>
         <translation>
             <numerusform>丢失 %n 条消息，写入中断 %1</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n record(s) lost and some writes stopped for %1</source>
+        <source>%n record(s) lost and stalls for %1</source>
         <translation>
-            <numerusform>丢失 %n 条消息，部分写入中断 %1</numerusform>
+            <numerusform>丢失 %n 条消息，停滞 %1</numerusform>
         </translation>
     </message>
     <message>
@@ -835,24 +851,8 @@
         <translation>两次运行都%1。</translation>
     </message>
     <message>
-        <source>Consumers mostly stalled for %1</source>
-        <translation>消费者大部分时间停滞 %1</translation>
-    </message>
-    <message>
-        <source>Consumers partly stalled for %1</source>
-        <translation>消费者部分停滞 %1</translation>
-    </message>
-    <message>
         <source>Consumers stalled for %1</source>
         <translation>消费者停滞 %1</translation>
-    </message>
-    <message>
-        <source>Consumers were partly stalled for %1 (%2).</source>
-        <translation>消费者部分停滞了 %1（%2）。</translation>
-    </message>
-    <message>
-        <source>Consumers were stalled for %1 (%2).</source>
-        <translation>消费者停滞了 %1（%2）。</translation>
     </message>
     <message>
         <source>Delayed: %1</source>
@@ -871,10 +871,6 @@
         <translation>已读完加入后分给它的已确认消息</translation>
     </message>
     <message>
-        <source>Mostly stopped for %1</source>
-        <translation>大部分中断 %1</translation>
-    </message>
-    <message>
         <source>No errors, retries, losses or duplicates</source>
         <translation>没有错误、重试、丢失或重复</translation>
     </message>
@@ -883,32 +879,8 @@
         <translation>没有消息丢失或重复。</translation>
     </message>
     <message>
-        <source>One more broker failure can leave no controller.</source>
-        <translation>再有一个 broker 故障，就可能没有控制器。</translation>
-    </message>
-    <message>
-        <source>One more broker failure can lose records.</source>
-        <translation>再有一个 broker 故障，就可能丢失消息。</translation>
-    </message>
-    <message>
-        <source>One more broker failure can stop acks=all writes.</source>
-        <translation>再有一个 broker 故障，acks=all 就可能无法写入。</translation>
-    </message>
-    <message>
-        <source>One more broker failure can take partitions offline.</source>
-        <translation>再有一个 broker 故障，分区就可能离线。</translation>
-    </message>
-    <message>
-        <source>One more broker failure is tolerated.</source>
-        <translation>还能承受一个 broker 故障。</translation>
-    </message>
-    <message>
-        <source>Overlapping stalls for %1</source>
-        <translation>重叠的停滞持续 %1</translation>
-    </message>
-    <message>
-        <source>Partly stopped for %1</source>
-        <translation>部分中断 %1</translation>
+        <source>Nothing was lost.</source>
+        <translation>没有消息丢失。</translation>
     </message>
     <message>
         <source>Processing takes %1 per record</source>
@@ -917,14 +889,6 @@
     <message>
         <source>Records so far: %1.</source>
         <translation>目前为止的消息：%1。</translation>
-    </message>
-    <message>
-        <source>Some partitions stalled for %1</source>
-        <translation>部分分区已停滞 %1</translation>
-    </message>
-    <message>
-        <source>Some writes stopped for %1 (%2).</source>
-        <translation>部分写入中断了 %1（%2）。</translation>
     </message>
     <message>
         <source>Stalled for %1</source>
@@ -948,28 +912,6 @@
         <source>Up to date, but its group skipped %n record(s)</source>
         <translation>
             <numerusform>已追上，但消费者组跳过了 %n 条消息</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Writes did not stop.</source>
-        <translation>写入没有中断。</translation>
-    </message>
-    <message>
-        <source>Writes had overlapping stalls for %1 (%2).</source>
-        <translation>写入出现重叠的停滞，持续 %1（%2）。</translation>
-    </message>
-    <message>
-        <source>Writes mostly stopped for %1 (%2).</source>
-        <translation>大部分写入中断了 %1（%2）。</translation>
-    </message>
-    <message>
-        <source>Writes stopped for %1 (%2).</source>
-        <translation>写入中断了 %1（%2）。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Writes to %n partition(s) stopped for up to %1 (%2).</source>
-        <translation>
-            <numerusform>%n 个分区的写入停止最长 %1（%2）。</numerusform>
         </translation>
     </message>
     <message>
@@ -1826,145 +1768,123 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
 </context>
 <context>
     <name>Narrator</name>
-    <message>
-        <source>%1 (%2 lost in this run).</source>
-        <translation>%1（本次运行共丢失 %2 条）。</translation>
-    </message>
-    <message>
-        <source>%1 acknowledged and lost</source>
-        <translation>%1 条已确认却丢失</translation>
-    </message>
-    <message>
-        <source>%1 are cut off.</source>
-        <translation>%1 已断网。</translation>
-    </message>
-    <message>
-        <source>%1 began to shut down at %2.</source>
-        <translation>%1 于 %2 开始关闭。</translation>
-    </message>
-    <message>
-        <source>%1 is cut off.</source>
-        <translation>%1 已断网。</translation>
-    </message>
     <message numerus="yes">
-        <source>%1 joined the ISR of %n partition(s).</source>
+        <source>%1 (1 of %n cause(s)).</source>
         <translation>
-            <numerusform>%1 已加入 %n 个分区的 ISR。</numerusform>
+            <numerusform>%1（%n 个原因之一）。</numerusform>
         </translation>
     </message>
     <message>
-        <source>%1 killed (SIGKILL).</source>
-        <translation>%1 被强制终止（SIGKILL）。</translation>
+        <source>%1 asked to stop.</source>
+        <translation>%1 曾被要求停止。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 joined %n ISR(s).</source>
+        <translation>
+            <numerusform>%1 已加入 %n 个 ISR。</numerusform>
+        </translation>
     </message>
     <message>
-        <source>%1 killed at %2.</source>
-        <translation>%1 于 %2 被强制终止。</translation>
+        <source>%1 killed and restarted.</source>
+        <translation>%1 被强制终止后重新启动。</translation>
+    </message>
+    <message>
+        <source>%1 killed.</source>
+        <translation>%1 被强制终止。</translation>
+    </message>
+    <message>
+        <source>%1 lag.</source>
+        <translation>%1 的拉取有延迟。</translation>
     </message>
     <message numerus="yes">
-        <source>%1 lag, so new records are not committed on %n partition(s).</source>
+        <source>%1 left %n ISR(s).</source>
         <translation>
-            <numerusform>%1 在 %n 个分区滞后，这些分区的新消息无法提交。</numerusform>
+            <numerusform>%1 已离开 %n 个 ISR。</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>%1 lags, so new records are not committed on %n partition(s).</source>
-        <translation>
-            <numerusform>%1 在 %n 个分区滞后，这些分区的新消息无法提交。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 left the ISR of %n partition(s).</source>
-        <translation>
-            <numerusform>%1 已离开 %n 个分区的 ISR。</numerusform>
-        </translation>
+    <message>
+        <source>%1 lost power and restarted.</source>
+        <translation>%1 断电后重新启动。</translation>
     </message>
     <message>
         <source>%1 lost power.</source>
         <translation>%1 断电。</translation>
     </message>
     <message>
-        <source>%1 lost with acks=0</source>
-        <translation>%1 条以 acks=0 发送而丢失</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 of %n partition(s)</source>
-        <translation>
-            <numerusform>%n 个分区中的 %1 个</numerusform>
-        </translation>
+        <source>%1 paused earlier.</source>
+        <translation>%1 先前曾暂停。</translation>
     </message>
     <message>
-        <source>%1 on broker %2</source>
-        <translation>%1 在 broker %2</translation>
-    </message>
-    <message>
-        <source>%1 paused (SIGSTOP).</source>
-        <translation>%1 已挂起（SIGSTOP）。</translation>
-    </message>
-    <message>
-        <source>%1 paused at %2.</source>
-        <translation>%1 于 %2 被挂起。</translation>
+        <source>%1 paused.</source>
+        <translation>%1 已暂停。</translation>
     </message>
     <message>
         <source>%1 restarted.</source>
         <translation>%1 已重启。</translation>
     </message>
     <message>
-        <source>%1 resumed (SIGCONT).</source>
-        <translation>%1 已恢复（SIGCONT）。</translation>
+        <source>%1 resumed earlier.</source>
+        <translation>%1 先前曾恢复运行。</translation>
     </message>
     <message>
-        <source>%1 resumed at %2.</source>
-        <translation>%1 于 %2 恢复。</translation>
-    </message>
-    <message>
-        <source>%1 running.</source>
-        <translation>%1 运行中。</translation>
+        <source>%1 resumed.</source>
+        <translation>%1 已恢复运行。</translation>
     </message>
     <message>
         <source>%1 shutting down.</source>
         <translation>%1 正在关闭。</translation>
     </message>
     <message>
-        <source>%1 started at %2.</source>
-        <translation>%1 于 %2 启动。</translation>
+        <source>%1 stalled for up to %2.</source>
+        <translation>%1曾停滞，最长 %2。</translation>
+    </message>
+    <message>
+        <source>%1 started earlier.</source>
+        <translation>%1 先前曾启动。</translation>
+    </message>
+    <message>
+        <source>%1 started.</source>
+        <translation>%1 已启动。</translation>
     </message>
     <message>
         <source>%1 starting.</source>
         <translation>%1 正在启动。</translation>
     </message>
     <message>
-        <source>%1 stopped at %2.</source>
-        <translation>%1 于 %2 停止。</translation>
+        <source>%1 still act as leaders.</source>
+        <translation>%1 仍自认为是 Leader。</translation>
+    </message>
+    <message>
+        <source>%1 still acts as a leader.</source>
+        <translation>%1 仍自认为是 Leader。</translation>
     </message>
     <message>
         <source>%1 stopped.</source>
         <translation>%1 已停止。</translation>
     </message>
-    <message>
-        <source>%1 that the old leader had not acknowledged</source>
-        <translation>%1 条旧 Leader 尚未确认</translation>
+    <message numerus="yes">
+        <source>%1 truncated %n record(s).</source>
+        <translation>
+            <numerusform>%1 截断了 %n 条消息。</numerusform>
+        </translation>
     </message>
-    <message>
-        <source>%1&apos;s session timed out %2 after its last heartbeat.</source>
-        <translation>%1 的会话在最后一次心跳的 %2后超时。</translation>
+    <message numerus="yes">
+        <source>%1 truncated up to %n record(s) each.</source>
+        <translation>
+            <numerusform>%1 各截断了最多 %n 条消息。</numerusform>
+        </translation>
     </message>
     <message>
         <source>%1, %2</source>
         <translation>%1，%2</translation>
     </message>
-    <message numerus="yes">
-        <source>%1, %2 other(s) recovered</source>
-        <translation>
-            <numerusform>%1，另有 %2 条已恢复</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1, %2 recovered</source>
-        <translation>%1，找回 %2 条</translation>
-    </message>
     <message>
         <source>%1.</source>
         <translation>%1。</translation>
+    </message>
+    <message>
+        <source>%1: %2.</source>
+        <translation>%1：%2。</translation>
     </message>
     <message numerus="yes">
         <source>%n acknowledged record(s) exist on one broker only.</source>
@@ -1985,9 +1905,15 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n leader(s) elected.</source>
+        <source>%n client(s) stalled.</source>
         <translation>
-            <numerusform>已选出 %n 个 Leader。</numerusform>
+            <numerusform>%n 个客户端停滞。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n consumer(s) stalled.</source>
+        <translation>
+            <numerusform>%n 个消费者停滞。</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -1997,27 +1923,9 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n link(s) between racks are cut.</source>
+        <source>%n new leader(s).</source>
         <translation>
-            <numerusform>机架之间有 %n 条链路被切断。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n more from other causes.</source>
-        <translation>
-            <numerusform>另有 %n 个是其他原因造成的。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n new leader(s): %1.</source>
-        <translation>
-            <numerusform>%n 个新 Leader：%1。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n new replica(s) not in sync yet.</source>
-        <translation>
-            <numerusform>%n 个新副本尚未同步。</numerusform>
+            <numerusform>选出 %n 个新 Leader。</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -2039,12 +1947,6 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n partition(s) still have an old leader, such as broker %1, which thinks that it leads %2.</source>
-        <translation>
-            <numerusform>%n 个分区仍有旧 Leader，例如 broker %1 仍以为自己是 %2 的 Leader。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n partition(s) under min ISR.</source>
         <translation>
             <numerusform>%n 个分区低于最小 ISR。</numerusform>
@@ -2057,40 +1959,50 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n record(s) lost</source>
+        <source>%n producer(s) stalled.</source>
         <translation>
-            <numerusform>丢失 %n 条消息</numerusform>
+            <numerusform>%n 个生产者停滞。</numerusform>
         </translation>
     </message>
-    <message>
-        <source>A broker can fetch before it registers.</source>
-        <translation>Broker 在注册之前就能拉取。</translation>
+    <message numerus="yes">
+        <source>%n record(s) failed.</source>
+        <translation>
+            <numerusform>%n 条消息写入失败。</numerusform>
+        </translation>
     </message>
-    <message>
-        <source>A clean election waits for %1.</source>
-        <translation>正常选举正在等待 %1。</translation>
+    <message numerus="yes">
+        <source>%n record(s) lost (%1 in total).</source>
+        <translation>
+            <numerusform>丢失 %n 条消息（累计 %1 条）。</numerusform>
+        </translation>
     </message>
-    <message>
-        <source>A clean election waits for an eligible replica on %1.</source>
-        <translation>正常选举需等待 %1 上的合格副本。</translation>
+    <message numerus="yes">
+        <source>%n record(s) lost.</source>
+        <translation>
+            <numerusform>丢失 %n 条消息。</numerusform>
+        </translation>
     </message>
-    <message>
-        <source>A follower joins the ISR when it has caught up with the leader.</source>
-        <translation>Follower 追上 Leader 后会加入 ISR。</translation>
+    <message numerus="yes">
+        <source>%n replica(s) joined the ISR.</source>
+        <translation>
+            <numerusform>%n 个副本已加入 ISR。</numerusform>
+        </translation>
     </message>
-    <message>
-        <source>A follower joins the ISR when it reaches the high watermark, even if it still lags.</source>
-        <translation>Follower 只要到达高水位就会加入 ISR，即使仍然落后。</translation>
+    <message numerus="yes">
+        <source>%n replica(s) left the ISR.</source>
+        <translation>
+            <numerusform>%n 个副本已离开 ISR。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n unclean election(s).</source>
+        <translation>
+            <numerusform>发生 %n 次 Unclean 选举。</numerusform>
+        </translation>
     </message>
     <message>
         <source>About to happen: %1</source>
         <translation>即将发生：%1</translation>
-    </message>
-    <message numerus="yes">
-        <source>After an unclean shutdown, Kafka waits for %1, and then elects the last known leader of %n partition(s).</source>
-        <translation>
-            <numerusform>非正常关闭后，Kafka 会等待 %1，再为 %n 个分区选出最后已知的 Leader。</numerusform>
-        </translation>
     </message>
     <message>
         <source>All replicas are in sync.</source>
@@ -2099,10 +2011,6 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message>
         <source>All replicas of your topics are in sync.</source>
         <translation>你的主题的所有副本均已同步。</translation>
-    </message>
-    <message>
-        <source>An election waits for %1.</source>
-        <translation>选举正在等待 %1。</translation>
     </message>
     <message>
         <source>At %1: %2</source>
@@ -2118,214 +2026,142 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
             <numerusform>均衡中：%n 个分区已完成 %1 个。</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>Broker %1 is %n record(s) behind, so %2 cannot commit them.</source>
-        <translation>
-            <numerusform>Broker %1 滞后 %n 条消息，因此 %2 无法提交这些消息。</numerusform>
-        </translation>
-    </message>
     <message>
-        <source>Broker %1 is limited to %2 per second, and the reassignment of %3 uses that bandwidth.</source>
-        <translation>Broker %1 的带宽限制为每秒 %2，而 %3 的副本重分配占用了这些带宽。</translation>
-    </message>
-    <message>
-        <source>Broker %1 is the preferred leader of %3, because it is first in the list %2.</source>
-        <translation>Broker %1 排在副本列表 %2 的第一位，所以是 %3 的首选 Leader。</translation>
-    </message>
-    <message>
-        <source>Broker %1 still thinks that it leads %2.</source>
-        <translation>Broker %1 仍以为自己是 %2 的 Leader。</translation>
-    </message>
-    <message>
-        <source>Broker %1 was still in the ISR of %3, so it was elected when it returned.</source>
-        <translation>Broker %1 仍在 %3 的 ISR 中，所以一恢复就当选。</translation>
-    </message>
-    <message>
-        <source>Broker %1 was the first in-sync replica that was available in the list %2 of %3.</source>
-        <translation>在 %3 的副本列表 %2 中，broker %1 是当时第一个可用的同步副本。</translation>
-    </message>
-    <message>
-        <source>Broker %1 was the first remaining in-sync replica in the list %2 of %3.</source>
-        <translation>在 %3 的副本列表 %2 中，broker %1 是当时剩下的第一个同步副本。</translation>
-    </message>
-    <message>
-        <source>Broker %1&apos;s fetches are delayed by %2.</source>
+        <source>Broker %1 lags by %2.</source>
         <translation>Broker %1 的拉取延迟 %2。</translation>
     </message>
     <message>
-        <source>Catching up takes two fetches, more than %1.</source>
-        <translation>追上需要两次拉取，超过 %1。</translation>
-    </message>
-    <message>
-        <source>Catching up takes two fetches, so %1 each uses up the %2 limit.</source>
-        <translation>追上需要两次拉取，每次 %1 就会用完 %2 的上限。</translation>
+        <source>Broker returns in %1</source>
+        <translation>%1后 broker 恢复</translation>
     </message>
     <message>
         <source>Cause: %1.</source>
         <translation>原因：%1。</translation>
     </message>
     <message>
-        <source>Changing min ISR makes Kafka forget the eligible replicas.</source>
-        <translation>更改 min ISR 会让 Kafka 清除合格副本的名单。</translation>
+        <source>Commits wait for %1.</source>
+        <translation>提交在等待 %1。</translation>
     </message>
     <message numerus="yes">
-        <source>Commits on %n other partition(s) wait for %1, still in the ISR.</source>
+        <source>Commits wait on %n partition(s).</source>
         <translation>
-            <numerusform>另外 %n 个分区的提交在等待仍在 ISR 中的 %1。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Commits on %n partition(s) are delayed by %1.</source>
-        <translation>
-            <numerusform>%1 使 %n 个分区的提交延迟。</numerusform>
+            <numerusform>%n 个分区等待提交。</numerusform>
         </translation>
     </message>
     <message>
-        <source>Consumer %1 is stalled because %2.</source>
-        <translation>消费者 %1 已停滞，因为%2。</translation>
+        <source>Consumer %1 is stalled on %2.</source>
+        <translation>消费者 %1 在 %2上停滞。</translation>
     </message>
     <message>
-        <source>Consumers see nothing new on the stalled partitions.</source>
-        <translation>消费者在停滞的分区看不到新消息。</translation>
+        <source>Consumer %1 is stalled.</source>
+        <translation>消费者 %1 停滞。</translation>
     </message>
     <message>
-        <source>Consumers see nothing new.</source>
-        <translation>消费者读不到新消息。</translation>
+        <source>Consumer %1 is stalled: %2.</source>
+        <translation>消费者 %1 停滞：%2。</translation>
     </message>
     <message>
-        <source>Consumers see those records late.</source>
-        <translation>消费者会较晚看到这些消息。</translation>
+        <source>Consumer %1 reads records up to %2 late.</source>
+        <translation>消费者 %1 最多晚 %2才读到消息。</translation>
     </message>
     <message>
-        <source>Each commit waits for %1, which the ISR still includes.</source>
-        <translation>%1 仍在 ISR 中，每次提交都得等待。</translation>
+        <source>Controller change in %1</source>
+        <translation>%1后控制器变动</translation>
     </message>
     <message>
-        <source>Each leader on %1 is replaced only when its session times out.</source>
-        <translation>%1 上的每个 Leader 要等到各自的会话超时才会被替换。</translation>
+        <source>Disk full in %1</source>
+        <translation>%1后磁盘写满</translation>
     </message>
     <message>
-        <source>Every ISR with broker %1 waited until its session timed out.</source>
-        <translation>包含 broker %1 的每个 ISR 都等到它的会话超时。</translation>
-    </message>
-    <message>
-        <source>Every controller still reaches a majority.</source>
-        <translation>每个控制器仍连得上过半的投票者。</translation>
+        <source>Election in %1</source>
+        <translation>%1后选举</translation>
     </message>
     <message>
         <source>Every replica is in the ISR.</source>
         <translation>每个副本都在 ISR 中。</translation>
     </message>
+    <message>
+        <source>ISR expands in %1</source>
+        <translation>%1后 ISR 扩大</translation>
+    </message>
+    <message>
+        <source>ISR shrinks in %1</source>
+        <translation>%1后 ISR 缩小</translation>
+    </message>
     <message numerus="yes">
-        <source>In total, %n record(s) lost.</source>
+        <source>It joined %n ISR(s).</source>
         <translation>
-            <numerusform>总共丢失 %n 条消息。</numerusform>
+            <numerusform>它已加入 %n 个 ISR。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>It left %n ISR(s).</source>
+        <translation>
+            <numerusform>它已离开 %n 个 ISR。</numerusform>
         </translation>
     </message>
     <message>
-        <source>It is not known whether the election of broker %1 for %3 was clean.</source>
-        <translation>无法确定 broker %1 当选 %3 的 Leader 是否为 Unclean 选举。</translation>
+        <source>It still uses %1.</source>
+        <translation>它仍在使用 %1。</translation>
     </message>
     <message>
-        <source>Kafka elects the last known leader regardless of the unclean setting.</source>
-        <translation>无论 Unclean 选举如何设置，Kafka 都会选出最后已知的 Leader。</translation>
+        <source>Kafka waits for %1.</source>
+        <translation>Kafka 在等待 %1。</translation>
     </message>
     <message>
         <source>Leaders do not move back by themselves.</source>
         <translation>Leader 不会自动移回。</translation>
     </message>
-    <message numerus="yes">
-        <source>Min ISR is met, but the high watermark of %n partition(s) moves only with the next write, retry or ISR change.</source>
-        <translation>
-            <numerusform>已满足 min ISR，但 %n 个分区的高水位要等到下一次写入、重试或 ISR 变更才会前进。</numerusform>
-        </translation>
-    </message>
     <message>
-        <source>New acks=all writes get NOT_ENOUGH_REPLICAS. Those already in the log wait until REQUEST_TIMED_OUT.</source>
-        <translation>新的 acks=all 写入会收到 NOT_ENOUGH_REPLICAS，已在日志中的则会等到 REQUEST_TIMED_OUT。</translation>
-    </message>
-    <message>
-        <source>Next, in %1: %2</source>
-        <translation>接下来，%1后：%2</translation>
+        <source>Min ISR set to %1.</source>
+        <translation>min ISR 设为 %1。</translation>
     </message>
     <message>
         <source>No brokers are known yet.</source>
         <translation>尚未得知任何 broker。</translation>
     </message>
     <message>
-        <source>No controller is active, so no leader can be elected.</source>
-        <translation>没有活跃控制器，因此无法选出 Leader。</translation>
+        <source>No consumer is reading %1.</source>
+        <translation>%1没有消费者在读取。</translation>
     </message>
     <message>
-        <source>No in-sync replica is available.</source>
-        <translation>没有可用的同步副本。</translation>
-    </message>
-    <message>
-        <source>No leader is elected until the session of %1 times out.</source>
-        <translation>%1 的会话超时后，才会选出新的 Leader。</translation>
-    </message>
-    <message>
-        <source>No partition commits acks=all writes.</source>
-        <translation>没有任何分区能提交 acks=all 的写入。</translation>
-    </message>
-    <message>
-        <source>No replica is eligible, so only an unclean election helps.</source>
-        <translation>没有合格的副本，因此只能进行 Unclean 选举。</translation>
-    </message>
-    <message>
-        <source>No side has the controller quorum.</source>
-        <translation>没有任何一方拥有过半的控制器。</translation>
-    </message>
-    <message>
-        <source>Not fenced yet: %1.</source>
-        <translation>%1 已宕机，但控制器仍认为它存活。</translation>
+        <source>No controller is active.</source>
+        <translation>没有活跃控制器。</translation>
     </message>
     <message>
         <source>Now %1</source>
         <translation>目前 %1</translation>
     </message>
-    <message numerus="yes">
-        <source>Of %n divergent record(s): %1.</source>
-        <translation>
-            <numerusform>%n 条分歧消息中：%1。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Of %n lost record(s): %1.</source>
-        <translation>
-            <numerusform>%n 条丢失消息中：%1。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>On %n partition(s), a fenced leader still commits acks=all writes for the clients on its side.</source>
-        <translation>
-            <numerusform>在 %n 个分区上，已隔离的 Leader 仍为同一侧的客户端提交 acks=all 的写入。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>On %n partition(s), only acks=1 and acks=0 continue, for clients that reach the leader.</source>
-        <translation>
-            <numerusform>在 %n 个分区上，只有 acks=1 和 acks=0 能继续，且客户端须能连上 Leader。</numerusform>
-        </translation>
+    <message>
+        <source>Only an unclean election helps.</source>
+        <translation>只能靠 Unclean 选举恢复。</translation>
     </message>
     <message>
-        <source>Outside the ISR, a recently caught-up follower still holds back commits.</source>
-        <translation>最近追上过的 Follower 即使不在 ISR 中，仍会延后提交。</translation>
+        <source>Only rack %1 has a quorum.</source>
+        <translation>只有机架 %1 能形成仲裁。</translation>
     </message>
     <message>
         <source>Partition %1</source>
         <translation>分区 %1</translation>
     </message>
     <message>
-        <source>Preferred leaders wait for the controller&apos;s check, in %1 s (every %2 s).</source>
-        <translation>首选 Leader 要等控制器检查，还有 %1 秒（每 %2 秒一次）。</translation>
+        <source>Preferred election in %1</source>
+        <translation>%1后首选选举</translation>
     </message>
     <message>
-        <source>Produce requests queue, so their delays add up.</source>
-        <translation>写入请求依次排队，因此延迟会累加。</translation>
+        <source>Preferred election requested.</source>
+        <translation>已请求选回首选 Leader。</translation>
     </message>
     <message>
-        <source>Producer %1 got %2.</source>
+        <source>Preferred leaders await the controller&apos;s check.</source>
+        <translation>首选 Leader 要等控制器检查。</translation>
+    </message>
+    <message>
+        <source>Producer %1 and consumer %2 are stalled.</source>
+        <translation>生产者 %1 和消费者 %2 停滞。</translation>
+    </message>
+    <message>
+        <source>Producer %1 gets %2.</source>
         <translation>生产者 %1 收到 %2。</translation>
     </message>
     <message>
@@ -2337,52 +2173,58 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>生产者 %1 已结束。</translation>
     </message>
     <message>
-        <source>Producer %1 is cut off with rack %2.</source>
-        <translation>生产者 %1 随机架 %2 一起断网。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Producer %1 is slow: %n record(s) waiting, for up to %2.</source>
-        <translation>
-            <numerusform>生产者 %1 很慢：%n 条消息在等待，最久的已等了 %2。</numerusform>
-        </translation>
+        <source>Producer %1 is stalled on %2.</source>
+        <translation>生产者 %1 在 %2上停滞。</translation>
     </message>
     <message>
-        <source>Producer %1 is slow: an acknowledgement takes %2 on average.</source>
-        <translation>生产者 %1 很慢：确认平均需要 %2。</translation>
+        <source>Producer %1 is stalled.</source>
+        <translation>生产者 %1 停滞。</translation>
     </message>
-    <message numerus="yes">
-        <source>Producer %1 is stalled: %n record(s) waiting, for up to %2.</source>
-        <translation>
-            <numerusform>生产者 %1 停滞：%n 条消息在等待，最久的已等了 %2。</numerusform>
-        </translation>
+    <message>
+        <source>Producer %1 is stalled: %2.</source>
+        <translation>生产者 %1 停滞：%2。</translation>
     </message>
-    <message numerus="yes">
-        <source>Producer %1 still has %n record(s) in flight with its previous settings.</source>
-        <translation>
-            <numerusform>生产者 %1 仍有 %n 条记录以先前的设置发送中。</numerusform>
-        </translation>
+    <message>
+        <source>Producer %1 waits %2 for acks.</source>
+        <translation>生产者 %1 要等 %2才收到确认。</translation>
     </message>
     <message>
         <source>Producer %1 waits for input.</source>
         <translation>生产者 %1 正在等待输入。</translation>
     </message>
     <message>
-        <source>Producers with acks=0 or acks=1 still write, but consumers cannot read those records yet.</source>
-        <translation>acks=0 或 acks=1 的生产者仍可写入，但消费者还读不到这些记录。</translation>
+        <source>Racks %1 and %2 have the quorum.</source>
+        <translation>机架 %1 和 %2 能形成仲裁。</translation>
     </message>
     <message>
-        <source>Producers with acks=0 or acks=1 still write.</source>
-        <translation>acks=0 或 acks=1 的生产者仍可写入。</translation>
+        <source>Reads are up to %1 late.</source>
+        <translation>读取最多晚 %1。</translation>
     </message>
     <message>
-        <source>Producers with acks=all get NOT_ENOUGH_REPLICAS.</source>
-        <translation>使用 acks=all 的生产者会收到 NOT_ENOUGH_REPLICAS。</translation>
+        <source>Reads resumed after %1.</source>
+        <translation>读取在 %1后恢复。</translation>
+    </message>
+    <message>
+        <source>Reads resumed within %1.</source>
+        <translation>读取在 %1内恢复。</translation>
+    </message>
+    <message>
+        <source>Reads stalled on %1 for up to %2.</source>
+        <translation>%1曾无法读取，最长 %2。</translation>
     </message>
     <message numerus="yes">
         <source>Reassigning %n partition(s).</source>
         <translation>
             <numerusform>正在重分配 %n 个分区。</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Reassignment completes in %1</source>
+        <translation>%1后重分配完成</translation>
+    </message>
+    <message>
+        <source>Rebalance in %1</source>
+        <translation>%1后重平衡</translation>
     </message>
     <message numerus="yes">
         <source>Rebalance storm: %n rebalance(s).</source>
@@ -2391,92 +2233,40 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         </translation>
     </message>
     <message>
+        <source>Record loss in %1</source>
+        <translation>%1后丢失消息</translation>
+    </message>
+    <message>
         <source>Records arrive faster than its consumers process them.</source>
         <translation>消息到达的速度超过消费者的处理速度。</translation>
     </message>
     <message>
-        <source>Rolling restart: broker %1 (%2 of %3), then a wait for full ISRs.</source>
-        <translation>滚动重启：broker %1（第 %2 个，共 %3 个），之后等待 ISR 补齐。</translation>
+        <source>Records fail in %1</source>
+        <translation>%1后写入失败</translation>
     </message>
     <message>
-        <source>Rolling restart: broker %1 (%2 of %3), without a wait for the ISRs.</source>
-        <translation>滚动重启：broker %1（第 %2 个，共 %3 个），不等待 ISR。</translation>
+        <source>Requests still go to %1.</source>
+        <translation>请求仍发往 %1。</translation>
     </message>
     <message>
-        <source>Some acks=all writes have timed out.</source>
-        <translation>部分 acks=all 写入已超时。</translation>
+        <source>Rolling restart: broker %1 (%2 of %3).</source>
+        <translation>滚动重启：broker %1（第 %2 个，共 %3 个）。</translation>
     </message>
     <message>
-        <source>Start it with an empty disk, or bring all back.</source>
-        <translation>请以空磁盘启动它，或全部恢复。</translation>
+        <source>Session timeout in %1</source>
+        <translation>%1后会话超时</translation>
+    </message>
+    <message>
+        <source>Shutdown ends in %1</source>
+        <translation>%1后关闭完成</translation>
     </message>
     <message>
         <source>Step %1 of %2: %3</source>
         <translation>第 %1 步，共 %2 步：%3</translation>
     </message>
-    <message numerus="yes">
-        <source>Still offline: %n partition(s).</source>
-        <translation>
-            <numerusform>仍有 %n 个分区离线。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Still under min ISR: %n partition(s).</source>
-        <translation>
-            <numerusform>仍有 %n 个分区低于 min ISR。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Still unreachable: %n leader(s).</source>
-        <translation>
-            <numerusform>仍有 %n 个 Leader 无法连接。</numerusform>
-        </translation>
-    </message>
     <message>
-        <source>The %1 lag limit is checked every %2.</source>
-        <translation>滞后上限为 %1，每 %2 检查一次。</translation>
-    </message>
-    <message>
-        <source>The ISR and the ELR of %3 were empty, so broker %1, the last known leader, was elected regardless of the unclean setting.</source>
-        <translation>%3 的 ISR 和 ELR 都为空，因此无论 Unclean 选举如何设置，都选出最后已知的 Leader broker %1。</translation>
-    </message>
-    <message numerus="yes">
-        <source>The ISR keeps %1 on %n partition(s) where no record is missing.</source>
-        <translation>
-            <numerusform>在 %n 个不缺消息的分区上，ISR 保留 %1。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>The ISR keeps %n replica(s), enough for min ISR %1, so commits resume.</source>
-        <translation>
-            <numerusform>ISR 还有 %n 个副本，满足最小 ISR %1，因此恢复提交。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>The ISR keeps %n replica(s), enough for min ISR %1.</source>
-        <translation>
-            <numerusform>ISR 还有 %n 个副本，满足最小 ISR %1。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The ISR lacks %1.</source>
-        <translation>ISR 中缺少 %1。</translation>
-    </message>
-    <message>
-        <source>The ISR of %3 was empty, so broker %1, an eligible leader replica (ELR), was elected.</source>
-        <translation>%3 的 ISR 为空，所以选出合格 Leader 副本（ELR）：broker %1。</translation>
-    </message>
-    <message numerus="yes">
-        <source>The ISR of %n partition(s) lacks %1.</source>
-        <translation>
-            <numerusform>%n 个分区的 ISR 中缺少 %1。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>The ISR of %n partition(s) lacks replicas on %1.</source>
-        <translation>
-            <numerusform>%n 个分区的 ISR 缺少 %1 上的副本。</numerusform>
-        </translation>
+        <source>The ISR keeps %1 where no record is missing.</source>
+        <translation>不缺消息的分区仍把 %1 留在 ISR。</translation>
     </message>
     <message>
         <source>The canvas shows its last known state.</source>
@@ -2487,40 +2277,16 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>无法连接到集群。</translation>
     </message>
     <message>
-        <source>The controller has not elected a new leader yet.</source>
-        <translation>控制器尚未选出新的 Leader。</translation>
-    </message>
-    <message>
-        <source>The controller quorum is in %1.</source>
-        <translation>过半的控制器在%1。</translation>
-    </message>
-    <message>
         <source>The copy is throttled to %1 per second.</source>
         <translation>复制限速为每秒 %1。</translation>
     </message>
     <message>
-        <source>The high watermark waits for every ISR member.</source>
-        <translation>高水位要等待每个 ISR 成员。</translation>
+        <source>The election awaits the controller&apos;s check.</source>
+        <translation>选举要等控制器检查。</translation>
     </message>
     <message>
         <source>The lag of group %1 is growing.</source>
         <translation>组 %1 的滞后持续增加。</translation>
-    </message>
-    <message>
-        <source>The last known leader lacks them, and Kafka elects it even with unclean elections off.</source>
-        <translation>最后已知的 Leader 没有这些消息；即使关闭 Unclean 选举，Kafka 仍会选它。</translation>
-    </message>
-    <message>
-        <source>The link between %1 is cut.</source>
-        <translation>%1 之间的链路被切断。</translation>
-    </message>
-    <message>
-        <source>The link from %1 to %2 is cut.</source>
-        <translation>从 %1 到 %2 的链路已切断。</translation>
-    </message>
-    <message>
-        <source>The link from %1 to %2 is slow or loses packets.</source>
-        <translation>从 %1 到 %2 的链路缓慢或丢包。</translation>
     </message>
     <message numerus="yes">
         <source>The logs do not have the state of %n partition(s).</source>
@@ -2528,61 +2294,25 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
             <numerusform>日志中没有 %n 个分区的状态。</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>The new replica of %2 on broker %1 is %n record(s) behind.</source>
-        <translation>
-            <numerusform>%2 在 broker %1 上的新副本滞后 %n 条消息。</numerusform>
-        </translation>
+    <message>
+        <source>The lost writes did not use acks=all.</source>
+        <translation>丢失的写入没有使用 acks=all。</translation>
     </message>
     <message>
-        <source>The old session of %1 must end before it can register again.</source>
-        <translation>%1 的旧会话结束后，它才能重新注册。</translation>
+        <source>The old session of %1 must end first.</source>
+        <translation>%1 的旧会话必须先结束。</translation>
     </message>
     <message>
-        <source>The old sessions of %1 must end before they can register again.</source>
-        <translation>%1 的旧会话结束后，它们才能重新注册。</translation>
-    </message>
-    <message>
-        <source>The reassignment of %3 removed the old leader, and broker %1 is an in-sync replica in the new list.</source>
-        <translation>%3 的副本重分配移除了原来的 Leader，而 broker %1 是新列表中的同步副本。</translation>
-    </message>
-    <message>
-        <source>The reassignment waits for %1 to join the ISR.</source>
-        <translation>重分配正在等待 %1 加入 ISR。</translation>
-    </message>
-    <message>
-        <source>The replica on broker %1 is frozen.</source>
-        <translation>Broker %1 上的副本已冻结。</translation>
+        <source>The reassignment waits for %1.</source>
+        <translation>重分配正在等待 %1。</translation>
     </message>
     <message>
         <source>The rolling restart waits for full ISRs before it begins.</source>
         <translation>滚动重启要等 ISR 补齐才会开始。</translation>
     </message>
     <message>
-        <source>The sessions of %1 timed out %2 after their last heartbeats.</source>
-        <translation>%1 的会话在最后一次心跳的 %2后超时。</translation>
-    </message>
-    <message numerus="yes">
-        <source>The throttled new replica of %2 on broker %1 is %n record(s) behind.</source>
-        <translation>
-            <numerusform>%2 在 broker %1 上的新副本受到限速，滞后 %n 条消息。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The unclean election waits for the controller&apos;s check, in %1 s (every %2 s).</source>
-        <translation>Unclean 选举要等控制器检查，还有 %1 秒（每 %2 秒一次）。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Then %n more partition(s) will be under min ISR and reject acks=all.</source>
-        <translation>
-            <numerusform>之后将再有 %n 个分区低于最小 ISR 并拒绝 acks=all。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Then %n partition(s) will be under min ISR and reject acks=all.</source>
-        <translation>
-            <numerusform>届时 %n 个分区会低于最小 ISR，并拒绝 acks=all。</numerusform>
-        </translation>
+        <source>Their writes and reads would fail.</source>
+        <translation>对它们的写入和读取都会失败。</translation>
     </message>
     <message>
         <source>There are no topics.</source>
@@ -2593,62 +2323,44 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>主题 %1</translation>
     </message>
     <message>
-        <source>Unclean election is enabled, so any replica that returns first is elected.</source>
-        <translation>已启用 Unclean 选举，因此最先恢复的副本会当选。</translation>
+        <source>Unclean election in %1</source>
+        <translation>%1后 Unclean 选举</translation>
     </message>
     <message>
-        <source>Unclean election: broker %1 was not in the ISR of %3.</source>
-        <translation>Unclean 选举：broker %1 当时不在 %3 的 ISR 中。</translation>
+        <source>Unclean election requested.</source>
+        <translation>已请求 Unclean 选举。</translation>
     </message>
     <message>
-        <source>Unclean election: broker %1 was out of sync, but is the first available replica in the list %2 of %3.</source>
-        <translation>Unclean 选举：broker %1 并未同步，但它是 %3 的副本列表 %2 中第一个可用的副本。</translation>
+        <source>With no ISR or ELR, the last known leader is elected.</source>
+        <translation>ISR 和 ELR 都为空，选出最后已知的 Leader。</translation>
     </message>
     <message>
-        <source>Unclean election: the new leader does not have them.</source>
-        <translation>Unclean 选举选出了没有这些消息的副本。</translation>
+        <source>Writes did not stop.</source>
+        <translation>写入没有中断。</translation>
     </message>
     <message>
-        <source>Without acks=all, those writes did not wait for followers.</source>
-        <translation>未使用 acks=all，这些写入没有等待 Follower。</translation>
+        <source>Writes get %1.</source>
+        <translation>写入收到 %1。</translation>
     </message>
     <message>
-        <source>Without further actions, in %1: %2</source>
-        <translation>若没有其他操作，%1后：%2</translation>
+        <source>Writes resumed after %1.</source>
+        <translation>写入在 %1后恢复。</translation>
     </message>
     <message>
-        <source>Writes with acks=all can commit on %1, led from %2.</source>
-        <translation>%1都能提交 acks=all 的写入，Leader 位于%2。</translation>
+        <source>Writes resumed within %1.</source>
+        <translation>写入在 %1内恢复。</translation>
     </message>
     <message>
-        <source>Writes with acks=all can commit on %1.</source>
-        <translation>%1都能提交 acks=all 的写入。</translation>
+        <source>Writes stalled on %1 for up to %2.</source>
+        <translation>%1曾无法写入，最长 %2。</translation>
     </message>
     <message>
-        <source>acks=1 continues.</source>
-        <translation>acks=1 照常写入。</translation>
+        <source>Writes take %1.</source>
+        <translation>写入需要 %1。</translation>
     </message>
     <message>
-        <source>acks=all gets REQUEST_TIMED_OUT.</source>
-        <translation>acks=all 收到 REQUEST_TIMED_OUT。</translation>
-    </message>
-    <message>
-        <source>acks=all is blocked on the stalled partitions.</source>
-        <translation>acks=all 在停滞的分区被阻塞。</translation>
-    </message>
-    <message>
-        <source>acks=all is blocked.</source>
-        <translation>acks=all 受阻。</translation>
-    </message>
-    <message>
-        <source>acks=all is delayed.</source>
-        <translation>acks=all 被延迟。</translation>
-    </message>
-    <message numerus="yes">
-        <source>and %n more</source>
-        <translation>
-            <numerusform>以及另外 %n 个</numerusform>
-        </translation>
+        <source>acks=all would be rejected.</source>
+        <translation>acks=all 的写入会被拒绝。</translation>
     </message>
     <message>
         <source>broker %1</source>
@@ -2657,22 +2369,6 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message>
         <source>brokers %1</source>
         <translation>broker %1</translation>
-    </message>
-    <message>
-        <source>every partition</source>
-        <translation>每个分区</translation>
-    </message>
-    <message>
-        <source>rack %1</source>
-        <translation>机架 %1</translation>
-    </message>
-    <message>
-        <source>racks %1 and %2</source>
-        <translation>机架 %1 和 %2</translation>
-    </message>
-    <message>
-        <source>replicas on %1</source>
-        <translation>%1 上的副本</translation>
     </message>
 </context>
 <context>
@@ -3710,6 +3406,12 @@ writes</source>
         <source>%n broker(s)</source>
         <translation>
             <numerusform>%n 个 broker</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n last known leader(s) elected</source>
+        <translation>
+            <numerusform>选出 %n 个最后已知的 Leader</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -5376,12 +5078,6 @@ writes</source>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n partition(s) unavailable</source>
-        <translation>
-            <numerusform>%n 个分区不可用</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n partition(s) under min ISR</source>
         <translation>
             <numerusform>%n 个分区低于最小 ISR</numerusform>
@@ -6006,6 +5702,10 @@ writes</source>
         <translation>同步</translation>
     </message>
     <message>
+        <source>In the ELR</source>
+        <translation>在 ELR 中</translation>
+    </message>
+    <message>
         <source>In the log, waiting: %1. The leader has written them, but the producer has no acknowledgment.</source>
         <translation>已在日志，等待确认：%1 条。Leader 已写入，但生产者尚未收到确认。</translation>
     </message>
@@ -6054,6 +5754,10 @@ writes</source>
     <message>
         <source>Joined the ISR</source>
         <translation>已加入 ISR</translation>
+    </message>
+    <message>
+        <source>Kafka waits for it, and then elects the last known leader</source>
+        <translation>Kafka 等它恢复，再选出最后已知的 Leader</translation>
     </message>
     <message>
         <source>Key</source>
@@ -6144,6 +5848,10 @@ writes</source>
     <message>
         <source>Lagging, still in the ISR</source>
         <translation>落后，仍在 ISR 中</translation>
+    </message>
+    <message>
+        <source>Last ack %1 s ago</source>
+        <translation>上次确认在 %1 秒前</translation>
     </message>
     <message>
         <source>Last known high watermark %1</source>
@@ -6352,6 +6060,10 @@ writes</source>
     <message>
         <source>Offline, in ISR</source>
         <translation>离线，在 ISR 中</translation>
+    </message>
+    <message>
+        <source>Offline, in the ELR</source>
+        <translation>离线，在 ELR 中</translation>
     </message>
     <message>
         <source>Offline, still in the ISR</source>
@@ -8602,12 +8314,6 @@ writes</source>
     <message>
         <source>Stalled at the high watermark</source>
         <translation>停在高水位</translation>
-    </message>
-    <message numerus="yes">
-        <source>≤ %n partition(s) on broker %1</source>
-        <translation>
-            <numerusform>最多 %n 个分区在 broker %1</numerusform>
-        </translation>
     </message>
 </context>
 <context>
@@ -10895,6 +10601,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>Next expected event</source>
         <translation>预期的下一个事件</translation>
+    </message>
+    <message>
+        <source>No forecast</source>
+        <translation>无法预测</translation>
     </message>
     <message>
         <source>No forecast: %1</source>

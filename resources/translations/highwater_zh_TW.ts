@@ -760,6 +760,24 @@
         <source>%1 lost</source>
         <translation>%1 則遺失</translation>
     </message>
+    <message numerus="yes">
+        <source>%1 of %n consumer(s)</source>
+        <translation>
+            <numerusform>%n 個消費者中的 %1 個</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %n partition(s)</source>
+        <translation>
+            <numerusform>%n 個分割區中的 %1 個</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %n producer(s)</source>
+        <translation>
+            <numerusform>%n 個生產者中的 %1 個</numerusform>
+        </translation>
+    </message>
     <message>
         <source>%1 processed twice</source>
         <translation>%1 則重複處理</translation>
@@ -789,6 +807,10 @@
         <translation>%1（持續中）</translation>
     </message>
     <message>
+        <source>%1 stalled for up to %2</source>
+        <translation>%1停滯，最長 %2</translation>
+    </message>
+    <message>
         <source>%1 unavailable</source>
         <translation>%1 無法使用</translation>
     </message>
@@ -809,21 +831,15 @@
         <translation>%1；%2</translation>
     </message>
     <message numerus="yes">
-        <source>%n partition(s) stopped for up to %1</source>
-        <translation>
-            <numerusform>%n 個分割區停止最長 %1</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n record(s) lost and %1 without writes</source>
         <translation>
             <numerusform>遺失 %n 則訊息，寫入中斷 %1</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n record(s) lost and some writes stopped for %1</source>
+        <source>%n record(s) lost and stalls for %1</source>
         <translation>
-            <numerusform>遺失 %n 筆訊息，部分寫入中斷 %1</numerusform>
+            <numerusform>遺失 %n 則訊息，停滯 %1</numerusform>
         </translation>
     </message>
     <message>
@@ -835,24 +851,8 @@
         <translation>兩次執行都%1。</translation>
     </message>
     <message>
-        <source>Consumers mostly stalled for %1</source>
-        <translation>消費者大部分時間停滯 %1</translation>
-    </message>
-    <message>
-        <source>Consumers partly stalled for %1</source>
-        <translation>消費者部分停滯 %1</translation>
-    </message>
-    <message>
         <source>Consumers stalled for %1</source>
         <translation>消費者停滯 %1</translation>
-    </message>
-    <message>
-        <source>Consumers were partly stalled for %1 (%2).</source>
-        <translation>消費者部分停滯了 %1（%2）。</translation>
-    </message>
-    <message>
-        <source>Consumers were stalled for %1 (%2).</source>
-        <translation>消費者停滯了 %1（%2）。</translation>
     </message>
     <message>
         <source>Delayed: %1</source>
@@ -871,10 +871,6 @@
         <translation>已讀完加入後分給它的已確認訊息</translation>
     </message>
     <message>
-        <source>Mostly stopped for %1</source>
-        <translation>大部分中斷 %1</translation>
-    </message>
-    <message>
         <source>No errors, retries, losses or duplicates</source>
         <translation>沒有錯誤、重試、遺失或重複</translation>
     </message>
@@ -883,32 +879,8 @@
         <translation>沒有訊息遺失或重複。</translation>
     </message>
     <message>
-        <source>One more broker failure can leave no controller.</source>
-        <translation>再有一個 broker 故障，就可能沒有控制器。</translation>
-    </message>
-    <message>
-        <source>One more broker failure can lose records.</source>
-        <translation>再有一個 broker 故障，就可能遺失訊息。</translation>
-    </message>
-    <message>
-        <source>One more broker failure can stop acks=all writes.</source>
-        <translation>再有一個 broker 故障，acks=all 就可能無法寫入。</translation>
-    </message>
-    <message>
-        <source>One more broker failure can take partitions offline.</source>
-        <translation>再有一個 broker 故障，分割區就可能離線。</translation>
-    </message>
-    <message>
-        <source>One more broker failure is tolerated.</source>
-        <translation>還能承受一個 broker 故障。</translation>
-    </message>
-    <message>
-        <source>Overlapping stalls for %1</source>
-        <translation>重疊的停滯持續 %1</translation>
-    </message>
-    <message>
-        <source>Partly stopped for %1</source>
-        <translation>部分中斷 %1</translation>
+        <source>Nothing was lost.</source>
+        <translation>沒有訊息遺失。</translation>
     </message>
     <message>
         <source>Processing takes %1 per record</source>
@@ -917,14 +889,6 @@
     <message>
         <source>Records so far: %1.</source>
         <translation>目前為止的訊息：%1。</translation>
-    </message>
-    <message>
-        <source>Some partitions stalled for %1</source>
-        <translation>部分分割區已停滯 %1</translation>
-    </message>
-    <message>
-        <source>Some writes stopped for %1 (%2).</source>
-        <translation>部分寫入中斷了 %1（%2）。</translation>
     </message>
     <message>
         <source>Stalled for %1</source>
@@ -948,28 +912,6 @@
         <source>Up to date, but its group skipped %n record(s)</source>
         <translation>
             <numerusform>已追上，但群組略過了 %n 則訊息</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Writes did not stop.</source>
-        <translation>寫入沒有中斷。</translation>
-    </message>
-    <message>
-        <source>Writes had overlapping stalls for %1 (%2).</source>
-        <translation>寫入出現重疊的停滯，持續 %1（%2）。</translation>
-    </message>
-    <message>
-        <source>Writes mostly stopped for %1 (%2).</source>
-        <translation>大部分寫入中斷了 %1（%2）。</translation>
-    </message>
-    <message>
-        <source>Writes stopped for %1 (%2).</source>
-        <translation>寫入中斷了 %1（%2）。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Writes to %n partition(s) stopped for up to %1 (%2).</source>
-        <translation>
-            <numerusform>%n 個分割區的寫入停止最長 %1（%2）。</numerusform>
         </translation>
     </message>
     <message>
@@ -1826,145 +1768,123 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
 </context>
 <context>
     <name>Narrator</name>
-    <message>
-        <source>%1 (%2 lost in this run).</source>
-        <translation>%1（本次執行共遺失 %2 則）。</translation>
-    </message>
-    <message>
-        <source>%1 acknowledged and lost</source>
-        <translation>%1 則已確認卻遺失</translation>
-    </message>
-    <message>
-        <source>%1 are cut off.</source>
-        <translation>%1 已斷網。</translation>
-    </message>
-    <message>
-        <source>%1 began to shut down at %2.</source>
-        <translation>%1 於 %2 開始關機。</translation>
-    </message>
-    <message>
-        <source>%1 is cut off.</source>
-        <translation>%1 已斷網。</translation>
-    </message>
     <message numerus="yes">
-        <source>%1 joined the ISR of %n partition(s).</source>
+        <source>%1 (1 of %n cause(s)).</source>
         <translation>
-            <numerusform>%1 已加入 %n 個分割區的 ISR。</numerusform>
+            <numerusform>%1（%n 個原因之一）。</numerusform>
         </translation>
     </message>
     <message>
-        <source>%1 killed (SIGKILL).</source>
-        <translation>%1 被強制終止（SIGKILL）。</translation>
+        <source>%1 asked to stop.</source>
+        <translation>%1 曾被要求停止。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 joined %n ISR(s).</source>
+        <translation>
+            <numerusform>%1 已加入 %n 個 ISR。</numerusform>
+        </translation>
     </message>
     <message>
-        <source>%1 killed at %2.</source>
-        <translation>%1 於 %2 被強制終止。</translation>
+        <source>%1 killed and restarted.</source>
+        <translation>%1 被強制終止後重新啟動。</translation>
+    </message>
+    <message>
+        <source>%1 killed.</source>
+        <translation>%1 被強制終止。</translation>
+    </message>
+    <message>
+        <source>%1 lag.</source>
+        <translation>%1 的抓取有延遲。</translation>
     </message>
     <message numerus="yes">
-        <source>%1 lag, so new records are not committed on %n partition(s).</source>
+        <source>%1 left %n ISR(s).</source>
         <translation>
-            <numerusform>%1 落後，所以 %n 個分割區的新訊息無法提交。</numerusform>
+            <numerusform>%1 已離開 %n 個 ISR。</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>%1 lags, so new records are not committed on %n partition(s).</source>
-        <translation>
-            <numerusform>%1 落後，所以 %n 個分割區的新訊息無法提交。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 left the ISR of %n partition(s).</source>
-        <translation>
-            <numerusform>%1 已離開 %n 個分割區的 ISR。</numerusform>
-        </translation>
+    <message>
+        <source>%1 lost power and restarted.</source>
+        <translation>%1 斷電後重新啟動。</translation>
     </message>
     <message>
         <source>%1 lost power.</source>
         <translation>%1 斷電。</translation>
     </message>
     <message>
-        <source>%1 lost with acks=0</source>
-        <translation>%1 則以 acks=0 傳送而遺失</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 of %n partition(s)</source>
-        <translation>
-            <numerusform>%n 個分割區中的 %1 個</numerusform>
-        </translation>
+        <source>%1 paused earlier.</source>
+        <translation>%1 先前曾暫停。</translation>
     </message>
     <message>
-        <source>%1 on broker %2</source>
-        <translation>%1 在 broker %2</translation>
-    </message>
-    <message>
-        <source>%1 paused (SIGSTOP).</source>
-        <translation>%1 已凍住（SIGSTOP）。</translation>
-    </message>
-    <message>
-        <source>%1 paused at %2.</source>
-        <translation>%1 於 %2 被凍住。</translation>
+        <source>%1 paused.</source>
+        <translation>%1 已暫停。</translation>
     </message>
     <message>
         <source>%1 restarted.</source>
         <translation>%1 已重新啟動。</translation>
     </message>
     <message>
-        <source>%1 resumed (SIGCONT).</source>
-        <translation>%1 已解凍（SIGCONT）。</translation>
+        <source>%1 resumed earlier.</source>
+        <translation>%1 先前曾恢復執行。</translation>
     </message>
     <message>
-        <source>%1 resumed at %2.</source>
-        <translation>%1 於 %2 解凍。</translation>
-    </message>
-    <message>
-        <source>%1 running.</source>
-        <translation>%1 執行中。</translation>
+        <source>%1 resumed.</source>
+        <translation>%1 已恢復執行。</translation>
     </message>
     <message>
         <source>%1 shutting down.</source>
         <translation>%1 正在關閉。</translation>
     </message>
     <message>
-        <source>%1 started at %2.</source>
-        <translation>%1 於 %2 啟動。</translation>
+        <source>%1 stalled for up to %2.</source>
+        <translation>%1曾停滯，最長 %2。</translation>
+    </message>
+    <message>
+        <source>%1 started earlier.</source>
+        <translation>%1 先前曾啟動。</translation>
+    </message>
+    <message>
+        <source>%1 started.</source>
+        <translation>%1 已啟動。</translation>
     </message>
     <message>
         <source>%1 starting.</source>
         <translation>%1 正在啟動。</translation>
     </message>
     <message>
-        <source>%1 stopped at %2.</source>
-        <translation>%1 於 %2 停止。</translation>
+        <source>%1 still act as leaders.</source>
+        <translation>%1 仍自認是 Leader。</translation>
+    </message>
+    <message>
+        <source>%1 still acts as a leader.</source>
+        <translation>%1 仍自認是 Leader。</translation>
     </message>
     <message>
         <source>%1 stopped.</source>
         <translation>%1 已停止。</translation>
     </message>
-    <message>
-        <source>%1 that the old leader had not acknowledged</source>
-        <translation>%1 則舊 Leader 尚未確認</translation>
+    <message numerus="yes">
+        <source>%1 truncated %n record(s).</source>
+        <translation>
+            <numerusform>%1 截斷了 %n 則訊息。</numerusform>
+        </translation>
     </message>
-    <message>
-        <source>%1&apos;s session timed out %2 after its last heartbeat.</source>
-        <translation>%1 的工作階段在最後一次心跳的 %2後逾時。</translation>
+    <message numerus="yes">
+        <source>%1 truncated up to %n record(s) each.</source>
+        <translation>
+            <numerusform>%1 各截斷了最多 %n 則訊息。</numerusform>
+        </translation>
     </message>
     <message>
         <source>%1, %2</source>
         <translation>%1，%2</translation>
     </message>
-    <message numerus="yes">
-        <source>%1, %2 other(s) recovered</source>
-        <translation>
-            <numerusform>%1，另有 %2 則已復原</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1, %2 recovered</source>
-        <translation>%1，找回 %2 則</translation>
-    </message>
     <message>
         <source>%1.</source>
         <translation>%1。</translation>
+    </message>
+    <message>
+        <source>%1: %2.</source>
+        <translation>%1：%2。</translation>
     </message>
     <message numerus="yes">
         <source>%n acknowledged record(s) exist on one broker only.</source>
@@ -1985,9 +1905,15 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n leader(s) elected.</source>
+        <source>%n client(s) stalled.</source>
         <translation>
-            <numerusform>已選出 %n 個 Leader。</numerusform>
+            <numerusform>%n 個用戶端停滯。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n consumer(s) stalled.</source>
+        <translation>
+            <numerusform>%n 個消費者停滯。</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -1997,27 +1923,9 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n link(s) between racks are cut.</source>
+        <source>%n new leader(s).</source>
         <translation>
-            <numerusform>機架之間有 %n 條鏈路被切斷。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n more from other causes.</source>
-        <translation>
-            <numerusform>另有 %n 個是其他原因造成的。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n new leader(s): %1.</source>
-        <translation>
-            <numerusform>%n 個新 Leader：%1。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n new replica(s) not in sync yet.</source>
-        <translation>
-            <numerusform>%n 個新副本尚未同步。</numerusform>
+            <numerusform>選出 %n 個新 Leader。</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -2039,12 +1947,6 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n partition(s) still have an old leader, such as broker %1, which thinks that it leads %2.</source>
-        <translation>
-            <numerusform>%n 個分割區仍有舊 Leader，例如 broker %1 仍以為自己是 %2 的 Leader。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n partition(s) under min ISR.</source>
         <translation>
             <numerusform>%n 個分割區低於最小 ISR。</numerusform>
@@ -2057,40 +1959,50 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n record(s) lost</source>
+        <source>%n producer(s) stalled.</source>
         <translation>
-            <numerusform>遺失 %n 則訊息</numerusform>
+            <numerusform>%n 個生產者停滯。</numerusform>
         </translation>
     </message>
-    <message>
-        <source>A broker can fetch before it registers.</source>
-        <translation>Broker 在註冊之前就能抓取。</translation>
+    <message numerus="yes">
+        <source>%n record(s) failed.</source>
+        <translation>
+            <numerusform>%n 則訊息寫入失敗。</numerusform>
+        </translation>
     </message>
-    <message>
-        <source>A clean election waits for %1.</source>
-        <translation>正常選舉正在等待 %1。</translation>
+    <message numerus="yes">
+        <source>%n record(s) lost (%1 in total).</source>
+        <translation>
+            <numerusform>遺失 %n 則訊息（累計 %1 則）。</numerusform>
+        </translation>
     </message>
-    <message>
-        <source>A clean election waits for an eligible replica on %1.</source>
-        <translation>正常選舉需等待 %1 上的合格副本。</translation>
+    <message numerus="yes">
+        <source>%n record(s) lost.</source>
+        <translation>
+            <numerusform>遺失 %n 則訊息。</numerusform>
+        </translation>
     </message>
-    <message>
-        <source>A follower joins the ISR when it has caught up with the leader.</source>
-        <translation>Follower 追上 Leader 後會加入 ISR。</translation>
+    <message numerus="yes">
+        <source>%n replica(s) joined the ISR.</source>
+        <translation>
+            <numerusform>%n 個副本已加入 ISR。</numerusform>
+        </translation>
     </message>
-    <message>
-        <source>A follower joins the ISR when it reaches the high watermark, even if it still lags.</source>
-        <translation>Follower 只要到達高水位就會加入 ISR，即使仍然落後。</translation>
+    <message numerus="yes">
+        <source>%n replica(s) left the ISR.</source>
+        <translation>
+            <numerusform>%n 個副本已離開 ISR。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n unclean election(s).</source>
+        <translation>
+            <numerusform>發生 %n 次 Unclean 選舉。</numerusform>
+        </translation>
     </message>
     <message>
         <source>About to happen: %1</source>
         <translation>即將發生：%1</translation>
-    </message>
-    <message numerus="yes">
-        <source>After an unclean shutdown, Kafka waits for %1, and then elects the last known leader of %n partition(s).</source>
-        <translation>
-            <numerusform>非正常關閉後，Kafka 會等待 %1，再為 %n 個分割區選出最後已知的 Leader。</numerusform>
-        </translation>
     </message>
     <message>
         <source>All replicas are in sync.</source>
@@ -2099,10 +2011,6 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message>
         <source>All replicas of your topics are in sync.</source>
         <translation>你的主題的所有副本皆已同步。</translation>
-    </message>
-    <message>
-        <source>An election waits for %1.</source>
-        <translation>選舉正在等待 %1。</translation>
     </message>
     <message>
         <source>At %1: %2</source>
@@ -2118,214 +2026,142 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
             <numerusform>平衡中：%n 個分割區已完成 %1 個。</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>Broker %1 is %n record(s) behind, so %2 cannot commit them.</source>
-        <translation>
-            <numerusform>Broker %1 落後 %n 則訊息，因此 %2 無法提交這些訊息。</numerusform>
-        </translation>
-    </message>
     <message>
-        <source>Broker %1 is limited to %2 per second, and the reassignment of %3 uses that bandwidth.</source>
-        <translation>Broker %1 的頻寬限制為每秒 %2，而 %3 的副本重新指派佔用了這些頻寬。</translation>
-    </message>
-    <message>
-        <source>Broker %1 is the preferred leader of %3, because it is first in the list %2.</source>
-        <translation>Broker %1 排在副本清單 %2 的第一位，所以是 %3 的偏好 Leader。</translation>
-    </message>
-    <message>
-        <source>Broker %1 still thinks that it leads %2.</source>
-        <translation>Broker %1 仍以為自己是 %2 的 Leader。</translation>
-    </message>
-    <message>
-        <source>Broker %1 was still in the ISR of %3, so it was elected when it returned.</source>
-        <translation>Broker %1 仍在 %3 的 ISR 中，所以一恢復就當選。</translation>
-    </message>
-    <message>
-        <source>Broker %1 was the first in-sync replica that was available in the list %2 of %3.</source>
-        <translation>在 %3 的副本清單 %2 中，broker %1 是當時第一個可用的同步副本。</translation>
-    </message>
-    <message>
-        <source>Broker %1 was the first remaining in-sync replica in the list %2 of %3.</source>
-        <translation>在 %3 的副本清單 %2 中，broker %1 是當時剩下的第一個同步副本。</translation>
-    </message>
-    <message>
-        <source>Broker %1&apos;s fetches are delayed by %2.</source>
+        <source>Broker %1 lags by %2.</source>
         <translation>Broker %1 的抓取延遲 %2。</translation>
     </message>
     <message>
-        <source>Catching up takes two fetches, more than %1.</source>
-        <translation>追上需要兩次抓取，超過 %1。</translation>
-    </message>
-    <message>
-        <source>Catching up takes two fetches, so %1 each uses up the %2 limit.</source>
-        <translation>追上需要兩次抓取，每次 %1 就會用完 %2 的上限。</translation>
+        <source>Broker returns in %1</source>
+        <translation>%1後 broker 歸隊</translation>
     </message>
     <message>
         <source>Cause: %1.</source>
         <translation>原因：%1。</translation>
     </message>
     <message>
-        <source>Changing min ISR makes Kafka forget the eligible replicas.</source>
-        <translation>變更 min ISR 會讓 Kafka 清除合格副本的名單。</translation>
+        <source>Commits wait for %1.</source>
+        <translation>提交在等待 %1。</translation>
     </message>
     <message numerus="yes">
-        <source>Commits on %n other partition(s) wait for %1, still in the ISR.</source>
+        <source>Commits wait on %n partition(s).</source>
         <translation>
-            <numerusform>另外 %n 個分割區的提交在等待仍在 ISR 中的 %1。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Commits on %n partition(s) are delayed by %1.</source>
-        <translation>
-            <numerusform>%1 使 %n 個分割區的提交延遲。</numerusform>
+            <numerusform>%n 個分割區等待提交。</numerusform>
         </translation>
     </message>
     <message>
-        <source>Consumer %1 is stalled because %2.</source>
-        <translation>消費者 %1 已停滯，因為%2。</translation>
+        <source>Consumer %1 is stalled on %2.</source>
+        <translation>消費者 %1 在 %2上停滯。</translation>
     </message>
     <message>
-        <source>Consumers see nothing new on the stalled partitions.</source>
-        <translation>消費者在停滯的分割區看不到新訊息。</translation>
+        <source>Consumer %1 is stalled.</source>
+        <translation>消費者 %1 停滯。</translation>
     </message>
     <message>
-        <source>Consumers see nothing new.</source>
-        <translation>消費者讀不到新訊息。</translation>
+        <source>Consumer %1 is stalled: %2.</source>
+        <translation>消費者 %1 停滯：%2。</translation>
     </message>
     <message>
-        <source>Consumers see those records late.</source>
-        <translation>消費者會較晚看到這些訊息。</translation>
+        <source>Consumer %1 reads records up to %2 late.</source>
+        <translation>消費者 %1 最多晚 %2才讀到訊息。</translation>
     </message>
     <message>
-        <source>Each commit waits for %1, which the ISR still includes.</source>
-        <translation>%1 仍在 ISR 中，每次提交都得等待。</translation>
+        <source>Controller change in %1</source>
+        <translation>%1後控制器變動</translation>
     </message>
     <message>
-        <source>Each leader on %1 is replaced only when its session times out.</source>
-        <translation>%1 上的每個 Leader 要等到各自的工作階段逾時才會被取代。</translation>
+        <source>Disk full in %1</source>
+        <translation>%1後磁碟寫滿</translation>
     </message>
     <message>
-        <source>Every ISR with broker %1 waited until its session timed out.</source>
-        <translation>包含 broker %1 的每個 ISR 都等到它的工作階段逾時。</translation>
-    </message>
-    <message>
-        <source>Every controller still reaches a majority.</source>
-        <translation>每個控制器仍連得上過半的投票者。</translation>
+        <source>Election in %1</source>
+        <translation>%1後選舉</translation>
     </message>
     <message>
         <source>Every replica is in the ISR.</source>
         <translation>每個副本都在 ISR 中。</translation>
     </message>
+    <message>
+        <source>ISR expands in %1</source>
+        <translation>%1後 ISR 擴大</translation>
+    </message>
+    <message>
+        <source>ISR shrinks in %1</source>
+        <translation>%1後 ISR 縮小</translation>
+    </message>
     <message numerus="yes">
-        <source>In total, %n record(s) lost.</source>
+        <source>It joined %n ISR(s).</source>
         <translation>
-            <numerusform>總共遺失 %n 則訊息。</numerusform>
+            <numerusform>它已加入 %n 個 ISR。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>It left %n ISR(s).</source>
+        <translation>
+            <numerusform>它已離開 %n 個 ISR。</numerusform>
         </translation>
     </message>
     <message>
-        <source>It is not known whether the election of broker %1 for %3 was clean.</source>
-        <translation>無法確定 broker %1 當選 %3 的 Leader 是否為 Unclean 選舉。</translation>
+        <source>It still uses %1.</source>
+        <translation>它仍在使用 %1。</translation>
     </message>
     <message>
-        <source>Kafka elects the last known leader regardless of the unclean setting.</source>
-        <translation>無論 Unclean 選舉的設定為何，Kafka 都會選出最後已知的 Leader。</translation>
+        <source>Kafka waits for %1.</source>
+        <translation>Kafka 在等待 %1。</translation>
     </message>
     <message>
         <source>Leaders do not move back by themselves.</source>
         <translation>Leader 不會自動移回。</translation>
     </message>
-    <message numerus="yes">
-        <source>Min ISR is met, but the high watermark of %n partition(s) moves only with the next write, retry or ISR change.</source>
-        <translation>
-            <numerusform>已符合 min ISR，但 %n 個分割區的高水位要等到下一次寫入、重試或 ISR 變更才會前進。</numerusform>
-        </translation>
-    </message>
     <message>
-        <source>New acks=all writes get NOT_ENOUGH_REPLICAS. Those already in the log wait until REQUEST_TIMED_OUT.</source>
-        <translation>新的 acks=all 寫入會收到 NOT_ENOUGH_REPLICAS，已在日誌中的則會等到 REQUEST_TIMED_OUT。</translation>
-    </message>
-    <message>
-        <source>Next, in %1: %2</source>
-        <translation>接下來，%1後：%2</translation>
+        <source>Min ISR set to %1.</source>
+        <translation>min ISR 設為 %1。</translation>
     </message>
     <message>
         <source>No brokers are known yet.</source>
         <translation>尚未得知任何 broker。</translation>
     </message>
     <message>
-        <source>No controller is active, so no leader can be elected.</source>
-        <translation>沒有作用中的控制器，因此無法選出 Leader。</translation>
+        <source>No consumer is reading %1.</source>
+        <translation>%1沒有消費者在讀取。</translation>
     </message>
     <message>
-        <source>No in-sync replica is available.</source>
-        <translation>沒有可用的同步副本。</translation>
-    </message>
-    <message>
-        <source>No leader is elected until the session of %1 times out.</source>
-        <translation>%1 的工作階段逾時後，才會選出新的 Leader。</translation>
-    </message>
-    <message>
-        <source>No partition commits acks=all writes.</source>
-        <translation>沒有任何分割區能提交 acks=all 的寫入。</translation>
-    </message>
-    <message>
-        <source>No replica is eligible, so only an unclean election helps.</source>
-        <translation>沒有合格的副本，因此只能進行 Unclean 選舉。</translation>
-    </message>
-    <message>
-        <source>No side has the controller quorum.</source>
-        <translation>沒有任何一方擁有過半的控制器。</translation>
-    </message>
-    <message>
-        <source>Not fenced yet: %1.</source>
-        <translation>%1 已停擺，但控制器仍認為它存活。</translation>
+        <source>No controller is active.</source>
+        <translation>沒有作用中的控制器。</translation>
     </message>
     <message>
         <source>Now %1</source>
         <translation>目前 %1</translation>
     </message>
-    <message numerus="yes">
-        <source>Of %n divergent record(s): %1.</source>
-        <translation>
-            <numerusform>%n 則分歧訊息中：%1。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Of %n lost record(s): %1.</source>
-        <translation>
-            <numerusform>%n 則遺失訊息中：%1。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>On %n partition(s), a fenced leader still commits acks=all writes for the clients on its side.</source>
-        <translation>
-            <numerusform>在 %n 個分割區上，已隔離的 Leader 仍為同一側的用戶端提交 acks=all 的寫入。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>On %n partition(s), only acks=1 and acks=0 continue, for clients that reach the leader.</source>
-        <translation>
-            <numerusform>在 %n 個分割區上，只有 acks=1 和 acks=0 能繼續，且用戶端須能連上 Leader。</numerusform>
-        </translation>
+    <message>
+        <source>Only an unclean election helps.</source>
+        <translation>只能靠 Unclean 選舉恢復。</translation>
     </message>
     <message>
-        <source>Outside the ISR, a recently caught-up follower still holds back commits.</source>
-        <translation>最近追上過的 Follower 即使不在 ISR 中，仍會延後提交。</translation>
+        <source>Only rack %1 has a quorum.</source>
+        <translation>只有機架 %1 能形成仲裁。</translation>
     </message>
     <message>
         <source>Partition %1</source>
         <translation>分割區 %1</translation>
     </message>
     <message>
-        <source>Preferred leaders wait for the controller&apos;s check, in %1 s (every %2 s).</source>
-        <translation>偏好 Leader 要等控制器檢查，還有 %1 秒（每 %2 秒一次）。</translation>
+        <source>Preferred election in %1</source>
+        <translation>%1後偏好選舉</translation>
     </message>
     <message>
-        <source>Produce requests queue, so their delays add up.</source>
-        <translation>寫入請求依序排隊，因此延遲會累加。</translation>
+        <source>Preferred election requested.</source>
+        <translation>已要求選回偏好 Leader。</translation>
     </message>
     <message>
-        <source>Producer %1 got %2.</source>
+        <source>Preferred leaders await the controller&apos;s check.</source>
+        <translation>偏好 Leader 要等控制器檢查。</translation>
+    </message>
+    <message>
+        <source>Producer %1 and consumer %2 are stalled.</source>
+        <translation>生產者 %1 和消費者 %2 停滯。</translation>
+    </message>
+    <message>
+        <source>Producer %1 gets %2.</source>
         <translation>生產者 %1 收到 %2。</translation>
     </message>
     <message>
@@ -2337,52 +2173,58 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>生產者 %1 已結束。</translation>
     </message>
     <message>
-        <source>Producer %1 is cut off with rack %2.</source>
-        <translation>生產者 %1 隨機架 %2 一起斷網。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Producer %1 is slow: %n record(s) waiting, for up to %2.</source>
-        <translation>
-            <numerusform>生產者 %1 很慢：%n 則訊息在等待，最久的已等了 %2。</numerusform>
-        </translation>
+        <source>Producer %1 is stalled on %2.</source>
+        <translation>生產者 %1 在 %2上停滯。</translation>
     </message>
     <message>
-        <source>Producer %1 is slow: an acknowledgement takes %2 on average.</source>
-        <translation>生產者 %1 很慢：確認平均需要 %2。</translation>
+        <source>Producer %1 is stalled.</source>
+        <translation>生產者 %1 停滯。</translation>
     </message>
-    <message numerus="yes">
-        <source>Producer %1 is stalled: %n record(s) waiting, for up to %2.</source>
-        <translation>
-            <numerusform>生產者 %1 停滯：%n 則訊息在等待，最久的已等了 %2。</numerusform>
-        </translation>
+    <message>
+        <source>Producer %1 is stalled: %2.</source>
+        <translation>生產者 %1 停滯：%2。</translation>
     </message>
-    <message numerus="yes">
-        <source>Producer %1 still has %n record(s) in flight with its previous settings.</source>
-        <translation>
-            <numerusform>生產者 %1 仍有 %n 筆記錄以先前的設定傳送中。</numerusform>
-        </translation>
+    <message>
+        <source>Producer %1 waits %2 for acks.</source>
+        <translation>生產者 %1 要等 %2才收到確認。</translation>
     </message>
     <message>
         <source>Producer %1 waits for input.</source>
         <translation>生產者 %1 正在等待輸入。</translation>
     </message>
     <message>
-        <source>Producers with acks=0 or acks=1 still write, but consumers cannot read those records yet.</source>
-        <translation>acks=0 或 acks=1 的生產者仍可寫入，但消費者還讀不到這些記錄。</translation>
+        <source>Racks %1 and %2 have the quorum.</source>
+        <translation>機架 %1 和 %2 能形成仲裁。</translation>
     </message>
     <message>
-        <source>Producers with acks=0 or acks=1 still write.</source>
-        <translation>acks=0 或 acks=1 的生產者仍可寫入。</translation>
+        <source>Reads are up to %1 late.</source>
+        <translation>讀取最多晚 %1。</translation>
     </message>
     <message>
-        <source>Producers with acks=all get NOT_ENOUGH_REPLICAS.</source>
-        <translation>使用 acks=all 的生產者會收到 NOT_ENOUGH_REPLICAS。</translation>
+        <source>Reads resumed after %1.</source>
+        <translation>讀取在 %1後恢復。</translation>
+    </message>
+    <message>
+        <source>Reads resumed within %1.</source>
+        <translation>讀取在 %1內恢復。</translation>
+    </message>
+    <message>
+        <source>Reads stalled on %1 for up to %2.</source>
+        <translation>%1曾無法讀取，最長 %2。</translation>
     </message>
     <message numerus="yes">
         <source>Reassigning %n partition(s).</source>
         <translation>
             <numerusform>正在重新指派 %n 個分割區。</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Reassignment completes in %1</source>
+        <translation>%1後指派完成</translation>
+    </message>
+    <message>
+        <source>Rebalance in %1</source>
+        <translation>%1後重新平衡</translation>
     </message>
     <message numerus="yes">
         <source>Rebalance storm: %n rebalance(s).</source>
@@ -2391,92 +2233,40 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         </translation>
     </message>
     <message>
+        <source>Record loss in %1</source>
+        <translation>%1後遺失訊息</translation>
+    </message>
+    <message>
         <source>Records arrive faster than its consumers process them.</source>
         <translation>訊息到達的速度超過消費者的處理速度。</translation>
     </message>
     <message>
-        <source>Rolling restart: broker %1 (%2 of %3), then a wait for full ISRs.</source>
-        <translation>滾動重啟：broker %1（第 %2 個，共 %3 個），之後等待 ISR 補齊。</translation>
+        <source>Records fail in %1</source>
+        <translation>%1後寫入失敗</translation>
     </message>
     <message>
-        <source>Rolling restart: broker %1 (%2 of %3), without a wait for the ISRs.</source>
-        <translation>滾動重啟：broker %1（第 %2 個，共 %3 個），不等待 ISR。</translation>
+        <source>Requests still go to %1.</source>
+        <translation>請求仍送往 %1。</translation>
     </message>
     <message>
-        <source>Some acks=all writes have timed out.</source>
-        <translation>部分 acks=all 寫入已逾時。</translation>
+        <source>Rolling restart: broker %1 (%2 of %3).</source>
+        <translation>滾動重啟：broker %1（第 %2 個，共 %3 個）。</translation>
     </message>
     <message>
-        <source>Start it with an empty disk, or bring all back.</source>
-        <translation>請以空白磁碟啟動它，或全部恢復。</translation>
+        <source>Session timeout in %1</source>
+        <translation>%1後心跳逾時</translation>
+    </message>
+    <message>
+        <source>Shutdown ends in %1</source>
+        <translation>%1後關閉完成</translation>
     </message>
     <message>
         <source>Step %1 of %2: %3</source>
         <translation>第 %1 步，共 %2 步：%3</translation>
     </message>
-    <message numerus="yes">
-        <source>Still offline: %n partition(s).</source>
-        <translation>
-            <numerusform>仍有 %n 個分割區離線。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Still under min ISR: %n partition(s).</source>
-        <translation>
-            <numerusform>仍有 %n 個分割區低於 min ISR。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Still unreachable: %n leader(s).</source>
-        <translation>
-            <numerusform>仍有 %n 個 Leader 無法連線。</numerusform>
-        </translation>
-    </message>
     <message>
-        <source>The %1 lag limit is checked every %2.</source>
-        <translation>落後上限為 %1，每 %2 檢查一次。</translation>
-    </message>
-    <message>
-        <source>The ISR and the ELR of %3 were empty, so broker %1, the last known leader, was elected regardless of the unclean setting.</source>
-        <translation>%3 的 ISR 與 ELR 都是空的，因此不論 Unclean 選舉的設定，都選出最後已知的 Leader broker %1。</translation>
-    </message>
-    <message numerus="yes">
-        <source>The ISR keeps %1 on %n partition(s) where no record is missing.</source>
-        <translation>
-            <numerusform>在 %n 個不缺訊息的分割區上，ISR 保留 %1。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>The ISR keeps %n replica(s), enough for min ISR %1, so commits resume.</source>
-        <translation>
-            <numerusform>ISR 還有 %n 個副本，滿足最小 ISR %1，因此恢復提交。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>The ISR keeps %n replica(s), enough for min ISR %1.</source>
-        <translation>
-            <numerusform>ISR 還有 %n 個副本，滿足最小 ISR %1。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The ISR lacks %1.</source>
-        <translation>ISR 中少了 %1。</translation>
-    </message>
-    <message>
-        <source>The ISR of %3 was empty, so broker %1, an eligible leader replica (ELR), was elected.</source>
-        <translation>%3 的 ISR 是空的，所以選出合格 Leader 副本（ELR）：broker %1。</translation>
-    </message>
-    <message numerus="yes">
-        <source>The ISR of %n partition(s) lacks %1.</source>
-        <translation>
-            <numerusform>%n 個分割區的 ISR 中少了 %1。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>The ISR of %n partition(s) lacks replicas on %1.</source>
-        <translation>
-            <numerusform>%n 個分割區的 ISR 缺少 %1 上的副本。</numerusform>
-        </translation>
+        <source>The ISR keeps %1 where no record is missing.</source>
+        <translation>不缺訊息的分割區仍把 %1 留在 ISR。</translation>
     </message>
     <message>
         <source>The canvas shows its last known state.</source>
@@ -2487,40 +2277,16 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>無法連線到叢集。</translation>
     </message>
     <message>
-        <source>The controller has not elected a new leader yet.</source>
-        <translation>控制器尚未選出新的 Leader。</translation>
-    </message>
-    <message>
-        <source>The controller quorum is in %1.</source>
-        <translation>過半的控制器在%1。</translation>
-    </message>
-    <message>
         <source>The copy is throttled to %1 per second.</source>
         <translation>複寫限速為每秒 %1。</translation>
     </message>
     <message>
-        <source>The high watermark waits for every ISR member.</source>
-        <translation>高水位要等待每個 ISR 成員。</translation>
+        <source>The election awaits the controller&apos;s check.</source>
+        <translation>選舉要等控制器檢查。</translation>
     </message>
     <message>
         <source>The lag of group %1 is growing.</source>
         <translation>群組 %1 的落後持續增加。</translation>
-    </message>
-    <message>
-        <source>The last known leader lacks them, and Kafka elects it even with unclean elections off.</source>
-        <translation>最後已知的 Leader 沒有這些訊息；即使關閉 Unclean 選舉，Kafka 仍會選它。</translation>
-    </message>
-    <message>
-        <source>The link between %1 is cut.</source>
-        <translation>%1 之間的鏈路被切斷。</translation>
-    </message>
-    <message>
-        <source>The link from %1 to %2 is cut.</source>
-        <translation>從 %1 到 %2 的鏈路已切斷。</translation>
-    </message>
-    <message>
-        <source>The link from %1 to %2 is slow or loses packets.</source>
-        <translation>從 %1 到 %2 的鏈路緩慢或丟包。</translation>
     </message>
     <message numerus="yes">
         <source>The logs do not have the state of %n partition(s).</source>
@@ -2528,61 +2294,25 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
             <numerusform>日誌中沒有 %n 個分割區的狀態。</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>The new replica of %2 on broker %1 is %n record(s) behind.</source>
-        <translation>
-            <numerusform>%2 在 broker %1 上的新副本落後 %n 則訊息。</numerusform>
-        </translation>
+    <message>
+        <source>The lost writes did not use acks=all.</source>
+        <translation>遺失的寫入沒有使用 acks=all。</translation>
     </message>
     <message>
-        <source>The old session of %1 must end before it can register again.</source>
-        <translation>%1 的舊工作階段結束後，它才能重新註冊。</translation>
+        <source>The old session of %1 must end first.</source>
+        <translation>%1 的舊工作階段必須先結束。</translation>
     </message>
     <message>
-        <source>The old sessions of %1 must end before they can register again.</source>
-        <translation>%1 的舊工作階段結束後，它們才能重新註冊。</translation>
-    </message>
-    <message>
-        <source>The reassignment of %3 removed the old leader, and broker %1 is an in-sync replica in the new list.</source>
-        <translation>%3 的副本重新指派移除了原本的 Leader，而 broker %1 是新清單中的同步副本。</translation>
-    </message>
-    <message>
-        <source>The reassignment waits for %1 to join the ISR.</source>
-        <translation>重新指派正在等待 %1 加入 ISR。</translation>
-    </message>
-    <message>
-        <source>The replica on broker %1 is frozen.</source>
-        <translation>Broker %1 上的副本已停住。</translation>
+        <source>The reassignment waits for %1.</source>
+        <translation>重新指派正在等待 %1。</translation>
     </message>
     <message>
         <source>The rolling restart waits for full ISRs before it begins.</source>
         <translation>滾動重啟要等 ISR 補齊才會開始。</translation>
     </message>
     <message>
-        <source>The sessions of %1 timed out %2 after their last heartbeats.</source>
-        <translation>%1 的工作階段在最後一次心跳的 %2後逾時。</translation>
-    </message>
-    <message numerus="yes">
-        <source>The throttled new replica of %2 on broker %1 is %n record(s) behind.</source>
-        <translation>
-            <numerusform>%2 在 broker %1 上的新副本受到限速，落後 %n 則訊息。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The unclean election waits for the controller&apos;s check, in %1 s (every %2 s).</source>
-        <translation>Unclean 選舉要等控制器檢查，還有 %1 秒（每 %2 秒一次）。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Then %n more partition(s) will be under min ISR and reject acks=all.</source>
-        <translation>
-            <numerusform>之後將再有 %n 個分割區低於最小 ISR 並拒絕 acks=all。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Then %n partition(s) will be under min ISR and reject acks=all.</source>
-        <translation>
-            <numerusform>屆時 %n 個分割區會低於最小 ISR，並拒絕 acks=all。</numerusform>
-        </translation>
+        <source>Their writes and reads would fail.</source>
+        <translation>對它們的寫入和讀取都會失敗。</translation>
     </message>
     <message>
         <source>There are no topics.</source>
@@ -2593,62 +2323,44 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>主題 %1</translation>
     </message>
     <message>
-        <source>Unclean election is enabled, so any replica that returns first is elected.</source>
-        <translation>已啟用 Unclean 選舉，因此最先恢復的副本會當選。</translation>
+        <source>Unclean election in %1</source>
+        <translation>%1後 Unclean 選舉</translation>
     </message>
     <message>
-        <source>Unclean election: broker %1 was not in the ISR of %3.</source>
-        <translation>Unclean 選舉：broker %1 當時不在 %3 的 ISR 中。</translation>
+        <source>Unclean election requested.</source>
+        <translation>已要求 Unclean 選舉。</translation>
     </message>
     <message>
-        <source>Unclean election: broker %1 was out of sync, but is the first available replica in the list %2 of %3.</source>
-        <translation>Unclean 選舉：broker %1 並未同步，但它是 %3 的副本清單 %2 中第一個可用的副本。</translation>
+        <source>With no ISR or ELR, the last known leader is elected.</source>
+        <translation>ISR 與 ELR 皆空，選出最後已知的 Leader。</translation>
     </message>
     <message>
-        <source>Unclean election: the new leader does not have them.</source>
-        <translation>Unclean 選舉選出了沒有這些訊息的副本。</translation>
+        <source>Writes did not stop.</source>
+        <translation>寫入沒有中斷。</translation>
     </message>
     <message>
-        <source>Without acks=all, those writes did not wait for followers.</source>
-        <translation>未使用 acks=all，這些寫入沒有等待 Follower。</translation>
+        <source>Writes get %1.</source>
+        <translation>寫入收到 %1。</translation>
     </message>
     <message>
-        <source>Without further actions, in %1: %2</source>
-        <translation>若沒有其他動作，%1後：%2</translation>
+        <source>Writes resumed after %1.</source>
+        <translation>寫入在 %1後恢復。</translation>
     </message>
     <message>
-        <source>Writes with acks=all can commit on %1, led from %2.</source>
-        <translation>%1都能提交 acks=all 的寫入，Leader 位於%2。</translation>
+        <source>Writes resumed within %1.</source>
+        <translation>寫入在 %1內恢復。</translation>
     </message>
     <message>
-        <source>Writes with acks=all can commit on %1.</source>
-        <translation>%1都能提交 acks=all 的寫入。</translation>
+        <source>Writes stalled on %1 for up to %2.</source>
+        <translation>%1曾無法寫入，最長 %2。</translation>
     </message>
     <message>
-        <source>acks=1 continues.</source>
-        <translation>acks=1 照常寫入。</translation>
+        <source>Writes take %1.</source>
+        <translation>寫入需要 %1。</translation>
     </message>
     <message>
-        <source>acks=all gets REQUEST_TIMED_OUT.</source>
-        <translation>acks=all 收到 REQUEST_TIMED_OUT。</translation>
-    </message>
-    <message>
-        <source>acks=all is blocked on the stalled partitions.</source>
-        <translation>acks=all 在停滯的分割區被阻擋。</translation>
-    </message>
-    <message>
-        <source>acks=all is blocked.</source>
-        <translation>acks=all 受阻。</translation>
-    </message>
-    <message>
-        <source>acks=all is delayed.</source>
-        <translation>acks=all 被延遲。</translation>
-    </message>
-    <message numerus="yes">
-        <source>and %n more</source>
-        <translation>
-            <numerusform>以及另外 %n 個</numerusform>
-        </translation>
+        <source>acks=all would be rejected.</source>
+        <translation>acks=all 的寫入會被拒絕。</translation>
     </message>
     <message>
         <source>broker %1</source>
@@ -2657,22 +2369,6 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message>
         <source>brokers %1</source>
         <translation>broker %1</translation>
-    </message>
-    <message>
-        <source>every partition</source>
-        <translation>每個分割區</translation>
-    </message>
-    <message>
-        <source>rack %1</source>
-        <translation>機架 %1</translation>
-    </message>
-    <message>
-        <source>racks %1 and %2</source>
-        <translation>機架 %1 和 %2</translation>
-    </message>
-    <message>
-        <source>replicas on %1</source>
-        <translation>%1 上的副本</translation>
     </message>
 </context>
 <context>
@@ -3710,6 +3406,12 @@ writes</source>
         <source>%n broker(s)</source>
         <translation>
             <numerusform>%n 個 broker</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n last known leader(s) elected</source>
+        <translation>
+            <numerusform>選出 %n 個最後已知的 Leader</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -5376,12 +5078,6 @@ writes</source>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n partition(s) unavailable</source>
-        <translation>
-            <numerusform>%n 個分割區無法使用</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n partition(s) under min ISR</source>
         <translation>
             <numerusform>%n 個分割區低於最小 ISR</numerusform>
@@ -6006,6 +5702,10 @@ writes</source>
         <translation>同步</translation>
     </message>
     <message>
+        <source>In the ELR</source>
+        <translation>在 ELR 中</translation>
+    </message>
+    <message>
         <source>In the log, waiting: %1. The leader has written them, but the producer has no acknowledgment.</source>
         <translation>已在日誌，等待確認：%1 則。Leader 已寫入，但生產者尚未收到確認。</translation>
     </message>
@@ -6054,6 +5754,10 @@ writes</source>
     <message>
         <source>Joined the ISR</source>
         <translation>已加入 ISR</translation>
+    </message>
+    <message>
+        <source>Kafka waits for it, and then elects the last known leader</source>
+        <translation>Kafka 等它回來，再選出最後已知的 Leader</translation>
     </message>
     <message>
         <source>Key</source>
@@ -6144,6 +5848,10 @@ writes</source>
     <message>
         <source>Lagging, still in the ISR</source>
         <translation>落後，仍在 ISR 中</translation>
+    </message>
+    <message>
+        <source>Last ack %1 s ago</source>
+        <translation>上次確認在 %1 秒前</translation>
     </message>
     <message>
         <source>Last known high watermark %1</source>
@@ -6352,6 +6060,10 @@ writes</source>
     <message>
         <source>Offline, in ISR</source>
         <translation>離線，在 ISR 中</translation>
+    </message>
+    <message>
+        <source>Offline, in the ELR</source>
+        <translation>離線，在 ELR 中</translation>
     </message>
     <message>
         <source>Offline, still in the ISR</source>
@@ -8602,12 +8314,6 @@ writes</source>
     <message>
         <source>Stalled at the high watermark</source>
         <translation>停在高水位</translation>
-    </message>
-    <message numerus="yes">
-        <source>≤ %n partition(s) on broker %1</source>
-        <translation>
-            <numerusform>最多 %n 個分割區在 broker %1</numerusform>
-        </translation>
     </message>
 </context>
 <context>
@@ -10895,6 +10601,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>Next expected event</source>
         <translation>預期的下一個事件</translation>
+    </message>
+    <message>
+        <source>No forecast</source>
+        <translation>無法預測</translation>
     </message>
     <message>
         <source>No forecast: %1</source>

@@ -13,7 +13,7 @@
 #include "core/cluster/world/topic_rules.h"
 #include "core/explain/elections.h"
 #include "core/explain/outlook.h"
-#include "core/explain/situation.h"
+#include "core/explain/waits.h"
 #include "tests/sim/random_actions.h"
 #include "tests/sim/table_actions.h"
 
@@ -36,7 +36,7 @@ Promises promises_of(const Cluster& cluster, BrokerId victim) {
   snapshot.future = std::make_shared<history::Future>(history::future_of(cluster, cmd::Future{kForecast}));
   promises.outlook = explain::outlook_of(snapshot);
   promises.what_if = history::what_if(cluster, {victim}).value().rows.front();
-  if (explain::situation_of(snapshot, {}).outage.no_controller) return promises;
+  if (explain::lacks_controller(snapshot)) return promises;
   for (const auto& partition : snapshot.topics.front()->partitions)
     if (partition->leader == kNoBroker) promises.elections[partition->id] = explain::awaited_brokers(*partition, snapshot);
   return promises;
@@ -128,31 +128,9 @@ class Experiment {
     for (const api::ProducerView& producer : promises_.snapshot->producers) try_producer(producer, later);
   }
 
-  void try_remaining_isrs() const {
-    const api::Coming* next = promises_.outlook.next;
-    if (next == nullptr || next->out_of_isr.empty()) return;
-    const explain::RemainingIsrs& said = promises_.outlook.isrs;
-    const Cluster then = advanced(start_, next->at + secs(1));
-    const auto later = snapshot_of(advanced(then, next->at + secs(2)));
-    int falls = 0;
-    for (const TopicPartition id : next->out_of_isr) {
-      const PartitionState& state = then.world().meta.state(id);
-      const api::PartitionView& before = *api::partition_in(*promises_.snapshot, id);
-      if (state.leader.v >= 0 && lacks_min_isr(then.world(), state) && !before.under_min_isr) ++falls;
-      if (said.size) check("ISR size", std::ssize(state.isr) == *said.size, *said.size);
-      if (said.commits_resume)
-        check("commits resume", high_watermark_of(*api::partition_in(*later, id)) > high_watermark_of(before), 0);
-    }
-    check("under min ISR", falls == said.fall_under_min_isr, said.fall_under_min_isr);
-  }
-
  private:
   void check(const std::string& claim, bool holds, std::int64_t detail) const {
     verdicts_.check(claim, holds, sequence_, std::to_string(detail));
-  }
-
-  static Offset high_watermark_of(const api::PartitionView& partition) {
-    return std::ranges::max(partition.replicas, {}, &api::ReplicaView::hw).hw;
   }
 
   const Event* first_event(const Cluster& later, const std::function<bool(const Event&)>& fits) const {
@@ -238,14 +216,13 @@ Verdicts try_promises(std::uint64_t seeds, void (*plant)(Promises&) = nullptr) {
     experiment.try_what_if();
     experiment.try_quorum();
     experiment.try_loss_and_recovery();
-    experiment.try_remaining_isrs();
   });
 }
 
 TEST(Promises, WhatTheWindowPromisesComesTrue) {
   try_promises(seed_count())
       .expect_all_hold({"clean election", "unclean election", "what-if", "quorum", "quorum limit", "loss", "recovery named",
-                        "producer resumes", "producer's recovery named", "ISR size", "commits resume", "under min ISR"});
+                        "producer resumes", "producer's recovery named"});
 }
 
 TEST(Promises, ForecastsComeTrueAfterEveryCommandOfTheTables) {
@@ -267,13 +244,6 @@ TEST(Promises, WhatIfHoldsWithALostQuorumAShutdownOrARollingRestart) {
     Experiment(sequence, run.session.cluster(), promises, verdicts).try_what_if();
   }
   verdicts.expect_all_hold({"what-if"});
-}
-
-TEST(Promises, ARestartedBrokerThatRejoinsAtOnceCountsForTheIsr) {
-  Sequence sequence = sequence_of(387);
-  sequence.actions = {{"", 16}, {"cut rack:a<->rack:b", 25}, {"kill rack a", 1}, {"start rack a", 1}};
-  const auto run = run_of(sequence);
-  EXPECT_EQ(promises_of(run.session.cluster(), BrokerId{0}).outlook.isrs.size, 2);
 }
 
 TEST(Promises, TheExperimentRejectsTheAnswersOfRelease030) {

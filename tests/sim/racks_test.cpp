@@ -1,12 +1,13 @@
 // Racks, rolling restarts and balancing. What the caption says about a split is tried by writing to a copy of the cluster.
 #include "core/explain/racks.h"
+#include "core/explain/client_claims.h"
 
 #include <fmt/format.h>
 #include <gtest/gtest.h>
 
 #include "core/api/snapshot_lookup.h"
 #include "core/engine/rack_layout.h"
-#include "core/explain/stall.h"
+#include "core/explain/situation.h"
 #include "core/history/story_writer.h"
 #include "tests/sim/random_actions.h"
 
@@ -70,7 +71,7 @@ TEST(Racks, ALinkCoversNodesThatComeOrMoveLater) {
 
 TEST(Racks, HealingOneRackLeavesAnotherIsolatedAndKeepsTheDelay) {
   Cluster cluster = cluster_after({{"isolate rack east"}, {"isolate rack west"}, {"heal rack east"}});
-  EXPECT_EQ(explain::split_of(*snapshot_of(cluster)).isolated_racks, std::vector<std::string>{"west"});
+  EXPECT_EQ(explain::quorum_side_of(*snapshot_of(cluster)), (std::vector<std::string>{"east", "witness"}));
   const auto east_to_west = [&cluster] { return explain::racks_of(*snapshot_of(cluster)).links.front().faults; };
   execute(cluster, "bring-back");
   EXPECT_EQ(east_to_west(), api::LinkFaults{.delay = millis(40)});
@@ -93,7 +94,7 @@ TEST(Racks, ACutOfSingleLinksIsNoIsolation) {
   EXPECT_FALSE(explain::racks_of(*snapshot).other_links.empty());
 }
 
-TEST(Racks, TheWritesThatASplitLetsContinueAreAcknowledged) {
+TEST(Racks, ASplitHasAQuorumIfTheClusterCanStillBeChanged) {
   const std::vector<std::string> faults{"isolate rack east",
                                         "isolate rack west",
                                         "isolate rack witness",
@@ -103,24 +104,18 @@ TEST(Racks, TheWritesThatASplitLetsContinueAreAcknowledged) {
                                         "kill broker 1",
                                         "stop broker 3",
                                         "set topic t min.insync.replicas=3"};
-  std::set<int> counts;
+  std::set<bool> outcomes;
   for (const std::string& first : faults) {
     for (const std::string& second : faults) {
       const auto run = run_of({.setup = kSites, .actions = {{first, 20}, {second, 60}}});
       const auto snapshot = snapshot_of(run.session.cluster());
-      const explain::Split split = explain::split_of(*snapshot);
-      if (!split.exists()) continue;
-      int committing = 0;
-      for (const int partition : {0, 1})
-        committing += static_cast<int>(commits(run.session.cluster(), partition, "east") ||
-                                       commits(run.session.cluster(), partition, "west"));
-      EXPECT_EQ(split.committing + split.stale_committing, committing) << first << "; " << second;
       Cluster copy = run.session.cluster();
-      EXPECT_EQ(split.quorum_lost, !execute(copy, "set topic t retention.ms=1000000")) << first << "; " << second;
-      counts.insert(committing);
+      const bool has_quorum = execute(copy, "set topic t retention.ms=1000000");
+      EXPECT_NE(explain::lacks_controller(*snapshot), has_quorum) << first << "; " << second;
+      outcomes.insert(has_quorum);
     }
   }
-  EXPECT_TRUE(counts.contains(0) && counts.contains(2));
+  EXPECT_EQ(outcomes.size(), 2U);
 }
 
 TEST(Racks, ALayoutSurvivesWhatItsPreviewSays) {
@@ -201,16 +196,14 @@ TEST(Racks, AProducerAcrossALongLinkIsSlowAndNotStalled) {
   for (int i = 0; i < 50; ++i) {
     cluster.advance_to(cluster.now() + millis(100));
     const auto snapshot = snapshot_of(cluster);
-    const explain::Stall stall = explain::stall_of(*snapshot);
-    EXPECT_EQ(stall.producer_is_slow, stall.producer != nullptr);
-    slow += static_cast<int>(stall.producer_is_slow);
+    EXPECT_FALSE(explain::stall_of(*snapshot, snapshot->producers.front().index));
+    slow += static_cast<int>(explain::situation_of(*snapshot, {}).claims.front().kind == explain::ClaimKind::slow_writes);
   }
   EXPECT_GT(slow, 0);
   execute(cluster, "isolate rack east");
   cluster.advance_to(cluster.now() + secs(5));
   const auto snapshot = snapshot_of(cluster);
-  EXPECT_FALSE(explain::is_acknowledged_steadily(snapshot->producers.front(), snapshot->now));
-  EXPECT_EQ(explain::split_of(*snapshot).isolated_producer, snapshot->producers.data());
+  EXPECT_TRUE(explain::stall_of(*snapshot, snapshot->producers.front().index));
 }
 
 TEST(Balancing, APartitionCountsAsSoonAsItHasMoved) {

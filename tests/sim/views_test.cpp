@@ -18,6 +18,7 @@ namespace hw::tests::experiment::views_test {
 namespace {
 
 using api::ReplicaStatus;
+using explain::ClaimKind;
 
 constexpr Duration kFrame = millis(250);
 constexpr std::size_t kFramesPerPoll = 8;
@@ -152,25 +153,27 @@ class Observer {
     const auto console_says = [&health](const char* name, int count) {
       return health.find(fmt::format("{} {},", name, count)) != std::string::npos;
     };
-    const int offline = situation.outage.status == explain::PartitionStatus::offline ? situation.outage.partitions : 0;
-    check("offline count", console_says("offline", offline));
-    if (situation.outage.status <= explain::PartitionStatus::under_min_isr)
-      check("min ISR count", console_says("below min ISR", situation.outage.partitions));
-    if (situation.under_replication.partitions > 0 || situation.outage.partitions == 0)
-      check("under-replicated count", console_says("under-replicated", situation.under_replication.partitions));
+    const auto claim = [&situation](ClaimKind kind) {
+      const auto found = std::ranges::find(situation.claims, kind, &explain::Claim::kind);
+      return found == situation.claims.end() ? explain::Claim{} : *found;
+    };
+    const auto count = [&claim](ClaimKind kind) { return static_cast<int>(claim(kind).partitions.size()); };
+    check("offline count", console_says("offline", count(ClaimKind::offline)));
+    if (count(ClaimKind::offline) + count(ClaimKind::unreachable_leaders) == 0)
+      check("min ISR count", console_says("below min ISR", count(ClaimKind::under_min_isr)));
+    if (count(ClaimKind::offline) == 0)
+      check("under-replicated count", console_says("under-replicated", count(ClaimKind::under_replicated)));
 
     std::set<BrokerId> troubled;
     for (const auto& partition : partitions())
       for (const api::ReplicaView& replica : partition->replicas)
         if (replica.status() == ReplicaStatus::lagging || replica.status() == ReplicaStatus::offline_in_isr)
           troubled.insert(replica.broker);
-    for (const BrokerId broker : situation.stall.brokers) {
+    for (const BrokerId broker : claim(ClaimKind::commits_wait).brokers) {
       const bool is_troubled = troubled.contains(broker);
-      check(is_troubled ? "caption" : "caption: outside the ISR",
-            is_troubled || (situation.stall.waits_outside_isr && holds_back_commits(session.cluster(), broker)));
+      check(is_troubled ? "caption" : "caption: outside the ISR", is_troubled || holds_back_commits(session.cluster(), broker));
     }
-    if (situation.outage.partitions == 0)
-      check("caption", std::ranges::includes(explain::slowness_of(now()).slow_members, troubled));
+    if (claim(ClaimKind::in_sync).total > 0) check("caption", troubled.empty());
   }
 
   void poll(const World& world) {

@@ -24,7 +24,7 @@ set(full_shell.shot wholeWindow)
 set(full_shell.window nothingIsCutOff)
 set(full_ui.beside backwardsAtAnySpeed twentyBranchesScrollAndTheShownOneStays)
 set(full_ui.canvas.differences marksAreSeenAtEveryLevel)
-set(full_ui.captions everyClaimBelongsToItsCausalChain)
+set(full_ui.captions everyCaptionIsShortAndMentionsEachStalledClient)
 set(full_ui.classroom keyMomentsAreRestoredInAnyOrder menusFitTheScreen)
 set(full_ui.demonstration aFailureScenarioBeginsAtTheMomentShown eachFailureScenarioFitsTheClusterAndKeepsEarlierProducers
     theStageLeavesNoTrace whatAnUncleanElectionLosesCanStillBePointedAt)

@@ -18,7 +18,7 @@ class RecentChain : public testing::Test {
     return brokers;
   }
   void freeze_followers() { run_.run({"freeze replica t-0 1", "freeze replica t-0 2"}); }
-  LossCounts loss() { return loss_of(most_serious_chain(run_.recent()), run_.recent(), run_.snapshot()); }
+  LossCounts loss() { return loss_of(most_serious_chain(run_.recent()), run_.snapshot()); }
 
   ExplainedRun run_{{"cluster brokers=4", "topic create t assignment=0:1:2,1:2:3", "advance 2s"}};
 };
@@ -31,12 +31,12 @@ TEST_F(RecentChain, CreatingTheClusterIsNoAction) {
 TEST_F(RecentChain, AKillHasNoEffectOnPartitionsUntilTheBrokerIsFenced) {
   run_.run({"kill broker 0", "advance 1s"});
   EXPECT_EQ(brokers_of(most_serious_chain(run_.recent()).roots), std::vector{0});
-  EXPECT_FALSE(most_serious_chain(run_.recent()).changes_partitions());
+  EXPECT_EQ(changes_of(most_serious_chain(run_.recent()).effects), RecentChanges{});
   run_.run({"advance 11s"});
   const CausalChain chain = most_serious_chain(run_.recent());
-  EXPECT_EQ(chain.partitions_with(EventKind::leader_changed), std::set{run_.first_partition()});
   EXPECT_EQ(chain.latest(EventKind::records_lost), nullptr);
   const RecentChanges changes = changes_of(chain.effects);
+  EXPECT_EQ(changes.leaders.size(), 1U);
   EXPECT_EQ(changes.leaders.at(run_.first_partition()), (LeaderChange{BrokerId{0}, BrokerId{1}}));
   EXPECT_EQ(changes.isr.at({run_.first_partition(), BrokerId{0}}), IsrChange::left);
 }
@@ -71,11 +71,7 @@ TEST_F(RecentChain, ALossCountsEachKindOfRecordOnce) {
   freeze_followers();
   run_.run({"produce t-0 count=5 acks=1", "produce t-0 count=2 acks=0", "advance 1s", "kill broker 0", "advance 12s"});
   EXPECT_EQ(loss().lost, 7);
-  EXPECT_EQ(loss().unconfirmed, 2);
-  EXPECT_EQ(loss().unacknowledged, 0);
-  EXPECT_EQ(records_lost_in_run(run_.snapshot()), 7);
-  run_.run({"topic delete t", "advance 1s"});
-  EXPECT_EQ(records_lost_in_run(run_.snapshot()), 0);
+  EXPECT_TRUE(loss().is_due_to_acks);
 }
 
 TEST_F(RecentChain, ADeposedLeaderLosesWhatItAcknowledgesAfterTheElection) {
@@ -97,9 +93,7 @@ TEST(RecentLoss, ARecoveryIncludesWhatTheDeposedLeaderAcceptedAfterTheElection) 
   for (std::size_t position = 0; position < run.log().size; ++position) chain.effects.push_back(&run.log().at(position));
   ASSERT_NE(chain.latest(EventKind::records_lost), nullptr);
   ASSERT_LT(chain.latest(EventKind::records_lost)->count, lost);
-  const LossCounts loss = loss_of(chain, run.recent(), run.snapshot());
-  EXPECT_EQ(loss.lost, 0);
-  EXPECT_EQ(loss.recovered, lost);
+  EXPECT_EQ(loss_of(chain, run.snapshot()).lost, 0);
 }
 
 TEST_F(RecentChain, ReassignmentsOfOneActionAreCountedTogether) {

@@ -3,6 +3,8 @@
 
 #include <gtest/gtest.h>
 
+#include "core/explain/client_claims.h"
+#include "core/explain/situation.h"
 #include "tests/unit/explained_run.h"
 
 namespace hw::explain::client_cost_test {
@@ -12,8 +14,11 @@ using Kind = ReadProgress::Kind;
 class ClientCost : public testing::Test {
  protected:
   ReadProgress progress() const { return read_progress_of(run_.snapshot(), run_.snapshot().consumers.front()); }
-  bool has_aftermath() { return aftermath_of(run_.snapshot(), run_.recent()).has_value(); }
-  Aftermath aftermath() { return aftermath_of(run_.snapshot(), run_.recent()).value_or(Aftermath{}); }
+  std::optional<Claim> claim(ClaimKind kind) {
+    for (const Claim& each : situation_of(run_.snapshot(), run_.recent()).claims)
+      if (each.kind == kind) return each;
+    return std::nullopt;
+  }
 
   tests::ExplainedRun run_{{"cluster brokers=3", "topic create t assignment=0:1:2,1:2:0",
                             "producer start p topic=t acks=all key=sequence",
@@ -21,25 +26,32 @@ class ClientCost : public testing::Test {
 };
 
 TEST_F(ClientCost, AKilledFollowerStallsWritesUntilItIsFenced) {
-  EXPECT_EQ(stalled_client(run_.snapshot()), "");
+  const ClientIndex producer = run_.snapshot().producers.front().index;
+  EXPECT_FALSE(stall_of(run_.snapshot(), producer));
   run_.run({"kill broker 2", "advance 5s"});
-  EXPECT_EQ(stalled_client(run_.snapshot()), "p");
-  EXPECT_FALSE(has_aftermath());
+  EXPECT_TRUE(stall_of(run_.snapshot(), producer));
+  EXPECT_FALSE(claim(ClaimKind::writes_resumed));
   run_.run({"advance 10s"});
   const Event* fencing = run_.recent().latest([](const Event& event) { return event.kind == EventKind::broker_fenced; });
   ASSERT_NE(fencing, nullptr);
-  ASSERT_NE(aftermath().writes, nullptr);
-  EXPECT_NEAR(aftermath().writes->end.seconds(), fencing->time.seconds(), 0.2);
-  EXPECT_EQ(aftermath().awaited_follower, BrokerId{2});
-  // This snapshot has no what-if results, so it must not promise that the next failure is survived.
-  EXPECT_EQ(aftermath().next_failure, NextFailure::unknown);
+  ASSERT_TRUE(claim(ClaimKind::writes_resumed));
+  EXPECT_NEAR(claim(ClaimKind::writes_resumed)->duration.seconds(), fencing->time.seconds() - 60, 0.2);
 }
 
 TEST_F(ClientCost, AControlledShutdownMovesALeaderWithoutAStall) {
   run_.run({"stop broker 0", "advance 5s"});
-  ASSERT_TRUE(has_aftermath());
-  EXPECT_EQ(aftermath().writes, nullptr);
-  EXPECT_EQ(aftermath().awaited_follower, kNoBroker);
+  EXPECT_TRUE(claim(ClaimKind::uninterrupted));
+  EXPECT_FALSE(claim(ClaimKind::writes_resumed));
+}
+
+TEST_F(ClientCost, TheSlowestRecordOutlastsAChangeToAcksZero) {
+  run_.run({"lag broker 2 22s", "advance 40s", "producer set p acks=0", "lag broker 1 60s", "kill broker 0"});
+  Duration slowest;
+  for (int second = 0; second < 40; ++second) {
+    run_.run({"advance 1s"});
+    EXPECT_GE(run_.snapshot().producers.front().longest_ack_wait, slowest);
+    slowest = run_.snapshot().producers.front().longest_ack_wait;
+  }
 }
 
 TEST_F(ClientCost, OnlyALoneConsumerHasReadEverything) {

@@ -19,7 +19,7 @@ class ClientTargets : public testing::Test {
   const api::ProducerView& producer(std::size_t position) const { return run_.snapshot().producers.at(position); }
 
   tests::ExplainedRun run_{{"cluster brokers=3", "topic create other assignment=2", "topic create t assignment=0:1,1:2,1:0",
-                            "producer start all topic=t rate=1/s", "producer start one topic=t partition=0 rate=1/s",
+                            "producer start all topic=t rate=5/s key=sequence", "producer start one topic=t partition=0 rate=1/s",
                             "consumer start c topic=t group=g", "advance 10s"}};
 };
 
@@ -35,16 +35,11 @@ TEST_F(ClientTargets, AStoppedClientUsesNoBroker) {
   EXPECT_EQ(partitions_served_by(run_.snapshot(), BrokerId{0}), (std::vector{0, 1, 0}));
 }
 
-TEST_F(ClientTargets, OnlyAProducerOfThatPartitionLacksItsKilledLeader) {
-  run_.run({"kill broker 1", "advance 1s"});
-  EXPECT_GT(unavailable_partitions(run_.snapshot(), producer(0)), 0);
-  EXPECT_EQ(unavailable_partitions(run_.snapshot(), producer(1)), 0);
-}
-
-TEST_F(ClientTargets, AFixedKeyMakesTheTargetsAnUpperBound) {
-  run_.run({"producer start keyed topic=t rate=1/s key=fixed:a"});
-  EXPECT_TRUE(targets_are_exact(producer(0)));
-  EXPECT_FALSE(targets_are_exact(producer(2)));
+TEST_F(ClientTargets, AFixedKeyReachesOnePartition) {
+  run_.run({"producer start keyed topic=t rate=1/s key=fixed:a", "advance 5s"});
+  const std::map<int, int> counts = counts_of(producer(2).index);
+  ASSERT_EQ(counts.size(), 1U);
+  EXPECT_EQ(counts.begin()->second, 1);
 }
 
 }  // namespace hw::explain::client_targets_test

@@ -3,7 +3,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "core/explain/client_cost.h"
+#include "core/explain/situation.h"
 #include "core/picture/snapshot_builder.h"
 #include "core/protocol/generated/cluster.h"
 #include "core/protocol/generated/data.h"
@@ -165,7 +165,8 @@ TEST_F(LostConnection, AnIncidentIsSummarizedUnlessARealProducerWasConnectedDuri
     run.advance(secs(15));
     const auto snapshot = api::SnapshotBuilder().build(run.world(), {}, {});
     const explain::EventLog log{run.world().events.size(), [this](std::size_t at) -> const Event& { return *run.world().events[at]; }};
-    EXPECT_EQ(explain::aftermath_of(*snapshot, explain::recent_events_of(log, *snapshot)).has_value(), leaves_first);
+    const explain::Claims claims = explain::situation_of(*snapshot, explain::recent_events_of(log, *snapshot)).claims;
+    EXPECT_EQ(std::ranges::count(claims, explain::ClaimKind::totals, &explain::Claim::kind) > 0, leaves_first);
   }
 }
 

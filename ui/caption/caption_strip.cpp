@@ -6,7 +6,6 @@
 #include <QPushButton>
 #include <QStyle>
 
-#include "ui/caption/word_limit.h"
 #include "ui/language/language.h"
 #include "ui/shared/style.h"
 #include "ui/widgets/controls.h"
@@ -17,19 +16,18 @@ namespace {
 constexpr int kStripHeight = 70;
 
 /// Shows the first form that fits. The tooltip has the longest form if that is not the one shown.
-void showLongestForm(QLabel& label, QStringList all, int words) {
-  for (QString& form : all) form = withNumbersApart(form);
-  const QStringList forms = formsWithin(all, words);
+void showLongestForm(QLabel& label, const QStringList& forms) {
+  const int width = label.width();
   const QFontMetrics metrics = label.fontMetrics();
   const auto fits = [&](const QString& form) {
-    if (!label.wordWrap()) return metrics.horizontalAdvance(form) <= label.width();
+    if (!label.wordWrap()) return metrics.horizontalAdvance(form) <= width;
     return metrics.boundingRect(label.rect(), Qt::TextWordWrap, form).height() <= label.height();
   };
   const auto found = std::find_if(forms.begin(), forms.end(), fits);
-  const int room = label.wordWrap() ? label.width() * 7 / 4 : label.width();
+  const int room = label.wordWrap() ? width * 7 / 4 : width;
   const QString shown = found != forms.end() ? *found : metrics.elidedText(forms.value(forms.size() - 1), Qt::ElideRight, room);
   label.setText(shown);
-  label.setToolTip(shown == all.value(0) ? QString() : all.value(0));
+  label.setToolTip(shown == forms.value(0) ? QString() : forms.value(0));
 }
 
 }  // namespace
@@ -45,15 +43,12 @@ CaptionStrip::CaptionStrip(QWidget* outlook, QWidget* parent)
   // No text may change the size of the strip or of the window.
   headline_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
   explanation_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
-  outlook_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+  outlook_->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
 
-  auto* texts = new QVBoxLayout;
-  texts->setSpacing(0);
-  texts->addWidget(explanation_, 1);
-  texts->addWidget(outlook_);
   auto* lower = new QHBoxLayout;
   lower->setSpacing(scaled(6));
-  lower->addLayout(texts, 1);
+  lower->addWidget(explanation_, 1);
+  lower->addWidget(outlook_);
   for (QPushButton*& each : buttons_) {
     each = new QPushButton(this);
     each->setAutoDefault(false);
@@ -125,18 +120,8 @@ bool CaptionStrip::eventFilter(QObject* watched, QEvent* event) {
 }
 
 void CaptionStrip::fitTexts() {
-  constexpr int kHeadlineWordsMax = 21;
-  const int words = kCaptionWordsMax - (outlook_->isHidden() ? 0 : outlook_words_);
-  const int least = wordCount(withNumbersApart(text_.explanation.value(text_.explanation.size() - 1)));
-  showLongestForm(*headline_, text_.headline, std::min(kHeadlineWordsMax, words - least));
-  const int rest = words - wordCount(headline_->text());
-  // A scripted caption has one form, which its author chose.
-  const bool gives_way = !outlook_->isHidden() && least > rest;
-  showLongestForm(*explanation_, gives_way ? text_.explanation + QStringList{QString()} : text_.explanation, rest);
-}
-
-void CaptionStrip::setOutlookWords(int words) {
-  if (std::exchange(outlook_words_, words) != words) fitTexts();
+  showLongestForm(*headline_, text_.headline);
+  showLongestForm(*explanation_, text_.explanation);
 }
 
 }  // namespace hw::ui

@@ -1,4 +1,4 @@
-// The strip above the canvas: a headline, an explanation, what comes next, and the buttons that belong to them. GUI thread.
+// The strip above the canvas: a headline, one line with a countdown, and the buttons that belong to them. GUI thread.
 #pragma once
 
 #include <QWidget>
@@ -31,17 +31,15 @@ class CaptionStrip : public QWidget {
     exit_presentation
   };
 
-  /// `outlook` is the line that says what comes next. The strip becomes its parent.
+  /// `outlook` holds the countdown. The strip becomes its parent.
   CaptionStrip(QWidget* outlook, QWidget* parent);
 
-  /// Without the outlook, the explanation may take two lines.
+  /// A scripted caption has no outlook, and its explanation may take two lines.
   void present(const CaptionText& text, bool with_outlook, const std::set<Button>& buttons);
   /// Sets the text of the button that runs a demo with its other setting.
   void nameOtherSetting(const QString& label) const;
   /// Call it when the text size or the language changed.
   void restyle();
-  /// The words of the next event, which count towards the limit of the caption.
-  void setOutlookWords(int words);
 
   const CaptionText& text() const { return text_; }
   QLabel* headline() const { return headline_; }
@@ -55,7 +53,6 @@ class CaptionStrip : public QWidget {
   void fitTexts();
 
   CaptionText text_;
-  int outlook_words_ = 0;
   QLabel* headline_;
   QLabel* explanation_;
   QWidget* outlook_;

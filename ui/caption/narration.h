@@ -1,4 +1,4 @@
-// Describes in words what just happened and why. GUI thread.
+// Words a situation as a headline and one line. GUI thread.
 #pragma once
 
 #include <QStringList>
@@ -9,19 +9,18 @@
 namespace hw::ui {
 
 struct CaptionText {
-  enum class Mood : std::uint8_t { calm, notice, alarm };
+  using Mood = explain::Mood;
 
-  /// Each list holds the same text in shorter and shorter forms.
+  /// Each list holds the same text in shorter and shorter forms, for a narrow window.
   QStringList headline;
   QStringList explanation;
   Mood mood = Mood::calm;
-  /// The event that *Why?* explains. It is 0 if there is none.
-  EventSeq subject{0};
 
   bool operator==(const CaptionText&) const = default;
 };
 
-/// Describes the most serious recent effects with their causes, or what is stalled, and the state of the partitions.
+/// The headline says what happened, and the line what that does to the application. Together with a countdown, they have at most
+/// kCaptionWordsMax words.
 CaptionText narrate(const api::Snapshot& snapshot, const explain::RecentEvents& recent);
 CaptionText narrate(const api::Snapshot& snapshot, const explain::RecentEvents& recent, const explain::Situation& situation);
 /// Describes the event that the cluster paused for, or the step of a record's path.

@@ -1,6 +1,7 @@
 #include "ui/caption/word_limit.h"
 
 #include <QRegularExpression>
+#include <algorithm>
 
 #include "ui/caption/cause_words.h"
 
@@ -25,6 +26,12 @@ int wordCount(const QString& text) {
 QStringList formsWithin(QStringList forms, int words) {
   while (forms.size() > 1 && wordCount(forms.front()) > words) forms.removeFirst();
   return forms;
+}
+
+QString cutToWords(QString text, int words) {
+  if (wordCount(text) <= words) return text;
+  while (wordCount(text) > std::max(words, 1)) text.chop(1);
+  return text.trimmed() + QChar(0x2026);
 }
 
 QString withNumbersApart(QString text) {

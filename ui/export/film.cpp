@@ -8,6 +8,7 @@
 
 #include "core/api/snapshot_lookup.h"
 #include "core/base/duration_text.h"
+#include "core/explain/change_claims.h"
 #include "core/explain/key_moments.h"
 #include "core/explain/situation.h"
 #include "ui/caption/narration.h"
@@ -69,7 +70,7 @@ bool FilmRecorder::showSnapshot() {
     // A demo marks nothing but the changes.
     if (headline_.isEmpty()) targets.things.clear();
     const explain::RecentEvents recent = explain::recent_events_of(events_.log(), *shown);
-    scene_.show(shown, std::make_shared<explain::RecentChanges>(explain::changes_of(recent.all)), targets);
+    scene_.show(shown, std::make_shared<explain::RecentChanges>(explain::marked_changes({*shown, recent})), targets);
     QCoreApplication::processEvents();
     if (!std::exchange(wants_detail_, false)) break;
     if (!awaitNewSnapshot()) return false;
@@ -92,10 +93,7 @@ bool FilmRecorder::takeNarrated(bool rests) {
     return false;
   }
   const explain::RecentEvents recent = explain::recent_events_of(events_.log(), *shown);
-  explain::Situation situation = explain::situation_of(*shown, recent);
-  // It is calculated in the background, so two exports of one run would differ.
-  if (situation.aftermath) situation.aftermath->next_failure = explain::NextFailure::unknown;
-  const CaptionText caption = narrate(*shown, recent, situation);
+  const CaptionText caption = narrate(*shown, recent);
   return take({shown->now, caption.headline.value(0), caption.explanation.value(0), rests, std::nullopt});
 }
 

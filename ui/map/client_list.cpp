@@ -111,10 +111,7 @@ void describeUse(std::vector<ClientList::Row>& rows, const api::Snapshot& snapsh
     row.faded = !row.linked;
     // A failing producer keeps its warning.
     if (!row.linked || (row.tone != Tone::text_dim && row.tone != Tone::good)) continue;
-    const bool exact = i >= snapshot.producers.size() || explain::targets_are_exact(snapshot.producers[i]);
-    row.detail = (exact ? ClientList::tr("%n partition(s) on broker %1", nullptr, served[i])
-                        : ClientList::tr("≤ %n partition(s) on broker %1", nullptr, served[i]))
-                     .arg(broker.v);
+    row.detail = ClientList::tr("%n partition(s) on broker %1", nullptr, served[i]).arg(broker.v);
     row.tone = Tone::text;
   }
 }

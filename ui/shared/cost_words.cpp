@@ -1,5 +1,6 @@
 #include "ui/shared/cost_words.h"
 
+#include "core/explain/client_claims.h"
 #include "ui/language/core_text.h"
 #include "ui/shared/broker_words.h"
 #include "ui/shared/words.h"
@@ -11,11 +12,12 @@ using Extent = api::StallPeriod::Extent;
 
 QString withCommas(const QStringList& parts) { return parts.join(CostWords::tr("%1, %2").arg(QString(), QString())); }
 
-QString stallOfConsumer(const api::ClientWait& wait, Time now) {
-  QString stall = wait.is_partial ? CostWords::tr("Some partitions stalled for %1") : CostWords::tr("Stalled for %1");
-  // No single partition has waited for the whole time.
-  if (wait.is_partial && wait.since > wait.stalled_since + api::kUsualWait) stall = CostWords::tr("Overlapping stalls for %1");
-  stall = stall.arg(CostWords::seconds(secs((now - wait.stalled_since).ms() / 1000)));
+QString stallOfConsumer(const api::ConsumerView& consumer, const api::Snapshot& snapshot) {
+  const api::ClientWait& wait = *consumer.wait;
+  const explain::Claim claim = explain::stall_of(snapshot, consumer.index).value_or(explain::Claim{});
+  const QString length = CostWords::seconds(secs(claim.duration.ms() / 1000));
+  const QString stall = claim.total > 0 ? CostWords::tr("%1 stalled for up to %2").arg(CostWords::share(claim), length)
+                                        : CostWords::tr("Stalled for %1").arg(length);
   return (wait.had_other_reason ? CostWords::tr("%1. Now: %2") : CostWords::tr("%1: %2"))
       .arg(stall, CostWords::reason(wait.obstacle));
 }
@@ -64,71 +66,39 @@ QString CostWords::reasons(const api::StallPeriod& stall) {
   return all.isEmpty() ? reason({}) : all.join(tr("%1; %2").arg(QString(), QString()));
 }
 
+QString CostWords::share(const explain::Claim& claim) {
+  const int total = canvas::pluralOf(claim.total);
+  if (!claim.counts_clients) return tr("%1 of %n partition(s)", nullptr, total).arg(claim.count);
+  return (claim.kind == explain::ClaimKind::reads_resumed ? tr("%1 of %n consumer(s)", nullptr, total)
+                                                          : tr("%1 of %n producer(s)", nullptr, total))
+      .arg(claim.count);
+}
+
 QStringList CostWords::stallLabels(const api::StallPeriod& stall) {
-  const Duration span = stall.end - stall.start;
-  const QString length = seconds(stall.continues ? secs(span.ms() / 1000) : span);
-  QString label = stall.extent == Extent::partial ? tr("Partly stopped for %1") : tr("Stopped for %1");
-  if (stall.extent == Extent::partial && stall.partitions > 0)
-    label = tr("%n partition(s) stopped for up to %1", nullptr, static_cast<int>(stall.partitions));
-  if (stall.extent == Extent::most) label = tr("Mostly stopped for %1");
+  const explain::Claim claim = explain::claim_of(stall);
+  const QString length = seconds(stall.continues ? secs(claim.duration.ms() / 1000) : claim.duration);
+  const QString time = stall.continues ? tr("%1 so far").arg(length) : length;
   // Reads also stop while there is nothing to read, and that time is no part of a stall.
-  if (stall.client.consumer.v >= 0)
-    label = stall.extent == Extent::partial ? tr("Consumers partly stalled for %1")
-            : stall.extent == Extent::most  ? tr("Consumers mostly stalled for %1")
-                                            : tr("Consumers stalled for %1");
-  if (stall.is_intermittent()) label = tr("Overlapping stalls for %1");
-  if (!explain::has_known_extent(stall)) label = tr("A stall of %1");
-  label = label.arg(stall.continues ? tr("%1 so far").arg(length) : length);
+  QString label = (stall.client.consumer.v >= 0 ? tr("Consumers stalled for %1") : tr("Stopped for %1")).arg(time);
+  if (claim.total > 0) label = tr("%1 stalled for up to %2").arg(share(claim), time);
+  if (!explain::has_known_extent(stall)) label = tr("A stall of %1").arg(time);
   return {tr("%1: %2").arg(label, reasons(stall)), label, length};
 }
 
-QString CostWords::stalls(const explain::Aftermath& aftermath) {
-  const auto length = [](const api::StallPeriod& stall) { return seconds(stall.end - stall.start); };
-  if (aftermath.writes == nullptr && aftermath.reads == nullptr) return tr("Writes did not stop.");
-  if (aftermath.writes == nullptr)
-    return (aftermath.reads->extent == Extent::total ? tr("Consumers were stalled for %1 (%2).")
-                                                     : tr("Consumers were partly stalled for %1 (%2)."))
-        .arg(length(*aftermath.reads), reasons(*aftermath.reads));
-  const api::StallPeriod& writes = *aftermath.writes;
-  QString sentence = writes.extent == Extent::partial ? tr("Some writes stopped for %1 (%2).") : tr("Writes stopped for %1 (%2).");
-  if (writes.extent == Extent::partial && writes.partitions > 0)
-    sentence = tr("Writes to %n partition(s) stopped for up to %1 (%2).", nullptr, static_cast<int>(writes.partitions));
-  if (writes.extent == Extent::most) sentence = tr("Writes mostly stopped for %1 (%2).");
-  if (writes.is_intermittent()) sentence = tr("Writes had overlapping stalls for %1 (%2).");
-  return sentence.arg(length(writes), reasons(writes));
-}
-
-QString CostWords::totals(const explain::DeliveryTotals& totals) {
-  QStringList parts{tr("%1 lost").arg(canvas::countText(totals.lost))};
-  if (totals.duplicated > 0 || totals.is_complete) parts << tr("%1 duplicated").arg(canvas::countText(totals.duplicated));
-  if (totals.undelivered > 0) parts << tr("%1 sent but not delivered").arg(canvas::countText(totals.undelivered));
-  if (totals.failed > 0) parts << tr("%1 failed").arg(canvas::countText(totals.failed));
-  if (totals.processed_twice > 0) parts << tr("%1 processed twice").arg(canvas::countText(totals.processed_twice));
-  if (totals.skipped > 0) parts << tr("%1 skipped").arg(canvas::countText(totals.skipped));
-  if (totals.lost + totals.duplicated + totals.failed + totals.processed_twice + totals.skipped + totals.undelivered == 0 &&
-      totals.is_complete)
-    return tr("Nothing was lost or duplicated.");
-  return tr("Records so far: %1.").arg(withCommas(parts));
-}
-
-QStringList CostWords::summary(const explain::Aftermath& aftermath) {
-  QStringList sentences{stalls(aftermath), totals(aftermath.totals)};
-  switch (aftermath.next_failure) {
-    using enum explain::NextFailure;
-    case unknown:
-      break;
-    case survived:
-      return sentences << tr("One more broker failure is tolerated.");
-    case stops_acks_all:
-      return sentences << tr("One more broker failure can stop acks=all writes.");
-    case loses_quorum:
-      return sentences << tr("One more broker failure can leave no controller.");
-    case takes_offline:
-      return sentences << tr("One more broker failure can take partitions offline.");
-    case loses_records:
-      return sentences << tr("One more broker failure can lose records.");
-  }
-  return sentences;
+QStringList CostWords::totals(const explain::DeliveryTotals& totals) {
+  QStringList parts;
+  const auto add = [&parts](const QString& form, std::int64_t count) {
+    if (count > 0) parts << form.arg(canvas::countText(count));
+  };
+  add(tr("%1 lost"), totals.lost);
+  add(tr("%1 sent but not delivered"), totals.undelivered);
+  add(tr("%1 failed"), totals.failed);
+  add(tr("%1 skipped"), totals.skipped);
+  add(tr("%1 duplicated"), totals.duplicated);
+  add(tr("%1 processed twice"), totals.processed_twice);
+  if (!parts.isEmpty()) return {tr("Records so far: %1.").arg(withCommas(parts))};
+  const QString none_lost = tr("Nothing was lost.");
+  return {totals.is_complete ? tr("Nothing was lost or duplicated.") : none_lost, none_lost};
 }
 
 QString CostWords::outcome(const api::ProducerView& producer, bool is_brief) {
@@ -153,14 +123,15 @@ QString CostWords::outcome(const api::ProducerView& producer, bool is_brief) {
   return withCommas(parts);
 }
 
-QString CostWords::readProgress(const explain::ReadProgress& progress, const api::ConsumerView& consumer, Time now) {
+QString CostWords::readProgress(const explain::ReadProgress& progress, const api::ConsumerView& consumer,
+                                const api::Snapshot& snapshot) {
   const int records = canvas::pluralOf(progress.records);
   switch (progress.kind) {
     using enum explain::ReadProgress::Kind;
     case unknown:
       break;
     case stalled:
-      return stallOfConsumer(*consumer.wait, now);
+      return stallOfConsumer(consumer, snapshot);
     case delayed:
       return tr("Delayed: %1").arg(reason(consumer.wait->obstacle));
     case behind:
@@ -187,7 +158,7 @@ QString CostWords::verdict(const api::Snapshot& left, const api::Snapshot& right
     const int lost = canvas::pluralOf(records.lost);
     const bool is_total = std::ranges::count(writes.stalls, Extent::total, &api::StallPeriod::extent) == std::ssize(writes.stalls);
     const QString words = (is_total ? tr("%n record(s) lost and %1 without writes", nullptr, lost)
-                                    : tr("%n record(s) lost and some writes stopped for %1", nullptr, lost))
+                                    : tr("%n record(s) lost and stalls for %1", nullptr, lost))
                               .arg(seconds(writes.stalled_time));
     const QString undelivered = tr("%1 sent but not delivered").arg(canvas::countText(records.undelivered));
     return records.undelivered > 0 ? withCommas({undelivered, words}) : words;

@@ -4,6 +4,7 @@
 #include <QCoreApplication>
 #include <QStringList>
 
+#include "core/explain/claim.h"
 #include "core/explain/client_cost.h"
 
 namespace hw::ui {
@@ -21,18 +22,17 @@ class CostWords {
   static QString reasons(const api::StallPeriod& stall);
   /// "Stopped for 8.4 s: leader unreachable", and shorter forms.
   static QStringList stallLabels(const api::StallPeriod& stall);
-  /// The sentences that sum up an incident, the most important first.
-  static QStringList summary(const explain::Aftermath& aftermath);
+  /// "4 of 6 partitions" or "1 of 2 producers". Every partial stall is worded in this form.
+  static QString share(const explain::Claim& claim);
   /// The errors, retries, losses and duplicates of a producer.
   static QString outcome(const api::ProducerView& producer, bool is_brief = false);
   /// It is empty if nothing is known.
-  static QString readProgress(const explain::ReadProgress& progress, const api::ConsumerView& consumer, Time now);
+  static QString readProgress(const explain::ReadProgress& progress, const api::ConsumerView& consumer,
+                              const api::Snapshot& snapshot);
   /// One sentence on how two runs differ for the application.
   static QString verdict(const api::Snapshot& left, const api::Snapshot& right);
-  static QString totals(const explain::DeliveryTotals& totals);
-
- private:
-  static QString stalls(const explain::Aftermath& aftermath);
+  /// One sentence in shorter and shorter forms.
+  static QStringList totals(const explain::DeliveryTotals& totals);
 };
 
 }  // namespace hw::ui

@@ -4,10 +4,10 @@
 #include <QPushButton>
 
 #include "core/api/source.h"
-#include "core/explain/client_cost.h"
 #include "core/explain/racks.h"
 #include "ui/bridge/host_bridge.h"
 #include "ui/canvas/widget/entry_menu.h"
+#include "ui/caption/claim_words.h"
 #include "ui/demos/demos.h"
 #include "ui/language/language.h"
 
@@ -49,7 +49,7 @@ Captions::Captions(CaptionStrip& strip, HostBridge& bridge, const EventModel& ev
     if (!demos_.demo() || demos_.state() != Demos::State::taken_over) demos_.stop();
     bridge_.setPaused(false);
   });
-  on_click(Button::why, [this] { emit whyRequested(narration_.subject); });
+  on_click(Button::why, [this] { emit whyRequested(why_event_, why_client_); });
   on_click(Button::skip, [this] {
     if (const auto end = explain::end_of_long_wait(*bridge_.current(), election_))
       bridge_.host().tell(&api::Forecasts::skip_to, *end);
@@ -110,18 +110,20 @@ void Captions::updateNarration(const api::Snapshot& snapshot) {
   const bool log_changed = std::exchange(narrated_, log) != log;
   // Lag and waits grow without an event. A paused picture must match its caption exactly.
   const Duration age = std::max(snapshot.now - narrated_at_, narrated_at_ - snapshot.now);
-  const bool failures_changed = std::exchange(narrated_failures_, snapshot.what_if) != snapshot.what_if;
-  if (!log_changed && !failures_changed && age < (snapshot.paused ? micros(1) : kNarrationInterval)) return;
+  const bool future_changed = std::exchange(narrated_future_, snapshot.future) != snapshot.future;
+  if (!log_changed && !future_changed && age < (snapshot.paused ? micros(1) : kNarrationInterval)) return;
   narrated_at_ = snapshot.now;
   const explain::RecentEvents recent = explain::recent_events_of(events_.log(), snapshot);
   const explain::Situation situation = explain::situation_of(snapshot, recent);
   narration_ = narrate(snapshot, recent, situation);
-  election_ = situation.waits.election;
+  election_ = situation.election;
+  countdown_ = situation.countdown;
+  why_event_ = situation.event;
+  why_client_ = ClaimWords(snapshot, recent).nameOf(situation.client);
   const BrokerId empty = api::has(snapshot, api::Capability::simulation_commands) ? explain::empty_broker_of(snapshot) : kNoBroker;
   offers_balance_ = empty != kNoBroker && std::ranges::count(recent.actions, empty, &Event::broker) > 0;
-  if (!log_changed) return;
-  if (explain::RecentChanges changes = explain::changes_of(recent.all); changes != *changes_) {
-    changes_ = std::make_shared<explain::RecentChanges>(std::move(changes));
+  if (situation.changes != *changes_) {
+    changes_ = std::make_shared<explain::RecentChanges>(situation.changes);
     emit recentChangesChanged(changes_);
   }
 }
@@ -131,6 +133,8 @@ void Captions::refresh() {
   using State = Demos::State;
   const std::shared_ptr<const api::Snapshot> snapshot = bridge_.current();
   updateNarration(*snapshot);
+  // While a lesson asks what will happen, the countdown would give the answer away.
+  emit countdownChanged(bridge_.futureHidden() ? std::nullopt : countdown_);
 
   std::set<Button> buttons;
   if (presenting_) buttons.insert(Button::exit_presentation);
@@ -165,10 +169,10 @@ void Captions::refresh() {
   // After a single step the core describes that step, unless leaders moved: the narration says more about those.
   if (moment && (moment->waits || moment->step > 0 ||
                  (snapshot->paused && snapshot->now - moment->what.at < millis(100) && changes_->leaders.empty())))
-    return strip_.present(narrate(*moment, *snapshot), !moment->waits, buttons);
+    return strip_.present(narrate(*moment, *snapshot), false, buttons);
   // While a lesson asks what will happen, the explanation would give the answer away.
   if (bridge_.futureHidden()) return strip_.present({narration_.headline, {}, narration_.mood}, true, buttons);
-  if ((narration_.subject.v > 0 || !explain::stalled_client(*snapshot).empty()) && !presenting_) buttons.insert(Button::why);
+  if ((why_event_.v > 0 || !why_client_.isEmpty()) && !presenting_) buttons.insert(Button::why);
   if (!in_lesson_) buttons.merge(waitButtons(*snapshot, election_));
   strip_.present(narration_, true, buttons);
 }

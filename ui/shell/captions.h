@@ -30,7 +30,9 @@ class Captions : public QObject {
 
  signals:
   void recentChangesChanged(std::shared_ptr<const hw::explain::RecentChanges> changes);
-  void whyRequested(hw::EventSeq event);
+  void countdownChanged(const std::optional<hw::explain::Countdown>& countdown);
+  /// It asks about the client if there is one.
+  void whyRequested(hw::EventSeq event, const QString& client);
 
  private:
   void openThrottleMenu();
@@ -48,11 +50,14 @@ class Captions : public QObject {
   /// The last action added a broker, which is still empty.
   bool offers_balance_ = false;
   CaptionText narration_;
+  std::optional<explain::Countdown> countdown_;
+  EventSeq why_event_{0};
+  QString why_client_;
   std::shared_ptr<const explain::RecentChanges> changes_ = std::make_shared<explain::RecentChanges>();
   /// The cluster, branch and event count that `narration_` describes. It is empty when that is out of date.
   std::optional<std::tuple<std::uint64_t, BranchId, std::int64_t>> narrated_;
   Time narrated_at_;
-  std::shared_ptr<const api::WhatIfTable> narrated_failures_;
+  std::shared_ptr<const api::Future> narrated_future_;
 };
 
 }  // namespace hw::ui

@@ -283,11 +283,11 @@ void MainWindow::connectCaptions() {
   connect(captions_, &Captions::recentChangesChanged, canvas_, &ClusterCanvas::setRecentChanges);
   connect(captions_, &Captions::recentChangesChanged, this,
           [this](std::shared_ptr<const explain::RecentChanges> changes) { map_->picture().setRecentChanges(std::move(changes), !canvas_->reducedMotion()); });
-  connect(time_->nextLine(), &NextLine::wordsShown, strip_, &CaptionStrip::setOutlookWords);
+  connect(captions_, &Captions::countdownChanged, time_->nextLine(), &NextLine::setCountdown);
   connect(&bridge_, &HostBridge::events, this, &MainWindow::wordLastCommand);
-  connect(captions_, &Captions::whyRequested, this, [this](EventSeq event) {
-    if (event.v > 0) return focus_->explainEvent(event);
-    if (const std::string client = explain::stalled_client(*bridge_.current()); !client.empty()) focus_->askWhy({.about = cmd::Why::About::error, .client = client});
+  connect(captions_, &Captions::whyRequested, this, [this](EventSeq event, const QString& client) {
+    if (client.isEmpty()) return focus_->explainEvent(event);
+    focus_->askWhy({.about = cmd::Why::About::error, .client = client.toStdString()});
   });
   // The table and the panel together would leave too little room for the replicas.
   connect(canvas_, &ClusterCanvas::rerunClicked, this, [this] { panels_->closeWhy(); });

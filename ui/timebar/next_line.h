@@ -1,39 +1,35 @@
-// The next thing that comes if nobody acts, written so that a whole room reads it. A click goes to just before it. GUI thread.
+// The caption's countdown. A click goes to just before its event, and its tooltip lists all expected events. GUI thread.
 #pragma once
 
 #include <QPushButton>
 #include <memory>
+#include <optional>
 
 #include "core/api/snapshot.h"
+#include "core/explain/countdown.h"
 
 namespace hw::ui {
 
-/// Its height is always the same, whatever it says, and it takes the width that there is.
+/// Its height is always the same, and its width does not change while it counts.
 class NextLine : public QPushButton {
   Q_OBJECT
  public:
   explicit NextLine(QWidget* parent = nullptr);
   void apply(const std::shared_ptr<const api::Snapshot>& snapshot);
-  /// What it says, also where there is no room for all of it.
-  const QString& words() const { return words_; }
+  void setCountdown(const std::optional<explain::Countdown>& countdown);
   QSize sizeHint() const override;
   QSize minimumSizeHint() const override;
 
  signals:
   void goToBeforeRequested(hw::Time when);
-  void wordsShown(int count);
-
- protected:
-  void resizeEvent(QResizeEvent* event) override;
-  bool hitButton(const QPoint& position) const override;
 
  private:
-  void fit();
+  void showCountdown();
 
   std::shared_ptr<const api::Snapshot> snapshot_;
-  QString words_;
-  /// The same text with fewer and fewer sentences.
-  QStringList shorter_;
+  std::optional<explain::Countdown> countdown_;
+  /// The widest text of the present countdown.
+  QString widest_;
 };
 
 }  // namespace hw::ui

@@ -244,6 +244,7 @@ QString StoryText::label(const history::Note& note, const StorySubject& subject)
     case EventKind::leader_changed:
       return is_one ? tr("New leader") : tr("%n new leader(s)", nullptr, count);
     case EventKind::leader_unclean:
+      if (note.elects_last_known_leader) return tr("%n last known leader(s) elected", nullptr, count);
       return is_one ? tr("Unclean election") : tr("%n unclean election(s)", nullptr, count);
     case EventKind::leader_none:
       return is_one ? tr("Partition offline") : tr("%n partition(s) offline", nullptr, count);

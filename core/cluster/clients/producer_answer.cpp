@@ -227,7 +227,7 @@ void fail(World& world, Producer& p, std::int32_t partition, const ProducerBatch
   const std::int64_t n = batch.sealed->count;
   p.told_failed += n;
   if (p.tool) tools::on_failure(world, p, *batch.sealed->recipe, batch.sealed->numbers, {error, text});
-  client_records::failed(world, p, tp_of(p, partition), batch.first_send);
+  client_records::failed(world, p, tp_of(p, partition), batch.first_send, n);
   p.buffered -= batch.memory;
   const std::string whole = api::failure_text({error, text}, {batch.last_error, batch.last_text});
   p.failures[whole] += n;
@@ -237,7 +237,8 @@ void fail(World& world, Producer& p, std::int32_t partition, const ProducerBatch
 void fail_unbatched(World& world, Producer& p, std::int64_t records, ErrorCode error, const std::string& text) {
   p.told_failed += records;
   for (std::int64_t n = p.next_number - records; p.tool && n < p.next_number; ++n) tools::on_failure(world, p, *p.settings->recipe, {&n, 1}, {error, text});
-  client_records::failed(world, p, {}, error == ErrorCode::REQUEST_TIMED_OUT ? world.now() - p.settings->max_block : world.now());
+  const Time offered = error == ErrorCode::REQUEST_TIMED_OUT ? world.now() - p.settings->max_block : world.now();
+  client_records::failed(world, p, {}, offered, records);
   p.failures[std::string(error_name(error)) + " " + text] += records;
   report_error(world, p, -1, kNoBroker, error, text, records, true);
   while (records > 0) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/search.h"
+#include "core/base/sole.h"
 
 namespace hw {
 namespace {
@@ -75,7 +76,7 @@ void RateSeries::add(Time at, std::int64_t records) {
 void RecentLatency::add(Duration latency, Time now) {
   sum = sum + latency;
   ++records;
-  if (mean.us == 0 || now - since >= secs(1)) *this = {sum / records, now, {}, 0};
+  if (mean.us == 0 || now - since >= secs(1)) *this = {sum / records, since, now, {}, 0};
 }
 
 Time ClientRecord::progress_of(TopicPartition key) const {
@@ -91,7 +92,8 @@ void ClientRecord::note_active(Time from, Time until) {
 
 void ClientRecord::note_progress(TopicPartition key, std::int64_t records, Time now) {
   delivered.add(now, records);
-  progressed_at = progress[key] = now;
+  progressed_at = now;
+  if (progress.insert_or_assign(key, now).second && key.topic.v < 0) unshared(written).push_back(key.partition);
   note_active(now, now);
   if (gaps.empty()) return;
   for (const TopicPartition ended : {key, TopicPartition{}}) {

@@ -49,6 +49,8 @@ struct RateSeries {
 /// The mean latency over about a second.
 struct RecentLatency {
   Duration mean;
+  /// The mean covers the records from `mean_from` to `since`.
+  Time mean_from;
   Time since;
   Duration sum;
   std::int64_t records = 0;
@@ -78,6 +80,8 @@ struct ProgressGap {
   api::Obstacle obstacle;
   /// Records have failed. The gap goes on if the next ones fail too.
   bool has_failures = false;
+  /// Their number. The brokers do not know it for a real producer.
+  std::int64_t failed = 0;
   /// A delay with which the gap began, before it became a stall.
   api::Obstacle first_obstacle;
 
@@ -90,9 +94,15 @@ struct ClientRecord {
   RateSeries delivered;
   /// For a producer, from send() to the acknowledgement. For a consumer, the age of the records that it reads.
   DurationHistogram latency;
+  /// Only a producer has it.
   RecentLatency recent_latency;
+  /// The longest time from append to read that a consumer has had lately. Delayed records arrive in bursts, so a mean would jump.
+  Duration peak_age;
+  Time peak_age_at;
   /// The longest wait of a record that then failed.
   Duration longest_failed_wait;
+  /// The longest wait of a record that was then sent with acks=0.
+  Duration longest_unconfirmed_wait;
   /// Records that were queued for a retry at least once.
   std::int64_t retried = 0;
   /// From the first record or stall check to the last one in which the client was at work.
@@ -102,6 +112,8 @@ struct ClientRecord {
   /// The newest acknowledgement or read, of any partition and of each. A producer's keys have no topic.
   std::optional<Time> progressed_at;
   std::map<TopicPartition, Time> progress;
+  /// A producer's keys of `progress`, which snapshots share.
+  std::shared_ptr<std::vector<PartitionIndex>> written;
   /// The default key stands for the client as a whole.
   std::map<TopicPartition, ProgressGap> gaps;
 

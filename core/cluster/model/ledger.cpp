@@ -123,10 +123,7 @@ void Ledger::add(const BatchFate& fate, std::int64_t sign) {
   add_fate(sums_[i], fate, n);
   if (!fate.lost()) return;
   if ((lost_now_[fate.tp] += n) == 0) lost_now_.erase(fate.tp);
-  if (fate.election.v == 0) return;
-  api::ElectionLoss& loss = election_losses_[{fate.tp, fate.election}];
-  loss.lost += n;
-  if (fate.told == BatchFate::Told::unconfirmed) loss.unconfirmed += n;
+  if (fate.election.v != 0) election_losses_[{fate.tp, fate.election}] += n;
 }
 
 Resends& Ledger::edit_resends() { return unshared(resends_); }
@@ -300,7 +297,6 @@ Ledger::Change Ledger::took_over(Slot slot, TopicPartition tp, const PartitionLo
 
 void Ledger::note_recovered(const BatchFate& fate) {
   if (fate.election.v == 0) return;
-  election_losses_[{fate.tp, fate.election}].recovered += fate.count;
   const auto has_it = [&fate](const LostRun& run) {
     return run.tp == fate.tp && run.election == fate.election && run.epoch == fate.epoch && run.still_lost_from() <= fate.base &&
            fate.base < run.first + run.count;

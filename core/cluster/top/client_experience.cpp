@@ -141,6 +141,31 @@ void add_stalls(const Records& records, Time now, api::RecordFlow& flow) {
   }
 }
 
+/// Counts the partitions and clients of a period, and collects its causes.
+void add_shares(const World& world, const Records& records, api::StallPeriod& period) {
+  std::vector<TopicPartition> partitions;
+  bool is_whole = false;
+  for (const auto& [client, record] : records) {
+    bool has_stalled = false;
+    for (auto stall = std::ranges::lower_bound(record->stalls, period.start, {}, &ClientStall::end);
+         stall != record->stalls.end() && stall->start <= period.end; ++stall) {
+      has_stalled = true;
+      is_whole = is_whole || stall->partitions.empty();
+      std::ranges::set_union(std::exchange(partitions, {}), stall->partitions, std::back_inserter(partitions));
+      for (const api::Obstacle& reason : stall->reasons)
+        period.causes.insert(period.causes.end(), reason.causes.begin(), reason.causes.end());
+    }
+    period.stalled_clients += has_stalled ? 1 : 0;
+    period.active_clients += has_stalled || (record->first_active < period.end && record->last_active > period.start) ? 1 : 0;
+  }
+  if (is_whole) return;
+  period.stalled_partitions = static_cast<int>(partitions.size());
+  for (std::size_t i = 0; i < partitions.size(); ++i) {
+    if (i == 0 || partitions[i].topic != partitions[i - 1].topic)
+      period.topic_partitions += static_cast<int>(world.meta.topic(partitions[i].topic).slots.size());
+  }
+}
+
 std::vector<api::LossMark> losses_of(const World& world) {
   std::map<std::int64_t, api::LossMark> by_second;
   for (const LostRun& run : world.ledger.lost_runs()) {
@@ -176,7 +201,9 @@ api::Experience of(const World& world) {
       records.emplace_back(client.index,
                            record.gaps.empty() ? &record : &waiting.emplace_back(client_waits::record_now(world, client.index)));
     }
-    return flow_of(records, world.now());
+    api::RecordFlow joined = flow_of(records, world.now());
+    for (api::StallPeriod& period : joined.stalls) add_shares(world, records, period);
+    return joined;
   };
   api::Experience experience{flow(world.producers), flow(world.consumers), losses_of(world)};
   std::int64_t unmarked = 0;

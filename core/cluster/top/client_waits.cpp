@@ -264,6 +264,11 @@ void update(const World& world, ClientIndex client, ClientRecord& record) {
     record.note_gap(wait.gap);
     record.gaps[wait.key] = std::move(wait.gap);
   }
+  // A fault can end before its stall does, so its event is noted while it holds.
+  if (!record.stalls.empty() && world.now() - record.stalls.back().end <= kCheckInterval) {
+    for (Obstacle& reason : record.stalls.back().reasons)
+      if (reason.causes.empty()) reason.causes = obstacles::causes_of(world, client, reason);
+  }
   std::erase_if(record.gaps,
                 [&](const auto& gap) { return gap.second.end < world.now() && !(at_work && gap.second.has_failures); });
 }

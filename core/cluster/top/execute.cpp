@@ -70,8 +70,9 @@ Status check_node(World& world, NodeId n) {
   return Done{};
 }
 
-EventSeq tell_fault(World& world, EventKind kind, TextId title, Texts args, BrokerId broker = kNoBroker, TopicPartition tp = {}) {
-  return report(world, kind, EventTone::notice, {broker, tp}, title, {}, std::move(args));
+EventSeq tell_fault(World& world, EventKind kind, TextId title, Texts args, BrokerId broker = kNoBroker, TopicPartition tp = {},
+                    EventReason reason = EventReason::unspecified) {
+  return report(world, kind, EventTone::notice, {broker, tp}, title, {{}, reason}, std::move(args));
 }
 
 constexpr Duration kFaultMax = secs(3600);
@@ -228,7 +229,10 @@ class Execute {
     idle::wake_all(world_, b);
     const BrokerFaults before = b.faults;
     b.faults.*C::fault.field = value;
-    const EventSeq event = tell_fault(world_, EventKind::network_fault, value != Value{} ? C::fault.set : C::fault.cleared, {std::to_string(id.v), shown(value)}, id);
+    const bool slows = value != Value{} && C::fault.slows != Slows::nothing;
+    const EventSeq event = tell_fault(world_, EventKind::network_fault, value != Value{} ? C::fault.set : C::fault.cleared,
+                                      {std::to_string(id.v), shown(value)}, id, {},
+                                      slows ? EventReason::slowdown : EventReason::unspecified);
     if (C::fault.slows != Slows::nothing && b.faults != before) b.fault_event = event;
     for (std::size_t row = 0; const FaultState& state : states_of(b.faults)) {
       if (state.repair == C::fault.repair) b.fault_periods.at(row).note(event, state.holds, world_.now());
@@ -299,7 +303,7 @@ class Execute {
     return with_replica(c.partition, c.broker, [&](Broker& b, Replica& r) {
       r.slow = c.delay;
       r.fault_event = tell_fault(world_, EventKind::replica_fault, "replica.fetch_delayed"_msg,
-                 {world_.meta.name_of(r.tp), std::to_string(b.id.v), shown(c.delay)}, b.id, r.tp);
+                 {world_.meta.name_of(r.tp), std::to_string(b.id.v), shown(c.delay)}, b.id, r.tp, EventReason::slowdown);
       causes::note_replica_fault(world_, b, r);
     });
   }
@@ -361,7 +365,9 @@ class Execute {
     if (a == b) return refuse("link.error.same_node"_msg);
     wake_between(world_, a, b);
     f(world_.links.fault(a, b));
-    report_link_change(world_, a, b, title, {node_name(world_, a), node_name(world_, b), std::move(value)});
+    // Only a cut has no value.
+    const EventReason reason = value.empty() ? EventReason::unspecified : EventReason::slowdown;
+    report_link_change(world_, a, b, title, {node_name(world_, a), node_name(world_, b), std::move(value)}, reason);
     return said("");
   }
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/search.h"
 #include "core/cluster/clients/consumer_parts.h"
 #include "core/cluster/model/client_record.h"
 #include "core/cluster/quorum/quorum.h"
@@ -87,6 +88,31 @@ Obstacle to_next_record(const World& world, const Route& route, const Consumer& 
   return behind(StallReason::high_watermark, to_commits(world, route, world.preset.has(Rule::holds_hw_below_min_isr)));
 }
 
+/// How long a fault holds up a request. It is zero for a slowdown without a fixed delay, and has no end for any other event.
+Duration delay_of(const World& world, const Event& fault) {
+  if (fault.reason != EventReason::slowdown) return kNever - Time{};
+  if (const auto* link = fault.knows<fact::Link>()) {
+    const auto found = world.links.faults().find({link->from, link->to});
+    return found == world.links.faults().end() ? Duration{} : found->second.delay + found->second.jitter;
+  }
+  const Broker* broker = world.broker(fault.broker);
+  if (broker == nullptr) return {};
+  if (const Slot slot = world.meta.slot_of(fault.partition); slot.v >= 0 && broker->replica(slot) != nullptr)
+    return broker->replica(slot)->slow;
+  for (std::size_t row = 0; const FaultState& state : states_of(broker->faults))
+    if (causes::held_since(broker->fault_periods.at(row++), kNever).has(fault.seq)) return state.delay;
+  return {};
+}
+
+/// Whether `worse` makes `fault` irrelevant. Nothing else about a broker matters while it is down, nor does a much shorter delay.
+bool masks(const World& world, const Event& worse, const Event& fault) {
+  const bool is_fault = fault.kind == EventKind::network_fault || fault.kind == EventKind::replica_fault;
+  if (worse.kind == EventKind::broker_state && worse.broker == fault.broker)
+    return is_fault || (fault.kind == EventKind::broker_state && fault.seq < worse.seq);
+  const Duration longest = delay_of(world, worse);
+  return longest >= kBlockedLimit && delay_of(world, fault) < std::min(longest / 4, kDelayedLimit);
+}
+
 }  // namespace
 
 Route direct_route(const World& world, Slot slot, std::optional<NodeId> client) {
@@ -100,6 +126,22 @@ Obstacle of_cluster(const World& world, StallReason reason, bool blocks) {
 Obstacle behind(StallReason reason, Obstacle obstacle) {
   if (obstacle.is_known() && obstacle.reason != StallReason::quorum) obstacle.reason = reason;
   return obstacle;
+}
+
+std::vector<EventSeq> causes_of(const World& world, ClientIndex client, const Obstacle& obstacle) {
+  const NodeId self = client.producer.v >= 0 ? node(client.producer) : node(client.consumer);
+  std::vector<EventSeq> events = causes::of_obstacle(world, self, obstacle).all();
+  // Any of the replicas could have led, so the failure of each was needed.
+  if (obstacle.detail == StallReason::no_leader && world.meta.slot_of(obstacle.partition).v >= 0) {
+    for (const BrokerId id : world.meta.state(obstacle.partition).replicas)
+      if (const Broker* broker = world.broker(id); broker != nullptr && broker->outages.holds())
+        events.push_back(broker->outages.recent.back().event);
+  }
+  std::erase_if(events, [&world](EventSeq seq) { return world.event(seq) == nullptr; });
+  std::erase_if(events, [&world, all = events](EventSeq fault) {
+    return any_of(all, [&](EventSeq worse) { return masks(world, *world.event(worse), *world.event(fault)); });
+  });
+  return events;
 }
 
 Obstacle lagging_followers(const World& world, const Route& route) {

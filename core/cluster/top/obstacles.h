@@ -2,6 +2,7 @@
 #pragma once
 
 #include <optional>
+#include <vector>
 
 #include "core/api/client_wait.h"
 #include "core/cluster/world/world.h"
@@ -30,5 +31,8 @@ api::Obstacle to_group(const World& world, const Consumer& consumer);
 api::Obstacle of_cluster(const World& world, api::StallReason reason, bool blocks = true);
 /// Puts a reason in front of an obstacle. A lost quorum stays in front, because nothing recovers without it.
 api::Obstacle behind(api::StallReason reason, api::Obstacle obstacle);
+
+/// The events behind an obstacle, without a fault that a worse one has made irrelevant. The client may be none.
+std::vector<EventSeq> causes_of(const World& world, ClientIndex client, const api::Obstacle& obstacle);
 
 }  // namespace hw::obstacles

@@ -76,8 +76,9 @@ void release_held(World& world) {
   }
 }
 
-void report_link_change(World& world, NodeId from, NodeId to, TextId title, Texts args) {
+void report_link_change(World& world, NodeId from, NodeId to, TextId title, Texts args, EventReason reason) {
   Event event;
+  event.reason = reason;
   event.kind = EventKind::network_fault;
   event.tone = EventTone::notice;
   event.title = title;

@@ -14,6 +14,7 @@ void wake_between(World& world, NodeId a, NodeId b);
 /// Sends the messages on that waited at a link that is no longer cut, as TCP does.
 void release_held(World& world);
 /// Reports a change of a link, and remembers the event as the cause of what follows on it.
-void report_link_change(World& world, NodeId from, NodeId to, TextId title, Texts args);
+void report_link_change(World& world, NodeId from, NodeId to, TextId title, Texts args,
+                        EventReason reason = EventReason::unspecified);
 
 }  // namespace hw

@@ -21,6 +21,16 @@ Duration age_of(const LogEntry& entry, Time now) {
   return now - (entry.batch->numbers.empty() ? entry.appended : entry.batch->created);
 }
 
+void note_read(ClientRecord& record, const LogEntry& entry, std::int64_t records, Time now) {
+  record.latency.add(age_of(entry, now), records);
+  const Duration age = now - entry.appended;
+  // A similar record of the next burst replaces the peak before it expires.
+  const Duration kept = age * 2 < record.peak_age ? kDelayedLimit : kBlockedLimit;
+  if (age < record.peak_age && now - record.peak_age_at <= kept) return;
+  record.peak_age = age;
+  record.peak_age_at = now;
+}
+
 }  // namespace
 
 const ClientRecord& of(const World& world, ClientIndex client) {
@@ -42,7 +52,10 @@ void acknowledged(World& world, const Producer& producer, std::int32_t partition
   ClientRecord& record = edit(world, producer.index);
   record.note_active(batch.first_send, world.now());
   record.note_progress(key_of(partition), batch.records(), world.now());
-  if (batch.settings->acks == 0) return;
+  if (batch.settings->acks == 0) {
+    record.longest_unconfirmed_wait = std::max(record.longest_unconfirmed_wait, world.now() - batch.first_send);
+    return;
+  }
   const auto add = [&](Time offered) {
     record.latency.add(world.now() - offered);
     record.recent_latency.add(world.now() - offered, world.now());
@@ -59,7 +72,7 @@ void acknowledged_real(World& world, std::int64_t batch) {
   if (fate->acks != 0) note_recent_ack(world, world.now() - fate->made);
 }
 
-void failed(World& world, const Producer& producer, TopicPartition partition, Time offered) {
+void failed(World& world, const Producer& producer, TopicPartition partition, Time offered, std::int64_t records) {
   ClientRecord& record = edit(world, producer.index);
   record.note_active(offered, world.now());
   record.longest_failed_wait = std::max(record.longest_failed_wait, world.now() - offered);
@@ -68,6 +81,7 @@ void failed(World& world, const Producer& producer, TopicPartition partition, Ti
   gap.start = std::min(gap.start, std::max(offered, record.progress_of(key_of(partition.partition.v))));
   gap.end = world.now();
   gap.has_failures = true;
+  gap.failed += records;
   record.note_gap(gap);
 }
 
@@ -76,7 +90,7 @@ void read(World& world, Consumer& consumer, TopicPartition partition, const LogE
   if (records == 0 || entry.batch->control) return;
   ClientRecord& record = edit(world, consumer.index);
   record.note_progress(partition, records, world.now());
-  record.latency.add(age_of(entry, world.now()), records);
+  note_read(record, entry, records, world.now());
 }
 
 void read(World& world, Consumer& consumer, TopicPartition partition, OffsetRange offsets) {
@@ -88,7 +102,7 @@ void read(World& world, Consumer& consumer, TopicPartition partition, OffsetRang
   if (leader == nullptr) return;
   leader->log.visit_from(offsets.first, [&](const LogEntry& entry) {
     const std::int64_t records = std::min(entry.end(), offsets.end) - std::max(entry.base, offsets.first);
-    if (records > 0) record.latency.add(age_of(entry, world.now()), records);
+    if (records > 0) note_read(record, entry, records, world.now());
     return entry.end() < offsets.end;
   });
 }

@@ -18,7 +18,7 @@ void acknowledged(World& world, const Producer& producer, std::int32_t partition
 /// It does nothing for the batch of a simulated producer.
 void acknowledged_real(World& world, std::int64_t batch);
 /// `offered` is the call of send() for the oldest of the records.
-void failed(World& world, const Producer& producer, TopicPartition partition, Time offered);
+void failed(World& world, const Producer& producer, TopicPartition partition, Time offered, std::int64_t records);
 void read(World& world, Consumer& consumer, TopicPartition partition, const LogEntry& entry, std::int64_t records);
 /// The same for records that were fetched earlier. Their age is known while the leader still has them.
 void read(World& world, Consumer& consumer, TopicPartition partition, OffsetRange offsets);

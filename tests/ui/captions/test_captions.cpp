@@ -1,18 +1,19 @@
-// The caption names the real cause, and never reassures while something is stuck.
+// The words of the caption. tests/sim/claims_test.cpp checks the claims that they are made of.
 #include "tests/ui/hand_window.h"
 
 #include <QLabel>
-#include <numeric>
 #include <random>
 
 #include "tests/seeds.h"
-#include "tests/ui/captions/caption_check.h"
 #include "tests/ui/window_program.h"
 #include "ui/caption/caption_strip.h"
+#include "ui/caption/claim_words.h"
+#include "ui/caption/word_limit.h"
 #include "ui/language/language.h"
 #include "ui/models/event_model.h"
+#include "ui/shared/coming.h"
+#include "ui/shared/cost_words.h"
 #include "ui/shared/text.h"
-#include "ui/timebar/next_line.h"
 
 namespace test_captions {
 
@@ -46,13 +47,13 @@ class NarratedRun {
 
   std::shared_ptr<const api::Snapshot> now() const { return now_; }
   const std::vector<Event>& events() const { return events_; }
+  explain::Situation situation() const { return explain::situation_of(*now_, explain::recent_events_of(model_.log(), *now_)); }
   CaptionText caption() const { return narrate(*now_, explain::recent_events_of(model_.log(), *now_)); }
   QString headline() const { return caption().headline.value(0); }
-  QString explanation() const { return caption().explanation.value(0); }
-  QString nextLine() const {
-    NextLine line;
-    line.apply(now_);
-    return line.words();
+  QString line() const { return caption().explanation.value(0); }
+  QString countdown() const {
+    const std::optional<explain::Countdown> next = situation().countdown;
+    return next ? countdownWords(next->until, next->at - now_->now) : QString();
   }
 
  private:
@@ -62,198 +63,281 @@ class NarratedRun {
   std::shared_ptr<const api::Snapshot> now_;
 };
 
-QStringList onePartition() {
-  return {"cluster brokers=3",
-          "topic create orders assignment=0:1:2 min.insync.replicas=2",
-          "producer start checkout topic=orders acks=all rate=1/s key=sequence",
-          "producer start logs topic=orders acks=1 rate=2/s key=sequence",
-          "consumer start billing group=billing topic=orders",
-          "advance 20s"};
-}
+const char* const kOnePartition =
+    "cluster brokers=3; topic create orders assignment=0:1:2 min.insync.replicas=2; producer start checkout topic=orders rate=1/s "
+    "key=sequence; producer start logs topic=orders acks=1 rate=2/s key=sequence; consumer start billing group=billing "
+    "topic=orders; "
+    "advance 20s; ";
+const char* const kThreePartitions =
+    "cluster brokers=3; topic create orders assignment=2:0:1,0:1:2,1:2:0 min.insync.replicas=2; producer start checkout "
+    "topic=orders "
+    "rate=5/s key=sequence; advance 3s; ";
+const char* const kSixPartitions =
+    "cluster brokers=3; topic create test_repli partitions=6 replication=3; producer start orders topic=test_repli key=sequence "
+    "rate=10/s; consumer start c1 group=g1 topic=test_repli; ";
+const char* const kAllKilled =
+    "set topic test_repli min.insync.replicas=2; advance 4438ms; kill broker 0; advance 2633ms; kill broker 1; advance 13246ms; "
+    "kill "
+    "broker 2; advance 10483ms; start broker 0; advance 5825ms; start broker 2; advance 5721ms";
+const char* const kRackWithoutReplicas = "cluster brokers=4 racks=a,b,c,d; topic create t assignment=0:1:2 min.insync.replicas=2; ";
+const char* const kFrozenFollowers =
+    "cluster brokers=3; topic create orders assignment=0:1:2; advance 1s; producer start logs topic=orders rate=5/s acks=1; "
+    "advance 4s; "
+    "freeze replica orders-0 1; freeze replica orders-0 2; advance 1s; kill broker 0; thaw replica orders-0 1; thaw replica "
+    "orders-0 2; "
+    "advance 10s";
 
-QStringList threePartitions() {
-  return {"cluster brokers=3", "topic create orders assignment=2:0:1,0:1:2,1:2:0 min.insync.replicas=2",
-          "producer start checkout topic=orders acks=all rate=5/s key=sequence", "advance 3s"};
-}
+QStringList linesOf(const QString& script) { return script.split("; ", Qt::SkipEmptyParts); }
 
 QString randomAction(std::mt19937& random) {
   const auto pick = [&random](const QStringList& choices) {
     return choices.at(static_cast<qsizetype>(random() % static_cast<unsigned>(choices.size())));
   };
   const QString broker = pick({"0", "1", "2", "3"});
-  const QString partition = pick({"orders-0", "orders-1", "orders-2", "orders-3"});
-  const QString lag = pick({"800ms", "5s", "60s"});
+  const QString other = pick({"0", "1", "2", "controller", "checkout", "billing"});
   const QString number = pick({"1", "2", "3"});
-  return pick({"stop broker " + broker, "kill broker " + broker, "kill broker " + broker, "start broker " + broker,
-               "start broker " + broker, "start broker " + broker, "pause broker " + broker, "resume broker " + broker,
-               "lag broker " + broker + " " + lag, "lag broker " + broker + " 0", "freeze replica " + partition + " " + broker,
-               "set topic orders min.insync.replicas=" + number, "elect preferred all", "elect unclean orders", "bring-back",
-               "bring-back", "topic create extra" + number + " partitions=1 replication=2"});
+  return pick({"stop broker " + broker,
+               "kill broker " + broker,
+               "kill broker " + broker,
+               "start broker " + broker,
+               "start all",
+               "pause broker " + broker,
+               "resume all",
+               "lag broker " + broker + " " + pick({"800ms", "5s", "60s", "0"}),
+               "freeze replica orders-" + number + " " + broker,
+               "cut " + broker + "<->" + other,
+               "jitter " + broker + "->" + other + " 2s",
+               "isolate rack " + pick({"a", "b"}),
+               "slow-disk broker " + broker + " 300ms",
+               "fail-disk broker " + broker,
+               "set topic orders min.insync.replicas=" + number,
+               "producer set checkout acks=" + pick({"0", "1", "all"}),
+               "consumer kill audit",
+               "elect preferred all",
+               "elect unclean orders",
+               "bring-back",
+               "bring-back",
+               "rolling-restart",
+               "topic alter orders replication=" + number,
+               "topic create extra" + number + " partitions=1 replication=2"});
+}
+
+/// What is wrong with the words of the moment, in the present language.
+QStringList wordingFaults(const NarratedRun& run, bool is_english) {
+  const QString text = run.headline() + ' ' + run.line();
+  QStringList faults;
+  if (run.headline().isEmpty()) faults << "no headline";
+  if (wordCount(text) + kCountdownWordsMax > kCaptionWordsMax) faults << "too long";
+  if (text.contains(QRegularExpression("%[0-9n]|\u2026"))) faults << "not whole";
+  if (text.contains(
+          QRegularExpression("\\b(some|partly|mostly|overlapping|other causes)\\b", QRegularExpression::CaseInsensitiveOption)))
+    faults << "vague";
+  QStringList stalled;
+  for (const api::ProducerView& producer : run.now()->producers)
+    if (producer.wait && producer.wait->is_stall) stalled << text::qs(producer.name);
+  for (const api::ConsumerView& consumer : run.now()->consumers)
+    if (consumer.wait && consumer.wait->is_stall) stalled << text::qs(consumer.name);
+  const bool names_all = std::ranges::all_of(stalled, [&text](const QString& name) { return text.contains(name); });
+  const bool counts_all =
+      text.contains(QRegularExpression(QStringLiteral("\\b%1 (producers|consumers|clients) stalled\\.").arg(stalled.size())));
+  if (is_english && !stalled.isEmpty() && !(text.contains("stalled") && (names_all || counts_all)))
+    faults << "omits a stalled client";
+  if (is_english && stalled.isEmpty() && text.contains(QRegularExpression("(is|are|s) stalled[.:]|is stalled on")))
+    faults << "invents a stall";
+  return faults;
 }
 
 class TestCaptions : public QObject, private HandWindow {
   Q_OBJECT
 
+  static void row(const char* name, const QString& script, const char* headline, const char* line, const char* countdown = "") {
+    QTest::newRow(name) << script << headline << line << countdown;
+  }
+
+  static void addRowsOfSeveralFaults() {
+    const QString six = kSixPartitions;
+    row("a producer that is cut off does not still write",
+        "cluster brokers=3; topic create t assignment=0:1:2 min.insync.replicas=3; producer start p topic=t acks=1; advance 5s; "
+        "stop broker 2; advance 15s; cut p<->0; advance 12s",
+        "Link 0 ↔ p is cut.", "Producer p is stalled.");
+    row("commits wait beside an isolated rack",
+        QString(kRackWithoutReplicas) +
+            "producer start p topic=t acks=1; advance 5s; isolate rack d; advance 15s; lag broker 1 60s; advance 12s",
+        "Broker 1 lags by 60 s. Commits wait on 1 partition.", "", "ISR shrinks in 29 s");
+    row("a rack without replicas is not blamed",
+        QString(kRackWithoutReplicas) +
+            "producer start p topic=t; advance 5s; isolate rack d; advance 15s; lag broker 1 60s; advance 12s",
+        "Broker 1 lags by 60 s. Commits wait on 1 partition.", "Producer p is stalled.", "ISR shrinks in 29 s");
+    row("an in-sync follower can lack records",
+        "cluster brokers=3; topic create test_repli partitions=6 replication=3 min.insync.replicas=2; producer start orders "
+        "topic=test_repli acks=1 key=sequence rate=10/s; advance 5s; lag broker 1 950ms; lag broker 2 8500ms; advance 13s",
+        "Broker 2 lags by 8500 ms. Commits wait on 4 partitions.", "3 acknowledged records exist only on broker 0.");
+    row("an idle topic is not blamed for failures",
+        six +
+            "set topic test_repli min.insync.replicas=2; topic create idle partitions=3 replication=1; advance 5s; stop broker 0; "
+            "advance 5s; stop broker 1; advance 130s",
+        "Brokers 0, 1 stopped. 6 partitions under min ISR.", "Producer orders is stalled. 870 records failed.");
+    row("acks=0 waits for nothing",
+        six +
+            "set topic test_repli min.insync.replicas=2; advance 5782ms; lag broker 2 22s; advance 39219ms; producer set orders "
+            "acks=0; lag broker 1 60s; kill broker 0; advance 36112ms",
+        "Brokers 1, 2 lag. Broker 0 killed. 1 partition under min ISR.", "Consumer c1 is stalled.", "ISR shrinks in 8.9 s");
+    row("both kills are named", six + "advance 10s; kill broker 0; advance 3s; kill broker 1; advance 2s",
+        "Brokers 0, 1 killed. 4 leaders unreachable.", "Producer orders and consumer c1 are stalled. Commits wait on 1 partition.",
+        "Election in 2.5 s");
+    row("an offline partition waits for its ELR", six + kAllKilled,
+        "Broker 1 killed. Broker 2 killed and restarted. 6 partitions offline.", "2 clients stalled. Kafka waits for broker 1.");
+    row("the last known leader is elected", six + kAllKilled + "; start broker 1; advance 8s",
+        "Broker 1 started. 6 unclean elections.", "With no ISR or ELR, the last known leader is elected.",
+        "Preferred election in 250 s");
+    row("min ISR rejects acks=all",
+        six + "advance 10s; kill broker 1; advance 15s; set topic test_repli min.insync.replicas=3; advance 5s",
+        "Broker 1 killed. Min ISR set to 3. Now 6 partitions under min ISR.", "Producer orders is stalled: NOT_ENOUGH_REPLICAS.");
+    row("acks=1 writes what nobody can read",
+        six +
+            "advance 10s; kill broker 1; advance 15s; set topic test_repli min.insync.replicas=3; advance 5s; producer set orders "
+            "acks=1; advance 5s",
+        "Broker 1 killed. Min ISR set to 3. Now 6 partitions under min ISR.", "Consumer c1 is stalled.");
+    row("a later start is not blamed for an earlier kill",
+        QString(kThreePartitions) + "stop broker 2; advance 14s; kill broker 0; advance 1s; start broker 2; advance 21s",
+        "Broker 0 killed. 2 new leaders.", "Writes resumed after 8.5 s. Nothing was lost or duplicated.",
+        "Preferred election in 261 s");
+    row("a follower that resumes is not blamed for a loss", kFrozenFollowers, "Broker 0 killed. 5 records lost.",
+        "The lost writes did not use acks=all. Writes resumed after 7.6 s.");
+    row("a truncation is a headline", QString(kFrozenFollowers) + "; start broker 0; advance 10s", "Broker 0 truncated 5 records.",
+        "Records so far: 5 lost.", "Preferred election in 274 s");
+    row("each broker has its own failure",
+        "cluster brokers=6; topic create orders assignment=0:3,1:4,2:5,0:1,3:4; advance 5s; kill broker 0; kill broker 1; pause "
+        "broker 2; advance 15s",
+        "Brokers 0, 1 killed. 1 partition offline.", "Kafka waits for broker 1.");
+    row("the cut that blocks a commit",
+        "cluster brokers=4; topic create orders assignment=0:1; producer start p topic=orders rate=5/s acks=1; advance 5s; cut "
+        "0<->1; cut 2<->3; advance 5s",
+        "Link 0 ↔ 1 is cut. Commits wait on 1 partition.", "25 acknowledged records exist only on broker 0.",
+        "ISR shrinks in 36 s");
+    row("a slow disk on a dead broker is no cause",
+        QString(kThreePartitions) + "slow-disk broker 1 20ms; advance 2s; kill broker 1; advance 4s",
+        "Broker 1 killed. 1 leader unreachable.", "Producer checkout is stalled. Commits wait on 2 partitions.",
+        "Election in 5.0 s");
+    row("a lag that has ended is not called present",
+        QString(kThreePartitions) + "lag broker 1 60s; advance 20s; lag broker 1 2s; advance 20s",
+        "Broker 1 lags by 2 s. Commits wait on 2 partitions.", "Producer checkout waits 11 s for acks.");
+    row("a lost quorum",
+        "cluster ids=1,2 combined=2; topic create orders assignment=1:2,2:1; producer start shop topic=orders rate=5/s keys=10; "
+        "advance 10s; kill broker 1; advance 30s",
+        "Broker 1 killed. No controller is active.", "Producer shop is stalled. Commits wait for broker 1.");
+  }
+
+  static void addRowsOfOneFault() {
+    const QString six = kSixPartitions;
+    const QString three = kThreePartitions;
+    row("healthy", six + "advance 10s", "All replicas are in sync.", "3 brokers · 6 partitions");
+    row("a kill stalls both clients", six + "advance 10s; kill broker 1; advance 4s", "Broker 1 killed. 2 leaders unreachable.",
+        "Producer orders and consumer c1 are stalled. Commits wait for broker 1.", "Election in 4.0 s");
+    row("a failover is summed up", six + "advance 10s; kill broker 1; advance 15s", "Broker 1 killed. 2 new leaders.",
+        "Writes resumed after 8 s. Nothing was lost or duplicated.");
+    row("a controlled shutdown", three + "stop broker 2; advance 1s", "Broker 2 shutting down. 1 new leader.",
+        "3 partitions under-replicated.", "Shutdown ends in 1.5 s");
+    row("a handover without a stall", three + "stop broker 2; advance 5s", "Broker 2 stopped. 1 new leader.",
+        "Writes did not stop. Nothing was lost or duplicated.");
+    row("a restart waits for the old session", three + "stop broker 2; advance 4s; start broker 2; advance 2s",
+        "Broker 2 starting.", "The old session of broker 2 must end first.", "Broker returns in 7.0 s");
+    row("a quick restart", three + "kill broker 0; advance 2s; start broker 0; advance 20s",
+        "Broker 0 killed and restarted. 1 new leader.", "Writes resumed within 8.6 s. Nothing was lost.",
+        "Preferred election in 275 s");
+    row("a returning broker leads nothing", three + "stop broker 2; advance 12s; start broker 2; advance 10s",
+        "Broker 2 started. It joined 3 ISRs.", "Preferred leaders await the controller's check. All replicas are in sync.",
+        "Preferred election in 275 s");
+    row("a new topic is not credited with the rebalance",
+        three + "stop broker 2; advance 5s; start broker 2; advance 5s; topic create tour replication=3; advance 300s",
+        "Automatic leader rebalance. 1 new leader.", "Writes did not stop. Nothing was lost or duplicated.");
+    row("a lagging follower", QString(kOnePartition) + "lag broker 2 60s; advance 22s",
+        "Broker 2 lags by 60 s. Commits wait on 1 partition.", "Producer checkout and consumer billing are stalled.",
+        "ISR shrinks in 19 s");
+    row("a short lag queues the writes", six + "advance 10s; lag broker 1 950ms; advance 30s", "Broker 1 lags by 950 ms.",
+        "Producer orders waits 4 s for acks.");
+    row("reads are late without a stall", six + "producer set orders acks=1; advance 5s; lag broker 2 4600ms; advance 60s",
+        "Broker 2 lags by 4600 ms. Commits wait on 4 partitions.", "Consumer c1 reads records up to 9 s late.");
+    row("an idle follower stays in the ISR",
+        "cluster brokers=3; topic create t assignment=0:1:2; advance 2s; lag broker 1 40s; advance 50s", "Broker 1 lags by 40 s.",
+        "The ISR keeps broker 1 where no record is missing.");
+    row("a paused leader still gets requests",
+        "cluster ids=1,2,3; topic create payments partitions=4 replication=3 min.insync.replicas=2; producer start till "
+        "topic=payments rate=15/s key=sequence; consumer start books group=books topic=payments; advance 14s; pause broker 3; "
+        "advance 30s",
+        "Broker 3 paused. 1 new leader.", "Producer till is stalled on 1 of 4 partitions. It still uses broker 3.");
+    row("a deposed leader loses what it acknowledged",
+        "cluster brokers=3; topic create orders assignment=0:1:2; producer start web topic=orders rate=10/s acks=1; advance 3s; "
+        "pause broker 0; advance 11s; resume broker 0; advance 1s",
+        "Broker 0 paused earlier. 112 records lost.", "The lost writes did not use acks=all. Writes resumed after 11 s.",
+        "Preferred election in 285 s");
+    row("a killed member's partitions have no reader",
+        six + "consumer start c2 group=g1 topic=test_repli; advance 14s; consumer kill c1; advance 10s", "Consumer c1 killed.",
+        "No consumer is reading 3 of 6 partitions.", "Rebalance in 34 s");
+    row("a new controller",
+        "cluster ids=1,2,3 controllers=3; topic create orders assignment=1:2:3; advance 3s; kill controller 101; advance 5s",
+        "Controller 101 killed. Controller 102 is the active controller, epoch 3.", "All replicas are in sync.");
+    row("a compaction",
+        "cluster brokers=1; topic create users assignment=0 cleanup.policy=compact segment.ms=1000; advance 1s; producer start web "
+        "topic=users rate=5/s key=fixed:a; advance 40s",
+        "Partition users-0: compaction removed 78 of 79 records.", "");
+    row("a finished command",
+        "cluster brokers=3; topic create orders assignment=0:1; advance 1s; produce orders count=1; advance 40s",
+        "Producer produce1 has finished.", "All replicas are in sync.");
+    row("a finished reassignment",
+        "cluster brokers=3; topic create orders assignment=0:1; advance 1s; reassign orders-0 replicas=0,1,2; advance 40s",
+        "Partition orders-0: reassignment complete, replicas 0,1,2. Broker 2 joined 1 ISR.", "All replicas are in sync.");
+  }
+
  private slots:
   void init() { Language::instance().choose("en"); }
   void cleanup() { closeAll(); }
 
-  void aRestartedBrokerSaysWhatItWaitsFor() {
-    NarratedRun run(threePartitions());
-    run.run({"stop broker 2", "advance 4s", "start broker 2", "advance 2s"});
-    QVERIFY2(run.explanation().startsWith("The old session of broker 2 must end before it can register again."),
-             qPrintable(run.explanation()));
+  void says_data() {
+    for (const char* column : {"script", "headline", "line", "countdown"}) QTest::addColumn<QString>(column);
+    addRowsOfOneFault();
+    addRowsOfSeveralFaults();
+  }
+  void says() {
+    QFETCH(QString, script);
+    QFETCH(QString, headline);
+    QFETCH(QString, line);
+    QFETCH(QString, countdown);
+    const NarratedRun run(linesOf(script), true);
+    QCOMPARE(run.headline() + " / " + run.line() + " / " + run.countdown(), headline + " / " + line + " / " + countdown);
   }
 
-  void aLaterStartIsNotBlamedForAnEarlierKill() {
-    NarratedRun run(threePartitions());
-    run.run({"stop broker 2", "advance 14s", "kill broker 0", "advance 1s", "start broker 2", "advance 1200ms"});
-    QCOMPARE(run.headline(), "Broker 2 running. Broker 2 joined the ISR of 1 partition. Still unreachable: 2 leaders.");
-    QVERIFY2(
-        run.explanation().startsWith("Broker 0 killed at 00:17. No leader is elected until the session of broker 0 times out."),
-        qPrintable(run.explanation()));
-    run.run({"advance 20s"});
-    QCOMPARE(run.headline(), "Broker 0 killed at 00:17. 2 new leaders: orders-0 on broker 1, orders-1 on broker 1.");
-    QCOMPARE(run.explanation(),
-             "Writes stopped for 8.5 s (broker 0 unavailable). Nothing was lost or duplicated. "
-             "Broker 0's session timed out 9 s after its last heartbeat. Broker 1 was the first remaining in-sync replica in "
-             "the list 2, 0, 1 of "
-             "orders-0. 3 partitions under-replicated. Preferred leaders wait for the controller's check, in 261 s (every 300 s).");
+  void cellsMarkOnlyTheLeadersThatTheCaptionCounts() {
+    const NarratedRun run(linesOf(QString(kSixPartitions) + kAllKilled + "; start broker 1; advance 261150ms"));
+    QCOMPARE(run.headline(), "Automatic leader rebalance. 4 new leaders.");
+    QCOMPARE(run.situation().changes.leaders.size(), 4U);
   }
 
-  void aFollowerThatResumesFetchingIsNotBlamedForALoss() {
-    NarratedRun run({"cluster brokers=3", "topic create orders assignment=0:1:2", "advance 1s",
-                     "producer start logs topic=orders rate=5/s acks=1", "advance 4s", "freeze replica orders-0 1",
-                     "freeze replica orders-0 2", "advance 1s", "kill broker 0", "thaw replica orders-0 1",
-                     "thaw replica orders-0 2", "advance 10s"});
-    QCOMPARE(run.headline(), "Broker 0 killed (SIGKILL). 5 records lost. 1 new leader: orders-0 on broker 1.");
-    run.run({"producer stop logs", "advance 10s"});
-    QVERIFY2(run.explanation().endsWith("In total, 5 records lost."), qPrintable(run.explanation()));
+  void theCaptionAndTheChartGiveOneShare() {
+    NarratedRun run(linesOf(QString(kSixPartitions) + "producer set orders acks=1; advance 10s; kill broker 1; advance 15s"));
+    const QString label = CostWords::stallLabels(run.now()->experience->writes.stalls.back()).at(1);
+    QVERIFY2(label.startsWith("2 of 6 partitions stalled for up to "), qPrintable(label));
+    QVERIFY2(run.line().startsWith("Writes stalled on 2 of 6 partitions for up to " + label.section("up to ", 1)),
+             qPrintable(run.line()));
   }
 
-  void aQuickRestartIsNotBlamedForTheSessionTimeout() {
-    NarratedRun run(threePartitions());
-    run.run({"kill broker 0", "advance 2s", "start broker 0", "advance 20s"});
-    QCOMPARE(run.headline(), "Broker 0 killed at 00:03. 1 new leader: orders-1 on broker 1.");
+  void whyAsksAboutTheClientThatIsHurt() {
+    NarratedRun run(linesOf(QString(kSixPartitions) + "advance 10s; lag broker 1 950ms; advance 30s"));
+    QCOMPARE(run.situation().client, ClientIndex(run.now()->producers.front().index));
+    run.run({"lag broker 1 0s", "advance 10s", "stop broker 1", "advance 5s"});
+    QVERIFY(!run.situation().client.any());
+    QCOMPARE(run.events().at(static_cast<std::size_t>(run.situation().event.v - 1)).kind, EventKind::leader_changed);
   }
 
-  void everyRecordThatADeposedLeaderAcknowledgedIsCounted() {
-    NarratedRun run({"cluster brokers=3", "topic create orders assignment=0:1:2",
-                     "producer start web topic=orders rate=10/s acks=1", "advance 3s", "pause broker 0", "advance 11s",
-                     "resume broker 0", "advance 1s"});
-    QCOMPARE(run.now()->producers.front().ledger.acked_then_lost, 112);
-    QCOMPARE(run.headline(), "Broker 0 paused at 00:03. 112 records lost. 1 new leader: orders-0 on broker 1.");
-  }
-
-  void aNewControllerAndACompactionAreMentioned() {
-    NarratedRun quorum({"cluster ids=1,2,3 controllers=3", "topic create orders assignment=1:2:3", "advance 3s",
-                        "kill controller 101", "advance 5s"});
-    QCOMPARE(quorum.headline(), "Controller 101 killed.");
-    QVERIFY2(quorum.explanation().contains("is the active controller"), qPrintable(quorum.explanation()));
-    NarratedRun log({"cluster brokers=1", "topic create users assignment=0 cleanup.policy=compact segment.ms=1000", "advance 1s",
-                     "producer start web topic=users rate=5/s key=fixed:a", "advance 40s"});
-    QVERIFY2(log.explanation().startsWith("Partition users-0: compaction removed"), qPrintable(log.explanation()));
-  }
-
-  void everyFailedBrokerIsNamedWithItsOwnFailure() {
-    NarratedRun run({"cluster brokers=6", "topic create orders assignment=0:3,1:4,2:5,0:1,3:4", "advance 5s", "kill broker 0",
-                     "kill broker 1", "pause broker 2", "advance 15s"});
-    QVERIFY2(
-        run.headline().startsWith("Brokers 0, 1 killed (SIGKILL). Broker 2 paused (SIGSTOP). 1 partition offline. 3 new leaders"),
-        qPrintable(run.headline()));
-    QVERIFY2(run.explanation().contains("The sessions of brokers 0, 1, 2 timed out 9 s after their last heartbeats."),
-             qPrintable(run.explanation()));
-  }
-
-  void aKilledConsumerDoesNotStallTheOtherMembers() {
-    NarratedRun run({"cluster brokers=3", "topic create orders partitions=2 replication=3",
-                     "producer start p topic=orders rate=20/s key=sequence", "consumer start c1 group=g topic=orders",
-                     "consumer start c2 group=g topic=orders", "advance 14s", "consumer kill c1", "advance 10s"});
-    QVERIFY2(run.headline().startsWith("Consumer c1 killed."), qPrintable(run.headline()));
-    QVERIFY(run.now()->experience->reads.is_stalled() && !run.now()->consumers.at(1).wait);
-    run.run({"topic create other", "advance 45s"});
-    QVERIFY2(run.explanation().contains("no running owner") && run.explanation().contains("processed twice"),
-             qPrintable(run.explanation()));
-  }
-
-  void aFormerCoordinatorsEvictionIsNotForecast() {
-    for (const char* broker : {"0", "1", "2"}) {
-      NarratedRun run({"cluster brokers=3", "topic create t replication=3", "consumer start c group=g topic=t", "advance 8s",
-                       QString("isolate broker ") + broker, "advance 38s"},
-                      true);
-      const bool is_forecast = run.nextLine().contains("removed from group");
-      run.run({"advance 30s"});
-      const auto is_real = [&](const Event& event) {
-        return event.title == "group.member.evicted"_msg && QString::number(event.broker.v) != broker;
-      };
-      QVERIFY2(!is_forecast || std::ranges::any_of(run.events(), is_real), broker);
-    }
-  }
-
-  void aLossBesideARecoveryHasBothCounts() {
-    NarratedRun run({"cluster brokers=2", "topic create t assignment=0:1", "advance 2s", "freeze replica t-0 1",
-                     "produce t count=3 acks=1", "kill broker 0", "advance 12s", "thaw replica t-0 1", "produce t count=5 acks=1",
-                     "kill broker 1", "advance 12s", "start broker 0", "advance 12s", "elect unclean t-0", "advance 1s"});
-    QVERIFY2(run.headline().contains("5 records lost, 3 others recovered."), qPrintable(run.headline()));
-  }
-
-  void aSlowShutdownIsDatedByItsBeginning() {
-    NarratedRun run(threePartitions());
-    run.run({"isolate broker 1", "advance 12s", "stop broker 1", "advance 12s", "bring-back", "advance 12s"});
-    QVERIFY2(run.headline().startsWith("Broker 1 began to shut down at"), qPrintable(run.headline()));
-  }
-
-  void aForecastCountsFurtherPartitionsAsMore() {
-    NarratedRun run({"cluster brokers=4", "topic create orders assignment=0:1,2:3 min.insync.replicas=2", "advance 2s",
-                     "stop broker 1", "advance 5s", "kill broker 3", "advance 2s"},
-                    true);
-    QVERIFY2(run.nextLine().contains("Then 1 more partition will be under min ISR"), qPrintable(run.nextLine()));
-  }
-
-  void aNewTopicIsNotCreditedWithTheAutomaticRebalance() {
-    NarratedRun run(threePartitions());
-    run.run({"stop broker 2", "advance 5s", "start broker 2", "advance 5s", "topic create tour partitions=1 replication=3",
-             "advance 300s"});
-    QCOMPARE(run.headline(), "Automatic leader rebalance. 1 new leader: orders-0 on broker 2.");
-    QCOMPARE(run.explanation(),
-             "Broker 2 is the preferred leader of orders-0, because it is first in the list 2, 0, 1. Writes did not stop. Nothing "
-             "was lost or duplicated. All replicas are in sync.");
-  }
-
-  void aBrokerIsNotStoppedUntilItStops() {
-    NarratedRun run(threePartitions(), true);
-    run.run({"stop broker 2", "advance 1s"});
-    QCOMPARE(run.headline(), "Broker 2 shutting down. 1 new leader: orders-0 on broker 0.");
-    QVERIFY2(run.nextLine().endsWith("broker 2 stops"), qPrintable(run.nextLine()));
-    run.run({"advance 3s"});
-    QCOMPARE(run.headline(), "Broker 2 stopped. 1 new leader: orders-0 on broker 0.");
-  }
-
-  void aLaggingFollowerHoldsUpTheHighWatermark() {
-    NarratedRun run(onePartition(), true);
-    run.run({"lag broker 2 60s", "advance 22s"});
-    QCOMPARE(run.headline(), "Broker 2 is 45 records behind, so orders-0 cannot commit them.");
-    QCOMPARE(run.explanation(),
-             "Broker 2's fetches are delayed by 60 s. The high watermark waits for every ISR member. acks=all is blocked. acks=1 "
-             "continues. Consumers see nothing new.");
-    QCOMPARE(run.nextLine(),
-             "Next, in 18.0 s: broker 2 leaves the ISR of orders-0. The ISR keeps 2 replicas, enough for min ISR 2, so commits "
-             "resume. The 30 s lag limit is checked every 15 s. In 18.0 s: producer checkout is no longer stalled.");
-    QCOMPARE(text::title(run.events().at(static_cast<std::size_t>(run.caption().subject.v - 1))),
-             "Broker 2's fetches are delayed by 60 s");
-  }
-
-  void recordsOnOneBrokerAreCounted() {
-    NarratedRun run(
-        {"cluster brokers=3", "topic create orders assignment=0:1:2,1:2:0,2:0:1,0:2:1,1:0:2,2:1:0 min.insync.replicas=2",
-         "producer start checkout topic=orders acks=1 rate=12/s key=sequence", "advance 30s", "kill broker 0", "advance 15s",
-         "lag broker 2 60s", "advance 6s", "advance 6s"},
-        true);
-    QCOMPARE(run.headline(),
-             "Broker 2 lags, so new records are not committed on 3 partitions. 86 acknowledged records exist only on broker 1.");
-    QVERIFY2(run.explanation().contains("The ISRs of 6 partitions lack broker 0. Broker 0 killed at 00:30."),
-             qPrintable(run.explanation()));
-    QVERIFY2(run.nextLine().contains("3 partitions will be under min ISR"), qPrintable(run.nextLine()));
+  void aRealClusterGetsARuleAndNoMeasurement() {
+    const NarratedRun run(linesOf(QString(kThreePartitions) + "stop broker 1,2; advance 12s"));
+    api::Snapshot attached = *run.now();
+    attached.source = std::make_shared<api::SourceView>();
+    attached.producers.clear();
+    attached.experience = nullptr;
+    const CaptionText text = narrate(attached, {});
+    QCOMPARE(text.headline.value(0), "3 partitions under min ISR.");
+    QCOMPARE(text.explanation.value(0), "acks=all would be rejected.");
   }
 
   void theCountOfSoleCopiesFollowsASlowFollower() {
@@ -266,25 +350,18 @@ class TestCaptions : public QObject, private HandWindow {
     }
   }
 
-  void aReassignmentThatSlowsAProducerIsNamed() {
-    NarratedRun run({"cluster brokers=3", "topic create orders assignment=0:1", "topic create archive assignment=0",
-                     "produce archive count=2000 record.size=10000 acks=all", "bandwidth broker 0 1MB",
-                     "producer start web topic=orders rate=20/s record.size=5000 acks=all", "advance 3s",
-                     "reassign archive-0 replicas=0,2"});
-    QCOMPARE(run.headline(), "Partition archive-0: reassignment to brokers 0,2 started.");
-    run.run({"advance 8s"});
-    QVERIFY2(run.headline().startsWith("Producer web is slow: "), qPrintable(run.headline()));
-    QCOMPARE(run.explanation(), "Broker 0 is limited to 1 MB per second, and the reassignment of archive-0 uses that bandwidth.");
-    run.run({"reassign cancel archive-0", "advance 4s", "reassign archive-0 replicas=0,2 throttle=100000", "advance 18s"});
-    QCOMPARE(run.explanation(), "The throttled new replica of archive-0 on broker 2 is 1792 records behind.");
-  }
-
-  void bothErrorsUnderMinIsrAreConnected() {
-    NarratedRun run(onePartition());
-    run.run({"lag broker 1 60s", "lag broker 2 60s", "advance 45s"});
-    QVERIFY2(run.explanation().startsWith(
-                 "New acks=all writes get NOT_ENOUGH_REPLICAS. Those already in the log wait until REQUEST_TIMED_OUT."),
-             qPrintable(run.explanation()));
+  void aFormerCoordinatorsEvictionIsNotForecast() {
+    for (const char* broker : {"0", "1", "2"}) {
+      NarratedRun run({"cluster brokers=3", "topic create t replication=3", "consumer start c group=g topic=t", "advance 8s",
+                       QString("isolate broker ") + broker, "advance 38s"},
+                      true);
+      const bool is_forecast = coming::all(*run.now()).contains("removed from group");
+      run.run({"advance 30s"});
+      const auto is_real = [&](const Event& event) {
+        return event.title == "group.member.evicted"_msg && QString::number(event.broker.v) != broker;
+      };
+      QVERIFY2(!is_forecast || std::ranges::any_of(run.events(), is_real), broker);
+    }
   }
 
   void theStripFollowsALagThatGrowsWithoutEvents() {
@@ -293,89 +370,11 @@ class TestCaptions : public QObject, private HandWindow {
     run("advance 10s");
     run("lag broker 2 60s");
     const std::int64_t events = shown().events;
-    QCOMPARE(window_->captionStrip().headline()->text(), "Broker 2's fetches are delayed by 60 s.");
+    QCOMPARE(window_->captionStrip().headline()->text(), "Broker 2 lags by 60 s.");
     run("advance 3s");
     QCOMPARE(shown().events, events);
     const QString headline = window_->captionStrip().headline()->text();
-    QVERIFY2(headline.contains("commit"), qPrintable(headline));
-  }
-
-  void theCheckRejectsFalseCaptions() {
-    NarratedRun run(threePartitions());
-    run.run({"stop broker 2", "advance 4s", "kill broker 0", "advance 1s", "start broker 2", "advance 20s"});
-    const auto before = run.now();
-    run.run({"advance 1s"});
-    std::map<QString, int> uses;
-    const auto wrong = [&](const char* headline, const char* explanation) {
-      return tests::falseSentences(headline, explanation, {run.events(), *run.now(), *before}, uses).size();
-    };
-    QCOMPARE(wrong("Broker 0 killed at 00:07. 2 new leaders: orders-0 on broker 1, orders-1 on broker 1.", ""), 0);
-    QCOMPARE(wrong("Broker 0 killed at 00:07. 3 new leaders: orders-0 on broker 1, orders-1 on broker 1.", ""), 1);
-    QCOMPARE(wrong("Broker 2 running. 2 new leaders: orders-0 on broker 1, orders-1 on broker 1.", ""), 1);
-    QCOMPARE(wrong("Broker 2 running.", "Broker 0's session timed out 9 s after its last heartbeat. All replicas are in sync."), 2);
-  }
-
-  void noCleanElectionIsPromisedAfterACrash() {
-    NarratedRun run({"cluster brokers=3", "topic create orders assignment=0:1:2 min.insync.replicas=2", "advance 2s",
-                     "kill broker 2", "advance 12s", "kill broker 1", "advance 12s", "kill broker 0", "advance 12s"});
-    QVERIFY2(run.explanation().contains("Kafka waits for brokers 0, 1, and then elects the last known leader of"),
-             qPrintable(run.explanation()));
-    QVERIFY(!run.explanation().contains("A clean election"));
-  }
-
-  void theHeadlineNamesTheBrokerThatIsDown() {
-    NarratedRun run(threePartitions());
-    run.run({"kill broker 0", "advance 1s", "start broker 0", "advance 4s", "kill broker 2", "advance 6s"});
-    QVERIFY2(run.headline().startsWith("Broker 2 killed (SIGKILL). 1 leader unreachable."), qPrintable(run.headline()));
-  }
-
-  void theCutThatBlocksACommitIsNamed() {
-    NarratedRun run({"cluster brokers=4", "topic create orders assignment=0:1", "producer start p topic=orders rate=5/s acks=1",
-                     "advance 5s", "cut 0<->1", "cut 2<->3", "advance 1s"});
-    QVERIFY2(run.explanation().startsWith("The link from broker 0 to broker 1 is cut."), qPrintable(run.explanation()));
-  }
-
-  void aStalledProducerComesBeforeThePartitionsThatCanCommit() {
-    NarratedRun run({"cluster brokers=3", "topic create orders assignment=0:1,0:2",
-                     "producer start p topic=orders rate=9/s key=sequence", "advance 5s", "isolate broker 1", "advance 6s"});
-    QVERIFY2(run.explanation().startsWith("Producer p is stalled"), qPrintable(run.explanation()));
-    QVERIFY2(run.explanation().contains("can commit on 1 of 2 partitions"), qPrintable(run.explanation()));
-  }
-
-  void aStallOfSomePartitionsSaysSo() {
-    NarratedRun run({"cluster brokers=3", "topic create orders assignment=0:1,0:2", "consumer start c group=g topic=orders",
-                     "producer start p topic=orders rate=9/s acks=1 key=sequence", "advance 9s", "lag broker 1 60s", "advance 9s"});
-    QVERIFY2(run.explanation().endsWith("Consumers see nothing new on the stalled partitions."), qPrintable(run.explanation()));
-  }
-
-  void oneLineReconcilesTheNumbersOfALoss() {
-    NarratedRun run({"cluster brokers=3", "topic create orders assignment=0:1:2", "advance 1s", "freeze replica orders-0 1",
-                     "freeze replica orders-0 2", "produce orders count=5 acks=0", "produce orders count=5 acks=1",
-                     "producer start all topic=orders rate=100/s count=5 acks=all linger.ms=200", "advance 1s", "kill broker 0",
-                     "thaw replica orders-0 1", "thaw replica orders-0 2", "advance 12s"},
-                    true);
-    QVERIFY2(run.headline().contains("10 records lost."), qPrintable(run.headline()));
-    QVERIFY2(run.explanation().startsWith("Without acks=all, those writes did not wait for followers. Of 15 divergent records: 5 "
-                                          "acknowledged and lost, 5 lost with acks=0, 5 that the old "
-                                          "leader had not acknowledged."),
-             qPrintable(run.explanation()));
-  }
-
-  void nextNamesAComingLossAndRecovery() {
-    NarratedRun run({"cluster brokers=3", "topic create orders assignment=0:1:2", "advance 1s", "freeze replica orders-0 1",
-                     "freeze replica orders-0 2", "producer start web topic=orders rate=5/s acks=1", "advance 1s", "kill broker 0",
-                     "advance 2s"},
-                    true);
-    QVERIFY2(run.nextLine().contains("acknowledged records of web are lost."), qPrintable(run.nextLine()));
-    QVERIFY2(run.nextLine().endsWith("producer web is no longer stalled."), qPrintable(run.nextLine()));
-  }
-
-  void aCaptionDoesNotOutliveItsAction() {
-    NarratedRun run(
-        {"cluster brokers=3", "topic create orders assignment=0:1", "advance 1s", "produce orders count=1", "advance 40s"});
-    QCOMPARE(run.headline(), "Producer produce1 has finished.");
-    run.run({"reassign orders-0 replicas=0,1,2", "advance 40s"});
-    QVERIFY2(run.headline().startsWith("Partition orders-0: reassignment complete"), qPrintable(run.headline()));
+    QVERIFY2(headline.contains("Commits wait"), qPrintable(headline));
   }
 
   void aLagThatFallsIsNotCalledGrowing() {
@@ -386,46 +385,43 @@ class TestCaptions : public QObject, private HandWindow {
     QVERIFY2(!run.headline().contains("growing"), qPrintable(run.headline()));
   }
 
-  void everyClaimBelongsToItsCausalChain() {
-    std::map<QString, int> uses;
-    int failures = 0;
-    std::vector<unsigned> seeds(tests::seeds(12U, 400U));
-    std::iota(seeds.begin(), seeds.end(), 1U);
-    // In these, records are lost long after the leader rebalance that caused it.
-    seeds.insert(seeds.end(), {46, 250, 309});
-    // In these, an election or a fault coincides with a broker's failure, or only some of the lost records are still divergent.
-    seeds.insert(seeds.end(), {28, 48, 241, 294});
-    for (const unsigned seed : seeds) {
-      if (failures >= 20) break;
+  void everyCountdownIsShortInEveryLanguage() {
+    using Until = explain::Countdown::Until;
+    for (const char* language : {"en", "zh_TW", "zh_CN"}) {
+      Language::instance().choose(language);
+      for (int until = 0; until <= static_cast<int>(Until::failure); ++until) {
+        for (const Duration left : {millis(80), millis(6500), secs(270)}) {
+          const QString words = countdownWords(static_cast<Until>(until), left);
+          QVERIFY2(wordCount(words) > 2 && wordCount(words) <= kCountdownWordsMax, qPrintable(words));
+        }
+      }
+    }
+  }
+
+  void everyCaptionIsShortAndMentionsEachStalledClient() {
+    for (unsigned seed = 1; seed <= tests::seeds(18U, 600U); ++seed) {
+      const char* language = std::array{"en", "en", "en", "en", "zh_TW", "zh_CN"}.at(seed % 6);
+      Language::instance().choose(language);
       std::mt19937 random(seed);
-      QStringList script{seed % 3 == 0 ? "cluster brokers=4 preset=2.8" : "cluster brokers=4",
+      QStringList script{seed % 4 == 0 ? "cluster brokers=4 racks=a,b preset=2.8" : "cluster brokers=4 racks=a,b combined=3",
                          "topic create orders partitions=4 replication=3 min.insync.replicas=2",
+                         "topic create idle partitions=2 replication=1",
                          "producer start checkout topic=orders acks=all rate=3/s key=sequence",
-                         "producer start logs topic=orders acks=1 rate=3/s key=sequence",
-                         seed % 2 == 0 ? "advance 200s" : "advance 3s"};
+                         "producer start logs topic=orders acks=1 rate=1/s partition=1",
+                         "consumer start billing group=g topic=orders",
+                         "consumer start audit group=g topic=orders",
+                         "advance 8s"};
       NarratedRun run(script);
-      QStringList wrong;
-      for (int step = 0; step < 60 && wrong.isEmpty(); ++step) {
+      for (int step = 0; step < 60; ++step) {
         for (auto actions = random() % 3; actions > 0; --actions)
           if (const QString action = randomAction(random); run.attempt(action)) script << action;
-        const std::array waits{1, 300, 2000, 6000, 14000};
-        script << QStringLiteral("advance %1ms").arg(waits.at(random() % waits.size()));
+        script << QStringLiteral("advance %1ms").arg(std::array{1, 300, 2000, 6000, 14000}.at(random() % 5));
         run.run({script.back()});
-        const auto before = run.now();
-        script << "advance 1100ms";
-        run.run({script.back()});
-        wrong = tests::falseSentences(run.headline(), run.explanation(), {run.events(), *run.now(), *before}, uses);
+        const QStringList faults = wordingFaults(run, language == QLatin1String("en"));
+        QVERIFY2(faults.isEmpty(),
+                 qPrintable(QStringList{faults.join(", "), run.headline(), run.line(), script.join("; ")}.join(" | ")));
       }
-      if (wrong.isEmpty()) continue;
-      ++failures;
-      qInfo("seed %u: %s\n  in: %s / %s", seed, qPrintable(wrong.join(" | ")), qPrintable(run.headline()),
-            qPrintable(run.explanation()));
-      qInfo("script: %s", qPrintable(script.join("; ")));
     }
-    QCOMPARE(failures, 0);
-    for (const char* rule : {"broker action", "elections", "replica list", "preferred leader", "session", "ISR change", "outage",
-                             "loss", "followers", "sole copies", "reassurance"})
-      QVERIFY2(uses[rule] > 0, rule);
   }
 };
 

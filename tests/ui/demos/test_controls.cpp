@@ -81,7 +81,8 @@ class TestControls : public QObject, private HandWindow {
     QCOMPARE(ledger().acked, 170);
     click("producer/orders/acks/1", "1s");
     QCOMPARE(ledger().acked, 230);
-    QVERIFY2(caption().contains("acks=1 still write, but consumers cannot read"), qPrintable(caption()));
+    run("advance 1s");
+    QVERIFY2(caption().endsWith("6 partitions under min ISR. Consumer c1 is stalled."), qPrintable(caption()));
   }
 
   void acksOneWaitsForNoFollower() {
@@ -90,7 +91,8 @@ class TestControls : public QObject, private HandWindow {
     run("advance 14s");
     click("producer/orders/acks/1", "6050ms");
     QVERIFY(!shown().producers.front().waits_since);
-    QVERIFY2(caption().contains("in flight with its previous settings"), qPrintable(caption()));
+    QVERIFY(shown().producers.front().draining > 0);
+    QVERIFY2(!caption().contains("orders"), qPrintable(caption()));
   }
 
   void theCaptionExplainsTheWaitAfterMinIsrIsLowered() {
@@ -98,7 +100,7 @@ class TestControls : public QObject, private HandWindow {
     click("topic/test_repli/min_isr/3", "1s");
     click("broker/1/kill", "12s");
     click("topic/test_repli/min_isr/2", "1s");
-    QVERIFY2(caption().contains("moves only with the next write"), qPrintable(caption()));
+    QVERIFY2(caption().contains("Producer orders is stalled: the high watermark does not advance."), qPrintable(caption()));
     press(button(Button::skip));
     QVERIFY(until([&] { return ledger().acked > 300; }, 3000));
   }
@@ -108,12 +110,13 @@ class TestControls : public QObject, private HandWindow {
     run("producer stop orders");
     run("lag broker 1 40s");
     run("advance 50s");
-    QVERIFY2(caption().contains("The ISR keeps broker 1 on 4 partitions where no record is missing."), qPrintable(caption()));
+    QVERIFY2(caption().contains("The ISR keeps broker 1 where no record is missing."), qPrintable(caption()));
   }
 
   void electNowEndsTheWaitForAnUncleanElection() {
     awaitUncleanElection();
-    QVERIFY2(caption().contains("controller's check, in 240 s (every 300 s)"), qPrintable(caption()));
+    QVERIFY2(caption().contains("The election awaits the controller's check."), qPrintable(caption()));
+    QCOMPARE(window_->timeBar().nextLine()->text(), "Unclean election in 240 s");
     press(button(Button::elect));
     QCOMPARE(partition(0).leader, BrokerId{0});
     QVERIFY(!button(Button::elect)->isVisible());
@@ -125,7 +128,7 @@ class TestControls : public QObject, private HandWindow {
     QVERIFY2(!button(Button::skip)->isVisible(), "the session times out within 10 s");
     run("advance 12s");
     click("broker/1/power", "12s");
-    QVERIFY2(caption().contains("Preferred leaders wait for the controller's check, in 270 s"), qPrintable(caption()));
+    QCOMPARE(window_->timeBar().nextLine()->text(), "Preferred election in 270 s");
     QVERIFY(button(Button::elect)->isVisible());
     core_->engine().set_precise(true);
     run("advance 1ms");
@@ -149,7 +152,7 @@ class TestControls : public QObject, private HandWindow {
     click("broker/1/kill", "12s");
     run("reassign test_repli-0 replicas=1");
     run("advance 5s");
-    QVERIFY2(caption().contains("The reassignment waits for broker 1 to join the ISR."), qPrintable(caption()));
+    QVERIFY2(caption().contains("The reassignment waits for broker 1."), qPrintable(caption()));
     click("broker/1/power", "12s");
     QCOMPARE(partition(0).replicas.size(), std::size_t{1});
   }

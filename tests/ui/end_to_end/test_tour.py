@@ -63,10 +63,10 @@ def bootstrap_port(desktop):
 def stop_and_start_a_broker(desktop):
     desktop.expect_caption("All replicas are in sync.")
     desktop.click("Stop broker 2")
-    desktop.expect_caption("Broker 2 stopped. 2 new leaders: test_repli-0 on broker 0, test_repli-4 on broker 1.")
-    desktop.expect_caption("Broker 0 was the first remaining in-sync replica in the list 2, 0, 1 of test_repli-0.")
+    desktop.expect_caption("Broker 2 stopped. 2 new leaders.")
+    desktop.expect_caption("Writes did not stop.")
     desktop.click("Start broker 2")
-    desktop.expect_caption("Broker 2 joined the ISR of 6 partitions.")
+    desktop.expect_caption("Broker 2 started. It joined 6 ISRs.")
 
 
 def follow_tour(desktop):
@@ -77,31 +77,32 @@ def follow_tour(desktop):
     desktop.click("Kill broker 1")
     desktop.expect_caption("2 leaders unreachable.")
     desktop.click("Play")
-    desktop.expect_caption("Broker 1 killed (SIGKILL). 2 new leaders")
+    desktop.expect_caption("Broker 1 killed. 2 new leaders")
     desktop.expect_caption("Why?")
     desktop.expect_caption("Nothing was lost or duplicated.")
 
     desktop.click("Compare settings")
     desktop.click("acks=1, min ISR 1–2")
     desktop.wait_until_gone("Update")
-    desktop.expect_caption("Writes to 2 partitions stopped for")
+    desktop.expect_caption("Writes stalled on 2 of 6 partitions")
     desktop.click("acks=1, min ISR 1–2")
     desktop.expect("Update")
-    desktop.expect_caption("Broker 1 killed (SIGKILL). 2 new leaders")
+    desktop.expect_caption("Broker 1 killed. 2 new leaders")
     desktop.click("Close")
     desktop.expect("Compare settings")
 
     desktop.click("Topic test_repli: min.insync.replicas=3")
     desktop.expect_caption("6 partitions under min ISR.")
+    desktop.expect_caption("Producer orders is stalled: NOT_ENOUGH_REPLICAS.")
     desktop.click("acks 1 for producer orders")
-    desktop.expect_caption("acks=0 or acks=1 still write")
+    desktop.expect_caption("Consumer c1 is stalled.")
     desktop.click("Start broker 1")
-    desktop.expect_caption("Broker 1 joined the ISR of 6 partitions.")
+    desktop.expect_caption("Broker 1 started. It joined 6 ISRs.")
 
     desktop.click("Undo")
-    desktop.expect_caption("Still under min ISR: 6 partitions.")
+    desktop.expect_caption("6 partitions under min ISR.")
     desktop.click("Redo")
-    desktop.expect_caption("Broker 1 joined the ISR of 6 partitions.")
+    desktop.expect_caption("Broker 1 started. It joined 6 ISRs.")
     desktop.click("Elect now")
     desktop.expect_caption("2 new leaders")
     desktop.click("Start over")
@@ -116,7 +117,7 @@ def follow_tour(desktop):
     create_topic_in_console(desktop)
 
     with socket.create_connection(("127.0.0.1", bootstrap_port(desktop))):
-        desktop.expect("real clients are connected")
+        desktop.expect("No forecast")
 
     desktop.click("Lessons")
     desktop.expect("Open a lesson from a file")

@@ -53,11 +53,11 @@ class TestModels : public QObject {
     const Event rebalance = event(3, EventKind::group_rebalance, "new generation");
     const CaptionText disk = narrate(s, {.all = {&full, &overran}});
     QCOMPARE(disk.headline.front(), QStringLiteral("A directory is full."));
-    QVERIFY(disk.mood == CaptionText::Mood::alarm && disk.subject == full.seq);
+    QVERIFY(disk.mood == CaptionText::Mood::alarm && explain::situation_of(s, {.all = {&full, &overran}}).event == full.seq);
     QCOMPARE(narrate(s, {.actions = {&full}, .all = {&full}}).headline.front(), QStringLiteral("A directory is full."));
 
     const Event halted{.seq = EventSeq{4}, .kind = EventKind::broker_state, .title = "broker.halted"_msg, .args = {"0"}, .reason = EventReason::halted};
-    QVERIFY(narrate(s, {.all = {&halted}}).explanation.front().contains("empty disk"));
+    QCOMPARE(narrate(s, {.all = {&halted}}).headline.front(), QStringLiteral("Broker 0 halted."));
 
     explain::RecentEvents recent{.all = {&rebalance, &overran, &rebalance, &rebalance}};
     QCOMPARE(narrate(s, recent).headline.front(), QStringLiteral("C1 is too slow."));

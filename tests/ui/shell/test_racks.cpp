@@ -7,6 +7,7 @@
 #include <QPushButton>
 #include <QRadioButton>
 
+#include "core/explain/racks.h"
 #include "tests/ui/window_program.h"
 #include "ui/canvas/layout/scene.h"
 #include "ui/canvas/widget/cluster_canvas.h"
@@ -88,9 +89,10 @@ class TestRacks : public QObject, private TimeWindow {
     keepPicture(*window_, "stretched.png");
 
     clickControl("rack/west/isolate");
-    QVERIFY(until([&] { return caption().contains("that it leads"); }));
-    QVERIFY2(caption().startsWith("Rack west is cut off. The controller quorum is in racks east and witness."),
-             qPrintable(caption()));
+    QVERIFY(until([&] {
+      return caption().startsWith("Rack west isolated.") && !shown().topics.front()->partitions.front()->replicas.back().in_isr;
+    }));
+    QCOMPARE(explain::quorum_side_of(shown()), (std::vector<std::string>{"east", "witness"}));
     QCOMPARE(matrix().controlName("rack/west/isolate"), "Reconnect rack west");
     QCOMPARE(shown().time.undo, std::string("isolate rack west"));
     keepPicture(*window_, "split.png");
@@ -102,10 +104,10 @@ class TestRacks : public QObject, private TimeWindow {
     QCOMPARE(matrix().controlName("rack-link/east/west"), "Link between racks east and west: 100 ms");
     clickControl("rack-link/east/west");
     chooseFromMenu("Cut the link");
-    QVERIFY2(caption().startsWith("The link between racks east and west is cut."), qPrintable(caption()));
+    QVERIFY2(caption().contains("rack east \u2194 rack west is cut."), qPrintable(caption()));
     clickControl("rack/witness/kill");
     QCOMPARE(matrix().controlName("rack/witness/kill"), "Start rack witness");
-    QVERIFY2(caption().contains("No side has the controller quorum."), qPrintable(caption()));
+    QVERIFY2(caption().contains("No controller is active."), qPrintable(caption()));
   }
 
   void aCellKnowsItsColumnWhenRacksReorderTheBrokers() {

@@ -39,14 +39,14 @@ class TestFuture : public QObject, private TimeWindow {
   void whatComesIsWrittenOutAndAClickGoesToJustBeforeIt() {
     open(true);
     run("advance 10s");
-    QCOMPARE(bar().nextLine()->words(), QString());
+    QCOMPARE(bar().nextLine()->text(), QString());
     QVERIFY(!bar().nextLine()->isEnabled());
     const QRect before = track().geometry();
     const int height = bar().height();
     run("kill broker 2");
     const Time fenced = firstComes();
     QVERIFY(fenced > shown().now);
-    QVERIFY2(bar().nextLine()->words().contains(QStringLiteral("broker 2 is fenced, 2 leaders move")), qPrintable(bar().nextLine()->words()));
+    QVERIFY2(bar().nextLine()->text().startsWith("Election in "), qPrintable(bar().nextLine()->text()));
     QCOMPARE(track().geometry(), before);
     QCOMPARE(bar().height(), height);
     QTest::mouseClick(&track(), Qt::LeftButton, {}, point(fenced));
@@ -56,7 +56,7 @@ class TestFuture : public QObject, private TimeWindow {
     core_->resume();
     pass(20);
     QCOMPARE(shown().brokers[2]->registration, api::Registration::fenced);
-    QVERIFY2(!bar().nextLine()->words().contains(QStringLiteral("is fenced")), qPrintable(bar().nextLine()->words()));
+    QVERIFY2(!bar().nextLine()->text().startsWith("Election in "), qPrintable(bar().nextLine()->text()));
   }
 
   void theLineItselfGoesThereToo() {
@@ -77,7 +77,7 @@ class TestFuture : public QObject, private TimeWindow {
     run("advance 20s");
     core_->seek_to(before_start);
     QVERIFY(becomes([](const Snapshot& s) { return !s.time.live && s.now == Time{1000000}; }));
-    QVERIFY2(bar().nextLine()->words().startsWith(QStringLiteral("Without further actions, in ")), qPrintable(bar().nextLine()->words()));
+    QVERIFY2(bar().nextLine()->text().startsWith("Election in "), qPrintable(bar().nextLine()->text()));
     const Time fenced = firstComes();
     QTest::mouseClick(bar().nextLine(), Qt::LeftButton, {}, QPoint(20, 8));
     QVERIFY(becomes([&](const Snapshot& s) { return s.time.live && s.now == fenced - micros(1); }));
@@ -133,7 +133,7 @@ class TestFuture : public QObject, private TimeWindow {
     QCOMPARE(lessons->player().phase(), LessonPlayer::Phase::asking);
     settle();
     QVERIFY(shown().future == nullptr);
-    QVERIFY(bar().nextLine()->words().isEmpty());
+    QVERIFY(bar().nextLine()->text().isEmpty());
     lessons->player().answer(0);
     if (lessons->player().phase() == LessonPlayer::Phase::turn) lessons->player().forward();
     QVERIFY(until([&] { return lessons->player().pause() != nullptr; }));
@@ -145,7 +145,7 @@ class TestFuture : public QObject, private TimeWindow {
     open(true);
     core_->engine().set_precise(true);
     pass(20);
-    QVERIFY2(bar().nextLine()->words().contains(QStringLiteral("real clients")), qPrintable(bar().nextLine()->words()));
+    QVERIFY2(bar().nextLine()->toolTip().contains("real clients"), qPrintable(bar().nextLine()->text()));
     QVERIFY(!bar().nextLine()->isEnabled());
   }
 };

@@ -29,6 +29,7 @@ CellNote cellNoteOf(const api::Snapshot& snapshot, const ViewState& view, const 
                     const api::ReplicaView& replica) {
   CellNote note;
   note.details = view.details;
+  note.lacks_leader = partition.leader == kNoBroker;
   note.lagging = replica.status() == api::ReplicaStatus::lagging;
   note.commits_wait = partition.under_min_isr || any_of(partition.replicas, explain::is_awaited);
   const api::BrokerView* broker = findBroker(snapshot, replica.broker);
@@ -68,6 +69,9 @@ QStringList faultTexts(const api::ReplicaView& replica, const CellNote& note) {
 }  // namespace
 
 QStringList cellStateTexts(const api::ReplicaView& replica, const CellNote& note, bool with_lag) {
+  // A small cell has no room for the badge, and without a leader the ELR decides the election.
+  if (replica.in_elr && note.lacks_leader && !replica.online && !replica.dir_offline)
+    return {CanvasText::tr("Offline, in the ELR"), CanvasText::tr("In the ELR"), CanvasText::tr("ELR")};
   if (QStringList fault = faultTexts(replica, note); !fault.isEmpty()) return fault;
   QString state;
   switch (replicaState(replica)) {

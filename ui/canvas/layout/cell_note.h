@@ -15,6 +15,8 @@ struct CellNote {
   bool lagging = false;
   /// The high watermark waits for an ISR member that is offline or lagging, or for the ISR to reach min ISR.
   bool commits_wait = false;
+  /// Its partition is offline.
+  bool lacks_leader = false;
   /// Its broker waits for its previous session to end. It already replicates, so "Offline" would contradict the growing log.
   bool waits_to_register = false;
   /// The first of its records that no other broker has, unless a follower is about to fetch them. Otherwise it is -1.

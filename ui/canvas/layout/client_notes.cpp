@@ -62,7 +62,7 @@ void ClientNotes::addSession(const api::ConsumerView& consumer, Time now) {
 void ClientNotes::addConsumer(const api::Snapshot& snapshot, const api::ConsumerView& consumer) {
   using Kind = explain::ReadProgress::Kind;
   const explain::ReadProgress progress = explain::read_progress_of(snapshot, consumer);
-  const QString words = CostWords::readProgress(progress, consumer, snapshot.now);
+  const QString words = CostWords::readProgress(progress, consumer, snapshot);
   if (progress.kind == Kind::stalled || progress.kind == Kind::delayed) {
     addNotice({words, hiddenRecordsText(consumer)}, Tone::notice);
   } else {

@@ -48,9 +48,10 @@ ReplicaWords goneWords(const api::Snapshot& s, const api::BrokerView& b, const a
   ReplicaWords w{{brokerStateWord(b)}, {}, Icon::cross, brokerStateTone(b)};
   if (b.state == api::BrokerState::paused) w.icon = Icon::pause;
   if (b.state == api::BrokerState::starting) w.icon = Icon::hourglass;
-  if (p.leader.v < 0 && (r.in_isr || r.in_elr))
-    w.why = explain::awaited_brokers(p, s).clean.contains(r.broker) ? CanvasText::tr("has all committed records: can lead when it returns")
-                                                                   : CanvasText::tr("can lead only by unclean election");
+  const explain::AwaitedBrokers awaited = p.leader.v < 0 ? explain::awaited_brokers(p, s) : explain::AwaitedBrokers{};
+  if (awaited.clean.contains(r.broker)) w.why = CanvasText::tr("has all committed records: can lead when it returns");
+  else if (awaited.unclean.contains(r.broker)) w.why = CanvasText::tr("Kafka waits for it, and then elects the last known leader");
+  else if (p.leader.v < 0 && (r.in_isr || r.in_elr)) w.why = CanvasText::tr("can lead only by unclean election");
   else if (r.in_isr) w.why = CanvasText::tr("still in the ISR");
   else if (b.previous_session_ends)
     w.why = CanvasText::tr("cannot register until its old session ends in %1").arg(coming::left(std::max(*b.previous_session_ends - s.now, Duration{})));

@@ -1,6 +1,5 @@
 #include "ui/canvas/layout/side_layout.h"
-#include "core/explain/client_targets.h"
-#include "core/explain/stall.h"
+#include "core/explain/replica_status.h"
 #include "ui/canvas/layout/rerun_table.h"
 #include "ui/canvas/layout/verdict.h"
 
@@ -40,6 +39,11 @@ enum class Counters { all, usual, fewest };
 
 bool hasStalled(const api::ProducerView& p) { return p.longest_ack_wait > api::kUsualWait + millis(p.linger_ms); }
 
+bool lacksLeader(const api::Snapshot& s, const std::string& topic) {
+  const auto is_down = [](const auto& p) { return explain::status_of(*p) >= explain::PartitionStatus::unreachable_leader; };
+  return any_of(s.topics, [&](const auto& t) { return t->name == topic && any_of(t->partitions, is_down); });
+}
+
 std::vector<LedgerLine> ledgerLines(const api::Snapshot& s, const api::ProducerView& p, Counters counters) {
   const bool full = counters == Counters::all, fewest = counters == Counters::fewest;
   const api::LedgerView& l = p.ledger;
@@ -59,7 +63,7 @@ std::vector<LedgerLine> ledgerLines(const api::Snapshot& s, const api::ProducerV
       {{CanvasText::tr("Sent")}, shows_sent ? l.sent : 0, Tone::text, shows_sent && !fewest},
       {{CanvasText::tr("Acked")}, l.acked, Tone::text, p.acks != api::Acks::none && !fewest},
       // A partition without a running leader has no high watermark to count from.
-      {uncommitted_labels, uncommitted, Tone::notice, false, uncommitted > 0 && explain::unavailable_partitions(s, p) > 0},
+      {uncommitted_labels, uncommitted, Tone::notice, false, uncommitted > 0 && lacksLeader(s, p.topic)},
       {{CanvasText::tr("On one broker only"), CanvasText::tr("One replica")}, on_one_broker, Tone::notice, false},
       {{CanvasText::tr("Waiting")}, waits || s.paused ? p.unanswered : 0, waits ? Tone::notice : Tone::text, !p.real && p.running && !fewest},
       {{CanvasText::tr("Failed but written")}, l.kept_unacked, l.kept_unacked > 0 ? Tone::notice : Tone::text, full},
@@ -274,8 +278,8 @@ ConsumerCard layoutConsumer(const api::Snapshot& s, int index, double x, double 
     addLine(FontRole::small_bold, v.held > 0 ? Tone::packet_consume : Tone::text_dim, {CanvasText::tr("%n record(s) acquired", nullptr, pluralOf(v.held))});
   } else if (showsLag(v)) {
     Lag behind = consumerLag(s, v);
-    // Its positions may belong to a log that an election has replaced.
-    if (behind.records == 0 && explain::lacks_coordinator(v)) behind = {0, false};
+    // A stalled consumer does not see the records that wait for it, and an election may have replaced the log of its positions.
+    if (behind.records == 0 && v.wait && v.wait->is_stall) behind = {0, false};
     const bool large = behind.records > 100;
     const bool is_fetching = behind.records > 0 && explain::read_progress_of(s, v).is_up_to_date();
     addLine(large ? FontRole::small_bold : FontRole::small, large ? Tone::notice : Tone::text_dim,

@@ -1,9 +1,9 @@
 #include "ui/canvas/layout/verdict.h"
 
 #include "core/api/client_views.h"
-#include "core/explain/client_targets.h"
-#include "core/explain/stall.h"
+#include "core/explain/client_cost.h"
 #include "ui/shared/broker_words.h"
+#include "ui/shared/coming.h"
 #include "ui/shared/cost_words.h"
 #include "ui/shared/words.h"
 
@@ -65,8 +65,12 @@ Verdict verdictOf(const api::Snapshot& s, const api::ProducerView& p) {
     if (p.unanswered == 0) return {{CanvasText::tr("No ack for %1 s").arg(seconds), CanvasText::tr("No ack yet")}, Icon::hourglass, Tone::notice};
     return {{CanvasText::tr("%1 waiting, oldest %2 s").arg(count, seconds), CanvasText::tr("%1 waiting").arg(count), CanvasText::tr("No ack yet")}, Icon::hourglass, Tone::notice};
   }
-  if (const int unavailable = explain::unavailable_partitions(s, p); unavailable > 0)
-    return {{CanvasText::tr("%n partition(s) unavailable", nullptr, unavailable)}, Icon::warning, Tone::trouble, true};
+  if (p.wait && p.wait->obstacle.blocks)
+    return {{coming::begun(CostWords::reason(p.wait->obstacle))}, Icon::hourglass, Tone::notice, true};
+  // The brokers do not see whether a real producer waits, so an old acknowledgement says nothing about the present.
+  const Duration quiet = p.real && p.record ? s.now - p.record->progressed_at.value_or(s.now) : Duration{};
+  if (quiet > api::kUsualWait * 2)
+    return {{CanvasText::tr("Last ack %1 s ago").arg(quiet.ms() / 1000)}, Icon::ring, Tone::text_dim};
   if (p.ledger.acked == 0) return {{CanvasText::tr("No ack yet")}, Icon::ring, Tone::text_dim};
   if (const std::int64_t at_risk = p.pending ? p.pending->acked_at_risk : 0; at_risk > 0)
     return {{(p.ledger.unconfirmed > 0 ? CanvasText::tr("%1 record(s) at risk", nullptr, pluralOf(at_risk))

@@ -185,7 +185,7 @@ void note_error(World& world, ProducerIndex producer, TopicPartition tp, BrokerI
     p.last_error = ErrorCode::NONE;
     return;
   }
-  client_records::failed(world, p, tp, world.now());
+  client_records::failed(world, p, tp, world.now(), 0);
   if (p.last_error != error) {
     Event e;
     e.kind = EventKind::produce_error;

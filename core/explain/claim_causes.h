@@ -1,0 +1,57 @@
+// Finds the first causes of a claim, and decides which of them a caption names.
+#pragma once
+
+#include <algorithm>
+#include <set>
+#include <vector>
+
+#include "core/explain/causal_chain.h"
+
+namespace hw::explain {
+
+template <class T>
+void sort_unique(std::vector<T>& items) {
+  std::sort(items.begin(), items.end());
+  items.erase(std::unique(items.begin(), items.end()), items.end());
+}
+
+/// Whether two sorted lists have a common item.
+template <class T>
+bool overlap(const std::vector<T>& a, const std::vector<T>& b) {
+  for (auto first = a.begin(), second = b.begin(); first != a.end() && second != b.end(); ++(*first < *second ? first : second))
+    if (*first == *second) return true;
+  return false;
+}
+
+struct NamedCause {
+  const Event* event = nullptr;
+  /// It is the last action, or a fault that still holds. Any other cause must not be worded in the present tense.
+  bool is_current = false;
+};
+
+/// What claims are made from. It refers to the snapshot and the events.
+class ClaimEvidence {
+ public:
+  ClaimEvidence(const api::Snapshot& shown, const RecentEvents& events);
+
+  const api::Snapshot& snapshot;
+  const RecentEvents& recent;
+  /// The most serious changes since the last action.
+  const CausalChain chain;
+
+  const Event* find(EventSeq seq) const;
+  /// The sorted first causes of these events.
+  std::vector<EventSeq> roots_of(std::vector<EventSeq> events) const;
+  /// The same for the events behind an obstacle. A repair or a much older setting is left out if a fault remains.
+  std::vector<EventSeq> faults_of(std::vector<EventSeq> events) const;
+  /// The faults behind that kind of trouble in these sorted partitions. On a real cluster, they come from the recent changes.
+  std::vector<EventSeq> faults_of(api::StallReason reason, const std::vector<TopicPartition>& partitions) const;
+  std::vector<EventSeq> chain_roots() const;
+  /// Leaves out the faults that a later one has replaced, and the start of a broker whose failure is named.
+  std::vector<NamedCause> named(const std::vector<EventSeq>& causes) const;
+
+ private:
+  std::set<EventSeq> holding_;
+};
+
+}  // namespace hw::explain

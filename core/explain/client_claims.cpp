@@ -1,0 +1,253 @@
+#include "core/explain/client_claims.h"
+
+#include <set>
+
+#include "core/api/client_views.h"
+#include "core/api/snapshot_lookup.h"
+#include "core/base/search.h"
+
+namespace hw::explain {
+namespace {
+
+using api::StallReason;
+
+constexpr Duration kErrorIsRecent = secs(2);
+// A stall ends within this time of its repair, because clients back off.
+constexpr Duration kTimeToResume = secs(3);
+
+template <class T>
+void append(std::vector<T>& to, const std::vector<T>& more) {
+  to.insert(to.end(), more.begin(), more.end());
+}
+
+bool is_own_stall(const api::WaitView& wait) { return wait.is_stall && wait.obstacle.reason != StallReason::unowned; }
+
+void add_wait(Claim& claim, const api::WaitView& wait) {
+  if (wait.partition.topic.v >= 0 && wait.partition.partition.v >= 0) claim.partitions.push_back(wait.partition);
+  append(claim.causes, wait.obstacle.causes);
+}
+
+/// Sets the share to the claim's partitions among all partitions of their topics.
+void count_partitions(Claim& claim, const api::Snapshot& snapshot) {
+  std::set<TopicIndex> topics;
+  for (const TopicPartition partition : claim.partitions) topics.insert(partition.topic);
+  claim.count = std::ssize(claim.partitions);
+  for (const TopicIndex index : topics)
+    if (const api::TopicView* topic = api::topic_in(snapshot, index)) claim.total += std::ssize(topic->partitions);
+}
+
+template <class Client>
+std::optional<Claim> stall_in_record(const api::Snapshot& snapshot, const Client& client) {
+  if (!client.record || !client.wait || none_of(client.record->waits, is_own_stall)) return std::nullopt;
+  Claim claim{.kind = ClaimKind::stalled, .clients = {client.index}, .obstacle = client.wait->obstacle};
+  bool as_a_whole = false;
+  for (const api::WaitView& wait : client.record->waits) {
+    if (!is_own_stall(wait)) continue;
+    as_a_whole = as_a_whole || wait.partition.partition.v < 0;
+    claim.duration = std::max(claim.duration, snapshot.now - wait.since);
+    add_wait(claim, wait);
+  }
+  if (claim.causes.empty()) claim.causes = client.record->stall_causes;
+  sort_unique(claim.partitions);
+  if (!as_a_whole) count_partitions(claim, snapshot);
+  if (claim.count >= claim.total && !client.wait->is_partial) claim.count = claim.total = 0;
+  if (claim.total == 0 && !client.wait->is_partial) claim.duration = snapshot.now - client.wait->stalled_since;
+  return claim;
+}
+
+/// Calls visit(client) for each producer and consumer that has a record.
+template <class Visit>
+void for_each_record(const api::Snapshot& snapshot, const Visit& visit) {
+  for (const api::ProducerView& producer : snapshot.producers)
+    if (producer.record) visit(producer);
+  for (const api::ConsumerView& consumer : snapshot.consumers)
+    if (consumer.record) visit(consumer);
+}
+
+void finish(Claim claim, const ClaimEvidence& evidence, Claims& claims) {
+  sort_unique(claim.clients);
+  sort_unique(claim.partitions);
+  sort_unique(claim.brokers);
+  claim.causes = evidence.faults_of(std::move(claim.causes));
+  claims.push_back(std::move(claim));
+}
+
+void add_stalls(const ClaimEvidence& evidence, Claims& claims) {
+  std::optional<Claim> all;
+  const auto add = [&](ClientIndex client) {
+    const std::optional<Claim> own = stall_of(evidence.snapshot, client);
+    if (!own) return;
+    if (!all) {
+      all = own;
+      return;
+    }
+    all->count = all->total = 0;
+    all->duration = std::max(all->duration, own->duration);
+    if (all->obstacle.reason != own->obstacle.reason) all->obstacle = {};
+    append(all->clients, own->clients);
+    append(all->partitions, own->partitions);
+    append(all->causes, own->causes);
+  };
+  for (const api::ProducerView& producer : evidence.snapshot.producers) add(producer.index);
+  for (const api::ConsumerView& consumer : evidence.snapshot.consumers) add(consumer.index);
+  if (all) finish(std::move(*all), evidence, claims);
+}
+
+bool uses_old_leader(const api::WaitView& wait, const api::Snapshot& snapshot) {
+  const api::Obstacle& obstacle = wait.obstacle;
+  if (obstacle.reason != StallReason::stale_leader || obstacle.leader == kNoBroker) return false;
+  const api::PartitionView* partition = api::partition_in(snapshot, obstacle.partition);
+  return partition != nullptr && obstacle.partition == wait.partition && partition->leader != obstacle.leader;
+}
+
+void add_details_of_waits(const ClaimEvidence& evidence, Claims& claims) {
+  Claim unowned{ClaimKind::unowned};
+  Claim failed{ClaimKind::failed};
+  Claim old_leader{ClaimKind::old_leader};
+  for_each_record(evidence.snapshot, [&](const auto& client) {
+    for (const api::WaitView& wait : client.record->waits) {
+      if (!wait.is_stall) continue;
+      if (wait.obstacle.reason == StallReason::unowned) add_wait(unowned, wait);
+      if (wait.failed > 0) {
+        add_wait(failed, wait);
+        failed.clients.emplace_back(client.index);
+        failed.count += wait.failed;
+      }
+      if (!uses_old_leader(wait, evidence.snapshot)) continue;
+      add_wait(old_leader, wait);
+      old_leader.clients.emplace_back(client.index);
+      old_leader.brokers.push_back(wait.obstacle.leader);
+    }
+  });
+  sort_unique(unowned.partitions);
+  count_partitions(unowned, evidence.snapshot);
+  if (!unowned.partitions.empty()) finish(std::move(unowned), evidence, claims);
+  if (!failed.clients.empty()) finish(std::move(failed), evidence, claims);
+  if (!old_leader.clients.empty()) finish(std::move(old_leader), evidence, claims);
+}
+
+void add_error(const ClaimEvidence& evidence, Claims& claims) {
+  const api::ProducerView* producer = first_where(evidence.snapshot.producers, [&evidence](const api::ProducerView& each) {
+    // A stall also begins with a closed connection, which is no news beside it.
+    const bool is_answer = each.last_error != "NETWORK_EXCEPTION" && each.last_error != "REQUEST_TIMED_OUT";
+    return !each.last_error.empty() && is_answer && evidence.snapshot.now - each.last_error_at <= kErrorIsRecent &&
+           (each.acked_at <= each.last_error_at || (each.wait && each.wait->is_stall));
+  });
+  if (producer == nullptr) return;
+  Claim claim{.kind = ClaimKind::error, .clients = {producer->index}, .names = {producer->last_error}};
+  if (producer->record) claim.causes = {producer->record->error_event};
+  finish(std::move(claim), evidence, claims);
+}
+
+void add_slow_writes(const ClaimEvidence& evidence, Claims& claims) {
+  Claim slowest;
+  for (const api::ProducerView& producer : evidence.snapshot.producers) {
+    if (!producer.record || producer.real || any_of(producer.record->waits, is_own_stall)) continue;
+    Claim claim{.clients = {producer.index}, .causes = producer.record->latency_causes};
+    // Whole seconds keep a wait that grows from reading as a second countdown.
+    const Duration waited = secs(time_overdue(producer, evidence.snapshot.now).ms() / 1000);
+    const bool has_latency = producer.acks != api::Acks::none && producer.record->latency > millis(producer.linger_ms * 2);
+    claim.duration = std::max(waited, has_latency ? producer.record->latency : Duration{});
+    for (const api::WaitView& wait : producer.record->waits) append(claim.causes, wait.obstacle.causes);
+    claim.kind = claim.duration >= api::kUsualWait ? ClaimKind::slow_writes : ClaimKind::higher_latency;
+    if (claim.kind == ClaimKind::higher_latency && producer.record->latency_causes.empty()) continue;
+    if (claim.duration > slowest.duration) slowest = std::move(claim);
+  }
+  if (slowest.duration.us > 0) finish(std::move(slowest), evidence, claims);
+}
+
+void add_late_reads(const ClaimEvidence& evidence, Claims& claims) {
+  Claim latest;
+  for (const api::ConsumerView& consumer : evidence.snapshot.consumers) {
+    // The records of a consumer that is slow itself are late without any fault.
+    const bool is_slow = consumer.poll_loop && consumer.poll_loop->work.us > 0;
+    if (!consumer.record || !consumer.running || is_slow || any_of(consumer.record->waits, is_own_stall)) continue;
+    Claim claim{.kind = ClaimKind::late_reads, .clients = {consumer.index}, .causes = consumer.record->latency_causes};
+    if (!claim.causes.empty()) claim.duration = consumer.record->latency;
+    for (const api::WaitView& wait : consumer.record->waits) {
+      // Only these waits are known to be for a record.
+      if (wait.obstacle.is_known() && (wait.obstacle.reason != StallReason::high_watermark || wait.obstacle.blocks)) continue;
+      claim.duration = std::max(claim.duration, secs((evidence.snapshot.now - wait.since).ms() / 1000));
+      append(claim.causes, wait.obstacle.causes);
+    }
+    if (claim.duration >= std::max(latest.duration, api::kUsualWait)) latest = std::move(claim);
+  }
+  if (!latest.clients.empty()) finish(std::move(latest), evidence, claims);
+}
+
+/// The newest stall that the chain caused or ended, or null.
+const api::StallPeriod* stall_of_chain(const api::RecordFlow& flow, const ClaimEvidence& evidence) {
+  if (flow.stalls.empty() || flow.stalls.back().end < evidence.chain.roots.front()->time) return nullptr;
+  const api::StallPeriod& stall = flow.stalls.back();
+  const auto ends_it = [&stall](const Event* event) {
+    return event->time > stall.start && event->time <= stall.end && stall.end - event->time <= kTimeToResume;
+  };
+  const bool belongs = overlap(evidence.roots_of(stall.causes), evidence.chain_roots()) || any_of(evidence.chain.roots, ends_it) ||
+                       any_of(evidence.chain.effects, ends_it);
+  return belongs ? &stall : nullptr;
+}
+
+bool writes_went_on(const ClaimEvidence& evidence) {
+  const std::vector<api::StallPeriod>& stalls = evidence.snapshot.experience->writes.stalls;
+  const Event* election = evidence.chain.latest(EventKind::leader_changed);
+  if (election == nullptr || (!stalls.empty() && stalls.back().end >= evidence.chain.roots.front()->time)) return false;
+  const auto has_written = [&](const api::ProducerView& producer) {
+    const api::TopicView* topic = api::topic_in(evidence.snapshot, election->partition.topic);
+    return topic != nullptr && topic->name == producer.topic && producer.acked_at > election->time + api::kUsualWait * 2;
+  };
+  return any_of(evidence.snapshot.producers, has_written);
+}
+
+/// What the chain has cost the clients, once none of them waits.
+void add_aftermath(const ClaimEvidence& evidence, Claims& claims) {
+  const api::Experience* experience = evidence.snapshot.experience.get();
+  if (experience == nullptr || evidence.chain.roots.empty() || experience->writes.is_stalled() || experience->reads.is_stalled())
+    return;
+  // The brokers do not see how long a real producer waits.
+  if (experience->real_producer_seen && *experience->real_producer_seen + api::kUsualWait >= evidence.chain.roots.front()->time)
+    return;
+  const api::StallPeriod* writes = stall_of_chain(experience->writes, evidence);
+  const api::StallPeriod* stall = writes != nullptr ? writes : stall_of_chain(experience->reads, evidence);
+  if (stall == nullptr && !writes_went_on(evidence)) return;
+  claims.push_back(stall != nullptr ? claim_of(*stall) : Claim{ClaimKind::uninterrupted});
+  claims.back().causes = evidence.chain_roots();
+  claims.push_back({.kind = ClaimKind::totals, .causes = evidence.chain_roots(), .totals = delivery_totals_of(evidence.snapshot)});
+}
+
+}  // namespace
+
+std::optional<Claim> stall_of(const api::Snapshot& snapshot, ClientIndex client) {
+  if (const api::ConsumerView* consumer = api::consumer_in(snapshot, client.consumer)) return stall_in_record(snapshot, *consumer);
+  const api::ProducerView* producer = api::producer_in(snapshot, client.producer);
+  if (producer == nullptr) return std::nullopt;
+  if (producer->record) return stall_in_record(snapshot, *producer);
+  // A lab measures only the oldest record of its producers.
+  const Duration waited = time_overdue(*producer, snapshot.now);
+  if (waited <= api::kUsualWait) return std::nullopt;
+  return Claim{.kind = ClaimKind::stalled, .clients = {client}, .duration = waited};
+}
+
+Claim claim_of(const api::StallPeriod& stall) {
+  Claim claim{.kind = stall.client.consumer.v >= 0 ? ClaimKind::reads_resumed : ClaimKind::writes_resumed,
+              .duration = stall.end - stall.start};
+  if (stall.extent == api::StallPeriod::Extent::total) return claim;
+  if (stall.topic_partitions == 0 && stall.stalled_clients == stall.active_clients) return claim;
+  claim.duration = std::min(claim.duration, stall.longest_gap);
+  claim.counts_clients = stall.stalled_clients < stall.active_clients;
+  claim.count = claim.counts_clients ? stall.stalled_clients : stall.stalled_partitions;
+  claim.total = claim.counts_clients ? stall.active_clients : stall.topic_partitions;
+  return claim;
+}
+
+void add_client_claims(const ClaimEvidence& evidence, Claims& claims) {
+  const std::size_t before = claims.size();
+  add_stalls(evidence, claims);
+  add_details_of_waits(evidence, claims);
+  add_error(evidence, claims);
+  const bool is_blocked = claims.size() > before;
+  add_slow_writes(evidence, claims);
+  add_late_reads(evidence, claims);
+  if (!is_blocked) add_aftermath(evidence, claims);
+}
+
+}  // namespace hw::explain
