@@ -16,11 +16,16 @@ def check(root):
             for number, line in enumerate(lint.code(lint.read(root, name) or "").split("\n"), 1):
                 if found := FORBIDDEN.search(re.sub(r'"(\\.|[^"\\])*"', "", line)):
                     yield f"{name}:{number}: {found[0]} is not on every system; ask core/system/system.h"
+        # Debian's fmt 9 also declares it in format.h.
+        text = lint.code(lint.read(root, name) or "") if name.endswith(lint.CPP) else ""
+        if "fmt::join" in text and "<fmt/ranges.h>" not in text:
+            yield f"{name}:1: fmt::join needs <fmt/ranges.h> from fmt 11 on"
 
 
 PLANTED = {
     "core/server/serve.cpp": ("#include <sys/signalfd.h>\n#include <unistd.h>\n", 2),
     "app/main.cpp": ('setenv("A", "b", 0);\nsend(pid, SIGSTOP);\n', 2),
+    "core/api/list.cpp": ('#include <fmt/format.h>\nfmt::join(ids, ",");\n', 1),
 }
 CLEAN = {THE_ONE: "#include <unistd.h>\n", "core/api/help.h": '// SIGSTOP\nconst char* t = "hangs (SIGSTOP)";\nwait(SIGTERM);\n'}
 
