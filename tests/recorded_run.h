@@ -38,6 +38,8 @@ class RecordedRun {
     session_.go_on_from(replay.cluster());
   }
 
+  void open_ports() { take(external::Ports{}); }
+
   /// A real client sends one record to partition 0 of topic `t`, with acks=1.
   void produce(std::int32_t broker, std::string_view value) {
     std::int32_t& connection = connections_[broker];

@@ -275,4 +275,17 @@ TEST_F(SessionFiles, AnExportedScenarioNamesItsPreset) {
   EXPECT_EQ(scenario_of(run.timeline, run.made_by, BranchId{0}, {}), "cluster brokers=3 rules=0.6 preset=4.4\n");
 }
 
+TEST_F(SessionFiles, OpenPortsAloneAreNoRealClientInAnExportedScenario) {
+  RecordedRun run("cluster brokers=1");
+  const auto exported = [&run] {
+    const SessionContents contents = run.contents();
+    return scenario_of(contents.timeline, contents.made_by, BranchId{0}, history::end_of_moment(run.now()));
+  };
+  run.command("topic create t");
+  run.open_ports();
+  EXPECT_THAT(exported(), testing::Not(HasSubstr("Real clients")));
+  run.produce(0, "a");
+  EXPECT_THAT(exported(), HasSubstr("Real clients were connected"));
+}
+
 }  // namespace hw::scenario::session_file_test

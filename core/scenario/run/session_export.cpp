@@ -21,7 +21,9 @@ std::string scenario_of(const history::Timeline& timeline, const cmd::CreateClus
     if (e.before >= upto) return;
     const auto* command = get_if<Command>(&e.input);
     if (command == nullptr) {
-      clients = true;
+      // The ports are an input too, and stay open for a new cluster.
+      const auto& outside = get<external::Input>(e.input);
+      clients = clients || holds_alternative<external::Opened>(outside) || holds_alternative<external::Received>(outside);
       return;
     }
     advance_to(e.before.at);
