@@ -13,9 +13,10 @@ hw_unit(base HOT base system)
 # The catalogs are a unit of their own, so that rewording a message compiles nothing else.
 set(HW_MESSAGES ${CMAKE_SOURCE_DIR}/resources/messages)
 file(GLOB HW_FAULTS CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/faults/*.hw)
+file(GLOB HW_FORMER_MESSAGES CONFIGURE_DEPENDS ${HW_MESSAGES}/en-*.txt)
 add_custom_command(OUTPUT embedded_messages.cpp
   COMMAND ${CMAKE_COMMAND} -DOUTPUT=${CMAKE_CURRENT_BINARY_DIR}/embedded_messages.cpp -P ${HW_MESSAGES}/embed.cmake
-  DEPENDS ${HW_MESSAGES}/embed.cmake ${HW_MESSAGES}/en.txt ${HW_MESSAGES}/en-0.1.0.txt
+  DEPENDS ${HW_MESSAGES}/embed.cmake ${HW_MESSAGES}/en.txt ${HW_FORMER_MESSAGES}
           ${CMAKE_SOURCE_DIR}/resources/incidents/example.hwreplay ${HW_FAULTS} VERBATIM)
 target_sources(highwater_base PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/embedded_messages.cpp)
 

@@ -167,6 +167,12 @@ std::string repairs_of_replica(const World& world, Slot slot, const Broker& brok
   return line_of(commands);
 }
 
+std::string repairs_of_slowdowns(const World& world, Slot slot, const Broker& broker) {
+  std::vector<std::string> commands;
+  add_slowdowns(world, broker, slot, commands);
+  return line_of(commands);
+}
+
 std::vector<BrokerId> brokers_to_elect(const World& world, const PartitionState& state) {
   explain::LeaderlessPartition leaderless{state.isr, state.elr, state.last_known_elr, {}};
   for (const BrokerId id : state.replicas)

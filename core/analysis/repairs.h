@@ -37,5 +37,7 @@ std::string repairs_of_partition(const World& world, ClientIndex client, TopicPa
 std::vector<BrokerId> brokers_to_elect(const World& world, const PartitionState& state);
 /// The commands that let the controller decide, and a broker run and catch up on the partition. It is empty if none is needed.
 std::string repairs_of_replica(const World& world, Slot slot, const Broker& broker);
+/// The commands that remove the faults that slow a broker as a follower of the partition.
+std::string repairs_of_slowdowns(const World& world, Slot slot, const Broker& broker);
 
 }  // namespace hw::history

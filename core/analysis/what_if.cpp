@@ -198,6 +198,7 @@ void WhatIf::count_partition(const World& base, std::size_t i, std::int64_t& eve
   }
   const std::optional<Offset> end = newest_log_end(base, slot);
   if (effect.unclean && end.value_or(Offset{0}).v == 0) r.possible_loss.push_back(world.meta.name_of(p.tp));
+  if (effect.blocked) r.blocked.push_back(world.meta.name_of(p.tp));
   IfDiedPartition out{p.tp, {}, effect.offline, effect.under_min_isr, effect.at_min_isr, r.failure.records_lost(slot, events)};
   if (out.offline) count_unreplicated(base, found_, slot, end.value_or(Offset{INT64_MAX}), out, events);
   if (found_.broker.v >= 0 && was.now().leader == found_.broker)
@@ -221,6 +222,7 @@ bool WhatIf::finish(Cluster& base) {
   r.result.settled = r.failure.settled();
   r.result.quorum_lost = r.failure.loses_quorum();
   r.result.possible_loss = std::move(r.possible_loss);
+  r.result.blocked = std::move(r.blocked);
   stable_sort(r.partitions, worse);
   if (r.partitions.size() > kIfDiedPartitionsMax) r.partitions.resize(kIfDiedPartitionsMax);
   r.result.partitions = std::move(r.partitions);

@@ -45,6 +45,7 @@ class WhatIf {
     std::vector<IfDiedPartition> partitions;  // of `result`
     std::vector<Heir> heirs;
     std::vector<std::string> possible_loss;
+    std::vector<std::string> blocked;
   };
 
   void make_rows(const World& world);

@@ -5,6 +5,8 @@
 
 #include <fmt/format.h>
 
+#include "core/analysis/why_parts.h"
+#include "core/base/catalog.h"
 #include "core/base/search.h"
 #include "core/base/words.h"
 #include "core/cluster/clients/consumer.h"
@@ -25,10 +27,48 @@ std::optional<EventSeq> injected_failure(const World& world, const std::string& 
   return hit;
 }
 
+bool follows_chain(const WhyStep& step) {
+  return step.role != WhyRole::event && step.text != "why.cause_not_in_history"_msg && step.text != "why.causes_omitted"_msg;
+}
+
+Result<WhySteps> completed_error(const World& world, const std::string& name) {
+  if (const std::optional<EventSeq> hit = injected_failure(world, name)) return chain_of(world, *hit);
+  Result<WhySteps> answer = why_error(world, name);
+  const ClientIndex client = client_named(world, name);
+  if (!client.any()) return answer;
+  // A client that is only slow has no error, and may not wait at this very moment.
+  WhySteps steps = answer.ok() ? answer.value() : WhySteps{};
+  complete_wait(world, client, steps);
+  if (steps.empty()) return answer;
+  return steps;
+}
+
+Result<WhySteps> answer_to(const World& world, const cmd::Why& question) {
+  switch (question.about) {
+    case cmd::Why::About::event: {
+      Result<WhySteps> steps = why_event(world, question.event);
+      if (steps.ok()) complete_event(world, *world.event(question.event), steps.value());
+      return steps;
+    }
+    case cmd::Why::About::lost: return why_lost(world, question.partition, question.offset);
+    case cmd::Why::About::leader: return why_leader(world, question.partition, question.broker);
+    case cmd::Why::About::error: return completed_error(world, question.client);
+  }
+  return Error{ErrorCode::INVALID_REQUEST, "why.error.no_subject"_msg};
+}
+
 }  // namespace
 
 WhySteps chain_of(const World& world, const causes::Causes& events) {
-  const explain::Ancestry ancestry = explain::ancestry_of(events.all(), [&world](EventSeq seq) { return world.event(seq); });
+  causes::Causes all = events;
+  explain::Ancestry ancestry;
+  // An election records only the failure that triggered it, and each earlier failure that it needed has a chain of its own.
+  for (std::size_t followed = 0; followed < all.all().size();) {
+    followed = all.all().size();
+    ancestry = explain::ancestry_of(all.all(), [&world](EventSeq seq) { return world.event(seq); });
+    if (!has_message("why.offline.no_replica_left"_msg)) break;
+    for (const Event* event : ancestry.events) all.add(causes_of_election(world, *event));
+  }
   WhySteps out;
   if (ancestry.missing.v > 0)
     out.push_back({.role = WhyRole::rule, .at = world.events.empty() ? Time{} : world.events.front()->time,
@@ -63,6 +103,35 @@ void merge(WhySteps& into, WhySteps more) {
     into.insert(at, std::move(step));
   }
 }
+
+void add_causes(const World& world, const causes::Causes& events, WhySteps& steps) {
+  const auto end = std::ranges::find_if(steps, follows_chain);
+  WhySteps chain(steps.begin(), end);
+  WhySteps more = chain_of(world, events);
+  std::erase_if(more, [&](const WhyStep& step) { return step.role != WhyRole::event && has_step(chain, step.text); });
+  merge(chain, std::move(more));
+  chain.insert(chain.end(), end, steps.end());
+  steps = std::move(chain);
+}
+
+const WhyStep& subject_of(const WhySteps& steps) {
+  const auto first = std::ranges::find_if(steps, follows_chain);
+  return first == steps.end() ? steps.back() : *first;
+}
+
+WhyStep& add_step(WhySteps& steps, WhyRole role, Time at, TextId text, Texts args) {
+  WhyStep step{.role = role, .at = at, .text = text, .args = std::move(args)};
+  if (!steps.empty()) {
+    const WhyStep& subject = subject_of(steps);
+    step.broker = subject.broker;
+    step.partition = subject.partition;
+    step.client = subject.client;
+  }
+  const auto place = role == WhyRole::remedy ? steps.end() : std::ranges::find(steps, WhyRole::remedy, &WhyStep::role);
+  return *steps.insert(place, std::move(step));
+}
+
+bool has_step(const WhySteps& steps, TextId text) { return std::ranges::count(steps, text, &WhyStep::text) > 0; }
 
 std::vector<BrokerId> isr_at(const World& world, TopicPartition tp, Time when) {
   const fact::Isr* before = nullptr;
@@ -115,15 +184,9 @@ Result<WhySteps> why_event(const World& world, EventSeq event) {
 }
 
 Result<WhySteps> why(const World& world, const cmd::Why& question) {
-  switch (question.about) {
-    case cmd::Why::About::event: return why_event(world, question.event);
-    case cmd::Why::About::lost: return why_lost(world, question.partition, question.offset);
-    case cmd::Why::About::leader: return why_leader(world, question.partition, question.broker);
-    case cmd::Why::About::error:
-      if (const std::optional<EventSeq> hit = injected_failure(world, question.client)) return chain_of(world, *hit);
-      return why_error(world, question.client);
-  }
-  return Error{ErrorCode::INVALID_REQUEST, "why.error.no_subject"_msg};
+  Result<WhySteps> steps = answer_to(world, question);
+  if (steps.ok()) explain_last_known_leader(world, steps.value());
+  return steps;
 }
 
 }  // namespace hw::history

@@ -26,19 +26,21 @@ Result<WhySteps> why_event(const World& world, EventSeq event);
 Result<WhySteps> why_lost(const World& world, const cmd::PartitionName& partition, std::optional<Offset> offset);
 
 /// What a client waits for now, or else why it received its newest error: the chain that led to it, the rule with its values, and fixes.
-/// Errors: no such client, or it has had no error and waits for nothing. core/scenario/run/tried_fixes.h tries the fixes.
+/// Errors: no such client, or it has had no error and waits for nothing.
 Result<WhySteps> why_error(const World& world, const std::string& client);
 
 /// Why a broker does not lead a partition: what removed it from the ISR, the rule that excludes it, and what would let it lead.
 Result<WhySteps> why_leader(const World& world, const cmd::PartitionName& partition, BrokerId broker);
 
-/// All forms of the command.
+/// All forms of the command, with the further causes of why_parts.h. core/scenario/run/tried_fixes.h gives the whole answer.
 Result<WhySteps> why(const World& world, const cmd::Why& question);
 
 // --- shared by the files of core/history ---------------------------------------------------------------------------------------
 using hw::explain::step_of;
 /// The events and all that led to them, oldest first. Where the log begins later, the first step says so.
 WhySteps chain_of(const World& world, const causes::Causes& events);
+/// The client that `why error` is about. A producer and a consumer can have the same name. It is empty if there is neither.
+ClientIndex client_named(const World& world, const std::string& name);
 /// Errors: no such partition.
 Result<Slot> slot_named(const World& world, const cmd::PartitionName& name);
 /// "1,2,3", or the word for none.

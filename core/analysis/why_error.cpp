@@ -476,11 +476,17 @@ WhySteps explain(const World& world, const ToldError& told) {
   return out;
 }
 
+ClientIndex client_named(const World& world, const std::string& name) {
+  const Producer* p = producer::find(world, name);
+  const Consumer* c = consumer::find(world, name);
+  if (p != nullptr && (p->error_event.v > 0 || c == nullptr)) return p->index;
+  return c == nullptr ? ClientIndex() : c->index;
+}
+
 Result<WhySteps> why_error(const World& world, const std::string& client) {
-  const Producer* p = producer::find(world, client);
-  const Consumer* c = consumer::find(world, client);
-  if (p != nullptr && (p->error_event.v > 0 || c == nullptr)) return why_producer(world, *p);
-  if (c != nullptr) return why_consumer(world, *c);
+  const ClientIndex index = client_named(world, client);
+  if (index.producer.v >= 0) return why_producer(world, *producer::find(world, client));
+  if (index.any()) return why_consumer(world, *consumer::find(world, client));
   return Error{ErrorCode::INVALID_REQUEST, Text::of("why.error.unknown_client"_msg, client)};
 }
 

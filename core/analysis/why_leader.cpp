@@ -1,6 +1,8 @@
 // Why a broker does not lead a partition, and what would let it.
 #include "core/analysis/repairs.h"
 #include "core/analysis/why.h"
+#include "core/analysis/why_parts.h"
+#include "core/base/catalog.h"
 #include "core/cluster/broker/broker.h"
 #include "core/cluster/quorum/quorum.h"
 #include "core/cluster/world/topic_rules.h"
@@ -26,6 +28,7 @@ class LeaderQuestion {
     } else {
       explain_obstacles();
     }
+    if (!has_step(steps_, "why.leader.leads"_msg) && has_message("why.leader.no_leader_to_copy"_msg)) add_further_causes();
     return std::move(steps_);
   }
 
@@ -35,6 +38,14 @@ class LeaderQuestion {
     return broker_.state == ProcessState::running && world_.meta.active(broker_.id) && !has_offline_dir();
   }
   bool is_eligible() const { return contains(state_.isr, broker_.id) || contains(state_.elr, broker_.id); }
+
+  void add_further_causes() {
+    add_causes(world_, faults_of_replica(world_, slot_, broker_), steps_);
+    explain_lost_quorum(world_, steps_);
+    explain_offline(world_, slot_, steps_);
+    if (state_.leader.v < 0 && !contains(state_.replicas, broker_.id))
+      add_step(steps_, WhyRole::rule, world_.now(), "why.leader.no_leader_to_copy"_msg);
+  }
 
   void suggest_repairs() {
     if (!quorum::can_elect(world_) || (world_.zookeeper.exists && !world_.zookeeper.runs))

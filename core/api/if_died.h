@@ -53,6 +53,8 @@ struct IfDied {
   // Partitions that elect an out-of-sync replica while the simulation holds none of their records, as after an import. How many
   // records they would lose is unknown.
   SharedList<std::string> possible_loss;
+  // Partitions that keep their leader, but whose acks=all writes stall: no controller can remove the dead follower from the ISR.
+  SharedList<std::string> blocked;
   // The next two count acknowledged records of the partitions that go offline. They are not lost yet, because no other replica leads.
   std::int64_t acked_only_there = 0;        // No other broker has them. They are lost if any other replica is elected.
   std::int64_t acked_at_risk = 0;           // Some other replica lacks them. This includes acked_only_there.

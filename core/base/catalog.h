@@ -2,6 +2,7 @@
 // thread.
 #pragma once
 
+#include <cstddef>
 #include <functional>
 #include <map>
 #include <string>
@@ -19,8 +20,6 @@ class Catalog {
   explicit Catalog(std::string_view file);
 
   static const Catalog& english();
-  /// The wording of release 0.1.0, for each message that was reworded since.
-  static const Catalog& former();
 
   /// Returns null if the catalog lacks the message.
   const std::string* find(TextId id) const;
@@ -29,17 +28,29 @@ class Catalog {
   std::map<std::string, std::string, std::less<>> wordings_;
 };
 
-/// While this object lives, its thread renders English in the wording of release 0.1.0. Scenario files of that release expect it.
+/// While this object lives, its thread renders English in the wording of an earlier release. Scenario files of that release expect
+/// it. A message that was added later is empty.
 class FormerWording {
  public:
-  FormerWording();
+  /// `release` is one of releases().
+  explicit FormerWording(std::string_view release = "0.1.0");
   ~FormerWording();
   FormerWording(const FormerWording&) = delete;
   FormerWording& operator=(const FormerWording&) = delete;
 
   /// Returns null if no such object lives on this thread, or if the message was not reworded.
   static const std::string* find(TextId id);
+  static bool is_active();
+  /// The releases that have a catalog in resources/messages, oldest first.
+  static std::vector<std::string_view> releases();
+
+ private:
+  std::size_t outer_;
 };
+
+/// False only under the FormerWording of a release that did not have the message yet. Code asks this where a new message comes with
+/// further changes to an answer.
+bool has_message(TextId id);
 
 /// The wording of a message in release 0.1.0, with its placeholders unfilled.
 const char* former_wording_of(TextId id);
@@ -47,5 +58,4 @@ const char* former_wording_of(TextId id);
 /// Replaces {0} to {9} and chooses plural forms. A placeholder without an argument stays as it is.
 std::string fill_placeholders(std::string_view wording, const std::vector<std::string>& args);
 
-// The build generates these from resources/messages.
 }  // namespace hw

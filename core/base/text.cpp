@@ -53,7 +53,8 @@ const char* wording_of(TextId id) {
 std::string render(TextId id, const Texts& args) {
   std::vector<std::string> escaped;
   escaped.reserve(args.size());
-  for (const Text& arg : args) escaped.push_back(printable(arg.english()));
+  // An argument was rendered when it was created, which can have been in another wording.
+  for (const Text& arg : args) escaped.push_back(printable(FormerWording::is_active() ? arg.in(Catalog()) : arg.english()));
   return fill_placeholders(wording_of(id), escaped);
 }
 

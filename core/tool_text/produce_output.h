@@ -2,15 +2,14 @@
 #pragma once
 
 #include <string>
-#include <string_view>
+
+#include "core/base/text.h"
 
 namespace hw::api {
 
-/// With acks=0, these words precede "acknowledged 10, failed 0", as they do in the ledger.
-inline constexpr std::string_view kNeverAcknowledged = "sent and never ";
-
+/// With acks=0, the words of the ledger precede "acknowledged 10, failed 0".
 inline std::string produce_output(int acks, const std::string& counts) {
-  return std::string(acks == 0 ? kNeverAcknowledged : "") + counts;
+  return (acks == 0 ? wording_of("console.produce.never_acknowledged"_msg) : "") + counts;
 }
 
 }  // namespace hw::api

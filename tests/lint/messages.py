@@ -1,5 +1,6 @@
 """Every message id in the sources has an English wording and its translations, and the catalogs hold nothing else."""
 
+import pathlib
 import re
 
 import lint
@@ -45,7 +46,8 @@ def check(root):
         yield f"{used[message]}: {message} is not in {FOLDER}/en.txt"
     for message in sorted(english.keys() - used.keys()):
         yield f"{FOLDER}/en.txt: {message} is not used"
-    for name in ("en-0.1.0", "zh_TW", "zh_CN"):
+    former = sorted(path.stem for path in (pathlib.Path(root) / FOLDER).glob("en-*.txt"))
+    for name in (*former, "zh_TW", "zh_CN"):
         wordings, problems = message_catalog.read(root, name)
         yield from problems
         for message in sorted(wordings.keys() - english.keys()):
@@ -66,6 +68,7 @@ PLANTED = {
     f"{FOLDER}/zh_TW.txt": ('broker.up = "broker 已启動"\n', 2),
     f"{FOLDER}/zh_CN.txt": ("", 1),
     f"{FOLDER}/en-0.1.0.txt": ('broker.gone = "x"\n', 1),
+    f"{FOLDER}/en-0.5.0.txt": ('broker.gone = ""\n', 1),
 }
 
 if __name__ == "__main__":

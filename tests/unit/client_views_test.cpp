@@ -5,6 +5,7 @@
 #include <gtest/gtest.h>
 
 #include "core/analysis/what_if.h"
+#include "core/base/catalog.h"
 #include "core/base/partitioner.h"
 #include "core/base/random.h"
 #include "core/explain/log_landmarks.h"
@@ -86,7 +87,8 @@ TEST_F(ClientViews, TheWhatIfCommandAppendsTheRecordsAtRisk) {
   play({"produce t-0 count=16 acks=1"});
   const std::string output = lab_.say("what-if broker 0");
   EXPECT_THAT(output, HasSubstr("broker 0: 23 records at risk, of which 16 exist nowhere else"));
-  EXPECT_THAT(scenario::without_later_additions(output), testing::AllOf(HasSubstr("t-0 (offline)"), Not(HasSubstr("at risk"))));
+  const FormerWording former("0.2.0");
+  EXPECT_THAT(lab_.say("what-if broker 0"), testing::AllOf(HasSubstr("t-0 (offline)"), Not(HasSubstr("at risk"))));
 }
 
 TEST_F(ClientViews, AWhatIfThatRelease04RecordedDuringARollingRestartStillMatches) {
@@ -103,15 +105,15 @@ broker 2    off or on         0        0              0           0             
   play({"topic create t replication=3", "advance 2s", "rolling-restart", "advance 1s"});
   const std::string output = lab_.say("what-if broker 2");
   ASSERT_NE(output, file.value().steps.back().expected);
-  EXPECT_TRUE(scenario::FormerOutput(file.value()).matches(5, output));
+  EXPECT_TRUE(scenario::FormerOutput(file.value()).matches(5, {.output = output}));
 }
 
 TEST_F(ClientViews, ALedgerThatRelease04RecordedStillMatchesWithUndeliveredRecords) {
   play({"topic create t assignment=0:1:2", "producer start p topic=t acks=0", "advance 2s", "isolate broker 0", "advance 8s"});
   const std::string output = lab_.say("ledger");
   ASSERT_THAT(output, HasSubstr("not delivered"));
-  const auto file = scenario::parse_scenario("recorded", "ledger\n----\n" + output.substr(0, output.find('\n') + 1));
-  EXPECT_TRUE(scenario::FormerOutput(file.value()).matches(0, output));
+  const FormerWording former("0.4.0");
+  EXPECT_EQ(lab_.say("ledger"), output.substr(0, output.find('\n')));
 }
 
 TEST_F(ClientViews, AHealthyClusterNeverShowsPendingRecordsOrStalledReads) {

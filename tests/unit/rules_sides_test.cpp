@@ -218,11 +218,14 @@ std::string newer_api_versions(const Preset& p) {
 std::string described(const Preset& p) {
   auto lab = lab_of(p, "cluster ids=0,1 seed=1");
   lab->say("topic create t assignment=1");
-  std::string out = lab->say("describe t");
-  lab->say("kill broker 1");
-  lab->wait(secs(12));
+  return lab->say("describe t");
+}
+
+std::string described_offline(const Preset& p) {
+  auto lab = lab_of(p, "cluster ids=0,1 seed=1");
+  for (const char* line : {"topic create t assignment=1", "kill broker 1", "advance 12s"}) lab->say(line);
   const std::string after = lab->say("describe t");
-  return out + "\n" + after.substr(after.find("Leader:"), 13);
+  return after.substr(after.find("Leader:"), 13);
 }
 
 std::string reassigned(const Preset& p, const std::string& to) {
@@ -415,9 +418,10 @@ const std::map<Rule, Sides>& sides() {
       {Rule::names_api_versions, {newer_api_versions, "0 named", "1 named"}},
       {Rule::kraft,
        {described,
-        "Topic:t\tPartitionCount:1\tReplicationFactor:1\tConfigs:\n\tTopic: t\tPartition: 0\tLeader: 1\tReplicas: 1\tIsr: 1\nLeader: -1\tRe",
+        "Topic:t\tPartitionCount:1\tReplicationFactor:1\tConfigs:\n\tTopic: t\tPartition: 0\tLeader: 1\tReplicas: 1\tIsr: 1",
         "Topic: t\tTopicId: *\tPartitionCount: 1\tReplicationFactor: 1\tConfigs: min.insync.replicas=1\n\tTopic: t\tPartition: 0\tLeader: 1\tReplicas: 1\tIsr: 1\tElr: "
-        "\tLastKnownElr: \nLeader: none\t"}},
+        "\tLastKnownElr: "}},
+      {Rule::describes_no_leader, {described_offline, "Leader: -1\tRe", "Leader: none\t"}},
       {Rule::sticks_by_bytes, {partitions_of_few_records, "all", "one"}},
       {Rule::reassigned_with_added, {[](const Preset& p) { return reassigned(p, "0,1"); }, "pending", "over"}},
       {Rule::joins_under_its_epoch, {joiner_that_lost_its_log, "1 leads", "2 leads"}},

@@ -50,11 +50,35 @@ TEST(MessageText, TheFormerWordingLastsForItsScope) {
   EXPECT_EQ(limit(), "30 s (replica.lag.time.max.ms)");
 }
 
+TEST(MessageText, AMessageKeepsItsWordingUntilTheReleaseThatChangedIt) {
+  const auto in_release = [](std::string_view release) {
+    const FormerWording former(release);
+    return has_message("forecast.producer_resumes"_msg) ? english("forecast.producer_resumes"_msg, "p") : "absent";
+  };
+  EXPECT_EQ(in_release("0.1.0"), "absent");
+  EXPECT_EQ(in_release("0.3.0"), "absent");
+  EXPECT_EQ(in_release("0.4.0"), "producer p writes again");
+  EXPECT_EQ(in_release("0.5.0"), "producer p is no longer stalled");
+}
+
+TEST(MessageText, AnAnswerOfWhyMatchesAnEarlierReleaseWithoutASecondRun) {
+  // The scenario cannot repeat this answer, as with real clients.
+  const scenario::Answer answer{.output = "today's",
+                                .why = {{.role = history::WhyRole::remedy, .text = "why.older.restore_isr_broker"_msg},
+                                        {.role = history::WhyRole::remedy, .text = "why.fix.commands"_msg, .args = {"heal"}}}};
+  const auto matches = [&answer](const std::string& fix) {
+    const auto file = scenario::parse_scenario("a.hw", "why error p\n----\n           fix        " + fix);
+    return scenario::FormerOutput(file.value()).matches(0, answer);
+  };
+  EXPECT_TRUE(matches("Restore a broker in the partition's ISR or ELR"));
+  EXPECT_FALSE(matches("Heal the link"));
+}
+
 TEST(MessageText, TheFormerOutputOfAScenarioMatchesOnlyTheSameFacts) {
   const auto matches = [](const std::string& expected) {
     const Result<scenario::Scenario> file =
         scenario::parse_scenario("a.hw", "cluster brokers=3\nadvance 1s\nstart broker 2\n----\n" + expected);
-    return scenario::FormerOutput(file.value()).matches(2, "broker 2 is already running");
+    return scenario::FormerOutput(file.value()).matches(2, {.output = "broker 2 is already running"});
   };
   EXPECT_TRUE(matches("broker 2 is running already"));
   EXPECT_FALSE(matches("broker 1 is running already"));
@@ -63,7 +87,7 @@ TEST(MessageText, TheFormerOutputOfAScenarioMatchesOnlyTheSameFacts) {
 TEST(MessageText, AnOutputThatDiffersFromTheSimulationDoesNotPassThroughIt) {
   const Result<scenario::Scenario> file =
       scenario::parse_scenario("a.hw", "cluster brokers=3\ntopic create t\nproduce t-0\n----\nacknowledged 1, failed 0");
-  EXPECT_FALSE(scenario::FormerOutput(file.value()).matches(2, "acknowledged 0, failed 1"));
+  EXPECT_FALSE(scenario::FormerOutput(file.value()).matches(2, {.output = "acknowledged 0, failed 1"}));
 }
 
 }  // namespace

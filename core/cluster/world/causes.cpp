@@ -203,7 +203,8 @@ Causes missed_epoch(const World& world, Slot slot, const Broker& broker, Time si
   return metadata_link_faults(world, broker, since);
 }
 
-/// The faults that have kept a follower from fetching.
+}  // namespace
+
 Causes faults_of_follower(const World& world, Slot slot, BrokerId leader, const Broker& follower, Time since) {
   const Replica* r = follower.replica(slot);
   Causes out = held_since(follower.outages, since);
@@ -215,6 +216,8 @@ Causes faults_of_follower(const World& world, Slot slot, BrokerId leader, const 
   out.add(missed_epoch(world, slot, follower, since));
   return out;
 }
+
+namespace {
 
 /// The newest event that can have let a follower catch up.
 EventSeq catching_up(const World& world, const Partition& partition, Slot slot, BrokerId leader, BrokerId follower) {

@@ -49,6 +49,8 @@ Causes silence(const World& world, const Broker& broker);
 EventSeq log_dirs(const Broker& broker);
 /// Why it hears of it again.
 EventSeq return_of(const World& world, const Broker& broker);
+/// The faults that have kept a follower from fetching at some moment from `since` on.
+Causes faults_of_follower(const World& world, Slot slot, BrokerId leader, const Broker& follower, Time since);
 /// Every fault that keeps a follower behind its leader.
 Causes lag(const World& world, const Partition& partition, Slot slot, BrokerId leader, BrokerId follower);
 /// Why a follower joins the ISR.

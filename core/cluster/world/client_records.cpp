@@ -77,6 +77,7 @@ void read(World& world, Consumer& consumer, TopicPartition partition, const LogE
   ClientRecord& record = edit(world, consumer.index);
   record.note_progress(partition, records, world.now());
   record.latency.add(age_of(entry, world.now()), records);
+  record.recent_latency.add(age_of(entry, world.now()), world.now());
 }
 
 void read(World& world, Consumer& consumer, TopicPartition partition, OffsetRange offsets) {
@@ -88,7 +89,10 @@ void read(World& world, Consumer& consumer, TopicPartition partition, OffsetRang
   if (leader == nullptr) return;
   leader->log.visit_from(offsets.first, [&](const LogEntry& entry) {
     const std::int64_t records = std::min(entry.end(), offsets.end) - std::max(entry.base, offsets.first);
-    if (records > 0) record.latency.add(age_of(entry, world.now()), records);
+    if (records > 0) {
+      record.latency.add(age_of(entry, world.now()), records);
+      record.recent_latency.add(age_of(entry, world.now()), world.now());
+    }
     return entry.end() < offsets.end;
   });
 }

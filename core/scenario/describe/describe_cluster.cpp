@@ -232,7 +232,7 @@ Result<std::string> show_ledger(const World& world, const cmd::Ledger& what) {
     const bool is_certain = resends == nullptr || !resends->is_uncertain(producer.index);
     out += api::ledger_text(printable(producer.name), world.ledger.sums(producer.index), producer.order_known(), is_certain) + '\n';
     if (const std::int64_t stuck = client_waits::stuck_in_sockets(world, producer); stuck > 0)
-      out += fmt::format("  not delivered ({} records): sent with acks=0, and no broker has received them yet\n", stuck);
+      out += english("console.ledger.not_delivered"_msg, stuck);
     if (!is_certain) out += "  unknown: records that equal failed ones may be retries or new records. They are counted as new.\n";
     for (const LostRun& run : world.ledger.lost_runs())
       if (run.producer == producer.index && world.ledger.holds(run)) out += lost_line(world, run);

@@ -95,7 +95,9 @@ void append_header(const World& world, const Topic& topic, bool real_ids, std::s
 }
 
 void append_row(const World& world, const Topic& topic, std::size_t number, const PartitionState& state, std::string& out) {
-  const std::string leader = state.leader.v >= 0 ? std::to_string(state.leader.v) : world.preset.has(Rule::kraft) ? "none" : "-1";
+  std::string leader = std::to_string(state.leader.v);
+  if (state.leader.v < 0 && world.preset.has(Rule::describes_no_leader))
+    leader = world.preset.has(Rule::kraft) ? "none" : wording_of("console.describe.no_leader"_msg);
   out += fmt::format("\tTopic: {}\tPartition: {}\tLeader: {}\tReplicas: {}\tIsr: {}", topic.name, number, leader,
                      format_brokers(state.replicas), format_brokers(state.isr));
   if (world.preset.has(Rule::kraft) && state.is_reassigning())

@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include "core/base/catalog.h"
 #include "core/base/printable.h"
 #include "core/analysis/if_controller_died.h"
 #include "core/analysis/what_if.h"
@@ -46,6 +47,8 @@ std::vector<std::string> row_of(const std::string& who, const char* unclean, con
 std::string notes_on(const std::string& who, const history::IfDied& died) {
   std::string out;
   if (died.quorum_lost) out += english("console.whatif.quorum_lost"_msg, who);
+  if (!died.blocked.empty())
+    out += english("console.whatif.blocked"_msg, who, first_few({died.blocked.begin(), died.blocked.end()}, kPartitionsShown));
   if (died.internal_offline > 0) out += english("console.whatif.internal_offline"_msg, who, died.internal_offline);
   if (!died.possible_loss.empty())
     out += english("console.whatif.possible_loss"_msg, who, first_few({died.possible_loss.begin(), died.possible_loss.end()}, kPartitionsShown));
@@ -60,11 +63,38 @@ std::string records_at_risk(const history::WhatIfTable& found) {
   return out.empty() ? out : wording_of("console.whatif.at_risk"_msg) + out;
 }
 
+std::string effect_on_quorum(const history::IfControllerDied& found) {
+  if (!found.votes)
+    return wording_of(found.is_broker ? "console.whatif.controller.observer"_msg : "console.whatif.controller.not_voter"_msg);
+  if (!found.decides && found.left > found.voters / 2)
+    return english("console.whatif.controller.majority_impaired"_msg, found.left, found.voters);
+  // The usual sentences say that clients are not affected.
+  const bool affects_clients = found.affects_clients();
+  if (!found.decides)
+    return english(affects_clients ? "console.whatif.controller.majority_lost"_msg : "console.whatif.controller.quorum_lost"_msg,
+                   found.left, found.voters, found.voters / 2 + 1);
+  if (!found.led) return wording_of("console.whatif.controller.leader_unchanged"_msg);
+  return english(affects_clients ? "console.whatif.controller.takeover"_msg : "console.whatif.controller.failover"_msg,
+                 fmt::format("{:.1f}", found.undecided.seconds()));
+}
+
+std::string effect_on_partitions(const history::IfControllerDied& found) {
+  std::string out = found.is_broker ? english("console.whatif.controller.is_broker"_msg, found.controller) : "";
+  const auto add = [&out](TextId text, const std::vector<std::string>& names) {
+    if (!names.empty()) out += english(text, first_few(names, kPartitionsShown));
+  };
+  add("console.whatif.controller.offline"_msg, found.offline);
+  add("console.whatif.controller.blocked"_msg, found.blocked);
+  add("console.whatif.controller.under_min_isr"_msg, found.under_min_isr);
+  return found.internal_failed == 0 ? out : out + english("console.whatif.controller.internal"_msg, found.internal_failed);
+}
+
 }  // namespace
 
 std::string show_why(const std::vector<history::WhyStep>& steps) {
   std::string out;
   for (const history::WhyStep& step : steps) {
+    if (!has_message(step.text)) continue;
     out += fmt::format("{}{:>9}  {:<9}  {}", out.empty() ? "" : "\n", step.role == history::WhyRole::remedy ? "" : format_moment(step.at),
                        label_of(step), render(step.text, step.args));
     if (const std::string because = render(step.because, step.args); !because.empty()) out += "; " + because;
@@ -93,18 +123,17 @@ std::string show_what_if(const history::WhatIfTable& found) {
 std::string show_if_controller_died(const history::IfControllerDied& found) {
   const std::string who = fmt::format("controller {}: ", found.controller);
   if (!found.runs) return who + wording_of("console.whatif.controller.not_running"_msg);
-  if (!found.votes) return who + wording_of("console.whatif.controller.not_voter"_msg);
-  if (!found.decides && found.left > found.voters / 2) return who + english("console.whatif.controller.majority_impaired"_msg, found.left, found.voters);
-  if (!found.decides)
-    return who + english("console.whatif.controller.quorum_lost"_msg, found.left, found.voters, found.voters / 2 + 1);
-  return who + (found.led ? english("console.whatif.controller.failover"_msg, fmt::format("{:.1f}", found.undecided.seconds())) : std::string(wording_of("console.whatif.controller.leader_unchanged"_msg)));
+  return who + effect_on_quorum(found) + effect_on_partitions(found);
 }
 
 std::string show_future(const history::Future& future) {
   if (!future.unknown.empty()) return render(future.unknown);
   std::string out;
-  for (const history::Coming& c : future.coming) out += fmt::format("{:>9}  {}\n", format_moment(c.at), history::sentence_of(c));
-  return out + fmt::format("{} until {}", future.coming.empty() ? wording_of("console.forecast.no_changes"_msg) : wording_of("console.forecast.no_further_changes"_msg), format_moment(future.until));
+  for (const history::Coming& c : future.coming)
+    if (const std::string sentence = history::sentence_of(c); !sentence.empty())
+      out += fmt::format("{:>9}  {}\n", format_moment(c.at), sentence);
+  const TextId ending = out.empty() ? "console.forecast.no_changes"_msg : "console.forecast.no_further_changes"_msg;
+  return out + fmt::format("{} until {}", wording_of(ending), format_moment(future.until));
 }
 
 std::string show_doubled_racks(const World& world, const cmd::WhatIf& question) {

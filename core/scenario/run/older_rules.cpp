@@ -41,8 +41,7 @@ Trial try_rules(Scenario scenario, std::string_view release, const std::vector<s
     const auto* advance = step.commands.empty() ? nullptr : get_if<cmd::Advance>(&step.commands.front());
     if (advance != nullptr && !step.expected && session.has_cluster() && step_limit != INT64_MAX) {
       if (!advance_within(session.cluster(), advance->span, step_limit)) return Trial::too_long;
-    } else if (const Answer answer = session.execute(step.commands);
-               step.expected ? !former.matches(i, answer.output) : !answer.ok) {
+    } else if (const Answer answer = session.execute(step.commands); step.expected ? !former.matches(i, answer) : !answer.ok) {
       return Trial::fails;
     }
     for (const LessonPause& pause : pauses) {

@@ -113,6 +113,9 @@ class Player {
     for (ScenarioStep& step : scenario_.steps) {
       Answer answer = executor_->execute(step);
       outputs_.push_back(answer.output);
+      const bool matches = !step.expected || options_.record ||
+                           (options_.exact ? output_matches(*step.expected, answer.output)
+                                           : former.matches(outputs_.size() - 1, answer));
       if (!answer.ok) hide_secrets(answer, secret_tail(step.text));
       const bool known_form = step.expected || options_.record;
       // Without a cluster nothing after this means anything.
@@ -121,8 +124,6 @@ class Player {
         complain(fmt::format("{}:{}: {}\n", scenario_.name, step.line, answer.error.text));
         return kFaulty;
       }
-      const bool matches = !step.expected || options_.record ||
-                           (options_.exact ? output_matches(*step.expected, outputs_.back()) : former.matches(outputs_.size() - 1, outputs_.back()));
       if (options_.json) print_json(step, answer, matches);
       else if (!step.expected && !answer.output.empty()) out_ << printable_lines(answer.output) << '\n';
       if (!answer.warning.empty()) err_ << fmt::format("{}:{}: warning: {}\n", printable(scenario_.name), step.line, answer.warning.english());

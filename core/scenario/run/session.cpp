@@ -41,9 +41,8 @@ struct Answering {
   Answer operator()(const cmd::Latency& c) const { return answered(c, show_latency(world, c)); }
   Answer operator()(const cmd::Events& c) const { return answered(show_events(world, c)); }
   Answer operator()(const cmd::Why& c) const {
-    Result<history::WhySteps> steps = history::why(world, c);
+    Result<history::WhySteps> steps = tried_answer(cluster, c);
     if (!steps.ok()) return refusal(c, steps.error());
-    if (c.about == cmd::Why::About::error) try_fixes(cluster, steps.value());
     Answer out = answered(show_why(steps.value()));
     out.why = std::move(steps.value());
     return out;

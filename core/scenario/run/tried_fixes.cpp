@@ -1,13 +1,27 @@
 #include "core/scenario/run/tried_fixes.h"
 
-#include <algorithm>
+#include <fmt/format.h>
 
+#include <algorithm>
+#include <cstddef>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "core/analysis/consumer_causes.h"
 #include "core/analysis/repairs.h"
+#include "core/analysis/why_parts.h"
+#include "core/base/catalog.h"
+#include "core/base/duration_text.h"
 #include "core/base/search.h"
 #include "core/cluster/top/client_waits.h"
 #include "core/cluster/top/obstacles.h"
-#include "core/history/course.h"
-#include "core/scenario/words/command_text.h"
+#include "core/cluster/world/causes.h"
+#include "core/cluster/world/client_records.h"
+#include "core/scenario/run/fix_trials.h"
+#include "core/scenario/words/lexer.h"
 
 namespace hw::scenario {
 namespace {
@@ -15,70 +29,27 @@ namespace {
 using history::WhyRole;
 using history::WhyStep;
 
-// It covers a restart, a session timeout and several request timeouts.
-constexpr Duration kTrialTime = secs(130);
 // A consumer may have nothing to read. Its wait has ended if no other obstacle follows for this long.
 constexpr Duration kQuietReadTime = secs(5);
-// The question runs on the thread of the cluster, so all its trials share this limit.
-constexpr std::int64_t kTrialEvents = 300'000;
-
-std::vector<std::string> lines_in(const std::string& commands) {
-  std::vector<std::string> lines;
-  for (std::size_t start = 0; start < commands.size(); start += lines.back().size() + 2)
-    lines.push_back(commands.substr(start, commands.find("; ", start) - start));
-  return lines;
-}
-
-std::vector<Command> commands_in(const std::string& lines) {
-  std::vector<Command> commands;
-  for (const std::string& line : lines_in(lines))
-    if (const auto parsed = parse_line(line)) commands.insert(commands.end(), parsed.value().begin(), parsed.value().end());
-  return commands;
-}
-
-/// Each command has its own step, so that it can be pasted into the console.
-void add_commands(WhyStep step, const std::string& commands, history::WhySteps& steps) {
-  step.text = "why.fix.run"_msg;
-  step.commands = commands;
-  for (const std::string& line : lines_in(commands)) {
-    step.args = {line};
-    steps.push_back(step);
-    step.text = "why.fix.then_run"_msg;
-    step.commands.clear();
-  }
-  if (commands.find("elect unclean") == std::string::npos) return;
-  step.text = "why.fix.unclean_risk"_msg;
-  step.args.clear();
-  steps.push_back(step);
-}
 
 class Trials {
  public:
-  Trials(const Cluster& start, ClientIndex client, api::ClientWait wait) : start_(start), client_(client), wait_(std::move(wait)) {}
+  Trials(const Cluster& start, ClientIndex client, api::ClientWait wait)
+      : start_(start), client_(client), wait_(std::move(wait)), copies_(start) {}
 
-  bool gave_up() const { return events_ <= 0; }
+  bool gave_up() const { return copies_.gave_up(); }
   /// Whether the producer got REQUEST_TIMED_OUT in the last trial.
   bool timed_out() const { return timed_out_; }
 
   /// When the wait ends after those commands, if it does.
   std::optional<Time> end_after(const std::string& line) {
-    if (gave_up()) return std::nullopt;
-    Cluster copy = history::unwatched(start_);
-    std::vector<Command> commands = commands_in(line);
-    // An event of a large cluster can name thousands of partitions.
-    const std::int64_t cost = 1 + copy.world().meta.replicas() / 3000;
     timed_out_ = false;
     Time ended = kNever;
-    while (!gave_up() && copy.now() - start_.now() < kTrialTime) {
-      // Kafka rejects a setting or an election until the controllers and brokers are back.
-      std::erase_if(commands, [&copy](const Command& command) { return copy.execute(command).ok(); });
-      const std::int64_t steps = copy.world().steps;
-      copy.advance_to(copy.now() + client_waits::kCheckInterval);
-      events_ -= (copy.world().steps - steps) * cost;
+    const bool ends = copies_.run(line, [&](Cluster& copy) {
       ended = has_ended(copy.world()) ? std::min(ended, copy.now()) : kNever;
-      if (ended != kNever && (has_progress(copy.world()) || copy.now() - ended >= kQuietReadTime)) return ended;
-    }
-    return std::nullopt;
+      return ended != kNever && (has_progress(copy.world()) || copy.now() - ended >= kQuietReadTime);
+    });
+    return ends ? std::optional(ended) : std::nullopt;
   }
 
  private:
@@ -107,15 +78,15 @@ class Trials {
   const Cluster& start_;
   ClientIndex client_;
   api::ClientWait wait_;
-  std::int64_t events_ = kTrialEvents;
+  FixTrials copies_;
   bool timed_out_ = false;
 };
 
 std::optional<api::ClientWait> wait_to_try(const World& world, const history::WhySteps& steps) {
-  const ClientIndex client = steps.back().client;
+  const ClientIndex client = history::subject_of(steps).client;
   if (client.producer.v >= 0)
     return world.producers[static_cast<std::size_t>(client.producer.v)].real ? std::nullopt : client_waits::present(world, client);
-  const auto says = [&steps](TextId text) { return std::ranges::count(steps, text, &WhyStep::text) > 0; };
+  const auto says = [&steps](TextId text) { return history::has_step(steps, text); };
   if (!says("why.wait.consumer"_msg) && !says("why.wait.commits"_msg)) return std::nullopt;
   const Consumer& consumer = world.consumers[static_cast<std::size_t>(client.consumer.v)];
   if (consumer.real) return std::nullopt;
@@ -140,8 +111,8 @@ Time correct_outlook(Trials& trials, bool is_blocked, WhyStep blank, history::Wh
   return *end;
 }
 
-}  // namespace
-
+/// If the answer is about a simulated client that waits, this corrects its outlook, and removes the fixes that do not end the wait.
+/// If none is left, it adds commands that do.
 void try_fixes(const Cluster& cluster, history::WhySteps& steps) {
   const World& world = cluster.world();
   // An injected error has only its events.
@@ -149,8 +120,8 @@ void try_fixes(const Cluster& cluster, history::WhySteps& steps) {
       steps.empty() || steps.back().role == WhyRole::event ? std::nullopt : wait_to_try(world, steps);
   if (!wait) return;
   // An error and its fixes can concern another partition than the longest wait.
-  if (steps.back().partition.partition.v >= 0) wait->partition = steps.back().partition;
-  const ClientIndex client = steps.back().client;
+  if (history::subject_of(steps).partition.partition.v >= 0) wait->partition = history::subject_of(steps).partition;
+  const ClientIndex client = history::subject_of(steps).client;
   WhyStep added{.role = WhyRole::remedy, .at = world.now(), .partition = wait->partition, .client = client};
   Trials trials(cluster, client, *wait);
   const Time unaided_end = correct_outlook(trials, wait->obstacle.blocks || wait->is_stall, added, steps);
@@ -172,6 +143,108 @@ void try_fixes(const Cluster& cluster, history::WhySteps& steps) {
   }
   if (trials.gave_up())
     steps.push_back({.role = WhyRole::rule, .at = world.now(), .client = client, .text = "why.fix.untried"_msg});
+}
+
+/// The client's mean latency once the commands have taken effect. It is empty if the client gets nothing done.
+std::optional<Duration> latency_after(FixTrials& trials, const World& world, ClientIndex client, const std::string& commands) {
+  // The records that are already queued must get through first.
+  const Duration span = std::clamp(history::recent_wait(world, client) * 3, secs(3), secs(40));
+  const Time start = world.now() + span;
+  std::optional<Duration> mean;
+  trials.run(commands, [&](Cluster& copy) {
+    DurationHistogram& latency = client_records::edit(copy.world(), client).latency;
+    if (copy.now() <= start) latency = {};
+    if (copy.now() < start + span) return false;
+    if (latency.percentile(50)) mean = latency.mean();
+    return true;
+  });
+  return mean;
+}
+
+/// Adds the fixes that at least halve the latency of a slow client.
+void try_delay_fixes(const Cluster& cluster, history::WhySteps& steps) {
+  if (!history::has_step(steps, "why.delay.producer"_msg) && !history::has_step(steps, "why.delay.consumer"_msg)) return;
+  const World& world = cluster.world();
+  const ClientIndex client = history::subject_of(steps).client;
+  if (client.consumer.v >= 0 && world.consumers[static_cast<std::size_t>(client.consumer.v)].real) return;
+  FixTrials trials(cluster);
+  const std::optional<Duration> unaided = latency_after(trials, world, client, "");
+  if (!unaided) return;
+  const auto halved_by = [&](const std::string& commands) {
+    const std::optional<Duration> latency = commands.empty() ? std::nullopt : latency_after(trials, world, client, commands);
+    return latency && *latency * 2 <= *unaided ? latency : std::nullopt;
+  };
+  std::string repairs;
+  for (const Slot slot : history::delayed_partitions(world, client))
+    repairs = both_commands(repairs, history::repairs_of_partition(world, client, world.meta.partition(slot).tp, true));
+  if (halved_by(repairs))
+    add_commands({.role = WhyRole::remedy, .at = world.now(), .partition = history::subject_of(steps).partition, .client = client},
+                 repairs, steps);
+  if (!history::has_step(steps, "why.delay.queue"_msg)) return;
+  const std::string& name = world.producers[static_cast<std::size_t>(client.producer.v)].name;
+  const std::string setting = fmt::format("producer set {} max.in.flight.requests.per.connection=1", in_quotes(name));
+  if (const std::optional<Duration> latency = halved_by(setting))
+    history::add_step(steps, WhyRole::remedy, world.now(), "why.lasting.one_request"_msg,
+                      {duration_text(*unaided, Precision::rounded), duration_text(*latency, Precision::rounded), setting});
+}
+
+/// The commands of a fix whose sentence names no broker. It is empty for other steps.
+std::optional<std::string> unnamed_commands(const World& world, const WhyStep& fix) {
+  if (fix.text == "why.producer.fix.restore_quorum"_msg) return history::repairs_of_partition(world, fix.client, {}, false);
+  if (fix.text == "why.consumer.fix.restore_offsets_replica"_msg) {
+    const Slot home = history::home_of(world, world.consumers[static_cast<std::size_t>(fix.client.consumer.v)]);
+    return history::repairs_of_partition(world, fix.client, home.v < 0 ? TopicPartition{} : world.meta.partition(home).tp, true);
+  }
+  if (fix.text == "why.fix.resume_or_kill_broker"_msg) {
+    std::string commands = causes::has_link_fault(world) ? "heal" : "";
+    for (const Broker& broker : world.brokers)
+      if (broker.state == ProcessState::paused) commands = both_commands(commands, fmt::format("resume broker {}", broker.id.v));
+    return commands;
+  }
+  const bool is_vague = fix.text == "why.producer.fix.restore_isr_or_elr_broker"_msg || fix.text == "why.wait.fix.heal_link"_msg ||
+                        fix.text == "why.producer.fix.restore_stalled_follower"_msg ||
+                        fix.text == "why.producer.fix.let_followers_catch_up"_msg;
+  return is_vague ? std::optional(fix.commands) : std::nullopt;
+}
+
+/// Adds its commands to each fix that names no broker, and removes one that has nothing left to repair.
+void name_brokers(const World& world, history::WhySteps& steps) {
+  if (!has_message("why.fix.commands"_msg)) return;
+  history::WhySteps named;
+  std::string known;
+  for (const WhyStep& step : steps)
+    if (step.text == "why.fix.run"_msg) known = step.commands;
+  for (std::size_t i = 0; i < steps.size(); ++i) {
+    const std::optional<std::string> commands = unnamed_commands(world, steps[i]);
+    if (commands && commands->empty()) continue;
+    named.push_back(steps[i]);
+    const bool has_further = i + 1 < steps.size() && steps[i + 1].text == "why.fix.further_repairs"_msg;
+    const std::string own = commands_except(commands.value_or(""), has_further ? steps[i + 1].args.front().english() : known);
+    if (!own.empty()) history::add_step(named, WhyRole::remedy, steps[i].at, "why.fix.commands"_msg, {own});
+  }
+  steps = std::move(named);
+}
+
+}  // namespace
+
+Result<history::WhySteps> tried_answer(const Cluster& cluster, const cmd::Why& question) {
+  const World& world = cluster.world();
+  Result<history::WhySteps> answer = history::why(world, question);
+  history::WhySteps steps = answer.ok() ? answer.value() : history::WhySteps{};
+  if (question.about == cmd::Why::About::error) {
+    try_delay_fixes(cluster, steps);
+    try_fixes(cluster, steps);
+  }
+  if (question.about == cmd::Why::About::leader && answer.ok()) try_leader_fixes(cluster, steps);
+  if (question.about == cmd::Why::About::event && answer.ok()) try_offline_fixes(cluster, steps);
+  name_brokers(world, steps);
+  if (question.about != cmd::Why::About::lost) history::add_lasting_fixes(world, steps);
+  if (const ClientIndex client = history::client_named(world, question.client);
+      question.about == cmd::Why::About::error && client.producer.v >= 0)
+    history::add_outcomes(world, world.producers[static_cast<std::size_t>(client.producer.v)], steps);
+  if (steps.empty()) return answer;
+  history::use_terms_of(world.preset, steps);
+  return steps;
 }
 
 }  // namespace hw::scenario

@@ -1,13 +1,13 @@
-// Tries an answer of `why error` on copies of the cluster.
+// The whole answer of `why`, with its fixes tried on copies of the cluster.
 #pragma once
 
 #include "core/analysis/why.h"
+#include "core/base/result.h"
 #include "core/cluster/top/cluster.h"
 
 namespace hw::scenario {
 
-/// If the answer is about a simulated client that waits, this corrects its outlook, and removes the fixes that do not end the wait.
-/// If none is left, it adds commands that do.
-void try_fixes(const Cluster& cluster, history::WhySteps& steps);
+/// Fixes are tried for a simulated client that waits or is slow, for a broker that does not lead, and for an offline partition.
+Result<history::WhySteps> tried_answer(const Cluster& cluster, const cmd::Why& question);
 
 }  // namespace hw::scenario
