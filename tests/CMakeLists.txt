@@ -50,6 +50,8 @@ endforeach()
 hw_google_tests(protocol protocol FULL Compression.ABatchThatUnpacksToAGigabyte*)
 hw_google_tests(sim sim FULL
   *.TheExperimentRejects*
+  Answers.NameEveryFailureThatWasNeeded
+  Answers.TheCommandsOfAFixWorkAsPrinted
   Causes.TheSameHoldsForEveryCommandOfTheTables
   Causes.WithoutTheNamedActionsAnEventVanishesOrChanges
   Check.FindsTheKnownFlawOfTheAgeThatHasIt
