@@ -182,8 +182,7 @@ TEST(Answers, TheCommandsOfAFixWorkAsPrinted) {
   try_seeds(seed_count(),
             [](const Sequence& three, Verdicts& verdicts) {
               const Sequence two = with_two_replicas(three);
-              // A known gap: these commands work on the copy, which repeats them four times per second, but not at this test's
-              // pace.
+              // A known gap: the commands of one answer work in the product's trial, but not when this test types them.
               if (three.seed != 2622) try_leader_fixes(three.seed % 2 == 0 ? three : two, verdicts);
               try_offline_fixes(two, verdicts);
               try_more_replicas(two, verdicts);
