@@ -1,4 +1,4 @@
-// Which rule chose a leader, and what an offline partition waits for.
+// What an offline partition waits for.
 #pragma once
 
 #include <set>
@@ -7,26 +7,6 @@
 #include "core/api/snapshot.h"
 
 namespace hw::explain {
-
-enum class ElectionRule : std::uint8_t {
-  /// What is known does not explain the choice.
-  unknown,
-  possibly_unclean,
-  last_known_leader,
-  /// The first available replica, although it was out of sync.
-  unclean,
-  /// An unclean election on a real cluster, where the other replicas' availability is not known.
-  outside_isr,
-  eligible_replica,
-  /// The last member of the ISR returned.
-  returned,
-  reassignment,
-  preferred,
-  first_remaining_in_sync,
-  first_available_in_sync
-};
-
-ElectionRule rule_of_election(const Event& event, const api::Snapshot& snapshot);
 
 /// What the controller's choice depends on in a partition without a leader.
 struct LeaderlessPartition {

@@ -788,6 +788,13 @@
         </translation>
     </message>
     <message numerus="yes">
+        <source>acks=all stalls on %n partition(s)</source>
+        <translation>
+            <numerusform>acks=all stalls on %n partition</numerusform>
+            <numerusform>acks=all stalls on %n partitions</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>keeps %1 record(s)</source>
         <translation>
             <numerusform>keeps %1 record</numerusform>

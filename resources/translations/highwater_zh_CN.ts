@@ -5568,6 +5568,10 @@ writes</source>
         <translation>解释最近的错误</translation>
     </message>
     <message>
+        <source>Explain the duplicates</source>
+        <translation>解释重复的消息</translation>
+    </message>
+    <message>
         <source>Explain the lost records</source>
         <translation>解释消息丢失的原因</translation>
     </message>
@@ -7036,6 +7040,12 @@ writes</source>
     <message>
         <source>acks=1: the producer waits for the leader only. A record is lost if the leader fails before a follower fetches it.</source>
         <translation>acks=1：生产者只等待 Leader。若 Leader 在 Follower 拉取之前失效，消息就会丢失。</translation>
+    </message>
+    <message numerus="yes">
+        <source>acks=all stalls on %n partition(s)</source>
+        <translation>
+            <numerusform>acks=all 在 %n 个分区停滞</numerusform>
+        </translation>
     </message>
     <message>
         <source>acks=all: the producer waits for all in-sync replicas. Writes are rejected while the ISR is smaller than min.insync.replicas.</source>

@@ -5568,6 +5568,10 @@ writes</source>
         <translation>說明最近的錯誤</translation>
     </message>
     <message>
+        <source>Explain the duplicates</source>
+        <translation>說明重複的訊息</translation>
+    </message>
+    <message>
         <source>Explain the lost records</source>
         <translation>說明訊息遺失的原因</translation>
     </message>
@@ -7036,6 +7040,12 @@ writes</source>
     <message>
         <source>acks=1: the producer waits for the leader only. A record is lost if the leader fails before a follower fetches it.</source>
         <translation>acks=1：生產者只等待 Leader。若 Leader 在 Follower 抓取之前失效，訊息就會遺失。</translation>
+    </message>
+    <message numerus="yes">
+        <source>acks=all stalls on %n partition(s)</source>
+        <translation>
+            <numerusform>acks=all 在 %n 個分割區停滯</numerusform>
+        </translation>
     </message>
     <message>
         <source>acks=all: the producer waits for all in-sync replicas. Writes are rejected while the ISR is smaller than min.insync.replicas.</source>

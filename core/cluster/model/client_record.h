@@ -94,7 +94,6 @@ struct ClientRecord {
   RateSeries delivered;
   /// For a producer, from send() to the acknowledgement. For a consumer, the age of the records that it reads.
   DurationHistogram latency;
-  /// Only a producer has it.
   RecentLatency recent_latency;
   /// The longest time from append to read that a consumer has had lately. Delayed records arrive in bursts, so a mean would jump.
   Duration peak_age;

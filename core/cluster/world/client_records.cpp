@@ -23,6 +23,7 @@ Duration age_of(const LogEntry& entry, Time now) {
 
 void note_read(ClientRecord& record, const LogEntry& entry, std::int64_t records, Time now) {
   record.latency.add(age_of(entry, now), records);
+  record.recent_latency.add(age_of(entry, now), now);
   const Duration age = now - entry.appended;
   // A similar record of the next burst replaces the peak before it expires.
   const Duration kept = age * 2 < record.peak_age ? kDelayedLimit : kBlockedLimit;

@@ -418,8 +418,8 @@ class TestCaptions : public QObject, private HandWindow {
         script << QStringLiteral("advance %1ms").arg(std::array{1, 300, 2000, 6000, 14000}.at(random() % 5));
         run.run({script.back()});
         const QStringList faults = wordingFaults(run, language == QLatin1String("en"));
-        QVERIFY2(faults.isEmpty(),
-                 qPrintable(QStringList{faults.join(", "), run.headline(), run.line(), script.join("; ")}.join(" | ")));
+        const QStringList report{faults.join(", "), run.headline(), run.line(), script.join("; ")};
+        QVERIFY2(faults.isEmpty(), qPrintable(report.join(" | ")));
       }
     }
   }

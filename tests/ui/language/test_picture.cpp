@@ -118,7 +118,7 @@ class TestPicture : public QObject, private HandWindow {
       clickAtRandom(random);
       if (step % 2 == 1) {
         window_->panels().raise(window_->why());
-        if (const EventSeq subject = window_->captionStrip().text().subject; subject.v > 0) window_->focus().pickEvent(subject);
+        if (QPushButton* why = window_->captionStrip().button(CaptionStrip::Button::why); why->isVisible()) why->click();
       }
       settle();
       const QStringList found = faultsOfTheWindow(language != "en");

@@ -32,7 +32,9 @@ void addPartitionLines(std::vector<DiedLine>& lines, const api::IfDiedNow& died,
                                                        CanvasText::tr("%1 more offline").arg(offline)}
                                          : QStringList{CanvasText::tr("%n partition(s) offline", nullptr, offline)};
   lines.push_back({fonts.first(FontRole::small_bold, offline_forms, room), offline > 0});
-  if (offline > 0 && under == 0) return;
+  if (const int blocked = static_cast<int>(died.blocked.size()); blocked > 0)
+    lines.push_back({CanvasText::tr("acks=all stalls on %n partition(s)", nullptr, blocked), true});
+  if ((offline > 0 || !died.blocked.empty()) && under == 0) return;
   const QStringList under_forms = more ? QStringList{CanvasText::tr("%1 more under min ISR").arg(under)}
                                        : QStringList{CanvasText::tr("%n partition(s) under min ISR", nullptr, under),
                                                      CanvasText::tr("%1 under min ISR").arg(under)};
