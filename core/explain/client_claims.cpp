@@ -165,8 +165,8 @@ void add_late_reads(const ClaimEvidence& evidence, Claims& claims) {
     Claim claim{.kind = ClaimKind::late_reads, .clients = {consumer.index}, .causes = consumer.record->latency_causes};
     if (!claim.causes.empty()) claim.duration = consumer.record->latency;
     for (const api::WaitView& wait : consumer.record->waits) {
-      // Only these waits are known to be for a record.
-      if (wait.obstacle.is_known() && (wait.obstacle.reason != StallReason::high_watermark || wait.obstacle.blocks)) continue;
+      // An open transaction holds records back on purpose.
+      if (wait.obstacle.reason == StallReason::open_transaction || wait.obstacle.reason == StallReason::unowned) continue;
       claim.duration = std::max(claim.duration, secs((evidence.snapshot.now - wait.since).ms() / 1000));
       append(claim.causes, wait.obstacle.causes);
     }

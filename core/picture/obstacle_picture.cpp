@@ -73,6 +73,17 @@ EventSeq cause_in_group(const World& world, const Consumer& consumer, const clie
   return group == coordinator->groups.groups.end() ? EventSeq{0} : group->second.event;
 }
 
+/// A consumer also waits while there is nothing to read, which makes no record late.
+Time waits_for_record_since(const World& world, const Consumer& consumer, const client_waits::PartitionWait& wait) {
+  const auto partition = std::ranges::lower_bound(consumer.assigned, wait.key, {}, &ConsumedPartition::tp);
+  const Slot slot = world.meta.live_slot_of(wait.key);
+  if (slot.v < 0 || partition == consumer.assigned.end() || partition->tp != wait.key || partition->position.v < 0)
+    return world.now();
+  const Replica* leader = world.replica(world.meta.partition(slot).now().leader, slot);
+  const LogEntry* next = leader == nullptr ? nullptr : leader->log.find(partition->position);
+  return next == nullptr ? world.now() : std::max(wait.since, next->appended);
+}
+
 bool holds_up_commits(const ReplicaView& replica) { return !replica.leader && explain::is_awaited(replica); }
 
 std::vector<BrokerId> brokers_behind(StallReason reason, const PartitionView& partition) {
@@ -94,16 +105,17 @@ std::shared_ptr<const ClientRecordView> record_picture(const World& world, Clien
   view->written = record.written;
   if (client.producer.v >= 0) view->error_event = world.producers[static_cast<std::size_t>(client.producer.v)].error_event;
   add_latency(world, client, record, *view);
+  const Consumer* consumer = client.consumer.v < 0 ? nullptr : &world.consumers[static_cast<std::size_t>(client.consumer.v)];
   std::map<std::tuple<StallReason, bool, BrokerId>, int> alike;
   view->waits.reserve(waits.size());
   for (const client_waits::PartitionWait& wait : waits) {
     view->waits.push_back({wait.gap.partition, wait.since, wait.obstacle, wait.gap.is_stall(), wait.gap.failed});
+    if (consumer != nullptr && !wait.gap.is_stall()) view->waits.back().since = waits_for_record_since(world, *consumer, wait);
     Obstacle& obstacle = view->waits.back().obstacle;
     const BrokerId broker = obstacle.brokers.empty() ? kNoBroker : obstacle.brokers.front();
     if (++alike[{obstacle.detail, wait.gap.is_stall(), broker}] > kPartitionsSampled) continue;
     obstacle.causes = obstacles::causes_of(world, client, obstacle);
-    if (client.consumer.v < 0) continue;
-    const EventSeq own = cause_in_group(world, world.consumers[static_cast<std::size_t>(client.consumer.v)], wait);
+    const EventSeq own = consumer == nullptr ? EventSeq{0} : cause_in_group(world, *consumer, wait);
     if (own.v > 0) obstacle.causes.push_back(own);
   }
   if (waits.empty() || record.stalls.empty() || world.now() - record.stalls.back().end > kBlockedLimit) return view;

@@ -5569,7 +5569,7 @@ writes</source>
     </message>
     <message>
         <source>Explain the duplicates</source>
-        <translation>解释重复的消息</translation>
+        <translation>解释消息重复的原因</translation>
     </message>
     <message>
         <source>Explain the lost records</source>

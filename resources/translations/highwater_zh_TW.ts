@@ -5569,7 +5569,7 @@ writes</source>
     </message>
     <message>
         <source>Explain the duplicates</source>
-        <translation>說明重複的訊息</translation>
+        <translation>說明訊息重複的原因</translation>
     </message>
     <message>
         <source>Explain the lost records</source>
