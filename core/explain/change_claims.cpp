@@ -133,7 +133,10 @@ void add_action(const ClaimEvidence& evidence, Claims& claims) {
   const CausalChain chain = chain_of_last_action(evidence.recent);
   if (chain.roots.empty()) return;
   for (const Event* root : chain.roots) claim.causes.push_back(root->seq);
-  claim.kind = evidence.snapshot.now - chain.roots.back()->time < kTimeToRead ? ClaimKind::new_action : ClaimKind::action;
+  const Event& last = *chain.roots.back();
+  // The progress of a balancing says more than its start.
+  const bool shows_progress = last.kind == EventKind::operation && evidence.snapshot.balancing;
+  claim.kind = evidence.snapshot.now - last.time < kTimeToRead && !shows_progress ? ClaimKind::new_action : ClaimKind::action;
   claims.push_back(std::move(claim));
 }
 

@@ -2209,7 +2209,7 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>读取在 %1内恢复。</translation>
     </message>
     <message>
-        <source>Reads stalled on %1 for up to %2.</source>
+        <source>Reads stalled up to %2 on %1.</source>
         <translation>%1曾无法读取，最长 %2。</translation>
     </message>
     <message numerus="yes">
@@ -2351,7 +2351,7 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>写入在 %1内恢复。</translation>
     </message>
     <message>
-        <source>Writes stalled on %1 for up to %2.</source>
+        <source>Writes stalled up to %2 on %1.</source>
         <translation>%1曾无法写入，最长 %2。</translation>
     </message>
     <message>

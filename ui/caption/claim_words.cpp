@@ -106,8 +106,7 @@ QStringList ClaimWords::ofAftermath(const Claim& claim) const {
   const QString duration = CostWords::seconds(claim.duration);
   if (claim.total == 0)
     return {(writes ? CaptionWords::tr("Writes resumed after %1.") : CaptionWords::tr("Reads resumed after %1.")).arg(duration)};
-  QString pattern =
-      writes ? CaptionWords::tr("Writes stalled on %1 for up to %2.") : CaptionWords::tr("Reads stalled on %1 for up to %2.");
+  QString pattern = writes ? CaptionWords::tr("Writes stalled up to %2 on %1.") : CaptionWords::tr("Reads stalled up to %2 on %1.");
   if (claim.counts_clients) pattern = CaptionWords::tr("%1 stalled for up to %2.");
   return {pattern.arg(CostWords::share(claim), duration),
           (writes ? CaptionWords::tr("Writes resumed within %1.") : CaptionWords::tr("Reads resumed within %1.")).arg(duration)};

@@ -14,6 +14,8 @@ namespace {
 
 // An export has no countdown, and must have the same words as the window.
 constexpr int kTextWordsMax = kCaptionWordsMax - kCountdownWordsMax;
+// A loss or a missing controller matters more than a full list of its causes.
+constexpr explain::ClaimKind kLastKeptClaim = explain::ClaimKind::no_controller;
 
 QString joinedSentences(QStringList sentences) {
   sentences.removeAll(QString());
@@ -40,7 +42,7 @@ QStringList lineForms(const explain::Situation& situation, const ClaimWords& wor
 QStringList headlineForms(const explain::Situation& situation, const ClaimWords& words, const QStringList& causes) {
   const QString claim = situation.headline ? words.headline(*situation.headline, kNoBroker) : QString();
   const bool keeps_claim =
-      situation.headline && situation.headline->kind <= std::max(situation.claims.front().kind, explain::ClaimKind::lost);
+      situation.headline && situation.headline->kind <= std::max(situation.claims.front().kind, kLastKeptClaim);
   const bool has_subject =
       situation.headline && situation.causes.size() == 1 && causes.size() == 1 &&
       causes.front().startsWith(brokersInCaption({situation.causes.front().event->broker}), Qt::CaseInsensitive);

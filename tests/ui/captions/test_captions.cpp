@@ -159,7 +159,7 @@ class TestCaptions : public QObject, private HandWindow {
     row("a producer that is cut off does not still write",
         "cluster brokers=3; topic create t assignment=0:1:2 min.insync.replicas=3; producer start p topic=t acks=1; advance 5s; "
         "stop broker 2; advance 15s; cut p<->0; advance 12s",
-        "Link 0 ↔ p is cut.", "Producer p is stalled.");
+        "Link 0 ↔ p is cut.", "Producer p is stalled.", "Records fail in 109 s");
     row("commits wait beside an isolated rack",
         QString(kRackWithoutReplicas) +
             "producer start p topic=t acks=1; advance 5s; isolate rack d; advance 15s; lag broker 1 60s; advance 12s",
@@ -183,16 +183,18 @@ class TestCaptions : public QObject, private HandWindow {
             "acks=0; lag broker 1 60s; kill broker 0; advance 36112ms",
         "Brokers 1, 2 lag. Broker 0 killed. 1 partition under min ISR.", "Consumer c1 is stalled.", "ISR shrinks in 8.9 s");
     row("both kills are named", six + "advance 10s; kill broker 0; advance 3s; kill broker 1; advance 2s",
-        "Brokers 0, 1 killed. 4 leaders unreachable.", "Producer orders and consumer c1 are stalled. Commits wait on 1 partition.",
+        "Brokers 0, 1 killed. 4 leaders unreachable.", "Producer orders and consumer c1 are stalled. Commits wait for broker 0.",
         "Election in 2.5 s");
     row("an offline partition waits for its ELR", six + kAllKilled,
-        "Broker 1 killed. Broker 2 killed and restarted. 6 partitions offline.", "2 clients stalled. Kafka waits for broker 1.");
+        "Broker 1 killed. Broker 2 killed and restarted. 6 partitions offline.", "2 clients stalled. Kafka waits for broker 1.",
+        "Records fail in 83 s");
     row("the last known leader is elected", six + kAllKilled + "; start broker 1; advance 8s",
         "Broker 1 started. 6 unclean elections.", "With no ISR or ELR, the last known leader is elected.",
         "Preferred election in 250 s");
     row("min ISR rejects acks=all",
         six + "advance 10s; kill broker 1; advance 15s; set topic test_repli min.insync.replicas=3; advance 5s",
-        "Broker 1 killed. Min ISR set to 3. Now 6 partitions under min ISR.", "Producer orders is stalled: NOT_ENOUGH_REPLICAS.");
+        "Broker 1 killed. Min ISR set to 3. Now 6 partitions under min ISR.", "Producer orders is stalled: NOT_ENOUGH_REPLICAS.",
+        "Records fail in 116 s");
     row("acks=1 writes what nobody can read",
         six +
             "advance 10s; kill broker 1; advance 15s; set topic test_repli min.insync.replicas=3; advance 5s; producer set orders "
@@ -217,15 +219,15 @@ class TestCaptions : public QObject, private HandWindow {
         "ISR shrinks in 36 s");
     row("a slow disk on a dead broker is no cause",
         QString(kThreePartitions) + "slow-disk broker 1 20ms; advance 2s; kill broker 1; advance 4s",
-        "Broker 1 killed. 1 leader unreachable.", "Producer checkout is stalled. Commits wait on 2 partitions.",
-        "Election in 5.0 s");
+        "Broker 1 killed. 1 leader unreachable.", "Producer checkout is stalled. Commits wait for broker 1.", "Election in 5.0 s");
     row("a lag that has ended is not called present",
         QString(kThreePartitions) + "lag broker 1 60s; advance 20s; lag broker 1 2s; advance 20s",
         "Broker 1 lags by 2 s. Commits wait on 2 partitions.", "Producer checkout waits 11 s for acks.");
     row("a lost quorum",
         "cluster ids=1,2 combined=2; topic create orders assignment=1:2,2:1; producer start shop topic=orders rate=5/s keys=10; "
         "advance 10s; kill broker 1; advance 30s",
-        "Broker 1 killed. No controller is active.", "Producer shop is stalled. Commits wait for broker 1.");
+        "Broker 1 killed. No controller is active.", "Producer shop is stalled. Commits wait for broker 1.",
+        "Records fail in 91 s");
   }
 
   static void addRowsOfOneFault() {
@@ -317,8 +319,7 @@ class TestCaptions : public QObject, private HandWindow {
     NarratedRun run(linesOf(QString(kSixPartitions) + "producer set orders acks=1; advance 10s; kill broker 1; advance 15s"));
     const QString label = CostWords::stallLabels(run.now()->experience->writes.stalls.back()).at(1);
     QVERIFY2(label.startsWith("2 of 6 partitions stalled for up to "), qPrintable(label));
-    QVERIFY2(run.line().startsWith("Writes stalled on 2 of 6 partitions for up to " + label.section("up to ", 1)),
-             qPrintable(run.line()));
+    QCOMPARE(run.line(), "Writes stalled up to " + label.section("up to ", 1) + " on 2 of 6 partitions. Nothing was lost.");
   }
 
   void whyAsksAboutTheClientThatIsHurt() {

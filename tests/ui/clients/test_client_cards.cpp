@@ -140,13 +140,13 @@ class TestClientCards : public QObject, private HandWindow {
     HW_CARD_SAYS(cardsOf(snapshotAfter(run)).consumers.at(0), "s. Now: ");
   }
 
-  void aConsumersStallStartsWhereTheChartsDoes() {
+  void aCardCountsOnlyThePartitionsThatAreStalledNow() {
     const canvas::SideLayout cards =
         cardsOf(snapshotAfter("topic create t assignment=0:1,0:2;producer start p topic=t acks=1 key=sequence rate=20/s;consumer "
                               "start c group=g topic=t;consumer start d group=h topic=t;advance 10s;"
                               "lag broker 1 60s;advance 10s;lag broker 2 60s;advance 5s;lag broker 1 0s;advance 5800ms"));
-    HW_CARD_SAYS(cards.consumers.at(0), "Overlapping stalls for 20 s. Now: waiting for broker 2");
-    HW_CARD_SAYS(cards.consumers.at(1), "Overlapping stalls for 20 s. Now: waiting for broker 2");
+    HW_CARD_SAYS(cards.consumers.at(0), "1 of 2 partitions stalled for up to 10 s. Now: waiting for broker 2");
+    HW_CARD_SAYS(cards.consumers.at(1), "1 of 2 partitions stalled for up to 10 s. Now: waiting for broker 2");
   }
 
   void aKilledConsumerOwnsItsPartitionsWithACountdown() {

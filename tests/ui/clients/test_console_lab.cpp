@@ -159,7 +159,7 @@ class TestConsoleLab : public QObject, private HandWindow {
     QVERIFY(window_->canvas().controlRect(cell).isEmpty());
     run("kill broker " + std::to_string(group.coordinator.v));
     run("advance 20s");
-    QVERIFY2(painted().contains("is stalled because __consumer_offsets"), qPrintable(painted()));
+    QVERIFY2(painted().contains("Consumer c is stalled: coordinator unavailable."), qPrintable(painted()));
     QVERIFY(!window_->canvas().controlRect(cell).isEmpty());
   }
 

@@ -84,7 +84,7 @@ def follow_tour(desktop):
     desktop.click("Compare settings")
     desktop.click("acks=1, min ISR 1–2")
     desktop.wait_until_gone("Update")
-    desktop.expect_caption("Writes stalled on 2 of 6 partitions")
+    desktop.expect_caption("on 2 of 6 partitions. Nothing was lost.")
     desktop.click("acks=1, min ISR 1–2")
     desktop.expect("Update")
     desktop.expect_caption("Broker 1 killed. 2 new leaders")

@@ -106,15 +106,16 @@ class TestShots : public QObject {
     const QImage png(dir_.filePath("e.png"));
     QCOMPARE(png.size(), QSize(1280, 720));
     QCOMPARE(visibleDifference(png, rendered(contents("e.svg"), png.size())), QString());
-    QVERIFY(contents("e.svg").contains("Broker 0 killed (SIGKILL)") && contents("e.svg").contains("High watermark"));
-    QVERIFY(contents("e.svg").contains("Writes stopped for") && !contents("e.svg").contains("One more"));
+    QVERIFY(contents("e.svg").contains("Broker 0 killed. 1 new leader.") && contents("e.svg").contains("High watermark"));
+    QVERIFY(contents("e.svg").contains("Writes resumed after"));
   }
 
   void aLessonBecomesOneSmallPage() {
     QCOMPARE(shot(QStringLiteral("'%1/../resources/lessons/11-acks.hw' --out l.html").arg(hw::tests::folder().c_str()), "export"),
              0);
     const QByteArray page = contents("l.html");
-    QVERIFY(page.size() < 1'000'000 && !page.contains("http"));
+    // The letters alone can occur in the Base64 data.
+    QVERIFY(page.size() < 1'000'000 && !page.contains("http:") && !page.contains("https:"));
     const qsizetype begin = page.indexOf('>', page.indexOf("id=\"player-film\"")) + 1;
     const QByteArray data = QByteArray::fromBase64(page.mid(begin, page.indexOf('<', begin) - begin));
     const QJsonArray frames = QJsonDocument::fromJson(qUncompress(QByteArray(4, '\1') + data))["frames"].toArray();

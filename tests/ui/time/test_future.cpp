@@ -20,6 +20,11 @@ class TestFuture : public QObject, private TimeWindow {
   Q_OBJECT
   QPoint point(Time t) { return QPointF(track().xOf(t), track().laneY(shown().time.branch)).toPoint(); }
   Time firstComes() { return shown().future && !shown().future->coming.empty() ? shown().future->coming.front().at : Time{}; }
+  Time election() {
+    for (const api::Coming& event : shown().future->coming)
+      if (!event.elected.empty()) return event.at;
+    return {};
+  }
   canvas::Scene scene() {
     static const canvas::Fonts fonts(QGuiApplication::font());
     return canvas::makeScene(window_->bridge().current(), {}, fonts, {}, {});
@@ -62,7 +67,7 @@ class TestFuture : public QObject, private TimeWindow {
   void theLineItselfGoesThereToo() {
     open(true);
     run("kill broker 0");
-    const Time fenced = firstComes();
+    const Time fenced = election();
     QTest::mouseClick(bar().nextLine(), Qt::LeftButton, {}, QPoint(20, 8));
     QVERIFY(becomes([&](const Snapshot& s) { return s.paused && s.now == fenced - micros(1); }));
   }
@@ -78,7 +83,7 @@ class TestFuture : public QObject, private TimeWindow {
     core_->seek_to(before_start);
     QVERIFY(becomes([](const Snapshot& s) { return !s.time.live && s.now == Time{1000000}; }));
     QVERIFY2(bar().nextLine()->text().startsWith("Election in "), qPrintable(bar().nextLine()->text()));
-    const Time fenced = firstComes();
+    const Time fenced = election();
     QTest::mouseClick(bar().nextLine(), Qt::LeftButton, {}, QPoint(20, 8));
     QVERIFY(becomes([&](const Snapshot& s) { return s.time.live && s.now == fenced - micros(1); }));
     QCOMPARE(shown().brokers[2]->state, api::BrokerState::killed);
