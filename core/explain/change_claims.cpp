@@ -83,8 +83,15 @@ void add_loss(const ClaimEvidence& evidence, Claims& claims) {
   const LossCounts loss = loss_of(evidence.chain, evidence.snapshot);
   if (loss.lost <= 0) return;
   Claim claim{.kind = ClaimKind::lost, .event = evidence.chain.latest(EventKind::records_lost)->seq, .count = loss.lost};
-  for (const Event* event : evidence.chain.effects)
-    if (event->kind == EventKind::records_lost) add_event(claim, *event);
+  for (const Event* event : evidence.chain.effects) {
+    if (event->kind != EventKind::records_lost) continue;
+    add_event(claim, *event);
+    // The new leader lacks the records because it lagged, so the loss belongs with what that lag still does.
+    const api::PartitionView* partition = api::partition_in(evidence.snapshot, event->partition);
+    if (partition == nullptr || partition->leader == kNoBroker) continue;
+    for (const EventSeq fault : evidence.faults_of(partition->leader, evidence.chain.roots.front()->seq))
+      claim.causes.push_back(fault);
+  }
   // The cards also count earlier losses, and acks=0 records that reached no log.
   if (const std::int64_t all = delivery_totals_of(evidence.snapshot).lost; all > loss.lost) claim.total = all;
   add_if_any(claim, evidence, claims);
@@ -104,9 +111,10 @@ void add_truncation(const ClaimEvidence& evidence, Claims& claims) {
     claim.count = std::max(claim.count, records[event->broker] += event->count);
   }
   if (newest == nullptr) return;
-  // In a failover, followers truncate a few records, and the election is the lasting news.
+  // In a failover, followers truncate a few records, and the election is the lasting news. So is a client that waits.
   const bool has_election = evidence.recent.latest([](const Event& event) { return row_of(event.kind).election; }) != nullptr;
-  if (has_election && evidence.snapshot.now - newest->time > kTimeToRead) return;
+  const bool hurts_client = any_of(claims, [](const Claim& each) { return !each.clients.empty(); });
+  if ((has_election || hurts_client) && evidence.snapshot.now - newest->time > kTimeToRead) return;
   claim.event = newest->seq;
   add_if_any(std::move(claim), evidence, claims);
   if (const DeliveryTotals totals = delivery_totals_of(evidence.snapshot); totals.lost > 0)

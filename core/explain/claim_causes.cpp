@@ -90,6 +90,14 @@ std::vector<EventSeq> ClaimEvidence::faults_of(api::StallReason reason, const st
   return roots_of(std::move(events));
 }
 
+std::vector<EventSeq> ClaimEvidence::faults_of(BrokerId broker, EventSeq before) const {
+  std::vector<EventSeq> faults;
+  for (const EventSeq seq : holding_)
+    if (const Event* event = find(seq); event != nullptr && seq < before && is_fault(*event) && event->broker == broker)
+      faults.push_back(seq);
+  return faults;
+}
+
 std::vector<EventSeq> ClaimEvidence::chain_roots() const {
   std::vector<EventSeq> roots;
   roots.reserve(chain.roots.size());

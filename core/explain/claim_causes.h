@@ -47,6 +47,8 @@ class ClaimEvidence {
   /// The faults behind that kind of trouble in these sorted partitions. On a real cluster, they come from the recent changes.
   std::vector<EventSeq> faults_of(api::StallReason reason, const std::vector<TopicPartition>& partitions) const;
   std::vector<EventSeq> chain_roots() const;
+  /// The lags and other replication faults of a broker that began before that event and still hold.
+  std::vector<EventSeq> faults_of(BrokerId broker, EventSeq before) const;
   /// Leaves out the faults that a later one has replaced, and the start of a broker whose failure is named.
   std::vector<NamedCause> named(const std::vector<EventSeq>& causes) const;
 

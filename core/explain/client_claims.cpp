@@ -119,6 +119,10 @@ void add_details_of_waits(const ClaimEvidence& evidence, Claims& claims) {
       old_leader.brokers.push_back(wait.obstacle.leader);
     }
   });
+  // The cards count the failures of the whole run.
+  for (const api::ProducerView& producer : evidence.snapshot.producers)
+    if (is_among(failed.clients, ClientIndex(producer.index))) failed.total += producer.ledger.failed;
+  if (failed.total <= failed.count) failed.total = 0;
   sort_unique(unowned.partitions);
   count_partitions(unowned, evidence.snapshot);
   if (!unowned.partitions.empty()) finish(std::move(unowned), evidence, claims);
@@ -146,7 +150,9 @@ void add_slow_writes(const ClaimEvidence& evidence, Claims& claims) {
     Claim claim{.clients = {producer.index}, .causes = producer.record->latency_causes};
     // Whole seconds keep a wait that grows from reading as a second countdown.
     const Duration waited = secs(time_overdue(producer, evidence.snapshot.now).ms() / 1000);
-    const bool has_latency = producer.acks != api::Acks::none && producer.record->latency > millis(producer.linger_ms * 2);
+    // Without a present fault, a high mean comes from a few late retries, and the other records do not wait.
+    const bool has_latency =
+        producer.acks != api::Acks::none && !claim.causes.empty() && producer.record->latency > millis(producer.linger_ms * 2);
     claim.duration = std::max(waited, has_latency ? producer.record->latency : Duration{});
     for (const api::WaitView& wait : producer.record->waits) append(claim.causes, wait.obstacle.causes);
     claim.kind = claim.duration >= api::kUsualWait ? ClaimKind::slow_writes : ClaimKind::higher_latency;

@@ -264,7 +264,8 @@ std::vector<ConsumerView> consumer_pictures(const World& world) {
     v.topics = c.topics;
     if (v.share) fill_share(world, c, v);
     for (const ConsumedPartition& p : c.assigned) {
-      v.assigned.push_back(AssignedPartition{p.tp, world.meta.name_of(p.tp), p.position, p.committed, p.high_watermark, p.lag(), held_at(world, p.tp)});
+      const Offset held = c.settings.read_committed ? held_at(world, p.tp) : kNoOffset;
+      v.assigned.push_back({p.tp, world.meta.name_of(p.tp), p.position, p.committed, p.high_watermark, p.lag(), held});
       if (p.preferred_replica.v >= 0 && world.now() < p.preferred_until) v.assigned.back().read_replica = p.preferred_replica;
     }
     show_poll_loop(world, c, v);

@@ -243,6 +243,13 @@
         </translation>
     </message>
     <message numerus="yes">
+        <source>%n record(s) failed (%1 in total).</source>
+        <translation>
+            <numerusform>%n record failed (%1 in total).</numerusform>
+            <numerusform>%n records failed (%1 in total).</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>%n record(s) failed.</source>
         <translation>
             <numerusform>%n record failed.</numerusform>

@@ -1965,6 +1965,12 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         </translation>
     </message>
     <message numerus="yes">
+        <source>%n record(s) failed (%1 in total).</source>
+        <translation>
+            <numerusform>%n 条消息写入失败（累计 %1 条）。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>%n record(s) failed.</source>
         <translation>
             <numerusform>%n 条消息写入失败。</numerusform>

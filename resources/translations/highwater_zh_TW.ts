@@ -1965,6 +1965,12 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         </translation>
     </message>
     <message numerus="yes">
+        <source>%n record(s) failed (%1 in total).</source>
+        <translation>
+            <numerusform>%n 則訊息寫入失敗（累計 %1 則）。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>%n record(s) failed.</source>
         <translation>
             <numerusform>%n 則訊息寫入失敗。</numerusform>

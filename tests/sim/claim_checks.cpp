@@ -42,7 +42,7 @@ class Judge {
       case error:
         return error_name(producer().last_error) == claim_.names.front() && now_ - producer().last_error_at <= secs(2);
       case slow_writes:
-        return claim_.duration >= secs(1) && has_latency();
+        return claim_.duration >= secs(1) && has_latency() && !is_healthy_producer();
       case higher_latency:
         return claim_.duration < secs(1) && has_latency();
       case late_reads:
@@ -207,7 +207,15 @@ class Judge {
     const bool covers_all = !is_whole || is_stalled_as_a_whole(claim_.clients.front()) || covers_its_topic();
     return !claim_.clients.empty() && all_of(claim_.clients, client_is_stalled) && all_of(claim_.partitions, has_stalled_client) &&
            (claim_.total == 0 || has_share()) && covers_all && claim_.duration > secs(1) - kStep &&
-           claim_.duration <= now_ - Time{};
+           claim_.duration <= now_ - earliest_start();
+  }
+
+  /// A stall of some partitions cannot have begun while the consumer had nothing to read from them.
+  Time earliest_start() const {
+    Time earliest = claim_.total > 0 ? now_ : Time{};
+    for (const TopicPartition id : claim_.partitions)
+      earliest = std::min(earliest, evidence_.history.flow(claim_.clients.front(), id).idle_at - secs(1));
+    return earliest;
   }
 
   bool covers_its_topic() const {
@@ -235,7 +243,10 @@ class Judge {
         least += seen - kStep >= flow.last_progress() && key.second.partition.v >= 0 ? records : 0;
       }
     }
-    return claim_.count > 0 && claim_.count <= most && (claim_.clients.size() > 1 || claim_.count >= least);
+    std::int64_t all = 0;
+    for (const ClientIndex client : claim_.clients) all += world_.ledger.sums(client.producer).failed;
+    return claim_.count > 0 && claim_.count <= most && std::max(claim_.count, claim_.total) == all &&
+           (claim_.clients.size() > 1 || claim_.count >= least);
   }
 
   bool uses(ClientIndex client, const Partition& p, BrokerId broker) const {
@@ -275,6 +286,17 @@ class Judge {
       }
     }
     return least <= claim_.duration && claim_.duration <= most;
+  }
+
+  /// Late retries do not make a producer slow if it has nothing to wait for, and its next records are acknowledged at once.
+  bool is_healthy_producer() const {
+    if (!world_.links.faults().empty() || evidence_.has_delays || !producer().running) return false;
+    return all_of(evidence_.history.flows(), [this](const auto& entry) {
+      const auto& [key, flow] = entry;
+      if (key.first != claim_.clients.front()) return true;
+      const bool is_fast = flow.progress.empty() || flow.progress.back().most < kStep;
+      return is_fast && flow.waiting_since > now_ - kStep && flow.undelivered_since == kNever;
+    });
   }
 
   std::int64_t unread_after(Duration span) const {

@@ -55,6 +55,7 @@ const std::vector<Sequence>& scripted_sequences() {
                    {"start broker 1", 12},
                    {"set topic t unclean.leader.election.enable=true", 5}}),
       with({all}, {{"set topic t segment.ms=1000 retention.ms=1000", 310}}),
+      with({all}, {{"pause broker 0", 2}, {"producer set p acks=1", 32}}),
       with({all}, {{"kill broker 1", 12}, {"reassign t-0 replicas=1", 5}}),
       with({}, {{"lag broker 2 60s", 20}, {"broker add 3", 5}, {"balance", 5}}),
       with({all + " request.timeout.ms=2000 delivery.timeout.ms=5000"},

@@ -2,9 +2,22 @@
 
 #include <algorithm>
 
+#include "core/cluster/clients/consumer_parts.h"
 #include "core/cluster/clients/producer_parts.h"
 
 namespace hw::tests::experiment {
+namespace {
+
+bool fetches_from_leader(const World& world, const Consumer& consumer, const ConsumedPartition& partition) {
+  const Slot slot = world.meta.live_slot_of(partition.tp);
+  const BrokerId id = world.meta.partition(slot).now().leader;
+  const Replica* leader = world.replica(id, slot);
+  if (leader == nullptr || leader->role != Replica::Role::leader || !world.broker(id)->working()) return false;
+  return consumer.phase == ConsumerPhase::stable && consumer.loop.in_poll() && !world.broker(id)->is_offline(*leader) &&
+         consumer::read_from(world, consumer, partition) == id && are_linked(world, node(consumer.index), node(id));
+}
+
+}  // namespace
 
 const RawFlow& RawHistory::flow(ClientIndex client, TopicPartition partition) const {
   static const RawFlow kUnused;
@@ -43,6 +56,8 @@ void RawHistory::look_at_consumer(const World& world, const Consumer& consumer) 
   for (auto& [key, flow] : flows_) {
     const bool is_assigned = std::ranges::count(consumer.assigned, key.second, &ConsumedPartition::tp) > 0;
     if (key.first == ClientIndex(consumer.index) && (!is_assigned || !consumer.running)) flow.waiting_since = kNever;
+    // A stall that includes a rebalance is dated by the consumer as a whole.
+    if (key.first == ClientIndex(consumer.index) && consumer.phase != ConsumerPhase::stable) flow.idle_at = {};
   }
   for (const ConsumedPartition& partition : consumer.assigned) {
     RawFlow& flow = flows_[{consumer.index, partition.tp}];
@@ -56,6 +71,7 @@ void RawHistory::look_at_consumer(const World& world, const Consumer& consumer) 
       flow.progress.push_back({world.now(), newest == nullptr ? Duration{} : world.now() - newest->appended - kStep,
                                oldest == nullptr ? world.now() - Time{} : world.now() - oldest->appended});
     }
+    if (partition.position == leader->log.end() && fetches_from_leader(world, consumer, partition)) flow.idle_at = world.now();
     // A slow consumer drains one partition while the others wait.
     const bool has_more =
         consumer.running && consumer.settings.work.us == 0 && partition.position.v >= 0 && leader->log.end() > partition.position;

@@ -102,7 +102,7 @@ QString causeSentence(const explain::NamedCause& cause, const explain::RecentEve
   const QString sentence = sets_min_isr ? CaptionWords::tr("Min ISR set to %1.").arg(text::qs(event.args.back().english()))
                                         : actionSentence(event, recent, snapshot);
   if (cause.is_current || recent.actions.empty()) return sentence;
-  return CaptionWords::tr("At %1: %2").arg(canvas::wholeSeconds(event.time), sentence);
+  return CaptionWords::tr("At %1: %2").arg(canvas::wholeSeconds(explain::outcome_of(event, recent).time), sentence);
 }
 
 }  // namespace

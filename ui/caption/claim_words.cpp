@@ -82,6 +82,8 @@ QStringList ClaimWords::ofClients(const Claim& claim, const Claim* before) const
     case ClaimKind::stalled:
       return ofStall(claim);
     case ClaimKind::failed:
+      if (claim.total > 0)
+        return {CaptionWords::tr("%n record(s) failed (%1 in total).", nullptr, text::plural(claim.count)).arg(claim.total)};
       return {CaptionWords::tr("%n record(s) failed.", nullptr, text::plural(claim.count))};
     case ClaimKind::old_leader:
       if (is_same_client) return {CaptionWords::tr("It still uses %1.").arg(brokersInCaption(claim.brokers))};
@@ -285,8 +287,8 @@ QString ClaimWords::clusterSize() const {
 }
 
 QString countdownWords(explain::Countdown::Until until, Duration left) {
-  // Tenths would only flicker in a long wait.
-  const QString time = left < secs(10) ? coming::left(left) : CostWords::seconds(secs((left.ms() + 999) / 1000));
+  // Tenths would only flicker in a long wait. The cells round to the nearest second too.
+  const QString time = left < secs(10) ? coming::left(left) : CostWords::seconds(secs((left.ms() + 500) / 1000));
   switch (until) {
     using enum explain::Countdown::Until;
     case election:

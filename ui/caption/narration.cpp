@@ -22,6 +22,9 @@ QString joinedSentences(QStringList sentences) {
   return withNumbersApart(sentences.join(QLatin1Char(' ')));
 }
 
+/// Its index in the result of lineForms().
+constexpr qsizetype kShortestFormOfBoth = 2;
+
 /// The line in shorter and shorter forms. Those that mention both claims come first.
 QStringList lineForms(const explain::Situation& situation, const ClaimWords& words) {
   if (situation.line.empty()) return {situation.headline ? words.detail(*situation.headline) : QString(), QString()};
@@ -59,16 +62,19 @@ QStringList headlineForms(const explain::Situation& situation, const ClaimWords&
 }
 
 /// The first headline that leaves room for a line, with the first line that fits beside it.
-CaptionText withinLimit(QStringList headline, QStringList line, CaptionText::Mood mood) {
+CaptionText withinLimit(QStringList headline, QStringList line, const explain::Situation& situation) {
+  // Failed records are worth more than the end of the headline.
+  const bool keeps_both = situation.line.size() > 1 && situation.line.back().kind == explain::ClaimKind::failed;
+  const int reserved = wordCount(keeps_both ? line.value(kShortestFormOfBoth, line.back()) : line.back());
   headline.removeDuplicates();
   line.removeDuplicates();
-  headline = formsWithin(headline, kTextWordsMax - wordCount(line.back()));
+  headline = formsWithin(headline, kTextWordsMax - reserved);
   line = formsWithin(line, kTextWordsMax - wordCount(headline.front()));
   headline.removeAll(QString());
   line.removeAll(QString());
   if (headline.isEmpty()) headline.swap(line);
   if (!headline.isEmpty()) headline.front() = cutToWords(headline.front(), kTextWordsMax - wordCount(line.value(0)));
-  return {headline, line, mood};
+  return {headline, line, situation.mood};
 }
 
 }  // namespace
@@ -92,13 +98,13 @@ CaptionText narrate(const api::Snapshot& snapshot, const explain::RecentEvents& 
            cause.event->seq == situation.headline->event;
   });
   const QStringList headline = headlineForms(situation, words, causeSentences(causes, recent, snapshot));
-  if (!headline.front().isEmpty()) return withinLimit(headline, lineForms(situation, words), situation.mood);
+  if (!headline.front().isEmpty()) return withinLimit(headline, lineForms(situation, words), situation);
   // Without a cause or a change, the first claim of the line is the headline.
   if (situation.line.empty()) return {{words.clusterSize()}, {}};
   const explain::Claim& first = situation.line.front();
   const QStringList rest =
       situation.line.size() > 1 ? words.forms(situation.line.back(), &first) : QStringList{words.detail(first)};
-  return withinLimit(words.forms(first), rest + QStringList{QString()}, situation.mood);
+  return withinLimit(words.forms(first), rest + QStringList{QString()}, situation);
 }
 
 CaptionText narrate(const api::Caption& caption, const api::Snapshot& snapshot) {

@@ -15,7 +15,7 @@ int wordCount(const QString& text) {
     if (is_han || character.isSpace()) {
       halves += is_han ? 1 : 0;
       in_word = false;
-    } else if (!in_word && character.isLetterOrNumber()) {
+    } else if (!in_word && (character.isLetterOrNumber() || character.isSymbol())) {
       halves += 2;
       in_word = true;
     }

@@ -353,6 +353,8 @@ void MainWindow::showAll() {
   const bool undone = before && !s->time.redo.empty() && s->time.redo != before->time.redo;
   const bool switched = before && before->time.branch != s->time.branch && (before->time.acts == s->time.acts || s->now < before->now);
   if (undone || switched || (before && before->cluster != s->cluster)) showLastCommand({}, {});
+  // The answer could name the action that was undone.
+  if (undone) why().showChain({});
   source_->apply(*s);
   incident_->apply(*s);
   top_->apply(*s);

@@ -40,7 +40,10 @@ class WaitList {
     const ClientStall& stall = record_.stalls.back();
     const Time last_read = record_.progress_of({});
     const bool continues = now_ - stall.end <= kBlockedLimit && last_read <= stall.end && record_.progress_of(key) < stall.end;
-    return continues ? std::max(stall.start, last_read) : now_;
+    // The stall of another partition says nothing about this one.
+    const bool was_stalled = key == TopicPartition{} || record_.gaps.contains({}) || stall.partitions.empty() ||
+                             (record_.gaps.empty() && is_among(stall.partitions, key));
+    return continues && was_stalled ? std::max(stall.start, last_read) : now_;
   }
   std::vector<PartitionWait> take() { return std::move(waits_); }
 

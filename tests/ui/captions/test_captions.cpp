@@ -14,6 +14,7 @@
 #include "ui/shared/coming.h"
 #include "ui/shared/cost_words.h"
 #include "ui/shared/text.h"
+#include "ui/shared/words.h"
 
 namespace test_captions {
 
@@ -159,15 +160,15 @@ class TestCaptions : public QObject, private HandWindow {
     row("a producer that is cut off does not still write",
         "cluster brokers=3; topic create t assignment=0:1:2 min.insync.replicas=3; producer start p topic=t acks=1; advance 5s; "
         "stop broker 2; advance 15s; cut p<->0; advance 12s",
-        "Link 0 ↔ p is cut.", "Producer p is stalled.", "Records fail in 109 s");
+        "Link 0 ↔ p is cut.", "Producer p is stalled.", "Records fail in 108 s");
     row("commits wait beside an isolated rack",
         QString(kRackWithoutReplicas) +
             "producer start p topic=t acks=1; advance 5s; isolate rack d; advance 15s; lag broker 1 60s; advance 12s",
-        "Broker 1 lags by 60 s. Commits wait on 1 partition.", "", "ISR shrinks in 29 s");
+        "Broker 1 lags by 60 s. Commits wait on 1 partition.", "", "ISR shrinks in 28 s");
     row("a rack without replicas is not blamed",
         QString(kRackWithoutReplicas) +
             "producer start p topic=t; advance 5s; isolate rack d; advance 15s; lag broker 1 60s; advance 12s",
-        "Broker 1 lags by 60 s. Commits wait on 1 partition.", "Producer p is stalled.", "ISR shrinks in 29 s");
+        "Broker 1 lags by 60 s. Commits wait on 1 partition.", "Producer p is stalled.", "ISR shrinks in 28 s");
     row("an in-sync follower can lack records",
         "cluster brokers=3; topic create test_repli partitions=6 replication=3 min.insync.replicas=2; producer start orders "
         "topic=test_repli acks=1 key=sequence rate=10/s; advance 5s; lag broker 1 950ms; lag broker 2 8500ms; advance 13s",
@@ -187,14 +188,14 @@ class TestCaptions : public QObject, private HandWindow {
         "Election in 2.5 s");
     row("an offline partition waits for its ELR", six + kAllKilled,
         "Broker 1 killed. Broker 2 killed and restarted. 6 partitions offline.", "2 clients stalled. Kafka waits for broker 1.",
-        "Records fail in 83 s");
+        "Records fail in 82 s");
     row("the last known leader is elected", six + kAllKilled + "; start broker 1; advance 8s",
         "Broker 1 started. 6 unclean elections.", "With no ISR or ELR, the last known leader is elected.",
         "Preferred election in 250 s");
     row("min ISR rejects acks=all",
         six + "advance 10s; kill broker 1; advance 15s; set topic test_repli min.insync.replicas=3; advance 5s",
         "Broker 1 killed. Min ISR set to 3. Now 6 partitions under min ISR.", "Producer orders is stalled: NOT_ENOUGH_REPLICAS.",
-        "Records fail in 116 s");
+        "Records fail in 115 s");
     row("acks=1 writes what nobody can read",
         six +
             "advance 10s; kill broker 1; advance 15s; set topic test_repli min.insync.replicas=3; advance 5s; producer set orders "
@@ -216,18 +217,24 @@ class TestCaptions : public QObject, private HandWindow {
         "cluster brokers=4; topic create orders assignment=0:1; producer start p topic=orders rate=5/s acks=1; advance 5s; cut "
         "0<->1; cut 2<->3; advance 5s",
         "Link 0 ↔ 1 is cut. Commits wait on 1 partition.", "25 acknowledged records exist only on broker 0.",
-        "ISR shrinks in 36 s");
+        "ISR shrinks in 35 s");
     row("a slow disk on a dead broker is no cause",
         QString(kThreePartitions) + "slow-disk broker 1 20ms; advance 2s; kill broker 1; advance 4s",
         "Broker 1 killed. 1 leader unreachable.", "Producer checkout is stalled. Commits wait for broker 1.", "Election in 5.0 s");
     row("a lag that has ended is not called present",
         QString(kThreePartitions) + "lag broker 1 60s; advance 20s; lag broker 1 2s; advance 20s",
         "Broker 1 lags by 2 s. Commits wait on 2 partitions.", "Producer checkout waits 11 s for acks.");
+    row("an old truncation does not hide a client that waits",
+        "cluster brokers=3; topic create orders assignment=0:1:2; topic create logs assignment=2:1; producer start app "
+        "topic=orders "
+        "rate=20/s acks=1; producer start logger topic=logs rate=20/s acks=all; advance 10s; lag broker 1 5s; advance 20s; isolate "
+        "broker 0; advance 45s; heal broker 0; advance 20s",
+        "Broker 1 lags by 5 s. Commits wait on 1 partition.", "Producer logger waits 29 s for acks.");
     row("a lost quorum",
         "cluster ids=1,2 combined=2; topic create orders assignment=1:2,2:1; producer start shop topic=orders rate=5/s keys=10; "
         "advance 10s; kill broker 1; advance 30s",
         "Broker 1 killed. No controller is active.", "Producer shop is stalled. Commits wait for broker 1.",
-        "Records fail in 91 s");
+        "Records fail in 90 s");
   }
 
   static void addRowsOfOneFault() {
@@ -255,7 +262,7 @@ class TestCaptions : public QObject, private HandWindow {
         "Automatic leader rebalance. 1 new leader.", "Writes did not stop. Nothing was lost or duplicated.");
     row("a lagging follower", QString(kOnePartition) + "lag broker 2 60s; advance 22s",
         "Broker 2 lags by 60 s. Commits wait on 1 partition.", "Producer checkout and consumer billing are stalled.",
-        "ISR shrinks in 19 s");
+        "ISR shrinks in 18 s");
     row("a short lag queues the writes", six + "advance 10s; lag broker 1 950ms; advance 30s", "Broker 1 lags by 950 ms.",
         "Producer orders waits 4 s for acks.");
     row("reads are late without a stall", six + "producer set orders acks=1; advance 5s; lag broker 2 4600ms; advance 60s",
@@ -275,7 +282,7 @@ class TestCaptions : public QObject, private HandWindow {
         "Preferred election in 285 s");
     row("a killed member's partitions have no reader",
         six + "consumer start c2 group=g1 topic=test_repli; advance 14s; consumer kill c1; advance 10s", "Consumer c1 killed.",
-        "No consumer is reading 3 of 6 partitions.", "Rebalance in 34 s");
+        "No consumer is reading 3 of 6 partitions.", "Rebalance in 33 s");
     row("a new controller",
         "cluster ids=1,2,3 controllers=3; topic create orders assignment=1:2:3; advance 3s; kill controller 101; advance 5s",
         "Controller 101 killed. Controller 102 is the active controller, epoch 3.", "All replicas are in sync.");
@@ -307,6 +314,16 @@ class TestCaptions : public QObject, private HandWindow {
     QFETCH(QString, countdown);
     const NarratedRun run(linesOf(script), true);
     QCOMPARE(run.headline() + " / " + run.line() + " / " + run.countdown(), headline + " / " + line + " / " + countdown);
+  }
+
+  void aFinishedOperationIsNotDatedByItsStart() {
+    const NarratedRun run(linesOf(QString(kThreePartitions) +
+                                  "rolling-restart; advance 4s; lag broker 2 1s; advance 6s; lag broker 2 0s; advance 50s"));
+    const auto completion = std::find_if(run.events().rbegin(), run.events().rend(),
+                                         [](const Event& event) { return event.kind == EventKind::operation; });
+    QVERIFY(completion != run.events().rend());
+    const QString dated = QStringLiteral("At %1: Rolling restart complete.").arg(canvas::wholeSeconds(completion->time));
+    QVERIFY2(run.headline().startsWith(dated), qPrintable(run.headline()));
   }
 
   void cellsMarkOnlyTheLeadersThatTheCaptionCounts() {

@@ -174,23 +174,24 @@ class TestApplicationView : public QObject, private HandWindow {
     HW_SHOWS(R"(s: waiting for brokers 0.{1,5}2; broker 1 unavailable)");
   }
 
-  void theCaptionNamesAnOfflineOffsetsTopic() {
+  void theCaptionNamesAMissingCoordinator() {
     play(
         "cluster brokers=3 offsets.topic.replication.factor=4;topic create t replication=3;producer start p topic=t;"
         "consumer start c group=g topic=t;advance 30s");
-    HW_SHOWS("Consumer c is stalled because __consumer_offsets");
+    HW_SHOWS("Consumer c is stalled: coordinator unavailable");
   }
 
   void aLossHasItsCauseAndTheCardsAgree() {
     play("producer set orders acks=1;lag broker 0 10s;advance 1s;lag broker 2 10s;advance 6s;kill broker 1;advance 14900ms");
-    HW_SHOWS("records lost.*Without acks=all, those writes did not wait for followers");
+    HW_SHOWS("Brokers 0, 2 lag. Broker 1 killed. 26 records lost. Consumer c1 is stalled");
     HW_SHOWS(QStringLiteral(" %1 records above").arg(shown().producers.front().pending->acked_uncommitted));
-    HW_SHOWS("Consumers mostly stalled for");
+    HW_SHOWS("4 of 6 partitions stalled for up to");
   }
 
   void aStallKeepsTheDelayWithWhichItBegan() {
     play("kill broker 1;advance 12s;lag broker 0 6s;advance 3s;kill broker 2;lag broker 0 0s;advance 15s");
-    HW_SHOWS(R"(\(waiting for broker 0; broker 2 unavailable\))");
+    const QStringList labels = CostWords::stallLabels(shown().experience->writes.stalls.back());
+    QVERIFY2(labels.front().contains("waiting for broker 0; broker 2 unavailable"), qPrintable(labels.front()));
   }
 
   void aRowNamesTheMinIsrInForce() {
@@ -269,7 +270,7 @@ class TestApplicationView : public QObject, private HandWindow {
 
   void aFailingProducerIsNotExpectedToFailLater() {
     play("kill all;advance 100s");
-    HW_SHOWS("Next, in .* records from producer orders fail");
+    HW_SHOWS("Records fail in 2. s");
     run("advance 21s");
     QVERIFY2(!painted().contains("Records fail in"), qPrintable(painted()));
   }
@@ -283,13 +284,21 @@ class TestApplicationView : public QObject, private HandWindow {
 
   void aShortLagOnlyDelays() {
     play("producer set orders acks=1;lag broker 1 950ms;advance 10500ms");
-    HW_SHOWS("Consumers see those records late");
+    HW_SHOWS("Consumer c1 reads records up to 1.. s late");
   }
 
   void aRestartedFollowerIsNotOffline() {
     play("kill broker 1;advance 2s;start broker 1;advance 4s");
     QCOMPARE(painted().count("Starting, still in the ISR"), 4);
-    HW_SHOWS("A broker can fetch before it registers");
+    HW_SHOWS("Broker 1 killed and restarted. 2 leaders unreachable.");
+  }
+
+  void undoClearsAnAnswerThatNamesTheUndoneAction() {
+    play("kill broker 1;advance 20s");
+    explainFirstMark();
+    QVERIFY(window_->why().shown() > 0);
+    core_->undo();
+    QVERIFY(until([this] { return window_->why().shown() == 0; }, 2000));
   }
 
   void undoKeepsTheBranchesMadeSinceStartOver() {
@@ -305,12 +314,12 @@ class TestApplicationView : public QObject, private HandWindow {
     QCOMPARE(shown().time.branches.size(), 2U);
   }
 
-  void aProducerThatAvoidsOfflinePartitionsCountsThem() {
+  void aProducerThatAvoidsOfflinePartitionsIsNotCalledStalled() {
     play(
         "topic alter test_repli replication=1;advance 5s;producer stop orders;kill broker 1;advance 12s;"
         "producer start late topic=test_repli rate=10/s;advance 5s");
     QVERIFY(shown().producers.back().ledger.acked > 40);
-    HW_SHOWS("2 partitions unavailable");
+    HW_SHOWS("2 partitions offline. Producer orders and consumer c1 are stalled.");
   }
 
   void theHeadlineCountsAcksZeroRecordsThatReachedNoLog() {
@@ -560,7 +569,7 @@ class TestApplicationView : public QObject, private HandWindow {
     play(
         "freeze replica test_repli-0 1;advance 8s;freeze replica test_repli-1 1;advance 4s;thaw replica test_repli-0 1;advance "
         "6s;thaw replica test_repli-1 1;advance 3s");
-    QVERIFY2(chart().marks().at(0).tip.contains("2 of 6 partitions stalled for up to 1"), qPrintable(chart().marks().at(0).tip));
+    QVERIFY2(chart().marks().at(0).tip.contains("4 of 6 partitions stalled for up to 12 s"), qPrintable(chart().marks().at(0).tip));
   }
 
   void theCaptionSaysWhyAKillStopsEveryPartition() {

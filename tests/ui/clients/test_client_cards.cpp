@@ -149,6 +149,15 @@ class TestClientCards : public QObject, private HandWindow {
     HW_CARD_SAYS(cards.consumers.at(1), "1 of 2 partitions stalled for up to 10 s. Now: waiting for broker 2");
   }
 
+  void onlyAReadCommittedConsumerIsSaidToStopAtTheLso() {
+    const canvas::SideLayout cards =
+        cardsOf(snapshotAfter("topic create t assignment=0:1:2;consumer start a group=g topic=t;consumer start b group=h topic=t "
+                              "isolation.level=read_committed;producer start p topic=t transactional.id=T keys=7;"
+                              "advance 20s"));
+    QVERIFY2(!wordsOf(cards.consumers.at(0)).contains("LSO"), qPrintable(wordsOf(cards.consumers.at(0))));
+    HW_CARD_SAYS(cards.consumers.at(1), "LSO");
+  }
+
   void aKilledConsumerOwnsItsPartitionsWithACountdown() {
     const auto snapshot = snapshotAfter(kConsumerIsKilled);
     const canvas::SideLayout cards = cardsOf(snapshot);
