@@ -82,8 +82,9 @@ RecentChanges changes_of(const std::vector<const Event*>& events) {
   RecentChanges changes;
   for (const Event* event : events) {
     if (const auto* election = event->knows<fact::Election>()) {
-      // A partition that was offline in between still shows where its leader was at first.
-      changes.leaders.try_emplace(event->partition, LeaderChange{election->from}).first->second.to = election->to;
+      // A partition that was offline in between still shows where its leader was before that.
+      LeaderChange& change = changes.leaders[event->partition];
+      change = {election->from == kNoBroker ? change.from : election->from, election->to};
     } else if (const auto* isr = event->knows<fact::Isr>()) {
       const auto note = [&](const std::vector<BrokerId>& members, const std::vector<BrokerId>& others, IsrChange change) {
         for (const BrokerId broker : members)

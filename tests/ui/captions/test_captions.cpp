@@ -326,6 +326,13 @@ class TestCaptions : public QObject, private HandWindow {
     QVERIFY2(run.headline().startsWith(dated), qPrintable(run.headline()));
   }
 
+  void aCellNamesTheLeaderJustBeforeTheNewOne() {
+    const NarratedRun run(linesOf(
+        "cluster brokers=3; topic create t assignment=2:1:0; advance 6s; kill broker 1; advance 3s; stop broker 2; advance 8s"));
+    QCOMPARE(run.situation().changes.leaders.size(), 1U);
+    QCOMPARE(run.situation().changes.leaders.begin()->second, (explain::LeaderChange{BrokerId{1}, BrokerId{0}}));
+  }
+
   void cellsMarkOnlyTheLeadersThatTheCaptionCounts() {
     const NarratedRun run(linesOf(QString(kSixPartitions) + kAllKilled + "; start broker 1; advance 261150ms"));
     QCOMPARE(run.headline(), "Automatic leader rebalance. 4 new leaders.");
