@@ -4,6 +4,7 @@
 
 #include "core/api/snapshot_lookup.h"
 #include "core/base/search.h"
+#include "core/explain/ancestry.h"
 #include "core/explain/incident.h"
 
 namespace hw::explain {
@@ -136,6 +137,18 @@ void add_events(const ClaimEvidence& evidence, Claims& claims) {
   if (cleanup != nullptr && evidence.snapshot.now - cleanup->time < kTimeToReadCleanup) add(ClaimKind::log_cleanup, cleanup);
 }
 
+/// A loss or an unclean election often follows from the failures that still stall a client, and then belongs in its caption.
+void add_causes_shared_with_stall(const ClaimEvidence& evidence, Claims& claims) {
+  const auto stall = std::ranges::find(claims, ClaimKind::stalled, &Claim::kind);
+  if (stall == claims.end()) return;
+  for (Claim& claim : claims) {
+    if (claim.kind != ClaimKind::lost && claim.kind != ClaimKind::unclean_elections) continue;
+    for (const Event* event : ancestry_of({claim.event}, [&evidence](EventSeq seq) { return evidence.find(seq); }).events)
+      if (is_among(stall->causes, event->seq)) claim.causes.push_back(event->seq);
+    sort_unique(claim.causes);
+  }
+}
+
 void add_action(const ClaimEvidence& evidence, Claims& claims) {
   Claim claim;
   const CausalChain chain = chain_of_last_action(evidence.recent);
@@ -161,6 +174,7 @@ void add_change_claims(const ClaimEvidence& evidence, Claims& claims) {
   add_loss(evidence, claims);
   add_truncation(evidence, claims);
   add_elections(evidence, claims);
+  add_causes_shared_with_stall(evidence, claims);
   add_isr_change(evidence, claims);
   add_events(evidence, claims);
   add_action(evidence, claims);

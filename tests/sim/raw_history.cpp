@@ -13,6 +13,7 @@ bool fetches_from_leader(const World& world, const Consumer& consumer, const Con
   const BrokerId id = world.meta.partition(slot).now().leader;
   const Replica* leader = world.replica(id, slot);
   if (leader == nullptr || leader->role != Replica::Role::leader || !world.broker(id)->working()) return false;
+  if (consumer::must_check(world, consumer, partition)) return false;
   return consumer.phase == ConsumerPhase::stable && consumer.loop.in_poll() && !world.broker(id)->is_offline(*leader) &&
          consumer::read_from(world, consumer, partition) == id && are_linked(world, node(consumer.index), node(id));
 }
@@ -41,6 +42,9 @@ void RawHistory::look_at_batches(const World& world) {
     if (fate.at_large) flow.undelivered_since = std::min(flow.undelivered_since, fate.made);
     return !fate.at_large;
   });
+}
+
+void RawHistory::look_at_queues(const World& world) {
   for (const Producer& producer : world.producers) {
     for (const auto& [number, queue] : producer.partitions) {
       Time& since = flows_[{producer.index, producer::tp_of(producer, number)}].waiting_since;
@@ -51,14 +55,18 @@ void RawHistory::look_at_batches(const World& world) {
   }
 }
 
-void RawHistory::look_at_consumer(const World& world, const Consumer& consumer) {
-  const bool has_read = std::exchange(records_read_[consumer.index], consumer.records_read) != consumer.records_read;
+void RawHistory::look_at_membership(const Consumer& consumer) {
   for (auto& [key, flow] : flows_) {
     const bool is_assigned = std::ranges::count(consumer.assigned, key.second, &ConsumedPartition::tp) > 0;
     if (key.first == ClientIndex(consumer.index) && (!is_assigned || !consumer.running)) flow.waiting_since = kNever;
     // A stall that includes a rebalance is dated by the consumer as a whole.
     if (key.first == ClientIndex(consumer.index) && consumer.phase != ConsumerPhase::stable) flow.idle_at = {};
   }
+}
+
+void RawHistory::look_at_consumer(const World& world, const Consumer& consumer) {
+  const bool has_read = std::exchange(records_read_[consumer.index], consumer.records_read) != consumer.records_read;
+  look_at_membership(consumer);
   for (const ConsumedPartition& partition : consumer.assigned) {
     RawFlow& flow = flows_[{consumer.index, partition.tp}];
     const Offset before = std::exchange(flow.position, partition.position);
@@ -81,6 +89,7 @@ void RawHistory::look_at_consumer(const World& world, const Consumer& consumer) 
 
 void RawHistory::look(const World& world) {
   look_at_batches(world);
+  look_at_queues(world);
   for (const Consumer& consumer : world.consumers) look_at_consumer(world, consumer);
   for (auto& [key, flow] : flows_) {
     if (flow.undelivered_since != kNever)

@@ -48,6 +48,8 @@ class RawHistory {
 
  private:
   void look_at_batches(const World& world);
+  void look_at_queues(const World& world);
+  void look_at_membership(const Consumer& consumer);
   void look_at_consumer(const World& world, const Consumer& consumer);
 
   Flows flows_;

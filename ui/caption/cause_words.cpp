@@ -99,8 +99,8 @@ QString causeSentence(const explain::NamedCause& cause, const explain::RecentEve
         coreFilled("link.both.cut"_msg, {event.args[is_in_order ? 0 : 1], event.args[is_in_order ? 1 : 0]}));
   }
   const bool sets_min_isr = event.reason == EventReason::min_isr_changed && !event.args.back().empty();
-  const QString sentence = sets_min_isr ? CaptionWords::tr("Min ISR set to %1.").arg(text::qs(event.args.back().english()))
-                                        : actionSentence(event, recent, snapshot);
+  QString sentence = sets_min_isr ? CaptionWords::tr("Min ISR set to %1.").arg(text::qs(event.args.back().english()))
+                                  : actionSentence(event, recent, snapshot);
   if (cause.is_current || recent.actions.empty()) return sentence;
   return CaptionWords::tr("At %1: %2").arg(canvas::wholeSeconds(explain::outcome_of(event, recent).time), sentence);
 }

@@ -28,7 +28,7 @@ constexpr qsizetype kShortestFormOfBoth = 2;
 /// The line in shorter and shorter forms. Those that mention both claims come first.
 QStringList lineForms(const explain::Situation& situation, const ClaimWords& words) {
   if (situation.line.empty()) return {situation.headline ? words.detail(*situation.headline) : QString(), QString()};
-  const QStringList first = words.forms(situation.line.front());
+  QStringList first = words.forms(situation.line.front());
   if (situation.line.size() == 1) return first;
   if (situation.line.back().kind == explain::ClaimKind::error && situation.line.back().clients == situation.line.front().clients) {
     const QString error = QString::fromStdString(situation.line.back().names.front());

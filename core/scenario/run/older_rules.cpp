@@ -75,6 +75,14 @@ std::vector<LessonPause> pauses_of(const Scenario& scenario) {
   return pauses;
 }
 
+/// The name of that rule, or those of all the others.
+std::vector<std::string> rule_names(const FormerRuleRow& row, bool others) {
+  std::vector<std::string> names;
+  for (const FormerRuleRow& each : kFormerRules)
+    if ((each.rule != row.rule) == others) names.emplace_back(each.name);
+  return names;
+}
+
 }  // namespace
 
 std::vector<std::string> release_names() { return {kReleases.begin(), kReleases.end()}; }
@@ -107,10 +115,7 @@ std::string older_rules_hint(const Scenario& scenario, bool rejected) {
     // Where either of two rules gives the former result, neither is necessary, so the second round names those that suffice.
     for (const bool alone : {false, true}) {
       for (const FormerRuleRow& row : kFormerRules) {
-        std::vector<std::string> corrected;
-        for (const FormerRuleRow& other : kFormerRules)
-          if ((other.rule != row.rule) == alone) corrected.emplace_back(other.name);
-        if (has_former_rule(*release, row) && passes_under(scenario, *release, corrected) == alone)
+        if (has_former_rule(*release, row) && passes_under(scenario, *release, rule_names(row, alone)) == alone)
           rules += english("console.play.former_rule"_msg, std::string(row.ended), std::string(row.says)) + '\n';
       }
       if (!rules.empty()) break;

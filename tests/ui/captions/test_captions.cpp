@@ -95,7 +95,7 @@ QString randomAction(std::mt19937& random) {
     return choices.at(static_cast<qsizetype>(random() % static_cast<unsigned>(choices.size())));
   };
   const QString broker = pick({"0", "1", "2", "3"});
-  const QString other = pick({"0", "1", "2", "controller", "checkout", "billing"});
+  const QString other = pick({broker == "0" ? "3" : "0", broker == "1" ? "3" : "1", "controller", "checkout", "billing"});
   const QString number = pick({"1", "2", "3"});
   return pick({"stop broker " + broker,
                "kill broker " + broker,

@@ -5,6 +5,7 @@
 #include <QLabel>
 #include <random>
 
+#include "core/scenario/words/command_text.h"
 #include "painted_texts.h"
 #include "tests/seeds.h"
 #include "tests/ui/window_program.h"
@@ -21,11 +22,14 @@ using namespace hw::ui;
 
 /// The English words of a text, without names, settings, error codes and the terms that Chinese engineers leave untranslated.
 QStringList englishIn(QString text) {
+  // The Why panel quotes the broker's own error message, and ends a fix with the command to type.
+  if (text.remove(QChar(0x200b)).startsWith("The size of the current ISR Set(")) return {};
+  const QString ending = text.section(QChar(0xff1a), -1);
+  if (ending != text && scenario::parse_line(ending.toStdString())) text.chop(ending.size());
   static const QRegularExpression kKept(
       R"(\b(\w+[._=][\w.=-]+|[A-Z]+|(?i:brokers?|leader|follower|acks|all|min|epoch|unclean|kafka|orders|ms|true|false|range|stable|empty)|\w+Rebalance)\b)");
   QStringList words;
-  for (const QRegularExpressionMatch& match :
-       QRegularExpression("[A-Za-z]{2,}").globalMatch(text.remove(QChar(0x200b)).remove(kKept)))
+  for (const QRegularExpressionMatch& match : QRegularExpression("[A-Za-z]{2,}").globalMatch(text.remove(kKept)))
     words << match.captured();
   return words;
 }

@@ -39,7 +39,7 @@ class TestMapControls : public QObject, private HandWindow {
     std::vector<std::string> lines{cluster,
                                    "topic create orders partitions=24 replication=3 min.insync.replicas=2",
                                    "topic create audit assignment=1:2,5:6",
-                                   "producer start checkout topic=orders rate=20/s acks=all",
+                                   "producer start checkout topic=orders rate=20/s acks=all key=sequence",
                                    "producer start auditor topic=audit partition=1 rate=5/s acks=1",
                                    "consumer start archiver group=archive topic=audit",
                                    "advance 10s"};
@@ -232,7 +232,8 @@ class TestMapControls : public QObject, private HandWindow {
   }
 
   void hoveringALargeClusterDoesNotLayItOutAgain() {
-    open({"topic create large partitions=10000 replication=3", "producer start bulk topic=large rate=1/s"},
+    open({"topic create large partitions=10000 replication=3", "producer start bulk topic=large rate=1000/s key=sequence",
+          "advance 2s"},
          "cluster brokers=100 racks=a,b,c,d");
     const QSignalSpy layouts(&picture(), &MapPicture::placesChanged);
     for (int broker = 0; broker < 100; ++broker) {
