@@ -137,13 +137,29 @@ void add_events(const ClaimEvidence& evidence, Claims& claims) {
   if (cleanup != nullptr && evidence.snapshot.now - cleanup->time < kTimeToReadCleanup) add(ClaimKind::log_cleanup, cleanup);
 }
 
+/// The event that took the partition of a claim's event offline before it, or 0.
+EventSeq offline_before(const Claim& claim, const ClaimEvidence& evidence) {
+  constexpr std::int64_t kEventsSearched = 2000;
+  const TopicPartition partition = evidence.find(claim.event)->partition;
+  for (EventSeq seq = claim.event; seq.v > 0 && claim.event.v - seq.v < kEventsSearched; --seq.v) {
+    const Event* event = evidence.recent.log.find(seq);
+    if (event == nullptr || event->partition != partition) continue;
+    if (event->kind == EventKind::leader_none) return seq;
+    if (event->kind == EventKind::leader_changed) break;
+  }
+  return EventSeq{0};
+}
+
 /// A loss or an unclean election often follows from the failures that still stall a client, and then belongs in its caption.
 void add_causes_shared_with_stall(const ClaimEvidence& evidence, Claims& claims) {
   const auto stall = std::ranges::find(claims, ClaimKind::stalled, &Claim::kind);
   if (stall == claims.end()) return;
   for (Claim& claim : claims) {
     if (claim.kind != ClaimKind::lost && claim.kind != ClaimKind::unclean_elections) continue;
-    for (const Event* event : ancestry_of({claim.event}, [&evidence](EventSeq seq) { return evidence.find(seq); }).events)
+    std::vector<EventSeq> events{claim.event};
+    // A requested election has no cause of its own.
+    if (const EventSeq offline = offline_before(claim, evidence); offline.v > 0) events.push_back(offline);
+    for (const Event* event : ancestry_of(events, [&evidence](EventSeq seq) { return evidence.find(seq); }).events)
       if (is_among(stall->causes, event->seq)) claim.causes.push_back(event->seq);
     sort_unique(claim.causes);
   }
