@@ -79,7 +79,8 @@ void RawHistory::look_at_consumer(const World& world, const Consumer& consumer) 
       flow.progress.push_back({world.now(), newest == nullptr ? Duration{} : world.now() - newest->appended - kStep,
                                oldest == nullptr ? world.now() - Time{} : world.now() - oldest->appended});
     }
-    if (partition.position == leader->log.end() && fetches_from_leader(world, consumer, partition)) flow.idle_at = world.now();
+    if (partition.position != leader->log.end() || !fetches_from_leader(world, consumer, partition)) flow.busy_at = world.now();
+    if (world.now() - flow.busy_at > secs(1)) flow.idle_at = world.now();
     // A slow consumer drains one partition while the others wait.
     const bool has_more =
         consumer.running && consumer.settings.work.us == 0 && partition.position.v >= 0 && leader->log.end() > partition.position;

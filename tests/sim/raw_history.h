@@ -29,8 +29,9 @@ struct RawFlow {
   /// The waits without progress of more than a second, each with a time at which it was seen.
   std::vector<std::pair<Time, Duration>> silences;
   Offset position{-1};
-  /// When a consumer last had nothing to read from a leader that it could reach.
+  /// When a consumer had last had nothing to read for a second, from a leader that it could reach. A shorter break ends no stall.
   Time idle_at;
+  Time busy_at;
 
   Time last_progress() const { return progress.empty() ? Time{} : progress.back().at; }
   Duration silence(Time now) const { return waiting_since == kNever ? Duration{} : now - std::max(waiting_since, last_progress()); }
