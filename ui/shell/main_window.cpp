@@ -29,6 +29,7 @@
 #include "ui/docks/inspector/inspector_panel.h"
 #include "ui/docks/records_panel.h"
 #include "ui/docks/table_panel.h"
+#include "ui/docks/why_panel.h"
 #include "ui/language/core_text.h"
 #include "ui/language/language.h"
 #include "ui/lessons/lesson_editor.h"

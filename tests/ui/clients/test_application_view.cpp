@@ -6,6 +6,7 @@
 #include <QPushButton>
 #include <QStatusBar>
 
+#include "core/api/client_views.h"
 #include "core/explain/log_landmarks.h"
 #include "core/explain/outlook.h"
 #include "painted_texts.h"
