@@ -66,7 +66,7 @@ void SessionFiles::start_saving(api::CommandId id, std::string path, scenario::S
 
 void SessionFiles::start_opening(api::CommandId id, std::string path, scenario::SessionRules rules,
                                  std::function<void(Result<scenario::OpenedSession>)> done) {
-  auto work = [this, path, rules](Pending& pending) -> Result<scenario::OpenedSession> {
+  auto work = [this, path, rules = std::move(rules)](Pending& pending) -> Result<scenario::OpenedSession> {
     Result<scenario::OpenedSession> opened = scenario::open_session(
         path, {[&] { return pending.cancelled || closing_; }, [&](double part) { pending.progress = part; }}, rules);
     if (pending.cancelled) return Error{ErrorCode::INVALID_REQUEST, Text::of("session.file.opening_cancelled"_msg, path)};
