@@ -38,8 +38,6 @@ const Producer* producer_of(const World& world, ClientIndex client) {
   return client.producer.v < 0 ? nullptr : &world.producers[static_cast<std::size_t>(client.producer.v)];
 }
 
-NodeId node_of(ClientIndex client) { return client.producer.v >= 0 ? node(client.producer) : node(client.consumer); }
-
 std::string names_of(const World& world, const std::set<TopicPartition>& partitions) {
   std::string names;
   for (std::size_t listed = 0; const TopicPartition partition : partitions) {
@@ -85,7 +83,7 @@ void explain_other_waits(const World& world, ClientIndex client, const std::vect
     const bool is_own = wait.gap.partition == subject_of(steps).partition;
     const bool is_new = !passes && none_of(named, [&](const api::Obstacle& other) { return is_alike(obstacle, other); });
     if (is_own || (is_new && lines < kOtherWaitsNamed))
-      add_causes(world, causes::of_obstacle(world, node_of(client), obstacle), steps);
+      add_causes(world, causes::of_obstacle(world, node(client), obstacle), steps);
     if (!is_new || lines == kOtherWaitsNamed || (client.producer.v >= 0 && waits_for_other_partition(wait))) continue;
     named.push_back(obstacle);
     ++lines;
@@ -143,7 +141,7 @@ void explain_obstacles(const World& world, ClientIndex client, std::vector<Parti
   // The client may still wait for a former leader, while the present one has failed too.
   if (const Broker* leader = slot.v < 0 ? nullptr : world.broker(world.meta.partition(slot).now().leader)) {
     add_causes(world, causes::held_since(leader->outages, world.now()), steps);
-    add_causes(world, causes::link_faults_since(world, node_of(client), node(leader->id), world.now()), steps);
+    add_causes(world, causes::link_faults_since(world, node(client), node(leader->id), world.now()), steps);
   }
   explain_other_waits(world, client, waits, steps);
   if (const Producer* producer = producer_of(world, client)) explain_shared_connection(world, *producer, waits, steps);

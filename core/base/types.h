@@ -120,5 +120,6 @@ struct ClientIndex {
 };
 constexpr NodeId node(ProducerIndex p) { return NodeId{NodeKind::producer, p.v}; }
 constexpr NodeId node(ConsumerIndex c) { return NodeId{NodeKind::consumer, c.v}; }
+constexpr NodeId node(ClientIndex c) { return c.producer.v >= 0 ? node(c.producer) : node(c.consumer); }
 
 }  // namespace hw

@@ -23,7 +23,7 @@ enum class ClaimKind : std::uint8_t {
   lost,
   /// Each of `brokers` has truncated up to `count` records of `partitions`.
   truncated,
-  /// `count` records of `clients` have failed during their present stalls.
+  /// `count` records of `clients` have failed during their present stalls. `total` is set if more have failed in the run.
   failed,
   /// `clients` still use `brokers`, which no longer lead `partitions`.
   old_leader,

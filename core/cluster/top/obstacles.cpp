@@ -129,8 +129,7 @@ Obstacle behind(StallReason reason, Obstacle obstacle) {
 }
 
 std::vector<EventSeq> causes_of(const World& world, ClientIndex client, const Obstacle& obstacle) {
-  const NodeId self = client.producer.v >= 0 ? node(client.producer) : node(client.consumer);
-  std::vector<EventSeq> events = causes::of_obstacle(world, self, obstacle).all();
+  std::vector<EventSeq> events = causes::of_obstacle(world, node(client), obstacle).all();
   // Any of the replicas could have led, so the failure of each was needed.
   if (obstacle.detail == StallReason::no_leader && world.meta.slot_of(obstacle.partition).v >= 0) {
     for (const BrokerId id : world.meta.state(obstacle.partition).replicas)
