@@ -50,7 +50,7 @@ bool FormerOutput::matches(std::size_t index, const Answer& answer) {
   const std::string expected = step.expected.value_or("");
   if (output_matches(expected, answer.output)) return true;
   if (expected.empty()) return false;
-  // This needs no second run, so it also holds with real clients.
+  // This uses only today's answer, so it also holds with real clients.
   if (matches_in_some_release([&] { return recorded_steps_match(expected, answer.why); })) return true;
   std::string current_output;
   while (next_ < index) run_next_step("", current_output);
