@@ -28,7 +28,7 @@ struct StallPeriod {
   /// The partitions on which a client stalled, and all partitions of their topics. Both are 0 if a client stalled as a whole.
   int stalled_partitions = 0;
   int topic_partitions = 0;
-  /// The clients that stalled, and those that were at work.
+  /// The clients that stalled, and those that were at work. While a period continues, only what is still stalled counts.
   int stalled_clients = 0;
   int active_clients = 0;
   std::vector<EventSeq> causes;

@@ -2361,8 +2361,8 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>%1曾无法写入，最长 %2。</translation>
     </message>
     <message>
-        <source>Writes take %1.</source>
-        <translation>写入需要 %1。</translation>
+        <source>Writes wait %1.</source>
+        <translation>写入等待 %1。</translation>
     </message>
     <message>
         <source>acks=all would be rejected.</source>

@@ -97,7 +97,7 @@ QStringList ClaimWords::ofClients(const Claim& claim, const Claim* before) const
               CaptionWords::tr("Reads are up to %1 late.").arg(duration)};
     default:
       return {CaptionWords::tr("Producer %1 waits %2 for acks.").arg(name, duration),
-              CaptionWords::tr("Writes take %1.").arg(duration)};
+              CaptionWords::tr("Writes wait %1.").arg(duration)};
   }
 }
 
@@ -235,7 +235,12 @@ QString ClaimWords::inSync(const Claim& claim) const {
 }
 
 QStringList ClaimWords::forms(const Claim& claim, const Claim* before) const {
-  if (!claim.clients.empty()) return ofClients(claim, before);
+  if (!claim.clients.empty()) {
+    QStringList forms = ofClients(claim, before);
+    // Without its name, the sentence would seem to be about the client before it.
+    if (before != nullptr && !before->clients.empty()) forms.resize(1);
+    return forms;
+  }
   if (claim.kind >= ClaimKind::writes_resumed && claim.kind <= ClaimKind::totals) return ofAftermath(claim);
   return {ofOutage(claim)};
 }

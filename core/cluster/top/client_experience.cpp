@@ -93,6 +93,10 @@ api::StallPeriod::Extent extent_of(const api::StallPeriod& period, const api::Re
   return active == 0 ? total : active * 2 < end - first ? most : partial;
 }
 
+bool was_active(const ClientRecord& record, const api::StallPeriod& period) {
+  return record.first_active < period.end && record.last_active > period.start;
+}
+
 void add_stalls(const Records& records, Time now, api::RecordFlow& flow) {
   struct Entry {
     ClientIndex client;
@@ -134,36 +138,43 @@ void add_stalls(const Records& records, Time now, api::RecordFlow& flow) {
     // With several causes, the partitions stall at different times. A consumer does not wait for a partition that gets no writes.
     const bool has_one_cause = period.reasons.size() == 1 && period.reasons.front().brokers.size() <= 1;
     // A partition that rejects acks=all still takes the writes of another producer.
-    const auto was_active = [&period](const auto& each) {
-      return each.second->first_active < period.end && each.second->last_active > period.start;
-    };
-    if (!has_one_cause || period.client.consumer.v >= 0 || count_if(records, was_active) > 1) period.partitions = 0;
+    const auto active = count_if(records, [&period](const auto& each) { return was_active(*each.second, period); });
+    if (!has_one_cause || period.client.consumer.v >= 0 || active > 1) period.partitions = 0;
   }
+}
+
+/// The partitions on which the client stalled in the period, or on which it still is if the period continues. An invalid one stands
+/// for the client as a whole.
+std::set<TopicPartition> stalled_partitions_of(const ClientRecord& record, api::StallPeriod& period) {
+  std::set<TopicPartition> partitions;
+  for (auto stall = std::ranges::lower_bound(record.stalls, period.start, {}, &ClientStall::end);
+       stall != record.stalls.end() && stall->start <= period.end; ++stall) {
+    partitions.insert(stall->partitions.begin(), stall->partitions.end());
+    if (stall->partitions.empty()) partitions.emplace();
+    for (const api::Obstacle& reason : stall->reasons)
+      period.causes.insert(period.causes.end(), reason.causes.begin(), reason.causes.end());
+  }
+  if (!period.continues) return partitions;
+  partitions.clear();
+  for (const auto& [key, gap] : record.gaps)
+    if (gap.is_stall()) partitions.insert(gap.partition);
+  return partitions;
 }
 
 /// Counts the partitions and clients of a period, and collects its causes.
 void add_shares(const World& world, const Records& records, api::StallPeriod& period) {
-  std::vector<TopicPartition> partitions;
-  bool is_whole = false;
+  std::set<TopicPartition> partitions;
   for (const auto& [client, record] : records) {
-    bool has_stalled = false;
-    for (auto stall = std::ranges::lower_bound(record->stalls, period.start, {}, &ClientStall::end);
-         stall != record->stalls.end() && stall->start <= period.end; ++stall) {
-      has_stalled = true;
-      is_whole = is_whole || stall->partitions.empty();
-      std::ranges::set_union(std::exchange(partitions, {}), stall->partitions, std::back_inserter(partitions));
-      for (const api::Obstacle& reason : stall->reasons)
-        period.causes.insert(period.causes.end(), reason.causes.begin(), reason.causes.end());
-    }
-    period.stalled_clients += has_stalled ? 1 : 0;
-    period.active_clients += has_stalled || (record->first_active < period.end && record->last_active > period.start) ? 1 : 0;
+    std::set<TopicPartition> own = stalled_partitions_of(*record, period);
+    period.stalled_clients += own.empty() ? 0 : 1;
+    period.active_clients += !own.empty() || was_active(*record, period) ? 1 : 0;
+    partitions.merge(own);
   }
-  if (is_whole) return;
+  if (any_of(partitions, [](TopicPartition id) { return id.topic.v < 0 || id.partition.v < 0; })) return;
   period.stalled_partitions = static_cast<int>(partitions.size());
-  for (std::size_t i = 0; i < partitions.size(); ++i) {
-    if (i == 0 || partitions[i].topic != partitions[i - 1].topic)
-      period.topic_partitions += static_cast<int>(world.meta.topic(partitions[i].topic).slots.size());
-  }
+  std::set<TopicIndex> topics;
+  for (const TopicPartition id : partitions)
+    if (topics.insert(id.topic).second) period.topic_partitions += static_cast<int>(world.meta.topic(id.topic).slots.size());
 }
 
 std::vector<api::LossMark> losses_of(const World& world) {

@@ -333,6 +333,27 @@ class TestCaptions : public QObject, private HandWindow {
     QCOMPARE(run.situation().changes.leaders.begin()->second, (explain::LeaderChange{BrokerId{1}, BrokerId{0}}));
   }
 
+  void theChartCountsOnlyWhatIsStillStalled() {
+    const NarratedRun run(
+        linesOf("cluster brokers=3; topic create orders assignment=1:0,1:0; topic create logs assignment=0:2; producer start app "
+                "topic=orders "
+                "rate=20/s acks=1 keys=7; producer start logger topic=logs rate=20/s acks=1; consumer start bill group=billing "
+                "topic=orders; "
+                "consumer start tail group=tails topic=logs; advance 10s; lag broker 2 40s; kill broker 1; advance 25s"));
+    QCOMPARE(run.line(), "Consumer tail is stalled.");
+    QCOMPARE(CostWords::stallLabels(run.now()->experience->reads.stalls.back()).at(1),
+             "1 of 2 consumers stalled for up to 24 s so far");
+  }
+
+  void aSlowProducerKeepsItsNameAfterAStalledOne() {
+    const NarratedRun run(linesOf(QString(kOnePartition) + "advance 1s"));
+    const explain::Claim stalled{.kind = explain::ClaimKind::stalled, .clients = {run.now()->producers.at(0).index}};
+    const explain::Claim slow{
+        .kind = explain::ClaimKind::slow_writes, .clients = {run.now()->producers.at(1).index}, .duration = secs(2)};
+    const explain::RecentEvents recent;
+    QCOMPARE(ClaimWords(*run.now(), recent).forms(slow, &stalled), QStringList{"Producer logs waits 2 s for acks."});
+  }
+
   void cellsMarkOnlyTheLeadersThatTheCaptionCounts() {
     const NarratedRun run(linesOf(QString(kSixPartitions) + kAllKilled + "; start broker 1; advance 261150ms"));
     QCOMPARE(run.headline(), "Automatic leader rebalance. 4 new leaders.");
