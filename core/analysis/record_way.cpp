@@ -5,23 +5,29 @@
 #include <string>
 #include <utility>
 
+#include "core/base/search.h"
 #include "core/base/words.h"
+#include "core/cluster/clients/producer_parts.h"
 #include "core/cluster/world/topic_rules.h"
 #include "core/history/course.h"
 
 namespace hw::history {
 namespace {
 
-// Nobody looks on for longer. A producer may try for two minutes.
-constexpr Duration kLongest = secs(40);
+// By default, a producer tries for two minutes.
+constexpr Duration kLongest = secs(125);
 // After its producer was told: followers may still be on their way to it.
 constexpr Duration kAfterAnswer = secs(2);
-constexpr std::size_t kMostSteps = 10;
+constexpr std::size_t kMostSteps = 12;
 
 class Steps {
  public:
   Steps(const World& start, ProducerIndex producer)
-      : producer_(producer), next_batch_(start.next_batch), next_event_(start.first_event + static_cast<std::int64_t>(start.events.size())) {}
+      : producer_(producer),
+        next_batch_(start.next_batch),
+        next_event_(start.first_event + static_cast<std::int64_t>(start.events.size())) {
+    find_queued_record(start);
+  }
 
   /// True: there is no more to tell.
   bool look(const World& world) {
@@ -29,12 +35,12 @@ class Steps {
     const BatchFate* fate = batch_ < 0 ? nullptr : world.ledger.find(batch_);
     if (fate == nullptr || fate->told != BatchFate::Told::failed) refusals(world);
     if (fate != nullptr) {
-      if (sent_ != fate->tp) leave(world, *fate);
+      if (fate->told != BatchFate::Told::failed) leave(world, *fate);
       if (fate->copies > 0) in_logs(world, *fate);
       if (!told_ && fate->told != BatchFate::Told::in_flight) answer(world, *fate);
     }
-    const bool late = told_ && (readable_ || world.now() - *told_ >= kAfterAnswer);
-    return late || steps_.size() >= kMostSteps;
+    const bool is_read = readable_ && look_at_readers(world);
+    return (told_ && (is_read || world.now() - *told_ >= kAfterAnswer)) || steps_.size() >= kMostSteps;
   }
 
   std::vector<Caption> take() {
@@ -46,10 +52,34 @@ class Steps {
   }
 
  private:
+  const Producer& producer_in(const World& world) const { return world.producers[static_cast<std::size_t>(producer_.v)]; }
+
+  /// Returns the batch with that record, as long as it has never been sent.
+  const ProducerBatch* unsent_batch(const Producer& producer, std::int32_t partition) const {
+    const auto queue = producer.partitions.find(partition);
+    if (queue == producer.partitions.end()) return nullptr;
+    return first_where(queue->second.waiting, [this](const ProducerBatch& batch) { return is_among(batch.numbers, number_); });
+  }
+
+  void find_queued_record(const World& world) {
+    const Producer& producer = producer_in(world);
+    number_ = producer.next_number - 1;
+    for (const std::int32_t partition : producer.active) {
+      const ProducerBatch* batch = unsent_batch(producer, partition);
+      if (batch == nullptr) continue;
+      place_in_batch_ = batch->records() - 1;
+      batch_created_ = batch->created;
+      sent_ = producer::tp_of(producer, partition);
+      add(world, "trace.record_queued"_msg, {producer::partition_name(producer, partition)}, BrokerId{-1});
+    }
+  }
+
   void find_batch(const World& world) {
+    if (batch_created_ && unsent_batch(producer_in(world), sent_.partition.v) != nullptr) next_batch_ = world.next_batch;
     for (; next_batch_ < world.next_batch && batch_ < 0; ++next_batch_) {
       const BatchFate* fate = world.ledger.find(next_batch_);
-      if (fate != nullptr && fate->producer == producer_) batch_ = next_batch_;
+      const bool is_own = fate != nullptr && fate->producer == producer_;
+      if (is_own && (!batch_created_ || (fate->tp == sent_ && fate->made == *batch_created_))) batch_ = next_batch_;
     }
   }
 
@@ -60,37 +90,57 @@ class Steps {
     c.what.broker = broker;
     c.what.client = ClientIndex(producer_);
     c.what.partition = sent_;
+    c.offset = offset_;
     c.what.phrases.push_back({text, std::move(args)});
     steps_.push_back(std::move(c));
   }
 
+  /// The producer sends to the leader that it knows of. A retry counts only if it goes to another broker.
   void leave(const World& world, const BatchFate& fate) {
     sent_ = fate.tp;
     const Slot slot = world.meta.slot_of(sent_);
-    if (slot.v < 0) return;
-    const BrokerId leader = world.meta.partition(slot).now().leader;
-    add(world, "trace.record_in_flight"_msg, {std::to_string(leader.v), world.meta.name_of(sent_)}, BrokerId{-1});
+    const BrokerId target = producer::known_leader(producer_in(world), sent_.partition.v);
+    if (slot.v < 0 || told_ || !fate.at_large || target.v < 0 || std::exchange(target_, target) == target) return;
+    const bool leads = world.meta.partition(slot).now().leader == target;
+    add(world, leads ? "trace.record_in_flight"_msg : "trace.record_in_flight_to_former_leader"_msg,
+        {std::to_string(target.v), world.meta.name_of(sent_)}, BrokerId{-1});
   }
 
   void in_logs(const World& world, const BatchFate& fate) {
     const Slot slot = world.meta.slot_of(fate.tp);
     if (slot.v < 0) return;
+    // After a retry, the record can be at another offset.
+    if (std::exchange(offset_, fate.base + place_in_batch_) != offset_) have_.clear();
     const PartitionState& state = world.meta.partition(slot).now();
     for (const BrokerId id : state.replicas) {
       const Replica* r = world.replica(id, slot);
-      if (r == nullptr) continue;
-      if (r->log.end() > fate.base && !contains(have_, id)) {
+      const LogEntry* entry = r == nullptr || offset_ >= r->log.end() ? nullptr : r->log.find(offset_);
+      if (entry == nullptr || entry->batch->id != batch_) continue;
+      if (!contains(have_, id)) {
         have_.push_back(id);
-        if (id == state.leader)
-          add(world, "trace.leader_appended"_msg, {std::to_string(id.v), std::to_string(fate.base.v)}, id);
+        if (have_.size() == 1)
+          add(world, "trace.leader_appended"_msg, {std::to_string(id.v), std::to_string(offset_.v)}, id);
         else
           add(world, "trace.follower_fetched"_msg, {std::to_string(id.v)}, id);
       }
-      if (id == state.leader && !readable_ && r->log.high_watermark() > fate.base) {
+      if (id == state.leader && !readable_ && r->log.high_watermark() > offset_) {
         readable_ = true;
         add(world, "trace.record_committed"_msg, {}, id);
       }
     }
+  }
+
+  /// Returns whether a consumer has read the record, or none is going to.
+  bool look_at_readers(const World& world) {
+    bool has_reader = false;
+    for (const Consumer& consumer : world.consumers) {
+      const auto assigned = std::ranges::find(consumer.assigned, sent_, &ConsumedPartition::tp);
+      if (is_read_ || !consumer.running || assigned == consumer.assigned.end()) continue;
+      has_reader = true;
+      is_read_ = assigned->position > offset_;
+      if (is_read_) add(world, "trace.record_read"_msg, {consumer.name}, BrokerId{-1}, EventTone::good);
+    }
+    return is_read_ || !has_reader;
   }
 
   void answer(const World& world, const BatchFate& fate) {
@@ -117,7 +167,7 @@ class Steps {
     for (next_event_ = std::max(next_event_, world.first_event); next_event_ < end; ++next_event_) {
       const Event& e = *world.events[static_cast<std::size_t>(next_event_ - world.first_event)];
       const auto* refusal = e.kind == EventKind::produce_error && e.client == ClientIndex(producer_) ? e.knows<fact::Refusal>() : nullptr;
-      if (refusal == nullptr || refusal->error == refused_) continue;
+      if (refusal == nullptr || refusal->error == refused_ || (batch_created_ && (batch_ < 0 || e.partition != sent_))) continue;
       refused_ = refusal->error;
       sent_ = e.partition;
       add(world, "trace.record_rejected"_msg, {std::string(error_name(refusal->error))}, e.broker, EventTone::trouble);
@@ -134,8 +184,12 @@ class Steps {
   std::int64_t next_batch_, next_event_;
   std::int64_t batch_ = -1;
   TopicPartition sent_;                 // where to
+  std::int64_t number_ = -1, place_in_batch_ = 0;
+  std::optional<Time> batch_created_;   // It is set for a record in the queue of a running producer.
+  BrokerId target_{-1};
+  Offset offset_{-1};
   std::vector<BrokerId> have_;
-  bool readable_ = false;
+  bool readable_ = false, is_read_ = false;
   std::optional<Time> told_;
   ErrorCode refused_ = ErrorCode::NONE;
   std::vector<Caption> steps_;

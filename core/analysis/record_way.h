@@ -9,7 +9,8 @@
 
 namespace hw::history {
 
-/// `producer` was just asked to send one record (cmd::ProducerSend) and has not sent it yet. Rising by time.
+/// `producer` was just asked to send one record, and has not sent it yet. That is the only record of a new producer
+/// (cmd::ProducerSend), or else the newest in its queue (cmd::ProducerQueue). The steps are sorted by time.
 std::vector<Caption> record_way(const Cluster& start, ProducerIndex producer);
 
 }  // namespace hw::history

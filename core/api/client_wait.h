@@ -86,9 +86,27 @@ struct WaitView {
   std::int64_t failed = 0;
 };
 
+inline constexpr std::size_t kWiresMax = 200;
+
+/// Where a client sends its requests for one partition, and what waits there.
+struct WireView {
+  TopicPartition partition;
+  /// The broker in a simulated client's metadata, or the one that got a real client's newest request. -1 if there is none.
+  BrokerId broker = kNoBroker;
+  /// A simulated producer's records that have no outcome yet, whether or not they were sent.
+  std::int64_t waiting = 0;
+  /// When the oldest of them was offered.
+  Time since;
+  /// A broker handles one request of a connection at a time. This is the partition whose earlier request holds up these records.
+  TopicPartition behind;
+  bool operator==(const WireView&) const = default;
+};
+
 /// What a client's record says about the present. Every claim about a client comes from this.
 struct ClientRecordView {
   std::vector<WaitView> waits;
+  /// They are sorted by partition. A client with more than kWiresMax partitions has none.
+  std::vector<WireView> wires;
   /// The causes of its present stall so far. They may have ended.
   std::vector<EventSeq> stall_causes;
   /// The recent mean time to an acknowledgement, or the age of the oldest record that it has read lately. It is zero if there

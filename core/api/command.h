@@ -323,6 +323,12 @@ struct ProducerSend {
   std::string name;
   Settings settings;  // other ones than the producer's
 };
+/// One more record joins the running producer's own queue. The window follows that record.
+struct ProducerQueue {
+  static constexpr Sort sort = Sort::act;
+  static constexpr Row rows[] = {{"producer queue P", ""}};
+  std::string name;
+};
 /// Of a producer with a transactional.id.
 struct ProducerCommit {
   static constexpr Sort sort = Sort::act;
@@ -435,7 +441,8 @@ struct Commands
             ZookeeperStop, ZookeeperStart, RackAction, BrokerAdd, BrokerRemove, RollingRestart, Balance,
             KillLeader, Drain, BringBack, DropBelowMinIsr, LagBroker, SlowDisk, SlowController, DiskSize, FailDisk, Bandwidth,
             LinkDelay, LinkJitter, LinkLoss, LinkCut, Heal, RackLink, ClientLink, ReplicaFreeze, ReplicaSlow, DropPacket, HoldPacket, Inject, Injections, Uninject,
-            Produce, ProducerStart, ProducerSet, ProducerSend, ProducerCommit, ProducerAbort, ProducerStop, ConsumerStart, ConsumerSet, ConsumerStop, Terminal, ToolStart, ToolInput, ToolClose, Elect, Reassign,
+            Produce, ProducerStart, ProducerSet, ProducerSend, ProducerQueue, ProducerCommit, ProducerAbort, ProducerStop,
+            ConsumerStart, ConsumerSet, ConsumerStop, Terminal, ToolStart, ToolInput, ToolClose, Elect, Reassign,
             ReassignList, ReassignPlan, Advance, Listen, Settle, Step, WaitFor, Describe, Topics, Offsets, Log, Groups, Ledger, Latency, Events, Why, WhatIf, Future, Brokers, LogDirs, Health, Quorum, Configs,
             Packet, Transcript, Record, Transactions, Find, PreviewOffsets, Unlock, Lock, Help> {};
 using Command = Choice<Commands>;

@@ -54,6 +54,7 @@ struct Caption {
   Coming what;
   bool waits = false;                // for a person to let it happen; else it has happened, and time goes on by itself
   std::int32_t step = 0, steps = 0;  // of a record's way, from 1; 0: it is about none
+  Offset offset{-1};                 // Of that record, once a leader has appended it.
   bool operator==(const Caption&) const = default;
 };
 

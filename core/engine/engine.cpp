@@ -8,6 +8,7 @@
 #include "core/base/search.h"
 #include "core/base/words.h"
 #include "core/analysis/record_way.h"
+#include "core/cluster/clients/producer.h"
 #include "core/scenario/run/terminal.h"
 #include "core/scenario/words/command_text.h"
 
@@ -144,8 +145,11 @@ void Engine::carry_out(api::CommandId id, const Command& command, As as) {
   std::vector<history::Caption> way;
   const auto* produce = get_if<cmd::Produce>(&command);
   const bool typed = produce != nullptr && produce->count == 1 && produce->settings.contains("value");
-  if (waits && (typed || holds_alternative<cmd::ProducerSend>(command)) && as != As::scenario && aside_.looks_ahead() && !travel_.clients())
-    way = history::record_way(travel_.live(), *waits);
+  std::optional<ProducerIndex> followed = typed || holds_alternative<cmd::ProducerSend>(command) ? waits : std::nullopt;
+  if (const auto* queue = get_if<cmd::ProducerQueue>(&command); queue != nullptr && given.ok)
+    followed = producer::find(travel_.live().world(), queue->name)->index;
+  if (followed && as != As::scenario && aside_.looks_ahead() && !travel_.clients())
+    way = history::record_way(travel_.live(), *followed);
   const bool stands = pace_.paused();
   if (!waits)
     answer(id, std::move(text), given);

@@ -70,7 +70,7 @@ class Guide {
   /// So long time waits until it is known what comes. Of a very large cluster that is not known soon enough.
   static constexpr std::chrono::milliseconds kPatience{300};
   /// Of a record's way: from one step to the next, at a step, and at the last one.
-  static constexpr std::chrono::milliseconds kMove{600}, kRead{800}, kReadLast{3000};
+  static constexpr std::chrono::milliseconds kMove{900}, kRead{800}, kReadLast{3000};
   /// What has happened is said for so long.
   static constexpr std::chrono::milliseconds kSaid{6000};
 

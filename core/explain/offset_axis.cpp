@@ -16,8 +16,9 @@ class AxisPlanner {
       : request_(request),
         record_width_(request.record_width),
         fold_width_(request.fold_width),
+        first_fold_width_(request.first_fold_width),
         places_(std::max<std::int64_t>(1, static_cast<std::int64_t>(request.width / request.record_width))),
-        step_(request.window_first >= 0 ? 2 : std::max<std::int64_t>(1, places_ / 4)),
+        step_(request.window_first >= 0 ? 2 : std::max<std::int64_t>(places_ >= 5 ? 2 : 1, places_ / 4)),
         log_end_(std::max<std::int64_t>(0, request.end)),
         start_(std::clamp<std::int64_t>(request.start, 0, log_end_)),
         // The axis advances in steps, so that records stand still while one looks at them.
@@ -51,10 +52,12 @@ class AxisPlanner {
   const AxisSpan& window() const { return window_; }
   double record_width() const { return record_width_; }
   double width_of(const AxisSpan& span) const {
+    if (is_first_fold(span)) return first_fold_width_;
     return span.folded ? fold_width_ : static_cast<double>(span.end - span.first) * record_width_;
   }
 
  private:
+  bool is_first_fold(const AxisSpan& span) const { return span.folded && span.first == 0 && first_fold_width_ > 0; }
   std::int64_t least_window() const { return step_ + std::max<std::int64_t>(1, radius_); }
 
   double used_width() const {
@@ -107,16 +110,21 @@ class AxisPlanner {
       const double factor = std::max(0.0, request_.width) / used;
       record_width_ *= factor;
       fold_width_ *= factor;
+      first_fold_width_ *= factor;
       return;
     }
     open_until(reached() + static_cast<std::int64_t>((request_.width - used) / record_width_));
-    const auto folds = count_if(spans_, [](const AxisSpan& span) { return span.folded; });
-    if (folds > 0) fold_width_ += (request_.width - used_width()) / static_cast<double>(folds);
+    const auto folds = count_if(spans_, [this](const AxisSpan& span) { return span.folded && !is_first_fold(span); });
+    if (folds > 0)
+      fold_width_ += (request_.width - used_width()) / static_cast<double>(folds);
+    else if (is_first_fold(spans_.front()))
+      first_fold_width_ += request_.width - used_width();
   }
 
   const AxisRequest& request_;
   double record_width_;
   double fold_width_;
+  double first_fold_width_;
   const std::int64_t places_;
   const std::int64_t step_;
   const std::int64_t log_end_;

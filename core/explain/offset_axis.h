@@ -24,6 +24,8 @@ struct AxisRequest {
   double width = 0;
   double record_width = 1;
   double fold_width = 1;
+  /// If it is not 0, the fold that begins at offset 0 has this width. It then only shows that there are older records.
+  double first_fold_width = 0;
 };
 
 /// The offsets from `first` up to, but not including, `end`.

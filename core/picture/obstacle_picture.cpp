@@ -11,6 +11,7 @@
 #include "core/explain/replica_status.h"
 #include "core/explain/waits.h"
 #include "core/picture/member_picture.h"
+#include "core/picture/wire_picture.h"
 
 namespace hw::api {
 namespace {
@@ -103,6 +104,7 @@ std::shared_ptr<const ClientRecordView> record_picture(const World& world, Clien
   auto view = std::make_shared<ClientRecordView>();
   view->progressed_at = record.progressed_at;
   view->written = record.written;
+  view->wires = wire_pictures(world, client);
   if (client.producer.v >= 0) view->error_event = world.producers[static_cast<std::size_t>(client.producer.v)].error_event;
   add_latency(world, client, record, *view);
   const Consumer* consumer = client.consumer.v < 0 ? nullptr : &world.consumers[static_cast<std::size_t>(client.consumer.v)];

@@ -34,6 +34,8 @@ Result<ProducerIndex> produce_once(World& world, const cmd::Produce& command);
 Status start_tool(World& world, const cmd::ProducerStart& command, ToolProcess tool);
 /// produce_once() with one record, and the settings of a producer that a person started.
 Result<ProducerIndex> send_as(World& world, const cmd::ProducerSend& command);
+/// Adds one record to a running producer's queue, beside those of its rate. Its number is the last before Producer::next_number.
+Status queue_record(World& world, const std::string& name);
 /// "acknowledged 10, failed 0", with the errors if any; nothing while it is busy.
 std::optional<std::string> once_output(const World& world, ProducerIndex client);
 /// Whether it has records that are neither acknowledged nor failed (or, one-shot, not made yet).

@@ -260,6 +260,20 @@ Result<ProducerIndex> send_as(World& world, const cmd::ProducerSend& command) {
   return produce_once(world, one);
 }
 
+Status queue_record(World& world, const std::string& name) {
+  Producer* p = find(world, name);
+  if (Status ok = client::check_runs(p, name, kRefusals, "producer.error.send_as_real_client"_msg); !ok) return ok;
+  if (p->one_shot) return refused(Text::of("producer.error.name_used_by_produce"_msg, name));
+  const std::int32_t partition = make_extra_record(world, *p);
+  if (partition < 0) return refused(Text::of("producer.error.cannot_queue"_msg, name));
+  Event e{.kind = EventKind::command, .count = 1, .title = "producer.sending"_msg, .reason = EventReason::records_requested};
+  e.client = p->index;
+  e.args = {p->name, "1", partition_name(*p, partition)};
+  report(world, std::move(e));
+  wake_now(world, *p);
+  return Done{};
+}
+
 std::optional<std::string> once_output(const World& world, ProducerIndex client) {
   if (client.v < 0 || static_cast<std::size_t>(client.v) >= world.producers.size()) return std::nullopt;
   const Producer& p = world.producers[static_cast<std::size_t>(client.v)];

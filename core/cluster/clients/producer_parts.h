@@ -36,6 +36,8 @@ inline Time expiry_of(const ProducerBatch& b) { return b.created + b.settings->d
 Time next_record(const Producer& p);
 /// Makes what is due and can be placed into batches.
 void make_records(World& world, Producer& p);
+/// Places one record that counts for neither the rate nor the count. Returns its partition, or -1 if send() would not return.
+std::int32_t make_extra_record(World& world, Producer& p);
 /// When make_records has something to do next.
 Time next_making(const World& world, const Producer& p);
 

@@ -156,6 +156,16 @@ void make_records(World& world, Producer& p) {
   p.blocked_since = kNever;
 }
 
+std::int32_t make_extra_record(World& world, Producer& p) {
+  const bool is_in_call = p.blocked_since != kNever || p.transaction.end != ProducerTransaction::End::none;
+  const bool is_too_large = estimated_bytes(*p.settings, p.next_number) > p.settings->max_request_size;
+  if (is_in_call || is_too_large || !blocked(p).empty() || buffer_full(p)) return -1;
+  const std::int32_t partition = choose_partition(world, p);
+  append(world, p, partition);
+  ++p.next_number;
+  return partition;
+}
+
 Time next_making(const World& world, const Producer& p) {
   const Time due = next_record(p);
   if (due == kNever || p.transaction.end != ProducerTransaction::End::none) return kNever;

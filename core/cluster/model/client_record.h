@@ -113,6 +113,8 @@ struct ClientRecord {
   std::map<TopicPartition, Time> progress;
   /// A producer's keys of `progress`, which snapshots share.
   std::shared_ptr<std::vector<PartitionIndex>> written;
+  /// The broker that got a real client's newest request for each partition.
+  std::map<TopicPartition, BrokerId> requested;
   /// The default key stands for the client as a whole.
   std::map<TopicPartition, ProgressGap> gaps;
 

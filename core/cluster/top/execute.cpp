@@ -324,6 +324,7 @@ class Execute {
   }
   Ok operator()(const cmd::ProducerStart& c) { return from(producer::start(world_, c)); }
   Ok operator()(const cmd::ProducerSet& c) { return from(producer::set(world_, c)); }
+  Ok operator()(const cmd::ProducerQueue& c) { return from(producer::queue_record(world_, c.name)); }
   Ok operator()(const cmd::ProducerCommit& c) { return from(producer::end_transaction(world_, c.name, true)); }
   Ok operator()(const cmd::ProducerAbort& c) { return from(producer::end_transaction(world_, c.name, false)); }
   Ok operator()(const cmd::ProducerStop& c) { return from(producer::stop(world_, c.name)); }

@@ -73,6 +73,10 @@ void acknowledged_real(World& world, std::int64_t batch) {
   if (fate->acks != 0) note_recent_ack(world, world.now() - fate->made);
 }
 
+void requested(World& world, ClientIndex client, TopicPartition partition, BrokerId broker) {
+  edit(world, client).requested[partition] = broker;
+}
+
 void failed(World& world, const Producer& producer, TopicPartition partition, Time offered, std::int64_t records) {
   ClientRecord& record = edit(world, producer.index);
   record.note_active(offered, world.now());

@@ -17,6 +17,8 @@ inline TopicPartition key_of(std::int32_t partition) { return {TopicIndex{-1}, P
 void acknowledged(World& world, const Producer& producer, std::int32_t partition, const ProducerBatch& batch);
 /// It does nothing for the batch of a simulated producer.
 void acknowledged_real(World& world, std::int64_t batch);
+/// A real client has sent the broker a produce or fetch request for the partition.
+void requested(World& world, ClientIndex client, TopicPartition partition, BrokerId broker);
 /// `offered` is the call of send() for the oldest of the records.
 void failed(World& world, const Producer& producer, TopicPartition partition, Time offered, std::int64_t records);
 void read(World& world, Consumer& consumer, TopicPartition partition, const LogEntry& entry, std::int64_t records);

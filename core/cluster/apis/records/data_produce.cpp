@@ -16,6 +16,7 @@
 #include "core/cluster/replica/replica.h"
 #include "core/cluster/replica/retention.h"
 #include "core/cluster/world/bookkeeping.h"
+#include "core/cluster/world/client_records.h"
 #include "core/protocol/batch.h"
 #include "core/protocol/generated/data.h"
 
@@ -217,6 +218,7 @@ static void produce(World& world, Broker& broker, const Caller& caller) {
         item.count = batch->count;
         item.idempotent = batch->producer_id >= 0;
         clients::note_batch(world, producer, topic->name, item.idempotent);
+        client_records::requested(world, producer, item.tp, broker.id);
         world.ledger.sent(producer, item.tp, *batch);
         attempts::sent(world, *batch);
         own.parts.push_back({item.tp, std::move(batch)});

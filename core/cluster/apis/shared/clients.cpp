@@ -215,6 +215,7 @@ void note_read(World& world, ExternalConnection& c, TopicPartition tp, Offset of
     at->tp = tp;
   }
   at->position = offset;
+  client_records::requested(world, x.index, tp, c.broker);
 }
 
 void note_records(World& world, ExternalConnection& c, const msg::FetchAnswer& answer) {
