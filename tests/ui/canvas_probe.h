@@ -12,7 +12,14 @@ struct CanvasProbe {
   static QString focusedControl(const ClusterCanvas& widget) { return widget.d_->focused; }
   static bool showsPointerHalo(const ClusterCanvas& widget) { return widget.d_->halo.isActive(); }
 
-  /// Like ClusterCanvas::controlRect(), and also for "packet/123", "legend/0", "hint", "heir/NAME-0/2", and "crown/NAME-0" and
+  static const canvas::Scene& scene(const ClusterCanvas& widget) {
+    widget.d_->ensure();
+    return widget.d_->scene;
+  }
+  static const std::vector<canvas::TrafficMark>& marks(const ClusterCanvas& widget) { return widget.d_->trafficMarks(); }
+  static QString tipAt(const ClusterCanvas& widget, QPointF at) { return widget.d_->tipAt(at).toString(); }
+
+  /// Like ClusterCanvas::controlRect(), and also for "packet/123", "legend/0", "heir/NAME-0/2", and "crown/NAME-0" and
   /// "copy/NAME-0/2" while they travel.
   static QRectF rectOf(const ClusterCanvas& widget, const QString& id) {
     CanvasImpl& impl = *widget.d_;
@@ -26,7 +33,6 @@ struct CanvasProbe {
       const auto n = static_cast<std::size_t>(id.mid(7).toUInt());
       return n < impl.scene.legend.size() ? impl.scene.legend[n].rect : QRectF();
     }
-    if (id == QLatin1String("hint")) return impl.hintRect();
     if (id.startsWith(QLatin1String("crown/"))) {
       const canvas::Control* row = impl.scene.find(QStringLiteral("partition/") + id.mid(6));
       return row ? impl.crowns.crownRect(impl.scene, row->target.partition, impl.fonts) : QRectF();

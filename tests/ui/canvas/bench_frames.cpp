@@ -58,6 +58,8 @@ int run(int argc, char** argv) {
   measure("3x6x3, packets, one row changes", {1440, 900}, fake::article(), 6, {});
   measure("3x6x3, packets, nothing changes", {1440, 900}, fake::article(), 0, {});
   measure("3x6x3 in trouble, packets, one row changes", {1440, 900}, fake::broken(), 6, {});
+  measure("3x6x3, packets, one row changes", {1920, 1080}, fake::article(), 6, {});
+  measure("3x6x3 in trouble, packets, one row changes", {1920, 1080}, fake::broken(), 6, {});
   measure("3x6x3, packets, one row changes", {2560, 1440}, fake::article(), 6, {});
   measure("100 brokers x 10000, one row changes", {1440, 900}, fake::big(100, 10000), 100, {});
   measure("100 brokers x 10000, scrolling", {1440, 900}, fake::big(100, 10000), 0, [](ClusterCanvas& c, int) {

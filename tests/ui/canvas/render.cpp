@@ -49,8 +49,7 @@ int run(int argc, char** argv) {
   const QString folder = argc > 1 ? QString::fromLocal8Bit(argv[1]) : QStringLiteral(".");
   QDir().mkpath(folder);
   const std::vector<Shot> shots{
-      {"calm", fake::article, {1180, 620}, false, 1,
-          [](ClusterCanvas& c) { c.setHint(QStringLiteral("Click here: stop broker 2, and watch its leaders move.")); }},
+      {"calm", fake::article, {1180, 620}},
       {"calm_dark", fake::article, {1180, 620}, true},
       {"broken", fake::broken, {1180, 620}},
       {"broken_dark", fake::broken, {1180, 620}, true},

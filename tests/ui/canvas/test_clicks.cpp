@@ -112,7 +112,7 @@ class TestClicks : public QObject {
       return QToolTip::text();
     };
     QVERIFY(said(0).contains(canvas::termMeaning(canvas::Term::committed).toHtmlEscaped()));
-    QVERIFY(said(2).contains(canvas::termMeaning(canvas::Term::high_watermark).toHtmlEscaped()));
+    QVERIFY(said(1).contains(canvas::termMeaning(canvas::Term::high_watermark).toHtmlEscaped()));
     QSignalSpy asked(&rig.canvas, &ClusterCanvas::wordsRequested);
     rig.click("legend/1");
     QCOMPARE(asked.size(), 1);
@@ -339,12 +339,14 @@ class TestClicks : public QObject {
     QTest::keyClick(&rig.canvas, Qt::Key_Return);
     QCOMPARE(rig.selections.back().broker.v, 1);
   }
-  void hintGoesWithTheFirstCommand() {
+  void aDoubleClickOnStartDoesNotStopTheBrokerAgain() {
     Rig rig(fake::article());
-    rig.canvas.setHint(QStringLiteral("Click here"));
-    QVERIFY(!CanvasProbe::rectOf(rig.canvas, "hint").isEmpty());
-    rig.click("broker/2/power");
-    QVERIFY(CanvasProbe::rectOf(rig.canvas, "hint").isEmpty());
+    const QPoint button = rig.canvas.controlRect("broker/2/power").center().toPoint();
+    QTest::mouseClick(&rig.canvas, Qt::LeftButton, {}, button);
+    QMouseEvent second(QEvent::MouseButtonDblClick, button, rig.canvas.mapToGlobal(button), Qt::LeftButton, Qt::LeftButton, {});
+    QCoreApplication::sendEvent(&rig.canvas, &second);
+    QTest::mouseRelease(&rig.canvas, Qt::LeftButton, {}, button);
+    QCOMPARE(rig.commands.size(), 1U);
   }
   void screenReadersSeeTheControls() {
     Rig rig(fake::broken());

@@ -122,13 +122,16 @@ class TestLandmarks : public QObject {
         const CellLayout cell = layoutCell(partition, replica, rect, scene.layout.level, shownScale(scene, row), fonts_, 0,
                                            cellNoteOf(*cluster.snapshot, cluster.view, partition, replica));
         QCOMPARE(name + faultOf(cluster, replica, cell.log, rect.left() + from_left), name);
+        // Tiles lose their numbers only if they are too low, or had to shrink to make room for all landmarks.
+        const double needed = numberedRecordWidth(scene.scaleOf(row)->landmarks.end, FontRole::tiny, fonts_);
         for (const RecordBox& box : cell.log.boxes)
-          QVERIFY2(box.count > 1 || box.rect.height() <= 21 || !box.number.isEmpty(), qPrintable(name));
+          QVERIFY2(
+              box.count > 1 || box.rect.height() < 13 || shownAxis(scene, row).record_width() < needed || !box.number.isEmpty(),
+              qPrintable(name));
         if (!replica.leader) continue;
         QVERIFY2(std::abs(cell.hw_x - uncommitted->left()) <= 0.5, qPrintable(name));
-        QVERIFY2(scene.layout.level == Level::compact || names(cell.texts, QStringLiteral("HW")) ||
-                     cell.gap_label.text.startsWith("HW "),
-                 qPrintable(name));
+        const bool has_line = cluster.view.details && cellFrame(rect, scene.layout.level, true, fonts_).is_stacked;
+        QVERIFY2(names(cell.texts, QStringLiteral("HW")) == has_line, qPrintable(name));
         QCOMPARE(cell.groups.size(), cluster.view.details ? 1U : 0U);
         if (cell.groups.empty()) continue;
         const GroupMark mark = cell.groups.front();

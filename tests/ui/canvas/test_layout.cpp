@@ -89,9 +89,8 @@ std::vector<Box> cellBoxes(const Scene& s, const Fonts& f, QString* outside) {
     if (!p) continue;
     for (const api::ReplicaView& r : p->replicas) {
       const QRectF rect = l.cellRect(row, l.columnOf(r.broker));
-      const OffsetScale scale = offsetScale(*p, rect, l.level, f);
-      CellLayout c = layoutCell(*p, r, rect, l.level, scale, f, 0, cellNoteOf(*s.snapshot, l.view, *p, r));
-      if (!c.gap_label.text.isEmpty()) c.texts.push_back(c.gap_label);
+      const OffsetScale scale = offsetScale(*p, rect, l.level, f, {}, l.view.details);
+      const CellLayout c = layoutCell(*p, r, rect, l.level, scale, f, 0, cellNoteOf(*s.snapshot, l.view, *p, r));
       const QString name = QStringLiteral("cell %1/%2").arg(QString::fromStdString(p->name)).arg(r.broker.v);
       add(out, name, c.texts);
       for (const Glyph& g : c.glyphs) out.push_back({name + QStringLiteral(" glyph"), g.rect});
@@ -157,7 +156,9 @@ class TestLayout : public QObject {
     const auto usual = brokers == 3 ? fake::everything() : fake::healthy(brokers, brokers * 2);
     std::vector<std::pair<double, std::shared_ptr<api::Snapshot>>> cases{{1.0, usual}, {1.3, usual}};
     if (brokers == 3) cases.insert(cases.end(), {{1.0, fake::incidents()}, {1.3, fake::incidents()}});
-    for (const auto& [scale, snapshot] : cases) {
+    for (std::size_t run = 0; run < 2 * cases.size(); ++run) {
+      const auto& [scale, snapshot] = cases[run / 2];
+      view.details = run % 2 == 1;
       const Fonts f(QGuiApplication::font(), scale);
       const Scene s = makeScene(snapshot, view, f, {}, {});
       for (int c = 0; c < s.layout.columns(); ++c) {
@@ -257,6 +258,7 @@ class TestLayout : public QObject {
     snapshot->topics[0] = topic;
     ViewState view;
     view.size = QSizeF(1000, 620);
+    view.details = true;
     for (int points = 8; points <= 14; ++points) {
       QFont font = QGuiApplication::font();
       font.setPointSize(points);
@@ -350,33 +352,24 @@ class TestLayout : public QObject {
     view.show_internal = true;
     QCOMPARE(static_cast<int>(makeLayout(*fake::article(), view, f).rows.size()), 9);
   }
-  void packetsStayInSightForAWhile() {
+  void aQuickPacketOnlyLightsItsWire() {
     auto s = std::make_shared<api::Snapshot>(*fake::article());
     s->packets = {s->packets[0]};
     s->packets[0].delivered = true;
+    s->packets[0].sent = s->now - millis(1);
+    s->packets[0].arrives = s->now;
+    s->paused = false;
+    s->tempo = 1;
+    s->packets[0].records = 1;
+    s->speed = 1;
     Traffic t;
+    // The first snapshot of a run lights nothing.
+    t.apply(*s, 900, false);
     t.apply(*s, 1000, false);
-    QVERIFY(t.advance(1000 + 0.3 * Traffic::kGlideMs));
-    QCOMPARE(static_cast<int>(t.tracks().size()), 1);
-    QVERIFY(t.tracks()[0].place > 0.2 && t.tracks()[0].place < 0.4);
-    t.apply(*s, 1000 + 0.4 * Traffic::kGlideMs, false);  // the same packet does not start anew
-    t.advance(1000 + 0.6 * Traffic::kGlideMs);
-    QVERIFY(t.tracks()[0].place > 0.5);
-    t.advance(1000 + Traffic::kGlideMs);
-    QVERIFY(t.tracks().empty());
-  }
-  void aConnectionReplaysOneRoutineMessageAtATime() {
-    auto s = std::make_shared<api::Snapshot>(*fake::article());
-    api::PacketView packet = s->packets[0];
-    packet.delivered = true;
-    packet.parts = {};
-    s->packets = {packet, packet, packet, packet};
-    for (int i = 0; i < 4; ++i) s->packets[static_cast<std::size_t>(i)].id = MessageId{1000 + i};
-    s->packets[3].delivered = false;
-    Traffic t;
-    t.apply(*s, 1000, false);
-    QCOMPARE(t.tracks().size(), std::size_t{2});
-    QCOMPARE(t.tracks()[1].packet.id, MessageId{1003});
+    QVERIFY(t.advance(1000 + Traffic::kVisibleMs / 2) && t.tracks().empty());
+    QCOMPARE(t.lights().size(), std::size_t{1});
+    t.advance(1000 + Traffic::kVisibleMs);
+    QVERIFY(t.lights().empty() && !t.advance(2000));
   }
   void aPacketThatIsNotThereYetIsNotDrawnThere() {
     auto s = std::make_shared<api::Snapshot>(*fake::article());

@@ -100,21 +100,25 @@ class TestMatrix : public QObject, private HandWindow {
   void theControllerWaitsForASilentBrokerAndTheHeirIsMarked() {
     openOrders();
     QVERIFY(textsIn(canvas().rect()).contains("Controller"));
-    QCOMPARE(textsIn("heartbeat/1"), "heartbeat");
+    QCOMPARE(textsIn("heartbeat/1"), "");
     QVERIFY(canvas().controlRect("heartbeat/1").bottom() < canvas().controlRect("broker/1").top());
     run("kill broker 1");
     run("advance 1s");
     const int early = pixelsIn("heartbeat/1", Tone::trouble);
     run("advance 4s");
-    expectText("heartbeat/1", "6 of 9 s since the last heartbeat");
+    QCOMPARE(textsIn("heartbeat/1"), "No heartbeat");
     QVERIFY(pixelsIn("heartbeat/1", Tone::trouble) > early + 20);
     QVERIFY(QTest::qWaitFor([this] { return (show(), !CanvasProbe::rectOf(canvas(), "heir/orders-1/2").isEmpty()); },
                             tests::kPatienceMs));
+    expectText("cell/orders-4/0", "Next");
+    expectText("cell/orders-4/1", "Leader | Unreachable");
+    canvas().setShowDetails(true);
+    expectText("heartbeat/1", "6 of 9 s since the last heartbeat");
     expectText("cell/orders-4/0", "Becomes leader in 3.0 s");
     QVERIFY(CanvasProbe::rectOf(canvas(), "heir/orders-1/0").isEmpty());
     expectText("producer/checkout", "losses");
     // A dead leader is louder than a healthy one.
-    QVERIFY(pixelsIn("cell/orders-1/1", Tone::loss) > 3 * pixelsIn("cell/orders-0/0", Tone::leader));
+    QVERIFY(pixelsIn("cell/orders-1/1", Tone::loss) > 1.5 * pixelsIn("cell/orders-0/0", Tone::leader));
     run("advance 4s");
     QCOMPARE(textsIn("heartbeat/1"), "fenced");
     expectText("cell/orders-1/2", "New leader");
@@ -134,12 +138,13 @@ class TestMatrix : public QObject, private HandWindow {
     openOrders();
     run("lag broker 2 40s");
     run("advance 9s");
-    expectText("cell/orders-0/0", "HW 42");
-    QVERIFY2(!textsIn("cell/orders-0/1").contains('+'), qPrintable(textsIn("cell/orders-0/1")));
+    QCOMPARE(textsIn("cell/orders-0/0"), "41 | +17 | 59 | Leader");
+    expectText("cell/orders-0/2", "41 | \u201318 | Follower | Lagging");
     QCOMPARE(pixelsIn("cell/orders-0/0", Tone::packet_consume), 0);
     QVERIFY(legendEntries() >= 4 && legendEntries() <= 6);
     QTest::keyClick(&canvas(), Qt::Key_O);
-    expectText("cell/orders-0/1", "+");
+    expectText("cell/orders-0/0", "HW 42");
+    expectText("cell/orders-0/1", "+41");
     QVERIFY(pixelsIn("cell/orders-0/0", Tone::packet_consume) > 0);
     QCOMPARE(legendEntries(), 6);
     click("partition/orders-0/records");
@@ -188,7 +193,8 @@ class TestMatrix : public QObject, private HandWindow {
     openOrders();
     run("topic create more partitions=4 replication=3");
     run("advance 1s");
-    expectText("cell/orders-0/0", "HW ");
+    expectText("cell/orders-0/0", "45 | Leader");
+    QVERIFY(pixelsIn("cell/orders-0/0", Tone::high_watermark) > 20);
   }
 
   void theReplicationFactorWarnsAndItsCopyIsSeen() {
@@ -213,6 +219,7 @@ class TestMatrix : public QObject, private HandWindow {
 
   void theLagSliderExplainsItself() {
     open({"cluster brokers=3", "topic create t assignment=0:1,0:2"});
+    canvas().setShowDetails(true);
     expectText("broker/1", "15+ s: may leave ISR");
     expectText("broker/1", "10 s");
     expectText("broker/0", "Lag delays only followers");
@@ -236,7 +243,7 @@ class TestMatrix : public QObject, private HandWindow {
     const double wide = canvas().controlRect("broker/0").width();
     click("add/consumer");
     run("advance 1s");
-    QVERIFY(canvas().controlRect("broker/0").width() < wide - 50);
+    QVERIFY(canvas().controlRect("broker/0").width() < wide - 30);
   }
 
   void twelveBrokersFit() {

@@ -216,7 +216,7 @@ class TestPaint : public QObject {
     }
     QVERIFY(bytes.contains("Broker 0"));
     QVERIFY(bytes.contains("divergent"));
-    QVERIFY(bytes.contains("leader"));
+    QVERIFY(bytes.contains("Leader"));
   }
   void emptyAndAbsurdPicturesPaint() {
     ClusterCanvas c;

@@ -1,8 +1,10 @@
 #include "ui/canvas/layout/cell_layout.h"
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 
+#include "core/base/search.h"
 #include "ui/canvas/layout/difference_words.h"
 #include "ui/canvas/layout/text_line.h"
 
@@ -24,23 +26,22 @@ Icon stateIcon(ReplicaState s) {
   return Icon::circle;
 }
 
-/// A low cell has no room for the line below its log.
-bool hasBottomLine(const QRectF& cell, const Fonts& f) { return cell.height() >= 2 * f.height(FontRole::small) + 22; }
-
 Tone stateTone(const CellLayout& c, const api::ReplicaView& r) {
-  if (givesNoAnswer(r)) return Tone::text_on_accent;
-  return explain::holds_up_commits(r.status()) ? Tone::trouble : replicaTone(c.state);
+  if (givesNoAnswer(r)) return Tone::loss;
+  if (c.state == ReplicaState::in_sync && !c.lagging) return Tone::text_dim;
+  return c.lagging ? Tone::trouble : replicaTone(c.state);
 }
 
-void placeBand(CellLayout& out, const api::ReplicaView& r, const QRectF& band) {
-  out.band_tone = givesNoAnswer(r) ? Tone::loss : out.state == ReplicaState::leader ? Tone::leader : Tone::trouble;
-  if (out.band_tone != Tone::trouble || out.lagging || out.state == ReplicaState::out_of_sync) out.band = band;
+CellGround groundOf(const CellLayout& c, const api::ReplicaView& r) {
+  if (givesNoAnswer(r)) return CellGround::unreachable_leader;
+  if (c.state == ReplicaState::leader) return CellGround::leader;
+  if (c.state == ReplicaState::offline) return CellGround::offline;
+  return c.lagging || c.state == ReplicaState::out_of_sync ? CellGround::trouble : CellGround::plain;
 }
 
 /// A leader keeps its crown until another is elected, dead or not.
-void placeStateSign(CellLayout& out, const api::ReplicaView& r, const QRectF& where) {
-  const bool no_answer = givesNoAnswer(r);
-  out.glyphs.push_back({no_answer || r.stale_leader ? Icon::crown : out.lagging ? Icon::hourglass : stateIcon(out.state), where, stateTone(out, r)});
+Icon stateSign(const CellLayout& c, const api::ReplicaView& r) {
+  return givesNoAnswer(r) || r.stale_leader ? Icon::crown : c.lagging ? Icon::hourglass : stateIcon(c.state);
 }
 
 QStringList endTexts(const api::ReplicaView& r) {
@@ -53,14 +54,15 @@ QStringList endTexts(const api::ReplicaView& r) {
 
 // The longest pair of texts that fits in one line wins; the state comes before the log end.
 void placeTopLine(CellLayout& out, const api::ReplicaView& r, const Fonts& f, double x, double right, double y, double h, const CellNote& note) {
-  const FontRole role = out.band.isEmpty() ? FontRole::small : FontRole::small_bold;
-  const QStringList states = cellStateTexts(r, note, out.gap_label.text.isEmpty()), ends = note.details ? endTexts(r) : QStringList();
+  const FontRole role =
+      out.ground == CellGround::plain || out.ground == CellGround::offline ? FontRole::small : FontRole::small_bold;
+  const QStringList states = cellStateTexts(r, note), ends = endTexts(r);
   const Tone tone = stateTone(out, r);
   for (const QString& s : states) {
     for (const QString& e : ends) {
       if (f.width(role, s) + 10 + f.width(FontRole::mono, e) > right - x) continue;
       out.texts.push_back(textAt(f, role, tone, s, x, y, right - x, h));
-      out.texts.push_back(textEndingAt(f, FontRole::mono, out.band.isEmpty() ? Tone::text_dim : tone, e, right, y, right - x, h));
+      out.texts.push_back(textEndingAt(f, FontRole::mono, Tone::text_dim, e, right, y, right - x, h));
       return;
     }
     // Where not even the shortest form has room, the glyph says it; half a word would say nothing.
@@ -174,6 +176,28 @@ void describeRecords(LogLayout& log, const api::PartitionView& p, const api::Rep
   }
 }
 
+/// A lane without room for two tiles has one count: the newest offset, or the records that the replica lacks.
+void reduceToCount(CellLayout& out, const api::ReplicaView& r, const Fonts& f) {
+  LogLayout& log = out.log;
+  RecordBox box = log.boxes.empty() ? RecordBox{} : log.boxes.back();
+  box = {.rect = log.lane.adjusted(0, 0, -2, 0),
+         .offset = r.leo.v - 1,
+         .look = box.look,
+         .epoch = box.epoch,
+         .number_font = FontRole::tiny};
+  const bool is_behind = log.missing > 0 && r.status() != api::ReplicaStatus::in_sync;
+  if (is_behind) box.look = RecordBox::Look::missing;
+  const QString last_digits = QChar(0x2026) + QString::number(box.offset).right(2);
+  const QStringList forms = is_behind ? QStringList{kMinusSign + countText(log.missing), QString(kMinusSign)}
+                                      : QStringList{QString::number(box.offset), offsetEndText(box.offset), last_digits};
+  if (box.rect.height() > f.font(FontRole::tiny).pixelSize()) box.number = f.fitting(FontRole::tiny, forms, box.rect.width() - 1);
+  const bool is_empty = log.boxes.empty();
+  log = {.lane = log.lane, .missing = log.missing};
+  if (is_behind || !is_empty) (is_behind ? log.empty_slots : log.boxes).push_back(box);
+  if (out.hw_x >= 0) out.hw_x = box.look == RecordBox::Look::committed || is_behind ? log.lane.right() + 1 : log.lane.left();
+  out.groups.clear();
+}
+
 void placeLog(CellLayout& out, const api::PartitionView& p, const api::ReplicaView& r, const QRectF& bar, const OffsetScale& scale, const Fonts& f,
               const CellNote& note) {
   const api::LogLandmarks& marks = scale.landmarks;
@@ -186,84 +210,121 @@ void placeLog(CellLayout& out, const api::PartitionView& p, const api::ReplicaVi
   if (reference || follows) out.hw_x = x(note.details && !reference ? r.hw.v : marks.high_watermark);
   if (reference)
     for (const api::GroupOffsets& g : marks.groups) out.groups.push_back({x(g.position.v), x(g.group_offset.v)});
-  const bool troubled = explain::holds_up_commits(r.status()) || (r.online && !r.in_isr);
-  const std::optional<FontRole> fitting = countFont(out.log.gap.height(), f);
-  if (!troubled || !fitting) return;
-  const QString text = CanvasText::tr("%1 behind").arg(countText(out.log.missing));
-  const QRectF gap = out.log.gap;
-  const FontRole font = fitting == FontRole::tiny || f.width(FontRole::small_bold, text) + 9 > gap.width() ? FontRole::tiny : FontRole::small_bold;
-  const double w = std::ceil(f.width(font, text)), h = std::min(bar.height(), f.height(font));
-  if (w + 4 <= gap.width()) out.gap_label = {QRectF(gap.center().x() - w / 2, bar.center().y() - h / 2, w, h), text, font, Tone::trouble};
+  if (bar.width() < 2.4 * numberedRecordWidth(marks.end, FontRole::tiny, f)) reduceToCount(out, r, f);
 }
 
-constexpr double kPlainRecordHeight = 19;
-double numberedHeight(const Fonts& f) { return 2 * f.height(FontRole::mono_tiny) + 2; }
-double numberedWidth(const Fonts& f) { return 120 * f.scale(); }
+/// The room for the longest role and state, so that all logs start at the same place.
+double roleWidth(const Fonts& f) {
+  const double leader = f.height(FontRole::small) + 1 + f.width(FontRole::body_bold, CanvasText::tr("Leader"));
+  return std::ceil(std::max({leader, f.width(FontRole::body, CanvasText::tr("Follower")),
+                             f.width(FontRole::tiny, CanvasText::tr("Unreachable"))})) + 4;
+}
 
-void layoutCompact(CellLayout& out, const api::ReplicaView& r, const Fonts& f, bool details, std::int64_t high_watermark) {
-  const QRectF c = out.rect;
-  const double side = std::min(13.0 * f.scale(), c.height() - 4);
-  const QRectF sign(c.left() + 5, c.center().y() - side / 2, side, side);
-  placeBand(out, r, QRectF(c.left(), c.top(), side + 8, c.height()));
-  placeStateSign(out, r, sign);
-  if (!details && high_watermark < 0) return;
-  const QString offset = details ? offsetText(r.leo.v) : f.first(FontRole::mono_tiny, highWatermarkTexts(high_watermark), f.width(FontRole::mono_tiny, QStringLiteral("0,000,000")));
-  const double w = f.width(FontRole::mono_tiny, offset);
-  if (c.width() > 150 && w < f.width(FontRole::mono_tiny, QStringLiteral("00,000,000"))
-      && c.height() >= f.height(FontRole::mono_tiny))
-    out.texts.push_back(textEndingAt(f, FontRole::mono_tiny, details ? Tone::text_dim : Tone::high_watermark, offset, c.right() - 6, c.top(), w + 2, c.height()));
+/// Returns the count that explains why the high watermark matters now, longest form first.
+QStringList countTexts(const api::ReplicaView& r, const api::LogLandmarks& marks, const CellNote& note, bool is_wide) {
+  if (const std::int64_t n = r.leo.v - note.alone_from; note.alone_from >= 0)
+    return {CanvasText::tr("%1 record(s) only here", nullptr, pluralOf(n)).arg(countText(n)),
+            CanvasText::tr("%1 only here").arg(countText(n))};
+  const std::int64_t waiting = r.leo.v - marks.high_watermark;
+  if (!r.leader || marks.high_watermark < 0 || !note.commits_wait || waiting <= 0) return {};
+  const QString form = is_wide && !knowsItsHighWatermarkLate(r) ? CanvasText::tr("%1 uncommitted") : CanvasText::tr("%1 above HW");
+  return {form.arg(countText(waiting)), CanvasText::tr("%1 > HW").arg(countText(waiting))};
+}
+
+/// The line above the log with the details: the whole state, the log end offset and the high watermark.
+void placeDetails(CellLayout& out, const api::PartitionView& p, const api::ReplicaView& r, const CellFrame& frame,
+                  const api::LogLandmarks& marks, const Fonts& f, const CellNote& note) {
+  const double line = frame.role.height(), y = frame.role.top();
+  out.glyphs.push_back({stateSign(out, r), QRectF(frame.role.left(), y + 1, line - 2, line - 2), stateTone(out, r)});
+  const bool reference = p.replicas[marks.reference].broker == r.broker, has_foot = !frame.foot.isEmpty();
+  QStringList hw;
+  if (out.hw_x >= 0 && (reference || has_foot)) hw = highWatermarkTexts(reference ? marks.high_watermark : r.hw.v);
+  // In a low cell, the high watermark takes its room from the state, unless the leader is new.
+  // If that is too much, it is only named.
+  double hw_width = hw.isEmpty() || has_foot || note.leader_change ? 0 : f.width(FontRole::small_bold, hw.front()) + 10;
+  if (hw_width >= out.rect.width() * 0.4) hw_width = f.width(FontRole::small_bold, CanvasText::tr("HW")) + 10;
+  placeTopLine(out, r, f, frame.role.left() + line + 2, frame.role.right() - hw_width, y, line, note);
+  if (!hw.isEmpty()) hw << CanvasText::tr("HW");
+  if (has_foot)
+    restOfLine(out, f, frame.foot.top(), line).place({hw, FontRole::small_bold, Tone::high_watermark, out.hw_x, 0.5, 24});
+  TextLine top = restOfLine(out, f, y, line);
+  if (!has_foot) top.place({hw, FontRole::small_bold, Tone::high_watermark, out.hw_x, 0.5});
+  const QStringList counts = countTexts(r, marks, note, out.rect.width() >= 250 * f.scale());
+  top.place({counts, FontRole::small_bold, note.alone_from >= 0 ? Tone::loss : Tone::trouble, out.rect.center().x(), 0.5});
+  if (counts.isEmpty() && out.state == ReplicaState::offline && !givesNoAnswer(r))
+    top.place({keptTexts(p, r, marks), FontRole::small, Tone::text_dim, out.rect.center().x(), 0.5});
 }
 
 }  // namespace
 
-QRectF barRect(const QRectF& c, Level level, const Fonts& f) {
-  if (level == Level::compact) {
-    const double side = std::min(13.0 * f.scale(), c.height() - 4);
-    const double right = c.width() > 150 ? f.width(FontRole::mono_tiny, QStringLiteral("0,000,000")) + 12 : 6;
-    return {c.left() + side + 10, c.top() + c.height() * 0.28, std::max(0.0, c.width() - side - 10 - right), c.height() * 0.44};
+CellFrame cellFrame(const QRectF& cell, Level level, bool details, const Fonts& f) {
+  const double line = std::ceil(f.height(FontRole::small)), pad = std::round(cell.width() < 70 ? 3 : padOf(cell));
+  const QRectF inner = cell.adjusted(pad, 2, -pad, -3);
+  const double role = roleWidth(f);
+  const bool is_wide = inner.width() >= role + 76 * f.scale();
+  CellFrame out;
+  out.is_stacked = inner.height() >= line + 10 && (details || !is_wide || inner.height() >= 2 * line + 52 * f.scale());
+  out.names_role = out.is_stacked || is_wide;
+  out.role =
+      QRectF(inner.topLeft(), out.is_stacked ? QSizeF(inner.width(), line) : QSizeF(is_wide ? role : line - 2, inner.height()));
+  QRectF room = out.is_stacked ? inner.adjusted(0, line + 1, 0, details ? -1 : 0) : inner.adjusted(out.role.width(), 1, 0, 0);
+  if (room.height() >= (out.is_stacked ? line : 2 * line) + 28 * f.scale()) {
+    out.foot = QRectF(inner.left(), inner.bottom() - line, inner.width(), line);
+    room.adjust(0, out.is_stacked ? 0 : line, 0, -line);
+    if (!out.is_stacked) out.role.adjust(0, line, 0, -line);
   }
-  // The lowest cells give up some of their margins, so that a fold can still show its size.
-  const double margin = c.height() < f.height(FontRole::small) + 22 ? 5 : 6;
-  const double top = f.height(FontRole::small) + (hasBottomLine(c, f) ? 9 : margin), bottom = hasBottomLine(c, f) ? f.height(FontRole::small) + 5 : 2 * margin - 6;
-  const double pad = padOf(c);
-  const double width = c.width() - 2 * pad, room = std::max(5.0, c.height() - top - bottom);
-  // A record is never much taller than wide, so a tall cell has numbered records and some space around them.
-  const bool numbered = room >= numberedHeight(f) && width >= numberedWidth(f);
-  const double height = std::floor(std::min(room, (!numbered ? kPlainRecordHeight : level == Level::close ? 72 : 52) * f.scale()));
-  return {c.left() + pad, std::round(c.top() + top + (room - height) / 2), width, height};
+  // A tile is about square, unless the cell has room for keys and values.
+  const double most = level == Level::close ? 72 : out.is_stacked && room.height() >= 48 * f.scale() ? 40 : 26;
+  const double height = std::floor(std::clamp(room.height(), 4.0, most * f.scale()));
+  out.lane = QRectF(room.left(), std::round(room.center().y() - height / 2), std::max(0.0, room.width()), height);
+  return out;
 }
 
-OffsetScale offsetScale(const api::PartitionView& p, const QRectF& cell, Level level, const Fonts& f, std::vector<api::GroupOffsets> groups, bool details) {
-  const QRectF bar = barRect(cell, level, f);
+void layoutRole(const Role& role, const QRectF& place, const Fonts& f, std::vector<TextBox>& texts, std::vector<Glyph>& glyphs) {
+  const double side = std::min(f.height(FontRole::small) - 3, place.height());
+  const bool has_state = !role.words.state.isEmpty();
+  const bool has_two_lines = has_state && place.height() >= f.height(FontRole::body) + f.height(FontRole::tiny) - 3;
+  const QString word = has_state && !has_two_lines ? role.words.state : role.words.role;
+  const double height = std::min(place.height(), f.height(FontRole::body) - 1);
+  const double y = std::round(place.center().y() - (height + (has_two_lines ? f.height(FontRole::tiny) - 1 : 0)) / 2);
+  const double x = place.left() + (role.sign ? side + 4 : 0);
+  const auto fonts = role.sign ? std::array{FontRole::body_bold, FontRole::small_bold, FontRole::tiny}
+                               : std::array{FontRole::body, FontRole::small, FontRole::tiny};
+  const auto* font = std::ranges::find_if(fonts, [&](FontRole each) {
+    return x + f.width(each, word) <= place.right() && f.font(each).pixelSize() < place.height() - 2;
+  });
+  if (font != fonts.end()) texts.push_back(textAt(f, *font, role.tone, word, x, y, place.width(), height));
+  if (role.sign || font == fonts.end())
+    glyphs.push_back({role.sign.value_or(role.fallback), QRectF(place.left(), y + (height - side) / 2, side, side), role.tone});
+  if (has_two_lines && f.width(FontRole::tiny, role.words.state) <= place.width())
+    texts.push_back(textAt(f, FontRole::tiny, role.tone, role.words.state, place.left(), y + height - 1, place.width()));
+}
+
+OffsetScale offsetScale(const api::PartitionView& p, const QRectF& cell, Level level, const Fonts& f,
+                        std::vector<api::GroupOffsets> groups, bool details) {
+  const QRectF lane = cellFrame(cell, level, details, f).lane;
   OffsetScale s;
   s.landmarks = api::landmarks_of(p, std::move(groups));
   s.details = details;
   if (!details) s.landmarks.groups.clear();
-  s.numbered = level != Level::compact && bar.height() >= std::floor(numberedHeight(f));
+  s.numbered = lane.height() >= f.font(FontRole::tiny).pixelSize() + 2;
   api::AxisRequest request = api::axis_request_of(p, s.landmarks);
   // A snapshot has only the records before each log end.
   request.opens_after = false;
-  request.width = bar.width();
-  request.record_width = level == Level::compact ? 5 : std::round(std::clamp(bar.width() / 18, 7.0, 14.0 * f.scale()));
-  const QString widest_fold = s.landmarks.end < 1000 ? QStringLiteral("+000") : QStringLiteral("+000k");
-  request.fold_width = level == Level::compact ? 12 : std::ceil(f.width(FontRole::small, widest_fold)) + 8;
-  // A wide fold leaves a few single records at the end of the log.
-  if (!details) request.fold_width = std::floor(bar.width() * 0.4);
-  const double typed = level == Level::compact ? 0 : std::min(typedRecordWidth(p, f), std::floor(bar.width() / 3.5));
-  if (typed > request.record_width) {
-    request.record_width = typed;
-    if (!details) request.fold_width = std::floor(bar.width() / 8);
-  }
-  if (s.numbered) {
-    api::AxisRequest large = request;
-    const double wide = level == Level::close ? std::clamp(bar.width() / 9, 40 * f.scale(), 74 * f.scale()) : std::min(bar.width() / 11, 38 * f.scale());
-    large.record_width = std::max({std::floor(wide), typed, numberedRecordWidth(s.landmarks.end, FontRole::mono_tiny, f)});
-    large.fold_width = std::max(details ? request.fold_width + 4 : 0, std::min(std::floor(bar.width() / 5.5), 84 * f.scale()));
-    s.axis = api::OffsetAxis(large);
-    // With too many landmarks for numbered records, the cell has small ones.
-    s.numbered = s.axis.record_width() == large.record_width;
-  }
-  if (!s.numbered) s.axis = api::OffsetAxis(request);
+  request.width = lane.width();
+  const bool is_roomy = lane.width() >= 5 * numberedRecordWidth(s.landmarks.end, FontRole::small, f);
+  const double number = numberedRecordWidth(s.landmarks.end, is_roomy ? FontRole::small : FontRole::tiny, f);
+  const double square = std::min(lane.height() + 2, (lane.width() - 8) / 6);
+  const double typed = std::min(typedRecordWidth(p, f), lane.width() / 2.4);
+  request.record_width = std::floor(s.numbered ? std::max({number, square, typed}) : 8);
+  request.fold_width =
+      std::ceil(f.width(FontRole::small, s.landmarks.end < 1000 ? QStringLiteral("+000") : QStringLiteral("+000k"))) + 8;
+  if (!s.numbered || !is_roomy) request.fold_width = std::min(request.fold_width, std::max(request.record_width, lane.width() / 3));
+  // The oldest records need no count while every replica has them.
+  const bool all_have_them = s.landmarks.start == 0 && s.landmarks.high_watermark > 0 &&
+                             none_of(p.replicas, [](const api::ReplicaView& r) { return r.leo.v == 0 || r.divergent_from.v == 0; });
+  if (all_have_them && !details) request.first_fold_width = 8;
+  s.axis = api::OffsetAxis(request);
   return s;
 }
 
@@ -274,63 +335,19 @@ CellLayout layoutCell(const api::PartitionView& p, const api::ReplicaView& r, co
   out.details = scale.details;
   out.rect = cell;
   out.state = replicaState(r);
-  QRectF bar = barRect(cell, level, f);
-  if (const double spare = std::floor((bar.height() - kPlainRecordHeight * f.scale()) / 2); spare > 0 && !scale.numbered) bar.adjust(0, spare, 0, -spare);
-  placeLog(out, p, r, bar, scale, f, note);
-  if (level == Level::compact) {
-    layoutCompact(out, r, f, note.details, p.replicas[scale.landmarks.reference].broker == r.broker ? scale.landmarks.high_watermark : -1);
+  out.ground = groundOf(out, r);
+  const CellFrame frame = cellFrame(cell, level, scale.details, f);
+  out.role = frame.role;
+  placeLog(out, p, r, frame.lane, scale, f, note);
+  if (!frame.foot.isEmpty())
+    placeBottomLine(out, p, r, f, frame.foot.left(), frame.foot.right(), frame.foot.top(), frame.foot.height(), differs);
+  if (scale.details && frame.is_stacked) {
+    placeDetails(out, p, r, frame, scale.landmarks, f, note);
     return out;
   }
-  const double line = f.height(FontRole::small);
-  const double y = cell.top() + (hasBottomLine(cell, f) ? 3 : 2);
-  placeBand(out, r, QRectF(cell.topLeft(), QPointF(cell.right(), 2 * y + line - cell.top())));
-  const double pad = padOf(cell);
-  double x = cell.left() + pad;
-  const double side = line - 2;
-  placeStateSign(out, r, QRectF(x, y + 1, side, side));
-  x += side + (cell.width() < 90 ? 3 : 5);
-  const api::LogLandmarks& marks = scale.landmarks;
-  const bool reference = p.replicas[marks.reference].broker == r.broker, two_lines = hasBottomLine(cell, f);
-  QStringList hw;
-  if (out.hw_x >= 0 && (reference || (note.details && two_lines))) hw = highWatermarkTexts(reference ? marks.high_watermark : r.hw.v);
-  // In a low cell, the high watermark takes its room from the state.
-  const double hw_width = hw.isEmpty() || two_lines ? 0 : f.width(FontRole::small_bold, hw.front()) + 10;
-  // If that would be too much, the log end offset of the details still leaves room for the label without its number.
-  const double bare_width = note.details ? f.width(FontRole::small_bold, CanvasText::tr("HW")) + 10 : 0;
-  placeTopLine(out, r, f, x, cell.right() - pad - (hw_width < cell.width() * 0.4 ? hw_width : bare_width), y, line, note);
-  const bool has_state = !out.texts.empty();
-  const double free_end = out.texts.size() > 1 ? out.texts.back().rect.left() - 6 : cell.right() - pad;
-  const double bottom_y = cell.bottom() - line - 2;
-  if (two_lines) {
-    placeBottomLine(out, p, r, f, cell.left() + pad, cell.right() - pad, bottom_y, line, differs);
-    // In a tall cell, the label has a line of its own, next to the log.
-    const double hw_y = bar.bottom() + 6 + line <= bottom_y ? bar.bottom() + 6 : bottom_y + 1;
-    restOfLine(out, f, hw_y, line).place({hw, FontRole::small_bold, Tone::high_watermark, out.hw_x, 0.5, 24});
-    if (const double end_y = bar.top() - line - 4; end_y >= y + line + 6 && r.leo.v >= 0)
-      restOfLine(out, f, end_y, line).place({{CanvasText::tr("log end %1").arg(offsetText(r.leo.v))}, FontRole::small, Tone::text_dim, bar.left() + scale.axis.x(r.leo.v), 1});
-  }
-  const bool on_solid = givesNoAnswer(r);
-  const Tone hw_tone = on_solid ? Tone::text_on_accent : Tone::high_watermark;
-  QStringList counts;
-  if (const std::int64_t n = r.leo.v - note.alone_from; note.alone_from >= 0) {
-    counts = {CanvasText::tr("%1 record(s) only here", nullptr, pluralOf(n)).arg(countText(n)), CanvasText::tr("%1 only here").arg(countText(n))};
-  } else if (const std::int64_t waiting = r.leo.v - marks.high_watermark; r.leader && marks.high_watermark >= 0 && note.commits_wait && waiting > 0) {
-    counts = {(cell.width() >= 250 * f.scale() && !knowsItsHighWatermarkLate(r) ? CanvasText::tr("%1 uncommitted") : CanvasText::tr("%1 above HW")).arg(countText(waiting)),
-              CanvasText::tr("%1 > HW").arg(countText(waiting))};
-  }
-  if (const double from = has_state ? out.texts.front().rect.right() + std::max(6.0, hw_width + 4) : free_end; from < free_end) {
-    const Tone tone = on_solid ? Tone::text_on_accent : note.alone_from >= 0 ? Tone::loss : Tone::trouble;
-    TextLine(f, QRectF(from, y, free_end - from, line), out.texts).place({counts, FontRole::small_bold, tone, free_end, 1});
-  }
-  TextLine top = restOfLine(out, f, y, line);
-  if (!two_lines && !hw.isEmpty() && top.place({hw, FontRole::small_bold, hw_tone, out.hw_x, 0.5}) < 0) {
-    // A narrow cell has the label on its committed records, or else without its number.
-    const QString text = f.first(FontRole::tiny, hw, out.hw_x - bar.left() - 6);
-    if (f.width(FontRole::tiny, text) + 6 <= out.hw_x - bar.left() && out.gap_label.text.isEmpty())
-      out.gap_label = textAt(f, FontRole::tiny, Tone::text, text, bar.left() + 3, bar.top(), bar.width(), bar.height());
-    else top.place({{CanvasText::tr("HW")}, FontRole::small_bold, hw_tone, out.hw_x, 0.5});
-  }
-  if (note.alone_from < 0 && out.state == ReplicaState::offline && !note.details && !on_solid) top.place({keptTexts(p, r, marks), FontRole::small, Tone::text_dim, cell.right(), 1});
+  const Icon sign = stateSign(out, r);
+  const Role role{roleWordsOf(r, note), stateTone(out, r), sign == Icon::crown ? std::optional(sign) : std::nullopt, sign};
+  layoutRole(role, frame.role, f, out.texts, out.glyphs);
   return out;
 }
 

@@ -34,6 +34,7 @@ CellNote cellNoteOf(const api::Snapshot& snapshot, const ViewState& view, const 
   note.commits_wait = partition.under_min_isr || any_of(partition.replicas, explain::is_awaited);
   const api::BrokerView* broker = findBroker(snapshot, replica.broker);
   note.waits_to_register = replicaState(replica) == ReplicaState::offline && broker != nullptr && broker->previous_session_ends;
+  note.stops = broker != nullptr && broker->state == api::BrokerState::shutting_down;
   note.alone_from = explain::first_offset_only_on(partition, replica);
   if (!view.changes) return note;
   // Events arrive after their snapshot, so a change counts only if the snapshot agrees with it.
@@ -68,6 +69,26 @@ QStringList faultTexts(const api::ReplicaView& replica, const CellNote& note) {
 
 }  // namespace
 
+RoleWords roleWordsOf(const api::ReplicaView& replica, const CellNote& note) {
+  const QString leader = CanvasText::tr("Leader");
+  const QString follower = CanvasText::tr("Follower");
+  if (givesNoAnswer(replica)) return {leader, CanvasText::tr("Unreachable")};
+  if (replica.status() == api::ReplicaStatus::stale_leader) return {leader, CanvasText::tr("Stale")};
+  if (replica.status() == api::ReplicaStatus::fenced) return {follower, CanvasText::tr("Fenced")};
+  if (note.waits_to_register) return {follower, CanvasText::tr("Starting")};
+  const ReplicaState state = replicaState(replica);
+  if (state == ReplicaState::leader) return {leader};
+  if (state == ReplicaState::unknown) return {CanvasText::tr("Unknown")};
+  if (state == ReplicaState::offline) return {CanvasText::tr("Offline")};
+  // Without a leader, it follows nobody.
+  if (note.lacks_leader && state == ReplicaState::out_of_sync) return {CanvasText::tr("Out of sync")};
+  if (note.stops) return {follower, CanvasText::tr("Stopping")};
+  if (replica.throttled) return {follower, CanvasText::tr("Throttled")};
+  if (replica.adding) return {follower, CanvasText::tr("Copying")};
+  if (state == ReplicaState::out_of_sync) return {follower, CanvasText::tr("Out of sync")};
+  return {follower, note.lagging ? CanvasText::tr("Lagging") : QString()};
+}
+
 QStringList cellStateTexts(const api::ReplicaView& replica, const CellNote& note, bool with_lag) {
   // A small cell has no room for the badge, and without a leader the ELR decides the election.
   if (replica.in_elr && note.lacks_leader && !replica.online && !replica.dir_offline)
@@ -78,7 +99,7 @@ QStringList cellStateTexts(const api::ReplicaView& replica, const CellNote& note
     case ReplicaState::leader:
       return note.leader_change ? newLeaderTexts(*note.leader_change) : QStringList{CanvasText::tr("Leader")};
     case ReplicaState::in_sync:
-      state = CanvasText::tr("In sync");
+      state = CanvasText::tr("Follower");
       break;
     case ReplicaState::out_of_sync:
       state = replica.adding ? CanvasText::tr("Copying") : CanvasText::tr("Out of sync");

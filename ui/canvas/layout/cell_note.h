@@ -19,6 +19,8 @@ struct CellNote {
   bool lacks_leader = false;
   /// Its broker waits for its previous session to end. It already replicates, so "Offline" would contradict the growing log.
   bool waits_to_register = false;
+  /// Its broker is in a controlled shutdown.
+  bool stops = false;
   /// The first of its records that no other broker has, unless a follower is about to fetch them. Otherwise it is -1.
   std::int64_t alone_from = -1;
   /// Set in the cells of both the new leader and the old one.
@@ -28,6 +30,13 @@ struct CellNote {
 
 CellNote cellNoteOf(const api::Snapshot& snapshot, const ViewState& view, const api::PartitionView& partition,
                     const api::ReplicaView& replica);
+/// What a cell says without the details.
+struct RoleWords {
+  QString role;
+  /// It is empty while all is well. A cell with room for one line shows it instead of the role.
+  QString state;
+};
+RoleWords roleWordsOf(const api::ReplicaView& replica, const CellNote& note);
 /// The state of the replica in words, longest form first. `with_lag` adds how far a follower is behind.
 QStringList cellStateTexts(const api::ReplicaView& replica, const CellNote& note, bool with_lag = true);
 

@@ -59,12 +59,15 @@ void ClientNotes::addSession(const api::ConsumerView& consumer, Time now) {
   bottom_ += 7;
 }
 
-void ClientNotes::addConsumer(const api::Snapshot& snapshot, const api::ConsumerView& consumer) {
+void ClientNotes::addConsumer(const api::Snapshot& snapshot, const api::ConsumerView& consumer, bool details) {
   using Kind = explain::ReadProgress::Kind;
   const explain::ReadProgress progress = explain::read_progress_of(snapshot, consumer);
   const QString words = CostWords::readProgress(progress, consumer, snapshot);
   if (progress.kind == Kind::stalled || progress.kind == Kind::delayed) {
-    addNotice({words, hiddenRecordsText(consumer)}, Tone::notice);
+    const QString brief = progress.kind == Kind::stalled ? CanvasText::tr("Waiting") : CanvasText::tr("Delayed");
+    addNotice(details ? QStringList{words, hiddenRecordsText(consumer)} : QStringList{brief}, Tone::notice);
+  } else if (!details && progress.is_up_to_date() && progress.records == 0) {
+    addLine({CanvasText::tr("Up to date")}, Tone::good);
   } else {
     addWrapped(words, FontRole::small,
                progress.records > 0            ? Tone::loss

@@ -20,7 +20,7 @@ class ClientNotes {
   /// What an ended process of the consumer still owns, and the countdown of its session.
   void addSession(const api::ConsumerView& consumer, Time now);
   /// Whether the member has read everything, the lag of each of its partitions, and a poll interval that it exceeded.
-  void addConsumer(const api::Snapshot& snapshot, const api::ConsumerView& consumer);
+  void addConsumer(const api::Snapshot& snapshot, const api::ConsumerView& consumer, bool details);
   /// The partitions that no member owns.
   void addStoppedPartitions(const api::Snapshot& snapshot, const api::GroupView& group);
   /// The records that the group processed twice or skipped.

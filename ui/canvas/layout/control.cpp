@@ -78,7 +78,8 @@ QString partitionTip(const api::Snapshot& s, const Control& c) {
 Html partitionWords(const api::Snapshot& s, const Control& c) {
   const auto* p = findPartition(s, c.target.partition);
   const auto line = [](Term t) { return lineBreak() + element("i", termText(t)) + QStringLiteral(": ") + termMeaning(t); };
-  return partitionTip(s, c) + (p ? lineBreak() + replicaListSentence(*p) : Html()) + line(Term::isr) + (p && !p->elr.empty() ? line(Term::elr) : Html());
+  return partitionTip(s, c) + (p ? lineBreak() + replicaListSentence(*p) : Html()) +
+         (p && !p->elr.empty() ? line(Term::elr) : Html());
 }
 
 Html ledgerTip(const api::ProducerView& p) {
@@ -151,7 +152,8 @@ QString controlName(const api::Snapshot& s, const Control& c) {
     case ControlKind::min_isr: return CanvasText::tr("%1: min.insync.replicas=%2").arg(selectionTitle(s, c.target)).arg(c.value);
     case ControlKind::unclean: return CanvasText::tr("%1: unclean leader election").arg(selectionTitle(s, c.target));
     case ControlKind::add_producer: return CanvasText::tr("Start another producer");
-    case ControlKind::send_record: return CanvasText::tr("Send a record with the topic and acks of %1").arg(nodeWord(node(c.target.client.producer), s));
+    case ControlKind::send_record:
+      return CanvasText::tr("Send one record with %1").arg(nodeWord(node(c.target.client.producer), s));
     case ControlKind::rerun: return c.name;
     case ControlKind::add_consumer: return CanvasText::tr("Start another consumer");
     case ControlKind::controller: return selectionTitle(s, c.target);
@@ -200,6 +202,8 @@ Html controlTip(const api::Snapshot& s, const Control& c) {
       return name + lineBreak()
           + CanvasText::tr("Adds this delay to each of the broker's replica fetches.") + QStringLiteral(" ")
           + CanvasText::tr("Above the mark (%1, replica.lag.time.max.ms), its followers leave the ISR. They can from half of that, because catching up takes two fetches.").arg(durationText(s.lag_time_max));
+    case ControlKind::send_record:
+      return name + lineBreak() + CanvasText::tr("Slows the clock and follows the record to the consumer.");
     case ControlKind::rerun: return name + lineBreak() + c.help;
     case ControlKind::cell: return cellTip(s, c);
     case ControlKind::partition: return partitionWords(s, c);

@@ -202,11 +202,12 @@ void addControllersOfRacks(ControllersLayout& out, const api::Snapshot& s, const
     out.texts.push_back(textEndingAt(f, FontRole::small_bold, verdict.tone, text, widest.right(), widest.top(), widest.width(), widest.height()));
 }
 
-QStringList heartbeatTexts(const api::Snapshot& s, const api::BrokerView& b, const explain::Heartbeat& heartbeat) {
+QStringList heartbeatTexts(const api::Snapshot& s, const api::BrokerView& b, const explain::Heartbeat& heartbeat, bool details) {
   using State = explain::Heartbeat::State;
-  if (heartbeat.state == State::arriving) return {CanvasText::tr("heartbeat")};
+  if (heartbeat.state == State::arriving) return {details ? CanvasText::tr("heartbeat") : QString()};
   if (heartbeat.state == State::fenced) return {s.zookeeper ? CanvasText::tr("no session") : CanvasText::tr("fenced")};
   if (heartbeat.state != State::missing) return {CanvasText::tr("not checked")};
+  if (!details) return {CanvasText::tr("No heartbeat")};
   const QString part = CanvasText::tr("%1 of %2").arg(std::lround(heartbeat.silence.seconds())).arg(durationText(b.session_timeout));
   return {CanvasText::tr("%1 since the last heartbeat").arg(part), CanvasText::tr("No heartbeat for %1").arg(part), CanvasText::tr("Silent %1").arg(part), part};
 }
@@ -219,8 +220,8 @@ void addHeartbeat(ControllersLayout& out, const api::Snapshot& s, const Layout& 
   const bool missing = heartbeat.state == explain::Heartbeat::State::missing;
   const FontRole font = missing ? FontRole::small_bold : FontRole::small;
   const double side = std::min(room.width(), missing ? room.height() - 6 : f.height(font) - 4), gap = 5;
-  const QString text = f.first(font, heartbeatTexts(s, b, heartbeat), room.width() - side - gap);
-  const double text_width = f.width(font, text) + side + gap <= room.width() ? f.width(font, text) + gap : 0;
+  const QString text = f.first(font, heartbeatTexts(s, b, heartbeat, l.view.details), room.width() - side - gap);
+  const double text_width = !text.isEmpty() && f.width(font, text) + side + gap <= room.width() ? f.width(font, text) + gap : 0;
   const QRectF glyph(room.center().x() - (side + text_width) / 2, room.center().y() - side / 2, side, side);
   if (text_width > 0) out.texts.push_back(textAt(f, font, missing ? Tone::trouble : Tone::text_dim, text, glyph.right() + gap, room.top(), room.width(), room.height()));
   const double x = std::round(room.center().x()), silence = heartbeat.silence.seconds() / b.session_timeout.seconds();
@@ -238,8 +239,9 @@ ControllersLayout layoutControllers(const api::Snapshot& s, const Layout& l, con
   if (in_racks) addControllersOfRacks(out, s, *l.racks, f);
   if (l.heartbeats.isEmpty()) return out;
   const bool alone = out.boxes.empty();
-  out.texts.push_back(textAt(f, alone ? FontRole::body_bold : FontRole::small, alone ? Tone::text : Tone::text_dim, alone ? CanvasText::tr("Controller") : CanvasText::tr("Broker sessions"),
-                             lane.left(), l.heartbeats.top(), l.headers.left() - lane.left() + 4, l.heartbeats.height()));
+  out.texts.push_back(textAt(f, FontRole::small, Tone::text_dim,
+                             alone ? CanvasText::tr("Controller") : CanvasText::tr("Broker sessions"), lane.left(),
+                             l.heartbeats.top(), l.headers.left() - lane.left() + 4, l.heartbeats.height()));
   for (int column = 0; column < l.columns(); ++column) addHeartbeat(out, s, l, column, f);
   return out;
 }

@@ -22,18 +22,17 @@ std::optional<CellLayout> cellOf(const Scene& scene, TopicPartition partition, B
   return layoutCell(*p, *r, l.cellRect(row, column), l.level, *scene.scaleOf(row), f, 0, cellNoteOf(*scene.snapshot, l.view, *p, *r));
 }
 
-Countdown countdownIn(const CellLayout& cell, const QStringList& forms, Tone tone, Level level, const Fonts& f) {
-  Countdown one;
-  if (!cell.band.isEmpty()) one.band = cell.band_tone;
-  const QRectF sign = cell.glyphs.front().rect;
-  const double x = sign.right() + 3, room = level == Level::compact ? 0 : cell.log.lane.right() - x, h = f.height(FontRole::small);
-  const QString words = f.first(FontRole::small_bold, forms, room);
-  if (f.width(FontRole::small_bold, words) > room) return one;
-  one.text = textAt(f, FontRole::small_bold, tone, words, x, sign.center().y() - h / 2, room, h);
-  one.rect = one.text.rect;
+/// Writes over the state in the line of the details. It has no text if the cell has no such line, or the words do not fit.
+Countdown countdownIn(const CellLayout& cell, const QStringList& forms, Tone tone, const Fonts& f) {
+  Countdown one{.ground = cell.ground, .tone = tone};
+  const double x = cell.role.left() + cell.role.height() + 2, room = cell.role.right() - x;
+  const QString words = f.fitting(FontRole::small_bold, forms, room);
+  if (!cell.details || cell.role.bottom() > cell.log.lane.top() || words.isEmpty()) return one;
+  one.rect =
+      one.texts.emplace_back(textAt(f, FontRole::small_bold, tone, words, x, cell.role.top(), room, cell.role.height())).rect;
   // What it covers it covers whole.
   for (const TextBox& t : cell.texts)
-    if (t.rect.intersects(one.text.rect.adjusted(0, 2, 6, -2))) one.rect = one.rect.united(t.rect);
+    if (t.rect.intersects(one.texts.front().rect.adjusted(0, 2, 6, -2))) one.rect |= t.rect;
   return one;
 }
 
@@ -59,28 +58,26 @@ std::optional<Duration> untilOutOfIsr(const api::Snapshot& s, TopicPartition par
 std::vector<Countdown> layoutCountdowns(const Scene& scene, const Fonts& f) {
   std::vector<Countdown> out;
   const api::Snapshot& s = *scene.snapshot;
-  const Level level = scene.layout.level;
   std::set<std::pair<BrokerId, TopicPartition>> told;  // the next time is what counts
   for (const explain::ComingLeader& next : explain::coming_leaders(s)) {
     const std::optional<CellLayout> cell = cellOf(scene, next.partition, next.broker, f);
     if (!cell) continue;
     told.emplace(next.broker, next.partition);
     const Tone tone = cell->state == ReplicaState::out_of_sync ? Tone::loss : Tone::leader;
-    Countdown& one = out.emplace_back(countdownIn(*cell, comingLeaderTexts(next.time_left), tone, level, f));
-    one.text.tone = tone;
+    Countdown& one = out.emplace_back(countdownIn(*cell, comingLeaderTexts(next.time_left), tone, f));
     one.cell = cell->rect;
-    one.crown = cell->glyphs.front().rect;
+    const QRectF sign(cell->role.topLeft(), QSizeF(cell->role.height(), cell->role.height()));
+    const QRectF place = one.texts.empty() ? cell->role : sign;
+    one.rect |= place;
+    layoutRole({{CanvasText::tr("Next")}, tone, Icon::crown}, place, f, one.texts, one.glyphs);
   }
+  if (!scene.layout.view.details) return out;
   for (const api::Coming* c : explain::next_events(s)) {
-    if (c->kind != EventKind::isr_shrunk || level == Level::compact) continue;
+    if (c->kind != EventKind::isr_shrunk) continue;
     for (const TopicPartition tp : c->out_of_isr) {
       const std::optional<CellLayout> cell = told.emplace(c->broker, tp).second ? cellOf(scene, tp, c->broker, f) : std::nullopt;
       if (!cell || cell->state != ReplicaState::in_sync) continue;
-      QStringList forms = countdownTexts(c->at - s.now);
-      // It covers the state, which had the count if the gap is too small for it.
-      const QString behind = QStringLiteral(" · ") + CanvasText::tr("%1 behind").arg(countText(cell->log.missing));
-      if (cell->gap_label.text.isEmpty() && cell->log.missing > 0) forms = QStringList{forms[0] + behind, forms[1] + behind} + forms;
-      out.push_back(countdownIn(*cell, forms, Tone::trouble, level, f));
+      out.push_back(countdownIn(*cell, countdownTexts(c->at - s.now), Tone::trouble, f));
     }
   }
   return out;

@@ -4,21 +4,23 @@
 #include <optional>
 #include <vector>
 
-#include "ui/canvas/layout/layout.h"
+#include "ui/canvas/layout/cell_layout.h"
 
 namespace hw::ui::canvas {
 
 struct Scene;
 
 struct Countdown {
-  QRectF rect;  // Covers the state of the replica, which the countdown replaces.
-  TextBox text;
-  std::optional<Tone> band;  // The tone of the band that it covers.
-  QRectF cell, crown;        // They are set for a coming leader.
+  QRectF rect;  // Covers the role of the replica, which the countdown replaces.
+  CellGround ground = CellGround::plain;
+  std::vector<TextBox> texts;
+  std::vector<Glyph> glyphs;
+  QRectF cell;  // It is set for a coming leader.
+  Tone tone = Tone::leader;
 };
 
-/// Of the replicas in sight that fall out of the ISR because they are behind. Who is fenced leaves all of them: that stands in the broker's
-/// header.
+/// Marks the coming leaders in sight. The details add their times, and those of the followers that will leave the ISR for their
+/// lag.
 std::vector<Countdown> layoutCountdowns(const Scene& scene, const Fonts& fonts);
 
 /// How long until the leader removes this follower from the ISR, if the forecast has that.

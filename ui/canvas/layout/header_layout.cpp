@@ -50,7 +50,8 @@ QString brokerTitle(const api::BrokerView& b, const Fonts& f, double room) {
   return named.isEmpty() ? plain : named;
 }
 
-void layoutFull(HeaderLayout& h, const api::BrokerView& b, const Fonts& f, Duration lag, std::optional<Duration> session_left, bool buttons) {
+void layoutFull(HeaderLayout& h, const api::BrokerView& b, const Fonts& f, Duration lag, std::optional<Duration> session_left,
+                bool buttons, bool details) {
   const double pad = 12, button = 24 * f.controlScale();
   const double left = h.rect.left() + pad, right = h.rect.right() - pad;
   double y = h.rect.top() + 6;
@@ -70,29 +71,33 @@ void layoutFull(HeaderLayout& h, const api::BrokerView& b, const Fonts& f, Durat
     h.texts.push_back(textAt(f, FontRole::small, Tone::text_dim, rack, after, y + 1, end - after, row));
   y += row + 2;
   const double line = f.height(FontRole::small);
-  h.state_glyph = QRectF(left, y + 1.5, line - 3, line - 3);
-  const QString leads = leadersText(b);
-  const double x = h.state_glyph.right() + 5, beside = right - x - f.width(FontRole::small, leads) - 8;
-  // A countdown has the line to itself where there is no room for both.
-  const QString state = stateText(b, session_left, f, session_left ? right - x : beside);
-  const bool both = f.width(FontRole::small_bold, state) <= beside;
-  if (both) h.texts.push_back(textEndingAt(f, FontRole::small, Tone::text_dim, leads, right, y, (right - left) / 2, line));
-  h.texts.push_back(textAt(f, FontRole::small_bold, brokerStateTone(b), state, x, y, both ? beside : right - x, line));
-  y += line + 1;
+  if (details || !brokerIsUp(b)) {
+    h.state_glyph = QRectF(left, y + 1.5, line - 3, line - 3);
+    const QString leads = details ? leadersText(b) : QString();
+    const double x = h.state_glyph.right() + 5, beside = right - x - f.width(FontRole::small, leads) - 8;
+    // A countdown has the line to itself where there is no room for both.
+    const QString state = stateText(b, session_left, f, session_left ? right - x : beside);
+    const bool both = details && f.width(FontRole::small_bold, state) <= beside;
+    if (both) h.texts.push_back(textEndingAt(f, FontRole::small, Tone::text_dim, leads, right, y, (right - left) / 2, line));
+    h.texts.push_back(textAt(f, FontRole::small_bold, brokerStateTone(b), state, x, y, both ? beside : right - x, line));
+    if (!details) return;
+    y += line + 1;
+  }
   if (!buttons) return addLagText(h.texts, lag, QRectF(left, y, right - left, line), f);
   const double slider = std::max(16 * f.controlScale(), f.height(FontRole::control));
   const QString label = CanvasText::tr("Lag");
   h.texts.push_back(textAt(f, FontRole::control, Tone::text_dim, label, left, y, 60, slider));
-  const double value_w = f.width(FontRole::mono, QStringLiteral("+000 ms")) + 1;
+  const double value_w = f.width(FontRole::small_bold, QStringLiteral("+000 ms")) + 1;
   const QString value = QStringLiteral("+") + durationText(lag);
-  const FontRole font = f.width(FontRole::mono, value) <= value_w ? FontRole::mono : FontRole::mono_tiny;
+  const FontRole font = f.width(FontRole::small_bold, value) <= value_w ? FontRole::small_bold : FontRole::tiny;
   if (lag.us > 0) h.texts.push_back(textEndingAt(f, font, Tone::trouble, value, right, y, value_w, slider));
   const double x0 = left + f.width(FontRole::control, label) + 4;
   h.lag = QRectF(x0, y, right - value_w - 4 - x0, slider);
 }
 
-void layoutCompact(HeaderLayout& h, const api::BrokerView& b, const Fonts& f, Duration lag, std::optional<Duration> session_left, bool buttons) {
-  const double pad = 8, left = h.rect.left() + pad, right = h.rect.right() - pad, room = right - left;
+void layoutCompact(HeaderLayout& h, const api::BrokerView& b, const Fonts& f, Duration lag, std::optional<Duration> session_left,
+                   bool buttons, bool details) {
+  const double pad = h.rect.width() < 64 ? 5 : 8, left = h.rect.left() + pad, right = h.rect.right() - pad, room = right - left;
   double y = h.rect.top() + 7;
   const double line = f.height(FontRole::body_bold), small = f.height(FontRole::small);
   // Cut short, every column would have the same name: the number alone tells them apart.
@@ -106,14 +111,16 @@ void layoutCompact(HeaderLayout& h, const api::BrokerView& b, const Fonts& f, Du
   }
   const double name_end = std::max(h.texts.back().rect.right(), h.crown.right());
   y += line;
-  h.state_glyph = QRectF(left, y + 2, small - 4, small - 4);
-  const double x = h.state_glyph.right() + 4;
+  const bool has_state = details || !brokerIsUp(b);
+  if (has_state) h.state_glyph = QRectF(left, y + 2, small - 4, small - 4);
+  const double x = has_state ? h.state_glyph.right() + 4 : left;
   // Where there is no room for its word the sign says it.
   const QString state = stateText(b, session_left, f, right - x);
   const FontRole role = f.width(FontRole::small_bold, state) <= right - x ? FontRole::small_bold : FontRole::small;
-  if (f.width(role, state) <= right - x) h.texts.push_back(textAt(f, role, brokerStateTone(b), state, x, y, right - x, small));
+  const bool names_state = has_state && f.width(role, state) <= right - x;
+  if (names_state) h.texts.push_back(textAt(f, role, brokerStateTone(b), state, x, y, right - x, small));
   const QString leads = leadersText(b);
-  const double end = std::max(x, h.texts.back().rect.right() + 8);
+  const double end = names_state ? h.texts.back().rect.right() + 8 : x;
   const QString count = QString::number(b.leads);
   const double sign = small - 6, short_form = sign + 2 + f.width(FontRole::small, count);
   if (f.width(FontRole::small, leads) < right - end) {
@@ -136,15 +143,17 @@ void layoutCompact(HeaderLayout& h, const api::BrokerView& b, const Fonts& f, Du
 }  // namespace
 
 HeaderLayout layoutHeader(const api::BrokerView& b, const QRectF& rect, HeaderMode mode, const Fonts& f, Duration lag, int column,
-                          double column_step, std::optional<Duration> session_left, std::optional<Tone> crown, bool buttons) {
+                          double column_step, std::optional<Duration> session_left, std::optional<Tone> crown, bool buttons,
+                          bool details) {
   HeaderLayout h;
   if (crown && mode != HeaderMode::tiny) {
     h.crown = QRectF(0, 0, 14 * f.scale(), 14 * f.scale());
     h.crown_tone = *crown;
   }
   h.rect = rect;
-  if (mode == HeaderMode::full) layoutFull(h, b, f, lag, session_left, buttons && breakable(b));
-  if (mode == HeaderMode::compact) layoutCompact(h, b, f, lag, session_left, buttons && breakable(b));
+  h.has_scale = details;
+  if (mode == HeaderMode::full) layoutFull(h, b, f, lag, session_left, buttons && breakable(b), details);
+  if (mode == HeaderMode::compact) layoutCompact(h, b, f, lag, session_left, buttons && breakable(b), details);
   if (mode == HeaderMode::tiny) {
     // Every so many columns has its number, so that numbers never touch.
     const QString id = QString::number(b.id.v);

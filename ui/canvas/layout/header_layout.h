@@ -20,12 +20,14 @@ struct HeaderLayout {
   QRectF leaders_glyph;       // A crown before the number of leaders, where there is no room for the word.
   BrokerButtons buttons;      // empty: not drawn (tiny header)
   QRectF lag;                 // the slider's place to grab; the track runs in its middle
+  bool has_scale = false;     // The slider has ticks, for the labels of addLagScale().
   Indicators indicators;
 };
 
 /// `session_left`: how long its session lasts, if it is about to be fenced or waits to register. `crown`: see above.
 HeaderLayout layoutHeader(const api::BrokerView& b, const QRectF& rect, HeaderMode mode, const Fonts& fonts, Duration shown_lag,
-                          int column, double column_step, std::optional<Duration> session_left = {}, std::optional<Tone> crown = {}, bool buttons = true);
+                          int column, double column_step, std::optional<Duration> session_left = {}, std::optional<Tone> crown = {},
+                          bool buttons = true, bool details = true);
 
 /// Takes the place of the slider where there are no controls.
 void addLagText(std::vector<TextBox>& texts, Duration lag, const QRectF& line, const Fonts& fonts);

@@ -10,6 +10,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <numeric>
 
 namespace hw::ui::canvas {
 
@@ -17,33 +18,40 @@ namespace {
 
 constexpr double kMargin = 12;
 
+/// Many columns need the room more than the clients and the row labels do.
+bool isTight(const Layout& l, const Fonts& f) { return l.view.size.width() < (580 + 96 * l.columns()) * f.controlScale(); }
+
 void placeSides(Layout& l, const api::Snapshot& s, const Fonts& f) {
   const double w = l.view.size.width(), h = l.view.size.height();
-  const double want = std::clamp(w * 0.155, 158.0 * f.scale(), 236.0 * f.scale());
-  // Many columns need the room more than the clients do.
-  const bool tight = w < 760 || (l.columns() > 4 && w < 440 + 112 * l.columns());
-  const double usual = tight ? std::min(want, 150 * f.scale()) : l.columns() > 8 ? std::min(want, 200 * f.scale()) : want;
+  const bool tight = isTight(l, f);
+  const double roomy = std::clamp(w * (l.view.details ? 0.14 : 0.12), 158.0 * f.controlScale(), 236.0 * f.scale());
+  const double usual = std::round(tight ? 146 * f.controlScale() : roomy);
   const bool has_table = l.view.reruns && l.view.reruns->is_open;
   const double side = has_table ? kRerunTableWidth * f.scale() : usual;
-  const double right = s.consumers.empty() && s.groups.empty() ? 0 : has_table ? std::clamp(2 * usual - side, std::min(usual, 150 * f.scale()), usual) : usual;
-  const double foot = !l.view.presenting && h > 360 ? (h < 500 ? 19 : 28) * f.scale() : 0;
+  // Several consumers list their partitions, and the details have figures.
+  const double right_least = std::round((l.view.details || s.consumers.size() > 1 ? 146 : 124) * f.controlScale());
+  const double right_wanted = has_table || tight || (!l.view.details && s.consumers.size() < 2) ? right_least : usual;
+  const double right = s.consumers.empty() && s.groups.empty() ? 0 : right_wanted;
+  const double foot = !l.view.presenting && h > 400 ? (h < 500 ? 19 : 26) * f.scale() : 0;
   // Out of sight they lie beyond the edges: what clients send still comes from there.
   const double side_h = h - kMargin - std::max(kMargin, foot + 6);
   l.left = QRectF(l.view.sides ? kMargin : -side, kMargin, side, side_h);
   l.right = QRectF(l.view.sides && right > 0 ? w - kMargin - right : w, kMargin, right, side_h);
   l.legend = foot > 0 ? QRectF(kMargin, h - foot - 2, w - 2 * kMargin, foot) : QRectF();
-  l.left_lane = l.view.details ? std::clamp(w * 0.03, 22.0, 52.0) : 14;
-  l.right_lane = std::max(l.left_lane, 22 * f.controlScale() + 2);
+  const bool has_queues = l.view.sides && api::has(s, api::Capability::internals);
+  l.left_lane = has_queues ? std::round((tight ? 40 : 62) * f.controlScale()) : 14;
+  l.right_lane = 22 * f.controlScale() + 8;
 }
 
 void placeColumns(Layout& l, const Fonts& f, double x0, double x1) {
   const int n = std::max(1, l.columns());
   const double room = x1 - x0;
-  const double full = std::max(186 * f.controlScale(), f.width(FontRole::body_bold, QStringLiteral("Broker 0  Stop  Kill")) + 62), small = 62 * f.controlScale();
+  const double full = std::max(176 * f.controlScale(), f.width(FontRole::body_bold, QStringLiteral("Broker 0  Stop  Kill")) + 52);
+  const double small = 56 * f.controlScale();
   double gap = std::clamp(room / n * 0.05, 10.0, 24.0);
   double w = (room - gap * (n - 1)) / n;
   if (w < small) {
-    gap = n > 24 ? 2 : 6;
+    gap = n > 24 ? 2 : 4;
     w = (room - gap * (n - 1)) / n;
     if (n > 24 && w < 7) {
       gap = 1;
@@ -66,7 +74,7 @@ void placeColumns(Layout& l, const Fonts& f, double x0, double x1) {
 
 double headerHeight(const Layout& l, double slider, const Fonts& f) {
   switch (l.header_mode) {
-    case HeaderMode::full: return 8 + 26 * f.scale() + f.height(FontRole::small) + slider;
+    case HeaderMode::full: return 8 + 26 * f.scale() + (l.view.details ? f.height(FontRole::small) : 0) + slider;
     case HeaderMode::compact: return 8 + f.height(FontRole::body_bold) + f.height(FontRole::small) + 24 * f.controlScale() + slider;
     case HeaderMode::tiny: return 26 * f.scale();
   }
@@ -78,10 +86,10 @@ constexpr double kRowMost = 260;  // few rows fill the picture
 // Row height at zoom 1: as tall as all rows fit, down to a height where the present level can still be read; below it, scroll.
 double fitRow(double room, int rows, const Fonts& f) {
   const double each = room / std::max(1, rows);
-  const double tall = 70 * f.scale(), line = 30 * f.scale();
+  const double tall = 70 * f.scale(), line = 24 * f.scale();
   if (each >= tall) return std::min(each, kRowMost * f.scale());
   // Lower, so that a usual topic is seen whole: with its marks, or at least with what each replica is.
-  if (each >= line) return each;
+  if (each >= 19 * f.scale()) return each;
   if (rows <= 60) return line;
   return std::max(each, rows <= 400 ? 10.0 : 5.0);
 }
@@ -89,7 +97,10 @@ double fitRow(double room, int rows, const Fonts& f) {
 void buildRows(Layout& l, const api::Snapshot& s) {
   l.row_of.resize(s.topics.size());
   const std::set<TopicPartition> blocking = explain::blocking_offsets_partitions(s);
-  for (int t = 0; t < static_cast<int>(s.topics.size()); ++t) {
+  std::vector<int> order(s.topics.size());
+  std::iota(order.begin(), order.end(), 0);
+  std::stable_partition(order.begin(), order.end(), [&s](int t) { return !s.topics[static_cast<std::size_t>(t)]->internal; });
+  for (const int t : order) {
     const api::TopicView& topic = *s.topics[static_cast<std::size_t>(t)];
     l.topic_of.emplace(topic.index.v, t);
     auto& map = l.row_of[static_cast<std::size_t>(t)];
@@ -117,25 +128,27 @@ void buildRows(Layout& l, const api::Snapshot& s) {
 void placeRows(Layout& l, const Fonts& f) {
   int headings = 0, cells = 0;
   for (const Row& r : l.rows) (r.partition < 0 ? headings : cells)++;
-  const double heading_tall = l.heading.isEmpty() ? std::ceil(34 * f.scale()) : 0;
+  if (l.heading_row >= 0) --headings;
+  const double heading_tall = std::ceil(34 * f.scale());
   const double fit = fitRow(l.rows_area.height() - headings * heading_tall - 6, cells, f);
   // Whole pixels, so that a row can be painted again without its neighbours.
   l.row_h = std::floor(std::clamp(fit * l.view.zoom, 3.0, (kRowMost + 8) * f.scale()));
-  l.row_gap = l.row_h >= 80 ? 2 * std::floor(std::clamp(l.row_h * 0.1, 7.0, 12.0)) : l.row_h >= 50 ? 10 : l.row_h >= 42 && l.row_h < 46 ? 6 : l.row_h >= 36 && l.row_h < 42 ? 4 : l.row_h >= 24 ? 8 : l.row_h >= 8 ? 2 : 1;
+  // The gap between two rows holds the wires.
+  l.row_gap = l.row_h >= 24 ? 2 * std::floor(std::clamp(l.row_h * (l.view.details ? 0.1 : 0.14), 3.0, 13.0)) : l.row_h >= 8 ? 2 : 1;
   const double cell_h = l.row_h - l.row_gap;
-  const double heading = cell_h >= 16 || heading_tall == 0 ? heading_tall : std::ceil(std::max(14.0 * f.scale(), 14.0));
+  const double heading = cell_h >= 16 ? heading_tall : std::ceil(std::max(14.0 * f.scale(), 14.0));
   double y = 0;
   for (Row& r : l.rows) {
     r.y = y;
-    r.h = r.partition < 0 ? heading : l.row_h;
+    r.h = r.partition >= 0 ? l.row_h : &r - l.rows.data() == l.heading_row ? 0 : heading;
     y += r.h;
   }
   l.content_h = y + 6;
-  l.max_scroll_y = std::max(0.0, l.content_h - l.rows_area.height());
+  l.max_scroll_y = std::max(0.0, std::floor(l.content_h - l.rows_area.height()));
   l.view.scroll_y = std::floor(std::clamp(l.view.scroll_y, 0.0, l.max_scroll_y));
   const double w = l.column_w;
   l.level = w >= 250 && cell_h >= 84 * f.scale() && l.view.zoom > 1.01 ? Level::close
-            : w >= 70 && cell_h >= f.height(FontRole::small) + 15     ? Level::middle
+            : w >= 54 && cell_h >= f.height(FontRole::small) + 15     ? Level::middle
             : w >= 40 && cell_h >= 14                                ? Level::compact
                                                                      : Level::overview;
 }
@@ -168,23 +181,29 @@ Layout makeLayout(const api::Snapshot& s, ViewState view, const Fonts& f) {
   for (std::size_t i = 0; i < l.brokers.size(); ++i) l.column_of.emplace(l.brokers[i]->id.v, static_cast<int>(i));
   buildRows(l, s);
   placeSides(l, s, f);
-  // The gutter holds "Partition 12" and its replicas; crowded tables have only a number there.
+  // Crowded tables have only a number in the gutter.
   const bool crowded = l.rows.size() > 70;
-  const double gutter = std::max(crowded ? 56 * f.scale() : std::ceil(rowLabelWidth(s, f)) + 6, rackGutterWidth(*l.racks, f));
+  l.label_columns = crowded ? LabelColumns{.name = 34 * f.scale(), .sign = 14 * f.scale()} : labelColumnsOf(s, isTight(l, f), f);
+  const double gutter = std::max(l.label_columns.width() + 6, rackGutterWidth(*l.racks, f));
   double x0 = l.left.right() + l.left_lane + gutter;
   double x1 = l.right.left() - l.right_lane - 12;
   placeColumns(l, f, x0, x1);
   double y = kMargin;
   // Above the brokers, the topic's settings cannot be mistaken for those of a broker.
-  if (count_if(l.rows, [](const Row& r) { return r.partition < 0; }) == 1) {
-    const double left = l.left.right() + l.left_lane;
+  // An internal topic can appear without the user's doing, and must not move them.
+  const auto is_own_heading = [&s](const Row& r) {
+    return r.partition < 0 && !s.topics[static_cast<std::size_t>(r.topic)]->internal;
+  };
+  if (!l.rows.empty() && is_own_heading(l.rows.front()) && count_if(l.rows, is_own_heading) == 1) {
+    const double left = l.left.right() + l.left_lane - 8;
+    l.heading_row = 0;
     l.heading = QRectF(left, y - 3, x1 + 6 - left, std::ceil(28 * f.scale()));
     y = l.heading.bottom() + 5;
   }
   // A line for each of several controllers, and a small one below that tells of its log.
   const double quorum = std::ceil((s.zookeeper ? 32 : s.controllers.empty() || racksHoldControllers(s, *l.racks) ? 0 : 46) * f.scale());
   const double racks = rackBandHeight(s, *l.racks, f);
-  const double heartbeats = api::has(s, api::Capability::internals) ? std::ceil(25 * f.scale()) : 0;
+  const double heartbeats = api::has(s, api::Capability::internals) ? std::ceil(23 * f.scale()) : 0;
   if (quorum + racks + heartbeats > 0) {
     l.strip = QRectF(l.left.right() + l.left_lane, std::ceil(y), x1 - l.left.right() - l.left_lane, quorum + racks + heartbeats);
     l.rack_band = l.strip.adjusted(0, quorum, 0, -heartbeats);
@@ -193,7 +212,10 @@ Layout makeLayout(const api::Snapshot& s, ViewState view, const Fonts& f) {
   }
   y = std::ceil(y);
   l.notes_h = brokerNotesHeight(s, l.header_mode, f);
-  const double slider = !api::has(s, api::Capability::live) ? 6 : !view.buttons ? (l.header_mode == HeaderMode::full ? 6 + f.height(FontRole::small) : 0) : 22 * f.controlScale() + (view.presenting ? 4 : f.height(FontRole::tiny));
+  // Without the details, a broker's state takes the line of its slider.
+  const double state = l.header_mode == HeaderMode::full ? 6 + f.height(FontRole::small) : 0;
+  const double slider = api::has(s, api::Capability::live) && view.buttons
+                            ? 22 * f.controlScale() + (view.details ? f.height(FontRole::tiny) : 0) : state;
   l.headers = QRectF(x0 - 6, y, x1 - x0 + 12, std::ceil(headerHeight(l, slider, f)) + l.notes_h);
   l.bus = QRectF(l.headers.left(), l.headers.bottom(), l.headers.width(), l.header_mode == HeaderMode::tiny ? 4 : view.show_control || !l.racks->other_links.empty() ? 22 : 2);
   const double bottom = (l.legend.isEmpty() ? view.size.height() - kMargin : l.legend.top() - 4) - (l.max_scroll_x > 0 ? 7 : 0);
@@ -212,7 +234,8 @@ QRectF Layout::rowRect(int row) const {
 
 QRectF Layout::cellRect(int row, int column) const {
   const double pad = level == Level::overview ? 0 : level == Level::compact ? 4 : std::clamp(column_w * 0.03, 3.0, 10.0);
-  return {columnX(column) + pad, rowY(row) + row_gap / 2, column_w - 2 * pad, row_h - row_gap};
+  return {std::round(columnX(column) + pad), rowY(row) + row_gap / 2, std::max(1.0, std::floor(column_w - 2 * pad)),
+          row_h - row_gap};
 }
 
 std::pair<int, int> Layout::visibleRows() const {

@@ -24,7 +24,7 @@ struct ViewState {
   double scroll_x = 0, scroll_y = 0;
   double left_scroll = 0, right_scroll = 0;
   bool show_control = false, show_internal = false, fold = false, sides = true;
-  bool details = false;           // Adds epochs, group offsets, fetch traffic, fold sizes and zero counters.
+  bool details = false;           // Adds the figures, timers and labels that the picture leaves out.
   bool presenting = false;
   bool buttons = true;            // An exported picture has none.
   ConsumerIndex consumer{-1};     // The selected one, whose lag the records view draws large.
@@ -49,10 +49,20 @@ struct Row {
   double y = 0, h = 0;
 };
 
+/// The widths of the parts of a row's label, from left to right. A part that is left out has none.
+struct LabelColumns {
+  double button = 0, name = 0, replicas = 0, isr = 0, sign = 0;
+  FontRole font = FontRole::body;  // Of the lists.
+
+  double replicasLeft() const { return button + 2 + name; }
+  double width() const { return replicasLeft() + replicas + isr + sign; }
+};
+
 struct Layout {
   ViewState view;
   QRectF left, right;      // side columns: producers, consumers. Without consumers, the right one has no width.
-  QRectF heading;          // The heading of the only topic, above the brokers. Several topics have theirs among the rows.
+  QRectF heading;          // The heading of the user's only topic, above the brokers. Others are among the rows.
+  int heading_row = -1;    // The row of that heading, which has no height.
   QRectF strip;            // The controller or the quorum. It is empty if the source reports neither.
   QRectF rack_band;        // The racks, between the controllers and the heartbeats. It is empty unless there are several.
   QRectF heartbeats;       // The lowest line of the strip.
@@ -62,11 +72,12 @@ struct Layout {
   QRectF bus;              // the gap below them, where messages travel that belong to no partition
   QRectF rows_area;        // clip of the cells, without gutter
   QRectF gutter;           // row labels, left of the cells
+  LabelColumns label_columns;
   QRectF legend;
   QRectF scroll_bar;       // vertical, with marks of trouble; empty when all rows fit
   QRectF scroll_bar_x;     // horizontal; empty when all columns fit
   double notes_h = 0;      // The part of `headers` that holds fault notes and log directory gauges.
-  double left_lane = 0, right_lane = 0;  // width of the gaps where client links bend
+  double left_lane = 0, right_lane = 0;  // The gaps in which the clients' wires branch. The left one holds the queues.
   double column_w = 0, column_gap = 0, column_x0 = 0;
   double row_h = 0, row_gap = 0, content_h = 0, content_w = 0;
   double max_scroll_x = 0, max_scroll_y = 0;

@@ -2,7 +2,7 @@
 
 #include <set>
 
-#include "core/api/source.h"
+#include "ui/canvas/layout/cell_layout.h"
 #include "ui/canvas/layout/records_layout.h"
 #include "ui/canvas/layout/scene.h"
 #include "ui/shared/words.h"
@@ -15,20 +15,19 @@ QString termText(Term term) {
     case Term::in_sync: return CanvasText::tr("in sync");
     case Term::out_of_sync: return CanvasText::tr("out of sync");
     case Term::offline: return CanvasText::tr("offline");
-    case Term::high_watermark: return CanvasText::tr("high watermark (HW)");
+    case Term::high_watermark: return CanvasText::tr("high watermark");
     case Term::uncommitted: return CanvasText::tr("uncommitted");
     case Term::above_high_watermark: return CanvasText::tr("above the HW");
     case Term::divergent: return CanvasText::tr("divergent");
     case Term::epoch: return CanvasText::tr("records, by leader epoch");
     case Term::request: return CanvasText::tr("request");
-    case Term::answer: return CanvasText::tr("response");
     case Term::ack: return CanvasText::tr("acknowledged");
     case Term::error: return CanvasText::tr("error");
     case Term::new_leader: return CanvasText::tr("new leader");
     case Term::lagging: return CanvasText::tr("lagging");
     case Term::position: return CanvasText::tr("consumer position");
     case Term::group_offset: return CanvasText::tr("group offset");
-    case Term::list_in_isr: return CanvasText::tr("replica in the ISR");
+    case Term::waiting: return CanvasText::tr("waiting");
     case Term::missing: return CanvasText::tr("not fetched");
     case Term::folded: return CanvasText::tr("folded records");
     case Term::deleted: return CanvasText::tr("deleted");
@@ -45,6 +44,19 @@ QString termText(Term term) {
     case Term::min_isr: return CanvasText::tr("min ISR");
     case Term::elr: return QStringLiteral("ELR");
     case Term::log_end: return CanvasText::tr("log end offset (LEO)");
+    case Term::follower: return CanvasText::tr("follower");
+    case Term::replicas: return CanvasText::tr("Replicas");
+    case Term::broker: return CanvasText::tr("broker");
+    case Term::controller: return CanvasText::tr("controller");
+    case Term::topic: return CanvasText::tr("topic");
+    case Term::partition: return CanvasText::tr("partition");
+    case Term::replication_factor: return CanvasText::tr("Replication factor");
+    case Term::unclean_election: return CanvasText::tr("Unclean election");
+    case Term::lag: return CanvasText::tr("Lag");
+    case Term::producer: return CanvasText::tr("producer");
+    case Term::acks: return QStringLiteral("acks");
+    case Term::consumer: return CanvasText::tr("consumer");
+    case Term::group: return CanvasText::tr("consumer group");
   }
   return {};
 }
@@ -64,15 +76,16 @@ QString termMeaning(Term term) {
     case Term::divergent:
       return CanvasText::tr("Records that are not in the leader's log. They are truncated when this replica follows the leader again.");
     case Term::epoch: return CanvasText::tr("Each new leader starts a new epoch. A record's colour shows the epoch in which it was written.");
-    case Term::request: return CanvasText::tr("A produce or fetch request in flight to a broker.");
-    case Term::answer: return CanvasText::tr("A broker's response to a request.");
+    case Term::request:
+      return CanvasText::tr("A request or response without records, at its place on the wire. Pause to inspect or drop it.");
     case Term::ack: return CanvasText::tr("A successful produce response: the records are written as the producer's acks setting requires.");
     case Term::error: return CanvasText::tr("An error response. Hover over it to see the error.");
     case Term::new_leader: return CanvasText::tr("This replica was elected since your last action.");
     case Term::lagging: return CanvasText::tr("The follower is still in the ISR, but is at least 1 s behind or held back that long. acks=all waits for it.");
     case Term::position: return CanvasText::tr("The offset of the next record that a consumer reads.");
     case Term::group_offset: return CanvasText::tr("The offset that a consumer group has committed. A new owner of the partition starts there.");
-    case Term::list_in_isr:
+    case Term::waiting: return CanvasText::tr("Records that the producer holds for this partition until they are acknowledged.");
+    case Term::replicas:
       return CanvasText::tr("The replica list shows broker ids in order. The first is the preferred leader. An election chooses the first replica that is running and in the ISR.");
     case Term::missing: return CanvasText::tr("The leader has these records, and this replica does not.");
     case Term::folded: return CanvasText::tr("Several records in the same state, drawn as one box with their number.");
@@ -92,15 +105,58 @@ QString termMeaning(Term term) {
     case Term::elr:
       return CanvasText::tr("Eligible leader replicas: replicas that left the ISR while it was below min ISR. They have every committed record, so they can be elected without data loss.");
     case Term::log_end: return CanvasText::tr("The offset of the next record to be appended.");
+    case Term::follower: return CanvasText::tr("A replica that fetches the leader's records, so that it can replace the leader.");
+    case Term::broker: return CanvasText::tr("A Kafka server. It stores replicas of partitions.");
+    case Term::controller:
+      return CanvasText::tr("The part of the cluster that watches the brokers' heartbeats and elects leaders.");
+    case Term::topic: return CanvasText::tr("A named stream of records, split into partitions.");
+    case Term::partition: return CanvasText::tr("An ordered log of records. Each record has a number, its offset.");
+    case Term::replication_factor: return CanvasText::tr("The number of brokers that store each partition.");
+    case Term::unclean_election: return CanvasText::tr("The election of a leader that is not in the ISR, and may lack records.");
+    case Term::lag: return CanvasText::tr("A delay that is added to the fetches of this broker's followers.");
+    case Term::producer:
+      return CanvasText::tr("A client that writes records. Its wires lead to the brokers that it takes for the leaders.");
+    case Term::acks: return CanvasText::tr("The replicas that must have a record before the producer gets an acknowledgement.");
+    case Term::consumer: return CanvasText::tr("A client that reads committed records.");
+    case Term::group: return CanvasText::tr("Consumers that divide the partitions of their topics among themselves.");
   }
   return {};
 }
 
 std::vector<Term> termsToLearn() {
-  return {Term::leader, Term::new_leader, Term::in_sync, Term::lagging, Term::out_of_sync, Term::offline, Term::isr, Term::min_isr, Term::elr, Term::log_end,
-          Term::list_in_isr, Term::high_watermark, Term::committed, Term::uncommitted, Term::missing, Term::folded, Term::epoch, Term::divergent, Term::alone,
-          Term::deleted, Term::compacted, Term::position, Term::group_offset, Term::request, Term::answer, Term::ack,
-          Term::error, Term::shared_available, Term::shared_held, Term::shared_done, Term::shared_archiving, Term::shared_archived};
+  return {Term::leader,
+          Term::follower,
+          Term::new_leader,
+          Term::in_sync,
+          Term::lagging,
+          Term::out_of_sync,
+          Term::offline,
+          Term::isr,
+          Term::min_isr,
+          Term::elr,
+          Term::log_end,
+          Term::replicas,
+          Term::waiting,
+          Term::high_watermark,
+          Term::committed,
+          Term::uncommitted,
+          Term::missing,
+          Term::folded,
+          Term::epoch,
+          Term::divergent,
+          Term::alone,
+          Term::deleted,
+          Term::compacted,
+          Term::position,
+          Term::group_offset,
+          Term::request,
+          Term::ack,
+          Term::error,
+          Term::shared_available,
+          Term::shared_held,
+          Term::shared_done,
+          Term::shared_archiving,
+          Term::shared_archived};
 }
 
 std::optional<api::Shared> sharedOf(Term term) {
@@ -162,16 +218,18 @@ void addUsed(std::vector<Term>& terms, const std::set<Term>& used, std::initiali
 
 std::vector<LegendEntry> tableLegend(const Scene& s, const Fonts& f) {
   const Layout& l = s.layout;
-  std::set<Term> used{Term::list_in_isr};
+  std::set<Term> used;
   for (std::size_t i = 0; i < s.labels.size(); ++i)
     addTermsInUse(*partitionOf(*s.snapshot, l.rows[static_cast<std::size_t>(s.labels[i].row)]), s.scales[i].landmarks, used);
-  if (api::has(*s.snapshot, api::Capability::internals)) used.insert({Term::request, Term::answer});
   std::vector<Term> terms;
   if (s.compared.all != nullptr) terms.push_back(Term::differs);
   // Larger cells name their state.
-  if (l.level == Level::compact || l.level == Level::overview) terms.insert(terms.end(), {Term::leader, Term::in_sync, Term::out_of_sync, Term::offline});
-  if (l.view.details) addUsed(terms, used, {Term::epoch, Term::folded, Term::alone, Term::position, Term::group_offset, Term::request, Term::answer});
-  if (l.level != Level::overview) addUsed(terms, used, {Term::committed, Term::uncommitted, Term::high_watermark, Term::missing, Term::divergent, Term::list_in_isr});
+  const QRectF cell(0, 0, l.column_w - 8, l.row_h - l.row_gap);
+  if (l.level == Level::overview || !cellFrame(cell, l.level, l.view.details, f).names_role)
+    terms.insert(terms.end(), {Term::leader, Term::in_sync, Term::out_of_sync, Term::offline});
+  if (l.view.details) addUsed(terms, used, {Term::epoch, Term::folded, Term::alone, Term::position, Term::group_offset});
+  if (l.level != Level::overview)
+    addUsed(terms, used, {Term::committed, Term::high_watermark, Term::uncommitted, Term::missing, Term::divergent});
   return legendOf(terms, l.legend, f);
 }
 

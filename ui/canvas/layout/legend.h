@@ -13,14 +13,15 @@ namespace hw::ui::canvas {
 
 /// The first four are those of ReplicaState.
 enum class Term : std::uint8_t {
-  leader, in_sync, out_of_sync, offline, high_watermark, request, answer, ack, error, new_leader, lagging, position, group_offset,
-  list_in_isr, differs,                              // list_*: in the replica list
+  leader, in_sync, out_of_sync, offline, high_watermark, request, ack, error, new_leader, lagging, position, group_offset,
+  waiting, differs,
   committed, uncommitted, above_high_watermark, alone, divergent, missing, folded, deleted, compacted, epoch,  // in a log
   shared_available, shared_held, shared_done, shared_archiving, shared_archived,   // in the row of a share group
-  isr, min_isr, elr, log_end                                     // words without a mark
+  isr, min_isr, elr, log_end, follower, replicas,                // words without a mark
+  broker, controller, topic, partition, replication_factor, unclean_election, lag, producer, acks, consumer, group
 };
 
-/// Beside its mark: "high watermark (HW)".
+/// Beside its mark: "high watermark".
 QString termText(Term term);
 /// One or two sentences: "Every in-sync replica has the records before it. Consumers read no further."
 QString termMeaning(Term term);
@@ -37,6 +38,9 @@ struct LegendEntry {
 std::optional<api::Shared> sharedOf(Term term);
 
 struct Scene;
+
+/// The term that a point of the matrix names or shows. Its definition starts the tooltip there.
+std::optional<Term> termAt(const Scene& scene, QPointF at);
 
 /// At most six of the marks that are in use, in the order of need.
 std::vector<LegendEntry> tableLegend(const Scene& scene, const Fonts& fonts);

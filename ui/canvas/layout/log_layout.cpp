@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "core/base/search.h"
 #include "ui/shared/words.h"
 
 namespace hw::ui::canvas {
@@ -10,7 +11,7 @@ namespace {
 
 using BoxLook = RecordBox::Look;
 
-constexpr std::int64_t kWholeOffsetsBelow = 100000;
+constexpr std::int64_t kWholeOffsetsBelow = 10000;
 
 /// Returns at most four characters: "54", "12k" or "4.5M".
 QString shortCount(std::int64_t count) {
@@ -25,22 +26,35 @@ QString shortCount(std::int64_t count) {
   return QString::number(with_decimal ? std::floor(value * 10) / 10 : std::floor(value), 'f', with_decimal ? 1 : 0) + unit;
 }
 
+/// Returns the largest font whose digits fit into a box of this height, if there is one.
+std::optional<FontRole> countFont(double height, const Fonts& fonts) {
+  if (height >= 2 * fonts.height(FontRole::small) + 2) return FontRole::small_bold;
+  // Digits are lower than their line.
+  for (const FontRole font : {FontRole::small, FontRole::tiny})
+    if (height >= fonts.font(font).pixelSize() - (font == FontRole::tiny ? 1 : 0)) return font;
+  return std::nullopt;
+}
+
 /// Returns the size of a fold in the longest form that fits, or nothing.
-QString foldSize(const RecordBox& box, FontRole font, double room, const Fonts& fonts) {
+QString foldSize(const RecordBox& box, FontRole font, double room, bool details, const Fonts& fonts) {
   const QString count = countText(box.count);
+  if (box.look == BoxLook::missing) {
+    const QString longest = details ? CanvasText::tr("%1 behind").arg(count) : kMinusSign + count;
+    return fonts.fitting(font, {longest, kMinusSign + shortCount(box.count)}, room);
+  }
   if (box.look == BoxLook::deleted)
     return fonts.fitting(font, {CanvasText::tr("%1 deleted").arg(count), CanvasText::tr("%1 deleted").arg(shortCount(box.count))},
                          room);
   return fonts.fitting(font, {QLatin1Char('+') + count, QLatin1Char('+') + shortCount(box.count)}, room);
 }
 
-void labelFold(RecordBox& box, const Fonts& fonts) {
+void labelFold(RecordBox& box, bool details, const Fonts& fonts) {
   const double room = box.rect.width() - 5;
   const std::optional<FontRole> font = countFont(box.rect.height(), fonts);
   if (!font) return;
   box.number_font = *font;
-  box.number = foldSize(box, *font, room, fonts);
-  const bool two_lines = font == FontRole::small_bold;
+  box.number = foldSize(box, *font, room, details, fonts);
+  const bool two_lines = font == FontRole::small_bold && box.look != BoxLook::missing;
   if (!box.number.isEmpty()) {
     if (two_lines)
       box.key =
@@ -48,7 +62,7 @@ void labelFold(RecordBox& box, const Fonts& fonts) {
   } else if (box.look != BoxLook::deleted) {
     // Among many landmarks, a fold is narrow.
     box.number_font = FontRole::tiny;
-    box.number = foldSize(box, FontRole::tiny, room, fonts);
+    box.number = foldSize(box, FontRole::tiny, room, details, fonts);
   } else if (two_lines) {
     box.key = fonts.fitting(FontRole::mono_tiny, {CanvasText::tr("deleted")}, room);
     if (!box.key.isEmpty()) box.number = fonts.fitting(*font, {countText(box.count), shortCount(box.count)}, room);
@@ -56,14 +70,17 @@ void labelFold(RecordBox& box, const Fonts& fonts) {
 }
 
 void labelRecord(RecordBox& box, const OffsetScale& scale, const Fonts& fonts) {
-  if (box.rect.height() < fonts.height(FontRole::mono_tiny)) return;
   const QString whole = QString::number(box.offset);
-  const QString text = box.offset < kWholeOffsetsBelow ? whole : offsetEndText(box.offset);
   // The widest offset chooses the font, so that all records of a log have the same.
-  const bool large = numberedRecordWidth(scale.landmarks.end, FontRole::body_bold, fonts) <= scale.axis.record_width() &&
-                     box.rect.height() >= fonts.height(FontRole::body_bold) + 6;
-  box.number_font = large ? FontRole::body_bold : FontRole::mono_tiny;
-  box.number = fonts.fitting(box.number_font, {whole, text}, box.rect.width() - 3);
+  for (const FontRole font : {FontRole::heading, FontRole::body, FontRole::small, FontRole::tiny}) {
+    const bool fits_width =
+        numberedRecordWidth(scale.landmarks.end, font, fonts) + (font < FontRole::small ? 4 : 0) <= scale.axis.record_width();
+    const double height = font == FontRole::heading ? 2 * fonts.height(font) : fonts.font(font).pixelSize() + 2;
+    if ((!fits_width && font != FontRole::tiny) || box.rect.height() < height) continue;
+    box.number_font = font;
+    box.number = fonts.fitting(font, {whole, offsetEndText(box.offset)}, box.rect.width() - 2);
+    return;
+  }
 }
 
 /// A user looks for the typed text, so the key and then the offset give way to it.
@@ -110,14 +127,6 @@ std::uint64_t OffsetScale::key(const api::OffsetAxis& shown) const {
   return sum;
 }
 
-std::optional<FontRole> countFont(double height, const Fonts& fonts) {
-  if (height >= 2 * fonts.height(FontRole::small) + 2) return FontRole::small_bold;
-  // Digits are lower than their line.
-  for (const FontRole font : {FontRole::small, FontRole::tiny})
-    if (height >= fonts.font(font).pixelSize() - (font == FontRole::tiny ? 1 : 0)) return font;
-  return std::nullopt;
-}
-
 double typedRecordWidth(const api::PartitionView& partition, const Fonts& fonts) {
   double widest = 0;
   for (const api::ReplicaView& replica : partition.replicas)
@@ -128,8 +137,8 @@ double typedRecordWidth(const api::PartitionView& partition, const Fonts& fonts)
 }
 
 double numberedRecordWidth(std::int64_t end, FontRole font, const Fonts& fonts) {
-  const qsizetype digits = end < kWholeOffsetsBelow ? std::max<qsizetype>(3, QString::number(end).size()) : 5;
-  return std::ceil(fonts.width(font, QString(digits, QLatin1Char('0')))) + 7;
+  const qsizetype digits = end < kWholeOffsetsBelow ? std::max<qsizetype>(2, QString::number(end).size()) : 5;
+  return std::ceil(fonts.width(font, QString(digits, QLatin1Char('0')))) + 6;
 }
 
 int epochAt(const api::ReplicaView& replica, std::int64_t offset) {
@@ -147,8 +156,8 @@ RecordBox layoutRecordBox(const api::AxisSpan& span, BoxLook look, const OffsetS
   box.offset = span.first;
   box.count = span.end - span.first;
   box.look = look;
-  if (box.count > 1 && (scale.details || look == BoxLook::deleted)) labelFold(box, fonts);
-  if (box.count == 1 && scale.numbered) labelRecord(box, scale, fonts);
+  if (box.count > 1 && (scale.details || box.offset > 0 || look != BoxLook::committed)) labelFold(box, scale.details, fonts);
+  if (box.count == 1 && scale.numbered && look != BoxLook::missing) labelRecord(box, scale, fonts);
   return box;
 }
 
@@ -194,6 +203,12 @@ LogLayout layoutLog(const api::ReplicaView& replica, const OffsetScale& scale, c
   if (const std::int64_t from = std::max(end, landmarks.start); from < landmarks.leader_end) {
     out.gap = rectOfOffsets(from, landmarks.leader_end, scale.axis, lane);
     out.missing = replica.behind > 0 ? replica.behind : landmarks.leader_end - from;
+    const bool is_long = any_of(scale.axis.spans(), [&](const api::AxisSpan& span) {
+      return span.folded && span.end > from && span.first < landmarks.leader_end;
+    });
+    const std::int64_t each = is_long ? landmarks.leader_end - from : 1;
+    for (std::int64_t first = from; first < landmarks.leader_end; first += each)
+      out.empty_slots.push_back(layoutRecordBox({first, first + each}, BoxLook::missing, scale, lane, fonts));
   }
   if (alone_from >= 0 && alone_from < end) {
     const QRectF records = rectOfOffsets(alone_from, end, scale.axis, lane);

@@ -12,6 +12,9 @@
 
 namespace hw::ui::canvas {
 
+/// An en dash, because the text font has no minus sign and another font's would not line up with the digits.
+inline constexpr QChar kMinusSign{0x2013};
+
 /// The high watermark counts as held back if it is this many records below the leader's log end.
 inline constexpr std::int64_t kHeldBack = 3;
 
@@ -21,7 +24,7 @@ struct OffsetScale {
   api::OffsetAxis axis;
   /// Whether a record is wide enough for its offset.
   bool numbered = false;
-  /// Whether folds show their size, and records that only one broker has are marked.
+  /// Whether the fold of the oldest records shows its size, and records that only one broker has are marked.
   bool details = true;
 
   /// It changes whenever the logs look different for another reason than a change of the partition.
@@ -46,7 +49,9 @@ struct RecordBox {
     compacted,
     lost,
     /// It was lost, and its producer sends it again.
-    again
+    again,
+    /// An empty slot. The leader has the record, and this replica does not.
+    missing
   };
 
   QRectF rect;
@@ -58,7 +63,8 @@ struct RecordBox {
   bool committed = false;
   int epoch = 0;
   ProducerIndex producer{-1};
-  api::Acks acks = api::Acks::all;
+  /// The acks with which it was sent. Only the records view knows that, and then draws the producer's sign in that colour.
+  std::optional<api::Acks> acks;
   /// The position in RecordsView::records, or in LeftOutView::seen for a lost record. It is -1 if the record is not there.
   int index = -1;
   /// The offset of a record, or the size of a fold. Each text is empty if it does not fit.
@@ -75,6 +81,8 @@ struct LogLayout {
   /// The place of the leader's records that this replica lacks. It is empty if there are none, or that is not known.
   QRectF gap;
   std::int64_t missing = 0;
+  /// The gap as an empty slot for each record, or as one box with their number if it is long.
+  std::vector<RecordBox> empty_slots;
   /// The line under the records that no other broker has.
   QRectF brace;
 };
@@ -85,8 +93,6 @@ LogLayout layoutLog(const api::ReplicaView& replica, const OffsetScale& scale, c
 /// Returns a labelled box for the offsets of `span`, which is one record or a fold.
 RecordBox layoutRecordBox(const api::AxisSpan& span, RecordBox::Look look, const OffsetScale& scale, const QRectF& lane,
                           const Fonts& fonts);
-/// Returns the largest font whose digits fit into a box of this height, if there is one.
-std::optional<FontRole> countFont(double height, const Fonts& fonts);
 /// Adds the producer, and the key and the value as far as they fit.
 void describeRecord(RecordBox& box, const api::RecordCell& record, const Fonts& fonts);
 

@@ -7,6 +7,7 @@
 #include "ui/canvas/layout/offset_motion.h"
 #include "ui/canvas/layout/records_parts.h"
 #include "ui/canvas/layout/records_words.h"
+#include "ui/canvas/layout/replica_list.h"
 #include "ui/canvas/layout/text_line.h"
 
 namespace hw::ui::canvas {
@@ -58,14 +59,13 @@ class RecordsBuilder {
     double x = l_.back.right() + 8;
     l_.texts.push_back(textAt(f_, FontRole::heading, Tone::text, QString::fromStdString(p_.name), x, l_.head.top(), (l_.head.right() - x) / 2, h));
     x = l_.texts.back().rect.right() + 16;
-    const QString list = CanvasText::tr("Replicas");
-    const double chip = std::ceil(line_) + 3, list_w = replicaListWidth(p_, chip, f_);
-    if (x + f_.width(FontRole::small, list) + 6 + list_w <= l_.head.right()) {
-      l_.texts.push_back(textAt(f_, FontRole::small, Tone::text_dim, list, x, l_.head.top(), l_.head.right() - x, h));
-      x = l_.texts.back().rect.right() + 6;
+    for (const BrokerList list : {BrokerList::replicas, BrokerList::isr, BrokerList::elr}) {
+      const double title = f_.width(FontRole::small, brokerListTitle(list)) + 6;
+      if ((list == BrokerList::elr && p_.elr.empty()) || x + title + 40 > l_.head.right()) continue;
+      l_.texts.push_back(textAt(f_, FontRole::small, Tone::text_dim, brokerListTitle(list), x, l_.head.top(), title, h));
+      const QRectF room(x + title, l_.head.top(), l_.head.right() - x - title, h);
+      x = layoutBrokerList(p_, list, room, FontRole::body, f_, l_.texts, l_.strikes) + 14;
     }
-    l_.replicas = layoutReplicaList(p_, QRectF(x, std::round(l_.head.center().y() - chip / 2), l_.head.right() - x, chip), f_, l_.texts);
-    if (!l_.replicas.empty()) x = l_.replicas.back().rect.right() + 14;
     l_.settings.left = l_.head.right();
     if (const api::TopicView* topic = findTopic(in_.snapshot, p_.id.topic); topic != nullptr && in_.view.buttons)
       l_.settings = layoutTopicControls(in_.snapshot, *topic, QRectF(x, l_.head.top(), l_.head.right() - x, h), f_);
@@ -73,7 +73,7 @@ class RecordsBuilder {
     const explain::PartitionStatus trouble = explain::status_of(p_);
     if (trouble > explain::PartitionStatus::not_preferred) facts.place({{rowTroubleWord(trouble)}, FontRole::small_bold, rowTroubleTone(trouble), x});
     if (l_.settings.controls.empty() && p_.min_isr >= 0) facts.place({{CanvasText::tr("min ISR %1").arg(p_.min_isr)}, FontRole::small, Tone::text_dim, x});
-    if (p_.preferred.v >= 0)
+    if (p_.preferred.v >= 0 && in_.view.details)
       facts.place({{CanvasText::tr("preferred leader: broker %1").arg(p_.preferred.v)}, FontRole::small, Tone::text_dim, x});
   }
 
@@ -96,7 +96,7 @@ class RecordsBuilder {
       if (request.window_first < 0) request.window_first = std::max<std::int64_t>(0, in_.records->left_out->first.v - 1);
       places = std::max(places, static_cast<double>(in_.records->left_out->records) + 11);
     }
-    const double least = numberedRecordWidth(request.end, FontRole::mono_tiny, f_);
+    const double least = numberedRecordWidth(request.end, FontRole::tiny, f_);
     const double typed = std::min(typedRecordWidth(p_, f_), request.width / 9);
     request.record_width = std::max(5.0, std::floor(std::max({least, typed, std::clamp(request.width / places, 28 * f_.scale(), 42 * f_.scale())}) * in_.view.records_zoom));
     request.fold_width = std::floor(std::clamp(request.width / 10, 50 * f_.scale(), 92 * f_.scale()));

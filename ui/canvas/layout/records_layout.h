@@ -13,7 +13,6 @@
 #include "ui/canvas/layout/layout.h"
 #include "ui/canvas/layout/log_layout.h"
 #include "ui/canvas/layout/records_shares.h"
-#include "ui/canvas/layout/replica_list.h"
 #include "ui/canvas/layout/topic_controls.h"
 
 namespace hw::ui::canvas {
@@ -38,7 +37,6 @@ struct RecordsRow {
   bool leader = false, new_leader = false, offline = false;
   std::vector<TextBox> texts;
   LogLayout log;
-  TextBox gap_label;           // Its text is empty if the gap has no label.
   std::vector<double> epochs;  // x where a leader epoch begins
   double own_hw_x = -1;        // Its own high watermark, where that is shown beside the leader's; else -1.
 };
@@ -61,7 +59,7 @@ struct RecordsGroupRow {
 
 struct RecordsLayout {
   QRectF area, back, head;
-  std::vector<ReplicaChip> replicas;
+  std::vector<QLineF> strikes;  // Through the brokers that have left the ISR.
   TopicControls settings;
   LogScale scale;
   QRectF committed, uncommitted;  // The bands above the logs.

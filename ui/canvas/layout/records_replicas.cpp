@@ -99,7 +99,7 @@ class ReplicaRowBuilder {
     const double left = row_.texts.back().rect.right() + 6;
     const double value = fonts_.width(FontRole::mono, QStringLiteral("+000 ms")) + 2;
     row_.lag_slider = QRectF(left, line.top(), line.right() - value - 2 - left, line.height());
-    if (!input_.view.presenting && line.bottom() + fonts_.height(FontRole::tiny) + 2 <= row_.rect.bottom())
+    if (input_.view.details && line.bottom() + fonts_.height(FontRole::tiny) + 2 <= row_.rect.bottom())
       addLagScale(row_.texts, row_.lag_slider, scale_.left - 4, *broker_, input_.snapshot.lag_time_max, fonts_);
     if (row_.lag.us > 0)
       row_.texts.push_back(textEndingAt(fonts_, FontRole::mono, Tone::trouble, QLatin1Char('+') + durationText(row_.lag),
@@ -148,16 +148,12 @@ class ReplicaRowBuilder {
   /// Returns whether the gap had room for the whole reason.
   bool labelGap() {
     const QRectF gap = row_.log.gap;
-    if (gap.height() < line_) return false;
-    const QString count = countText(row_.log.missing);
     const bool is_reason = replica_.online && replica_.behind > 0 && !words_.why.isEmpty();
-    std::vector<TextBox> label;
-    const QStringList forms{is_reason ? words_.why : QString(), CanvasText::tr("%1 behind").arg(count)};
-    TextLine line(fonts_, QRectF(gap.left() + 8, gap.center().y() - line_ / 2, gap.width() - 16, line_), label);
-    const int form =
-        line.place({forms, FontRole::small_bold, row_.offline ? Tone::text_dim : Tone::trouble, gap.center().x(), 0.5});
-    if (form >= 0) row_.gap_label = label.front();
-    return form == 0;
+    if (gap.height() < line_ || row_.log.empty_slots.size() != 1 || !is_reason) return false;
+    TextLine line(fonts_, QRectF(gap.left() + 8, gap.center().y() - line_ / 2, gap.width() - 16, line_), row_.texts);
+    if (line.place({{words_.why}, FontRole::small_bold, Tone::trouble, gap.center().x(), 0.5}) < 0) return false;
+    row_.log.empty_slots.front().number.clear();
+    return true;
   }
 
   void labelEnd(TextLine& line) const {

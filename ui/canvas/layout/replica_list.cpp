@@ -3,67 +3,80 @@
 #include <algorithm>
 #include <cmath>
 
+#include "core/api/snapshot_lookup.h"
+#include "core/base/search.h"
+#include "core/explain/replica_status.h"
 #include "ui/shared/broker_words.h"
 #include "ui/shared/words.h"
 
 namespace hw::ui::canvas {
 namespace {
 
-using ChipRole = ReplicaChip::Role;
+struct ListedBroker {
+  QString id;
+  Tone tone = Tone::text;
+  bool is_struck = false;
+};
 
-constexpr double kReplicaChipGap = 2;
-
-double replicaChipWidth(const QString& text, double height, const Fonts& fonts) {
-  return std::max(height, std::ceil(fonts.width(FontRole::small_bold, text)) + 7);
+std::vector<ListedBroker> listedIsr(const api::PartitionView& partition) {
+  if (!partition.isr_known) return {{QStringLiteral("?"), Tone::text_dim}};
+  std::vector<ListedBroker> out;
+  for (const BrokerId id : partition.isr) {
+    const api::ReplicaView* replica = api::replica_in(partition, id);
+    const bool holds_up = replica != nullptr && (givesNoAnswer(*replica) || explain::holds_up_commits(replica->status()));
+    out.push_back({QString::number(id.v), holds_up ? Tone::trouble : Tone::text});
+  }
+  // A replica that a reassignment is adding has never been in the ISR.
+  for (const api::ReplicaView& replica : partition.replicas)
+    if (!is_among(partition.isr, replica.broker) && !replica.adding)
+      out.push_back({QString::number(replica.broker.v), Tone::text_dim, true});
+  return out;
 }
 
-ChipRole chipRoleOf(const api::PartitionView& partition, const api::ReplicaView& replica) {
-  if (replica.leader) return givesNoAnswer(replica) ? ChipRole::unreachable_leader : ChipRole::leader;
-  if (!partition.isr_known || !replica.role_known) return ChipRole::unknown;
-  if (explain::holds_up_commits(replica.status())) return ChipRole::holds_up_isr;
-  return replica.in_isr ? ChipRole::in_isr : ChipRole::out_of_isr;
+std::vector<ListedBroker> listedBrokers(const api::PartitionView& partition, BrokerList list) {
+  if (list == BrokerList::isr) return listedIsr(partition);
+  std::vector<ListedBroker> out;
+  for (const BrokerId id : list == BrokerList::elr ? partition.elr : replicaBrokers(partition))
+    out.push_back({QString::number(id.v), list == BrokerList::elr ? Tone::notice : Tone::text});
+  return out;
 }
 
-Tone chipToneOf(ChipRole role) {
-  if (role == ChipRole::leader || role == ChipRole::unreachable_leader) return Tone::text_on_accent;
-  return role == ChipRole::in_isr || role == ChipRole::holds_up_isr ? Tone::text
-         : role == ChipRole::out_of_isr                             ? Tone::out_of_sync
-                                                                    : Tone::text_dim;
-}
+FontRole boldOf(FontRole font) { return font == FontRole::body ? FontRole::body_bold : FontRole::small_bold; }
 
 }  // namespace
 
-double replicaListWidth(const api::PartitionView& partition, double height, const Fonts& fonts) {
-  double width = 0;
-  for (const api::ReplicaView& replica : partition.replicas)
-    width += replicaChipWidth(QString::number(replica.broker.v), height, fonts) + kReplicaChipGap;
-  return std::max(0.0, width - kReplicaChipGap);
+QString brokerListTitle(BrokerList list) {
+  if (list == BrokerList::replicas) return CanvasText::tr("Replicas");
+  return list == BrokerList::isr ? QStringLiteral("ISR") : QStringLiteral("ELR");
 }
 
-std::vector<ReplicaChip> layoutReplicaList(const api::PartitionView& partition, const QRectF& room, const Fonts& fonts,
-                                           std::vector<TextBox>& texts) {
-  std::vector<ReplicaChip> out;
+double brokerListWidth(int count, BrokerId highest, FontRole font, const Fonts& fonts) {
+  const QString widest(QString::number(highest.v).size(), QLatin1Char('0'));
+  return count * std::ceil(fonts.width(boldOf(font), widest + QLatin1Char(',')));
+}
+
+double layoutBrokerList(const api::PartitionView& partition, BrokerList list, const QRectF& room, FontRole font, const Fonts& fonts,
+                        std::vector<TextBox>& texts, std::vector<QLineF>& strikes) {
+  const std::vector<ListedBroker> brokers = listedBrokers(partition, list);
+  const QString more(QChar(0x2026));
+  const double top = room.center().y() - fonts.height(font) / 2;
   double x = room.left();
-  const auto add = [&](const QString& text, ChipRole role) {
-    const QRectF rect(x, room.top(), replicaChipWidth(text, room.height(), fonts), room.height());
-    out.push_back({rect, role});
-    texts.push_back({rect, text, FontRole::small_bold, chipToneOf(role), Qt::AlignCenter});
-    x = rect.right() + kReplicaChipGap;
-  };
-  const bool all_fit = replicaListWidth(partition, room.height(), fonts) <= room.width() + 0.5;
-  for (std::size_t i = 0; i < partition.replicas.size(); ++i) {
-    const QString id = QString::number(partition.replicas[i].broker.v);
-    if (!all_fit) {
-      const QString rest = QStringLiteral("+%1").arg(partition.replicas.size() - i);
-      const double rest_width = replicaChipWidth(rest, room.height(), fonts);
-      if (x + replicaChipWidth(id, room.height(), fonts) + kReplicaChipGap + rest_width > room.right()) {
-        if (i > 0) add(rest, ChipRole::more);
-        break;
-      }
+  for (std::size_t i = 0; i < brokers.size(); ++i) {
+    const ListedBroker& broker = brokers[i];
+    const bool is_last = i + 1 == brokers.size();
+    const QString text = is_last ? broker.id : broker.id + QLatin1Char(',');
+    const FontRole role = broker.tone == Tone::trouble ? boldOf(font) : font;
+    const double next = is_last ? 0 : std::min(fonts.width(font, more), fonts.width(font, brokers[i + 1].id));
+    const bool fits = x + fonts.width(role, text) + next <= room.right();
+    texts.push_back(textAt(fonts, fits ? role : font, broker.tone, fits ? text : more, x, top, room.width()));
+    if (fits && broker.is_struck) {
+      const double rise = fonts.height(font) * 0.3;
+      strikes.emplace_back(x, room.center().y() + rise, x + fonts.width(role, broker.id), room.center().y() - rise);
     }
-    add(id, chipRoleOf(partition, partition.replicas[i]));
+    x = texts.back().rect.right();
+    if (!fits) break;
   }
-  return out;
+  return x;
 }
 
 QString replicaListSentence(const api::PartitionView& partition) {

@@ -1,6 +1,7 @@
-// A partition's replica list in order, as one chip for each broker. The first is the preferred leader. Pure geometry.
+// A partition's replicas, ISR and ELR as lists of broker ids, as kafka-topics --describe prints them. Pure geometry.
 #pragma once
 
+#include <QLineF>
 #include <QRectF>
 #include <cstdint>
 #include <vector>
@@ -10,17 +11,15 @@
 
 namespace hw::ui::canvas {
 
-struct ReplicaChip {
-  /// `holds_up_isr` is in the ISR, but offline or lagging. `more` stands for the replicas that do not fit.
-  enum class Role : std::uint8_t { leader, unreachable_leader, in_isr, holds_up_isr, out_of_isr, unknown, more };
-  QRectF rect;
-  Role role = Role::in_isr;
-};
+enum class BrokerList : std::uint8_t { replicas, isr, elr };
 
-double replicaListWidth(const api::PartitionView& partition, double height, const Fonts& fonts);
-/// The chips start at the left edge of `room` and are as high as it is. Their broker ids are appended to `texts`.
-std::vector<ReplicaChip> layoutReplicaList(const api::PartitionView& partition, const QRectF& room, const Fonts& fonts,
-                                           std::vector<TextBox>& texts);
+QString brokerListTitle(BrokerList list);
+/// The width of a list with this many ids, none of which is wider than `highest`.
+double brokerListWidth(int count, BrokerId highest, FontRole font, const Fonts& fonts);
+/// Appends the ids to `texts`, from the left edge of `room`. The ISR ends with the replicas that are not in it, each with a line in
+/// `strikes`. Returns the right edge of the list.
+double layoutBrokerList(const api::PartitionView& partition, BrokerList list, const QRectF& room, FontRole font, const Fonts& fonts,
+                        std::vector<TextBox>& texts, std::vector<QLineF>& strikes);
 /// Returns "Replicas: brokers 0, 1, 2. In the ISR: brokers 1, 2. Preferred leader: broker 0."
 QString replicaListSentence(const api::PartitionView& partition);
 

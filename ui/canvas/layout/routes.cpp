@@ -10,7 +10,7 @@ namespace hw::ui::canvas {
 
 namespace {
 
-// Builds a route of straight pieces with rounded corners and one S-shaped bend.
+// Builds a route of straight pieces with rounded corners.
 class Builder {
  public:
   explicit Builder(QPointF start) { add(start); }
@@ -24,16 +24,6 @@ class Builder {
       r_.length.push_back(0);
     }
     r_.points.push_back(p);
-  }
-  // An S from here to p, level at both ends.
-  void sweep(QPointF p) {
-    const QPointF a = r_.points.back();
-    const double mid = (a.x() + p.x()) / 2;
-    const QPointF b(mid, a.y()), c(mid, p.y());
-    for (int i = 1; i <= 16; ++i) {
-      const double t = i / 16.0, u = 1 - t;
-      add(a * (u * u * u) + b * (3 * u * u * t) + c * (3 * u * t * t) + p * (t * t * t));
-    }
   }
   // To p by way of the corner, which is rounded.
   void turn(QPointF corner, QPointF p, double radius) {
@@ -58,6 +48,14 @@ class Builder {
   Route r_;
 };
 
+/// Records are appended near the right end of a cell, so the wires that carry them meet it there.
+double logEndOf(const QRectF& cell) {
+  return std::round(cell.right() - std::min(cell.width() * 0.3, 12 + cell.height() * 0.5)) + 0.5;
+}
+
+/// The distance of a wire from the cells of its row.
+double laneOffset(const Layout& l) { return std::max(1.0, std::floor(l.row_gap * 0.36)) + 0.5; }
+
 bool isClient(NodeId n) { return n.kind == NodeKind::producer || n.kind == NodeKind::consumer; }
 
 }  // namespace
@@ -76,6 +74,19 @@ Route reversed(Route r) {
   std::reverse(r.length.begin(), r.length.end());
   for (double& x : r.length) x = total - x;
   return r;
+}
+
+std::vector<QRectF> rectsAlong(const Route& route, double margin) {
+  std::vector<QRectF> out;
+  for (qsizetype i = 1; i < route.points.size(); ++i) {
+    const QRectF piece = QRectF(route.points[i - 1], route.points[i]).normalized().adjusted(-margin, -margin, margin, margin);
+    const QRectF joined = out.empty() ? QRectF() : out.back() | piece;
+    if (!out.empty() && std::min(joined.width(), joined.height()) <= 2 * margin + 8)
+      out.back() = joined;
+    else
+      out.push_back(piece);
+  }
+  return out;
 }
 
 QPointF Route::at(double t) const {
@@ -142,31 +153,30 @@ std::optional<Route> Router::make(NodeId from, NodeId to, int row) const {
 std::optional<Route> Router::makeClient(NodeId client, BrokerId broker, int row) const {
   const Layout& l = s_.layout;
   const int col = l.columnOf(broker);
-  if (col < 0) return std::nullopt;
   const bool producer = client.kind == NodeKind::producer;
   const QRectF card = s_.cardOf(client), clip = producer ? s_.sides.left_clip : s_.sides.right_clip;
-  if (card.isEmpty()) return std::nullopt;
-  const QPointF start(producer ? card.right() : card.left(), std::clamp(card.top() + 18, clip.top() + 4, clip.bottom() - 4));
-  Builder b(start);
-  const double lane_x = producer ? l.gutter.left() : l.rows_area.right() + (l.scroll_bar.isEmpty() ? 4 : 14);
-  bool visible = l.columnX(col) + l.column_w * 0.3 > l.rows_area.left() && l.columnX(col) + l.column_w * 0.3 < l.rows_area.right();
-  double x = 0, y = 0, end = 0;
-  if (row >= 0) {
-    const QRectF cell = l.cellRect(row, col);
-    // Several producers run side by side, not on top of each other.
-    const double shift = producer && l.row_gap >= 14 ? 2.0 * (client.id % 3) : 0;
-    y = cell.top() - std::max(2.0, l.row_gap * 0.26) - shift;
-    x = cell.left() + cell.width() * (producer ? 0.3 : 0.7);
-    end = cell.top() + 1;
-    visible = visible && y > l.rows_area.top() - 2 && cell.top() < l.rows_area.bottom();
+  if (card.isEmpty() || (col < 0 && (row < 0 || !producer))) return std::nullopt;
+  const double start = std::round(std::clamp(card.top() + 18, clip.top() + 4, clip.bottom() - 4)) + 0.5;
+  const double edge = producer ? card.right() : card.left(), trunk = std::round(edge + (producer ? 7 : -11)) + 0.5;
+  std::vector<QPointF> corners{{edge, start}, {trunk, start}};
+  bool visible = col < 0 || (l.columnX(col) + l.column_w * 0.7 > l.rows_area.left() &&
+                             l.columnX(col) + l.column_w * 0.7 < l.rows_area.right());
+  if (row < 0) {
+    const double x = l.columnX(col) + l.column_w * (producer ? 0.3 : 0.7), y = l.bus.center().y();
+    corners.insert(corners.end(), {{trunk, y}, {x, y}, {x, l.headers.bottom() - 1}});
   } else {
-    y = l.bus.center().y();
-    x = l.columnX(col) + l.column_w * (producer ? 0.3 : 0.7);
-    end = l.headers.bottom() - 1;
+    const QRectF cell = l.cellRect(row, std::max(col, 0));
+    const double middle = std::round(cell.center().y()) + 0.5, lane = cell.top() - laneOffset(l);
+    visible = visible && lane > l.rows_area.top() - 2 && middle < l.rows_area.bottom();
+    // A producer's wire passes its queue at the height of the row, and then goes around the labels and the other cells.
+    const double bend = std::round(producer ? l.gutter.left() - 4 : l.columnX(col) + l.column_w + l.column_gap / 2) + 0.5;
+    if (producer) corners.insert(corners.end(), {{trunk, middle}, {bend, middle}});
+    if (producer && col >= 0) corners.insert(corners.end(), {{bend, lane}, {logEndOf(cell), lane}, {logEndOf(cell), cell.top()}});
+    if (!producer && col + 1 < l.columns()) corners.insert(corners.end(), {{trunk, lane}, {bend, lane}, {bend, middle}});
+    if (!producer && col + 1 == l.columns()) corners.emplace_back(trunk, middle);
+    if (!producer) corners.emplace_back(cell.right(), middle);
   }
-  b.sweep(QPointF(lane_x, y));
-  b.turn(QPointF(x, y), QPointF(x, end), 7);
-  Route r = b.take();
+  Route r = roundedRoute(corners, 6);
   r.visible = visible;
   return r;
 }
@@ -176,10 +186,7 @@ std::optional<Route> Router::makeReplication(BrokerId from, BrokerId to, int row
   const int a = l.columnOf(from), c = l.columnOf(to);
   if (a < 0 || c < 0 || a == c) return std::nullopt;
   const QRectF ca = l.cellRect(row, a), cc = l.cellRect(row, c);
-  // A neighbour's way lies nearer to the cells than one that passes below a third.
-  const double y = ca.bottom() + l.row_gap * (std::abs(a - c) == 1 ? 0.26 : 0.46);
-  const double side = a < c ? 1 : -1;
-  const double xa = ca.center().x() + side * ca.width() * 0.16, xc = cc.center().x() - side * cc.width() * 0.16;
+  const double y = ca.bottom() + laneOffset(l), xa = logEndOf(ca), xc = logEndOf(cc);
   Route r = roundedRoute({{xa, ca.bottom()}, {xa, y}, {xc, y}, {xc, cc.bottom()}}, 6);
   r.visible = ca.bottom() > l.rows_area.top() && ca.bottom() < l.rows_area.bottom() &&
               (l.rows_area.intersects(ca) || l.rows_area.intersects(cc));

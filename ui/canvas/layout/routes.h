@@ -26,6 +26,8 @@ struct Route {
 /// Through these corners, each rounded.
 Route roundedRoute(const std::vector<QPointF>& corners, double radius);
 Route reversed(Route route);
+/// A few thin rectangles that together cover the route, and `margin` around it.
+std::vector<QRectF> rectsAlong(const Route& route, double margin);
 
 /// Finds ways for one layout; keeps those it found.
 class Router {

@@ -10,6 +10,7 @@
 #include "ui/canvas/layout/cell_layout.h"
 #include "ui/canvas/layout/offset_motion.h"
 #include "ui/canvas/layout/records_layout.h"
+#include "ui/canvas/layout/replica_list.h"
 
 namespace hw::ui::canvas {
 
@@ -23,7 +24,7 @@ void addHeaderControls(Scene& s, int column) {
   s.controls.push_back({base, ControlKind::broker, h.rect, target});
   if (h.buttons.power.isEmpty()) return;
   for (Control& button : brokerButtonControls(b, h.buttons)) s.controls.push_back(std::move(button));
-  s.controls.push_back({base + "/lag", ControlKind::lag, h.lag, target});
+  if (!h.lag.isEmpty()) s.controls.push_back({base + "/lag", ControlKind::lag, h.lag, target});
 }
 
 void addProducerControls(Scene& s, const ProducerCard& c) {
@@ -100,9 +101,13 @@ void addCorner(Scene& s, const Fonts& f) {
     s.add_topic = QRectF(l.gutter.left() + 2, l.headers.top() + 8, side + s.corner.back().rect.width() + 7, side);
     s.controls.push_back({QStringLiteral("add/topic"), ControlKind::add_topic, s.add_topic, {}});
   }
-  if (any_of(s.labels, [](const RowLabel& label) { return !label.replicas.empty(); }))
-    s.corner.push_back(textEndingAt(f, FontRole::small, Tone::text_dim, f.first(FontRole::small, {CanvasText::tr("Replicas, in order"), CanvasText::tr("Replicas")}, l.gutter.width()),
-                                    l.gutter.right() - 4, l.gutter.top() - line - 1, l.gutter.width(), line));
+  const LabelColumns& columns = l.label_columns;
+  if (columns.isr == 0 || s.labels.empty() || s.labels.front().texts.empty()) return;
+  const double replicas = l.gutter.left() + columns.replicasLeft(), y = l.gutter.top() - line + 1;
+  s.corner.push_back(
+      textAt(f, FontRole::small, Tone::text_dim, brokerListTitle(BrokerList::replicas), replicas, y, columns.replicas));
+  s.corner.push_back(
+      textAt(f, FontRole::small, Tone::text_dim, brokerListTitle(BrokerList::isr), replicas + columns.replicas, y, columns.isr));
 }
 
 }  // namespace
@@ -114,7 +119,7 @@ TopicHeading layoutTopicHeading(const api::Snapshot& s, const Layout& l, int row
   const api::TopicView& t = *s.topics[static_cast<std::size_t>(r.topic)];
   const double inset = r.h > 24 ? 3 : 1;
   h.rect = QRectF(l.gutter.left(), l.rowY(row) + inset, l.rows_area.right() - l.gutter.left(), r.h - 2 * inset);
-  h.above_brokers = !l.heading.isEmpty();
+  h.above_brokers = row == l.heading_row;
   if (h.above_brokers) h.rect = l.heading;
   const FontRole strong = h.rect.height() > 22 ? FontRole::heading : FontRole::small_bold;
   double x = h.rect.left() + 10;
@@ -127,6 +132,8 @@ TopicHeading layoutTopicHeading(const api::Snapshot& s, const Layout& l, int row
   right = h.settings.left;
   Tone tone{};
   QStringList troubles = troubleSummary(t, tone);
+  // The caption counts the troubles of a topic that can be seen whole.
+  if (!l.view.details && h.above_brokers && l.max_scroll_y == 0 && l.header_mode == HeaderMode::full) troubles.clear();
   if (const std::optional<int> capped = explain::capped_min_isr(s, t)) troubles << CanvasText::tr("min ISR capped at %1").arg(*capped);
   // With many brokers, the rows do not show that at a glance.
   const auto is_led = [](const auto& p) { return explain::status_of(*p) < explain::PartitionStatus::unreachable_leader && explain::status_of(*p) != explain::PartitionStatus::unknown; };
@@ -139,7 +146,9 @@ TopicHeading layoutTopicHeading(const api::Snapshot& s, const Layout& l, int row
     h.texts.push_back(textEndingAt(f, FontRole::small_bold, tone, trouble, right, h.rect.top(), right - x, h.rect.height()));
     room_end = h.texts.back().rect.left() - 14;
   }
-  QStringList facts{CanvasText::tr("%n partition(s)", nullptr, static_cast<int>(t.partitions.size()))};
+  QStringList facts;
+  if (l.view.details || l.max_scroll_y > 0 || l.view.fold || l.level == Level::overview)
+    facts << CanvasText::tr("%n partition(s)", nullptr, static_cast<int>(t.partitions.size()));
   const explain::ReplicationFactors factors = explain::replication_factors_of(t);
   if (factors.lowest != factors.highest) facts << CanvasText::tr("replication factor %1 to %2").arg(factors.lowest).arg(factors.highest);
   else if (factors.lowest >= 0 && h.settings.segment_groups.size() < 2) facts << CanvasText::tr("replication factor %1").arg(factors.lowest);
@@ -171,13 +180,17 @@ Scene makeScene(std::shared_ptr<const api::Snapshot> snapshot, const ViewState& 
   for (int c = 0; c < l.columns(); ++c) {
     const api::BrokerView& b = l.brokerAt(c);
     const Duration lag = held.broker == b.id ? held.lag : b.lag;
-    const auto session_left = b.previous_session_ends ? std::max(*b.previous_session_ends - snap.now, Duration{}) : explain::time_until_fenced(snap, b.id);
-    s.headers.push_back(layoutHeader(b, l.headerRect(c), l.header_mode, f, lag, c, l.column_w + l.column_gap, session_left, crownOf(snap, b), view.buttons));
+    std::optional<Duration> session_left = view.details ? explain::time_until_fenced(snap, b.id) : std::nullopt;
+    if (b.previous_session_ends) session_left = std::max(*b.previous_session_ends - snap.now, Duration{});
+    s.headers.push_back(layoutHeader(b, l.headerRect(c), l.header_mode, f, lag, c, l.column_w + l.column_gap, session_left,
+                                     crownOf(snap, b), view.buttons, view.details));
     HeaderLayout& header = s.headers.back();
     // The band above names the rack.
     if (!l.racks->all.empty()) std::erase_if(header.texts, [rack = CanvasText::tr("rack %1").arg(QString::fromStdString(b.rack))](const TextBox& t) { return t.text == rack; });
     layoutBrokerNotes(header, b, l.notes_h, f);
-    if (!view.presenting) addLagScale(header.texts, header.lag, header.rect.right() - 3, b, snap.lag_time_max, f, s.layout.header_mode == HeaderMode::compact);
+    if (view.details)
+      addLagScale(header.texts, header.lag, header.rect.right() - 3, b, snap.lag_time_max, f,
+                  s.layout.header_mode == HeaderMode::compact);
     addHeaderControls(s, c);
   }
   const double add_side = 22 * f.controlScale(), add_left = l.columnX(l.columns()) - l.column_gap + 6;
@@ -199,7 +212,7 @@ Scene makeScene(std::shared_ptr<const api::Snapshot> snapshot, const ViewState& 
   const auto [a, b] = l.visibleRows();
   for (int row = a; row < b && !close; ++row) {
     const bool heading = l.rows[static_cast<std::size_t>(row)].partition < 0;
-    if (heading && l.heading.isEmpty()) addTopicHeading(s, row, f);
+    if (heading && row != l.heading_row) addTopicHeading(s, row, f);
     if (!heading && l.level != Level::overview) addPartitionRow(s, row, f);
   }
   addCorner(s, f);
@@ -221,6 +234,7 @@ Scene makeScene(std::shared_ptr<const api::Snapshot> snapshot, const ViewState& 
     std::erase_if(s.controls, [](const Control& c) { return c.rect.isEmpty() && (c.kind == ControlKind::add_producer || c.kind == ControlKind::add_consumer); });
   if (close) showRecords(s, *close, f, held);
   else s.legend = tableLegend(s, f);
+  s.wires = wiresOf(s, selection);
   return s;
 }
 
@@ -256,7 +270,7 @@ std::optional<QRectF> recordRect(const Scene& s, const Fonts& f, TopicPartition 
   }
   const int row = s.layout.rowOf(partition), column = s.layout.columnOf(broker);
   if (!s.scaleOf(row) || column < 0) return std::nullopt;
-  return on(shownAxis(s, row), barRect(s.layout.cellRect(row, column), s.layout.level, f));
+  return on(shownAxis(s, row), cellFrame(s.layout.cellRect(row, column), s.layout.level, s.layout.view.details, f).lane);
 }
 
 QRectF Scene::cardOf(NodeId client) const {
@@ -292,7 +306,8 @@ QRectF Scene::visibleRect(const Control& c) const {
     case ControlKind::replication:
     case ControlKind::min_isr:
     case ControlKind::unclean:
-      if (!layout.heading.isEmpty()) return c.rect;
+      if (records || (layout.heading_row >= 0 && layout.topic_of.at(c.target.partition.topic.v) == layout.rows.front().topic))
+        return c.rect;
       [[fallthrough]];
     case ControlKind::open_records:
     case ControlKind::partition: return c.rect.intersected(layout.rows_area.united(layout.gutter));

@@ -19,6 +19,7 @@
 #include "ui/canvas/layout/row_label.h"
 #include "ui/canvas/layout/side_layout.h"
 #include "ui/canvas/layout/topic_controls.h"
+#include "ui/canvas/layout/wires.h"
 
 namespace hw::ui::canvas {
 
@@ -50,6 +51,7 @@ struct Scene {
   std::vector<RowLabel> labels;       // those in sight
   std::vector<OffsetScale> scales;    // The scale at rest of each row in `labels`.
   std::vector<Countdown> countdowns;  // those in sight
+  std::vector<Wire> wires;            // Those of the rows in sight.
   std::vector<Control> controls;      // in the order of Tab
   Compared compared;                  // what is marked as another on the other side
   std::vector<LegendEntry> legend;    // what the marks mean, at the foot

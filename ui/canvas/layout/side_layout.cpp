@@ -35,7 +35,7 @@ struct LedgerLine {
 };
 
 /// How many counters a producer's card shows.
-enum class Counters { all, usual, fewest };
+enum class Counters { all, usual, fewest, none };
 
 bool hasStalled(const api::ProducerView& p) { return p.longest_ack_wait > api::kUsualWait + millis(p.linger_ms); }
 
@@ -119,11 +119,26 @@ double layoutVerdict(ProducerCard& c, const Verdict& v, double left, double righ
   return c.verdict.bottom() + 4;
 }
 
-/// The first screen has no room for another control, so only a selected producer and one or two in the records view have the button.
-bool offersSending(const api::Snapshot& s, const api::ProducerView& p, const ViewState& view, const Selection& selection) {
-  if (!view.buttons || !api::has(s, api::Capability::simulation_commands) || p.real || p.one_shot) return false;
-  const api::TopicView* shown = findTopic(s, view.records.topic);
-  return selection.client.producer == p.index || (shown && shown->name == p.topic && s.producers.size() <= 2);
+/// Adds the lines of the details. Returns where the card goes on.
+double layoutCounters(ProducerCard& c, const api::Snapshot& s, Counters counters, double left, double right, double y,
+                      const Fonts& f) {
+  const api::ProducerView& p = s.producers[static_cast<std::size_t>(c.index)];
+  const double line = f.height(FontRole::small) + 1, w = right - left + 2 * kPad;
+  const auto addLine = [&](const QStringList& labels, const QString& value, FontRole font, Tone tone) {
+    c.texts.push_back(textEndingAt(f, font, tone, value, right, y, w / 2, line));
+    c.texts.push_back(fitting(f, labels, false, Tone::text_dim, left, y, c.texts.back().rect.left() - 4 - left, line));
+    y += line;
+  };
+  if ((p.running && p.acks != api::Acks::none) || counters != Counters::fewest)
+    addLine({CanvasText::tr("Latency")}, latencyText(s, p), FontRole::mono, waitsTooLong(s, p) ? Tone::notice : Tone::text);
+  for (const LedgerLine& l : ledgerLines(s, p, counters))
+    addLine(l.labels, (l.is_lower_bound ? QStringLiteral("\u2265") : QString()) + countText(l.value), FontRole::mono, l.tone);
+  if (!p.rack.empty()) addLine({CanvasText::tr("Rack")}, QString::fromStdString(p.rack), FontRole::small, Tone::text);
+  // What a stall has cost stays on the card when it is over.
+  if (counters != Counters::fewest && hasStalled(p))
+    addLine({CanvasText::tr("Slowest record"), CanvasText::tr("Slowest")},
+            durationText(millis(p.longest_ack_wait.ms() / 100 * 100)), FontRole::small_bold, Tone::notice);
+  return y;
 }
 
 ProducerCard layoutProducer(const api::Snapshot& s, int index, double x, double y, double w, Counters counters, bool sends, const RerunTable* reruns, const Fonts& f) {
@@ -131,7 +146,6 @@ ProducerCard layoutProducer(const api::Snapshot& s, int index, double x, double 
   ProducerCard c;
   c.index = index;
   const double left = x + kPad, right = x + w - kPad, top = y;
-  const double line = f.height(FontRole::small) + 1;
   y += 9;
   const double head = f.height(FontRole::body_bold);
   c.dot = QRectF(left, y + head / 2 - 5, 10, 10);
@@ -140,7 +154,8 @@ ProducerCard layoutProducer(const api::Snapshot& s, int index, double x, double 
   const QString name = QString::fromStdString(p.name);
   double end = right;
   // What it does is said where its name stays whole.
-  if (p.real || f.width(FontRole::body_bold, name) + f.width(FontRole::small, rate) + 8 <= right - left - 16) {
+  const bool is_plain = counters == Counters::none && p.running && !p.one_shot;
+  if (p.real || (!is_plain && f.width(FontRole::body_bold, name) + f.width(FontRole::small, rate) + 8 <= right - left - 16)) {
     c.texts.push_back(textEndingAt(f, FontRole::small, Tone::text_dim, rate, right, y, p.real ? realTextWidth(p, w, f) : w / 2, head));
     end = c.texts.back().rect.left() - 8;
   }
@@ -151,35 +166,27 @@ ProducerCard layoutProducer(const api::Snapshot& s, int index, double x, double 
   const double seg_x = c.texts.back().rect.right() + 9, seg_w = (right - seg_x) / 3;
   for (int i = 0; i < 3; ++i) c.acks[static_cast<std::size_t>(i)] = QRectF(seg_x + i * seg_w, y, seg_w, seg_h);
   y += seg_h;
+  if (sends) {
+    const Control send{QStringLiteral("producer/%1/send").arg(name), ControlKind::send_record,
+                       QRectF(left, y + 7, right - left, seg_h), Selection::ofProducer(p.index)};
+    addCardButton(c, send, CanvasText::tr("Send one"), f);
+    y += seg_h + 7;
+  }
   // The lines below come and go, and would move the button and the table's rows under the pointer.
   if (reruns != nullptr) y = layoutRerunTable(*reruns, p.index, QRectF(left, y + 5, right - left, seg_h), f, c);
-  y = layoutVerdict(c, verdictOf(s, p), left, right, y + 5, f);
-  const auto addLine = [&](const QStringList& labels, const QString& value, FontRole font, Tone tone) {
-    c.texts.push_back(textEndingAt(f, font, tone, value, right, y, w / 2, line));
-    c.texts.push_back(fitting(f, labels, false, Tone::text_dim, left, y, c.texts.back().rect.left() - 4 - left, line));
-    y += line;
-  };
-  if ((p.running && p.acks != api::Acks::none) || counters != Counters::fewest) addLine({CanvasText::tr("Latency")}, latencyText(s, p), FontRole::mono, waitsTooLong(s, p) ? Tone::notice : Tone::text);
-  for (const LedgerLine& l : ledgerLines(s, p, counters)) addLine(l.labels, (l.is_lower_bound ? QStringLiteral("\u2265") : QString()) + countText(l.value), FontRole::mono, l.tone);
-  if (!p.rack.empty()) addLine({CanvasText::tr("Rack")}, QString::fromStdString(p.rack), FontRole::small, Tone::text);
-  // What a stall has cost stays on the card when it is over.
-  if (counters != Counters::fewest && hasStalled(p))
-    addLine({CanvasText::tr("Slowest record"), CanvasText::tr("Slowest")}, durationText(millis(p.longest_ack_wait.ms() / 100 * 100)), FontRole::small_bold, Tone::notice);
+  Verdict verdict = verdictOf(s, p);
+  if (counters == Counters::none && !verdict.brief.isEmpty()) verdict.words = {verdict.brief};
+  y = layoutVerdict(c, verdict, left, right, y + 7, f);
+  if (counters != Counters::none) y = layoutCounters(c, s, counters, left, right, y, f);
   ClientNotes notes(c.texts, c.indicators, f, {left, y}, right - left);
-  notes.addOutcome(s, p, counters != Counters::fewest);
+  notes.addOutcome(s, p, counters < Counters::fewest);
   notes.addSingleRecord(p);
   notes.addInjected(s, p.name);
-  y = notes.bottom();
-  if (sends) {
-    addCardButton(c, {QStringLiteral("producer/%1/send").arg(name), ControlKind::send_record, QRectF(left, y + 5, right - left, seg_h), Selection::ofProducer(p.index)},
-                  CanvasText::tr("Send a record"), f);
-    y += seg_h + 6;
-  }
-  c.rect = QRectF(x, top, w, y + 8 - top);
+  c.rect = QRectF(x, top, w, notes.bottom() + 5 - top);
   return c;
 }
 
-void layoutLeft(SideLayout& out, const api::Snapshot& s, const Layout& l, const Fonts& f, const Selection& selection, double bottom) {
+void layoutLeft(SideLayout& out, const api::Snapshot& s, const Layout& l, const Fonts& f, double bottom) {
   const double x = l.left.left(), w = l.left.width(), head = f.height(FontRole::heading) + 6;
   const double button = 22 * f.controlScale();
   if (l.view.buttons && mayStart(s)) out.add_producer = QRectF(l.left.right() - button, l.left.top() + 1, button, button);
@@ -191,7 +198,8 @@ void layoutLeft(SideLayout& out, const api::Snapshot& s, const Layout& l, const 
     out.producers.clear();
     double y = out.left_clip.top() + 2 - scroll;
     for (int i = 0; i < static_cast<int>(s.producers.size()); ++i) {
-      const bool sends = offersSending(s, s.producers[static_cast<std::size_t>(i)], l.view, selection);
+      const api::ProducerView& p = s.producers[static_cast<std::size_t>(i)];
+      const bool sends = l.view.buttons && api::has(s, api::Capability::simulation_commands) && !p.real && !p.one_shot;
       const bool reruns = l.view.buttons && explain::producer_to_rerun(s) == &s.producers[static_cast<std::size_t>(i)];
       out.producers.push_back(layoutProducer(s, i, x, y, w, counters, sends, reruns ? l.view.reruns.get() : nullptr, f));
       y = out.producers.back().rect.bottom() + 10;
@@ -200,8 +208,9 @@ void layoutLeft(SideLayout& out, const api::Snapshot& s, const Layout& l, const 
   };
   const auto fits = [&](Counters counters) { return place(counters, 0) <= out.left_clip.height(); };
   // Counters give way before a card is cut off. A long list must scroll anyway, and keeps the usual ones.
-  if (!(l.view.details && fits(Counters::all)) && !fits(Counters::usual) && !fits(Counters::fewest)) {
-    const Counters counters = s.producers.size() <= 3 || (l.view.reruns && l.view.reruns->is_open) ? Counters::fewest : Counters::usual;
+  if (l.view.details ? !fits(Counters::all) && !fits(Counters::usual) && !fits(Counters::fewest) : !fits(Counters::none)) {
+    const bool is_short = s.producers.size() <= 3 || (l.view.reruns && l.view.reruns->is_open);
+    const Counters counters = !l.view.details ? Counters::none : is_short ? Counters::fewest : Counters::usual;
     out.max_left_scroll = place(counters, 0) - out.left_clip.height() + 4;
     place(counters, std::min(l.view.left_scroll, out.max_left_scroll));
   }
@@ -211,6 +220,13 @@ void layoutLeft(SideLayout& out, const api::Snapshot& s, const Layout& l, const 
 
 bool showsLag(const api::ConsumerView& v) {
   return !v.share && ((v.running && !v.assigned.empty()) || (v.lingering && !v.lingering->partitions.empty()));
+}
+
+/// Whether the consumer has a status that says more than its lag would.
+bool hasReadStatus(const api::Snapshot& s, const api::ConsumerView& v) {
+  const bool is_held = any_of(v.assigned, [](const api::AssignedPartition& a) { return a.last_stable.v >= 0; });
+  const explain::ReadProgress progress = explain::read_progress_of(s, v);
+  return !is_held && progress.kind != explain::ReadProgress::Kind::behind && !CostWords::readProgress(progress, v, s).isEmpty();
 }
 
 /// The card of a group's only member shows all of its lag, so the heading does not repeat it.
@@ -242,7 +258,7 @@ QStringList unassignedWords(const api::Snapshot& s, const api::ConsumerView& v) 
   return {CanvasText::tr("no partition")};
 }
 
-ConsumerCard layoutConsumer(const api::Snapshot& s, int index, double x, double y, double w, const Fonts& f) {
+ConsumerCard layoutConsumer(const api::Snapshot& s, int index, double x, double y, double w, bool details, const Fonts& f) {
   const api::ConsumerView& v = s.consumers[static_cast<std::size_t>(index)];
   ConsumerCard c;
   c.index = index;
@@ -265,10 +281,11 @@ ConsumerCard layoutConsumer(const api::Snapshot& s, int index, double x, double 
     y += line;
   };
   if (is_state_below) addLine(FontRole::small, state_tone, {state});
-  if (!v.assigned.empty()) {
+  // The wires show the partitions of the only consumer.
+  if (!v.assigned.empty() && (details || s.consumers.size() > 1)) {
     const QString word = v.assigned.size() == 1 ? CanvasText::tr("partition %1") : CanvasText::tr("partitions %1");
     addLine(FontRole::small, Tone::text, {word.arg(partitionNumbersText(v.assigned)), CanvasText::tr("%n partition(s)", nullptr, static_cast<int>(v.assigned.size()))});
-  } else if (!v.lingering) {
+  } else if (v.assigned.empty() && !v.lingering && (details || state.isEmpty() || v.real)) {
     addLine(FontRole::small, Tone::text_dim, unassignedWords(s, v));
   }
   ClientNotes session(c.texts, c.indicators, f, {left, y}, right - left);
@@ -276,7 +293,7 @@ ConsumerCard layoutConsumer(const api::Snapshot& s, int index, double x, double 
   y = session.bottom();
   if (!v.assigned.empty() && v.share) {
     addLine(FontRole::small_bold, v.held > 0 ? Tone::packet_consume : Tone::text_dim, {CanvasText::tr("%n record(s) acquired", nullptr, pluralOf(v.held))});
-  } else if (showsLag(v)) {
+  } else if (showsLag(v) && (details || !hasReadStatus(s, v))) {
     Lag behind = consumerLag(s, v);
     // A stalled consumer does not see the records that wait for it, and an election may have replaced the log of its positions.
     if (behind.records == 0 && v.wait && v.wait->is_stall) behind = {0, false};
@@ -292,39 +309,45 @@ ConsumerCard layoutConsumer(const api::Snapshot& s, int index, double x, double 
       c.texts.push_back(textEndingAt(f, FontRole::small, Tone::text_dim, reads, right, lag.top(), right - left, line));
   }
   ClientNotes notes(c.texts, c.indicators, f, {left, y}, right - left);
-  notes.addConsumer(s, v);
+  notes.addConsumer(s, v, details);
   notes.addInjected(s, v.name);
   c.rect = QRectF(x, top, w, notes.bottom() + 7 - top);
   return c;
 }
 
-GroupHeading layoutGroup(const api::Snapshot& s, const api::GroupView& g, double x, double y, double w, const Fonts& f) {
+GroupHeading layoutGroup(const api::Snapshot& s, const api::GroupView& g, double x, double y, double w, bool details,
+                         const Fonts& f) {
   GroupHeading h;
   h.id = QString::fromStdString(g.id);
   const double line = f.height(FontRole::small) + 1, head = f.height(FontRole::body_bold) + 1;
   const bool calm = g.standing == api::GroupState::stable || g.standing == api::GroupState::empty;
   // Consumers that assign partitions themselves have no group, and need no coordinator.
   const QString title = g.id.empty() ? CanvasText::tr("No group") : CanvasText::tr("group %1").arg(h.id);
-  h.texts.push_back(textAt(f, FontRole::body_bold, Tone::text, title, x + 2, y, w - 4, head));
+  h.texts.push_back(textAt(f, FontRole::small, Tone::text_dim, title, x + 2, y, w - 4, head));
   h.rect = QRectF(x, y, w, head);
   if (g.id.empty()) return h;
-  const QString state = QString::fromStdString(g.state);
+  // The card of a group's only member has its state.
+  const std::ptrdiff_t members = std::ranges::count(s.consumers, g.id, &api::ConsumerView::group);
+  const bool shows_state = details || (!calm && members != 1);
+  const QString state = shows_state ? QString::fromStdString(g.state) : QString();
   const double after = h.texts.back().rect.right() + 8;
-  QString second = g.share ? CanvasText::tr("share group") : QString::fromStdString(g.assignor);
-  if (f.width(FontRole::small, state) < x + w - 2 - after)
+  QString second = g.share ? CanvasText::tr("share group") : details ? QString::fromStdString(g.assignor) : QString();
+  if (shows_state && f.width(FontRole::small, state) < x + w - 2 - after)
     h.texts.push_back(textEndingAt(f, FontRole::small, calm ? Tone::good : Tone::notice, state, x + w - 2, y, w, head));
-  else
+  else if (shows_state)
     second = second.isEmpty() ? state : state + QStringLiteral(" · ") + second;
-  y += head;
-  if (g.starting)
-    h.texts.push_back(textAt(f, FontRole::small, Tone::text_dim, f.first(FontRole::small, {CanvasText::tr("finding its coordinator"), CanvasText::tr("connecting")}, w - 4), x + 2, y, w - 4, line));
-  else if (g.coordinator.v < 0)
-    h.texts.push_back(textAt(f, FontRole::small_bold, Tone::loss, CanvasText::tr("no coordinator"), x + 2, y, w - 4, line));
-  else if (!second.isEmpty())
-    h.texts.push_back(textAt(f, FontRole::small, Tone::text_dim, second, x + 2, y, w - 4, line));
-  const bool total = showsTotalLag(s, g);
-  if (total) h.texts.push_back(textAt(f, FontRole::small, Tone::text_dim, CanvasText::tr("Total lag: %1").arg(lagRecordsText(groupLag(s, g))), x + 2, y + line, w - 4, line));
-  h.rect = QRectF(x, y - head, w, head + (total ? 2 : 1) * line);
+  const auto addLine = [&](FontRole role, Tone tone, const QStringList& forms) {
+    h.texts.push_back(textAt(f, role, tone, f.first(role, forms, w - 4), x + 2, h.rect.bottom(), w - 4, line));
+    h.rect.setHeight(h.rect.height() + line);
+  };
+  if (g.starting && details)
+    addLine(FontRole::small, Tone::text_dim, {CanvasText::tr("finding its coordinator"), CanvasText::tr("connecting")});
+  else if (g.coordinator.v < 0 && !g.starting && (details || members != 1))
+    addLine(FontRole::small_bold, Tone::loss, {CanvasText::tr("no coordinator")});
+  else if (details || !second.isEmpty())
+    addLine(FontRole::small, Tone::text_dim, {second});
+  if (showsTotalLag(s, g) && (details || members == 0 || g.share || s.source))
+    addLine(FontRole::small, Tone::text_dim, {CanvasText::tr("Total lag: %1").arg(lagRecordsText(groupLag(s, g)))});
   ClientNotes notes(h.texts, h.indicators, f, {x + 2, h.rect.bottom()}, w - 4);
   notes.addProcessing(g);
   notes.addStoppedPartitions(s, g);
@@ -340,10 +363,14 @@ double layoutRight(SideLayout& out, const api::Snapshot& s, const Layout& l, con
   const double x = column.left(), w = column.width();
   if (l.view.buttons && mayStart(s)) out.add_consumer = QRectF(column.right() - button, column.top() + 1, button, button);
   const QString title = is_empty ? CanvasText::tr("No consumers") : CanvasText::tr("Consumers");
-  out.titles.push_back(textAt(f, FontRole::heading, Tone::text_dim, title, x + 2, column.top(), w - button - 8, button));
-  out.died = layoutDied(s, l.view, selection, is_empty ? l.left.adjusted(0, 0, 0, -head - 6) : column, f);
+  const double room = w - button - 8;
+  const FontRole font = f.width(FontRole::heading, title) <= room ? FontRole::heading : FontRole::small_bold;
+  out.titles.push_back(textAt(f, font, Tone::text_dim, title, x + 2, column.top(), room, button));
+  // The column of a single consumer is too narrow for the what-if card.
+  const bool is_died_left = l.right.width() < std::min(l.left.width(), 146 * f.controlScale());
+  out.died = layoutDied(s, l.view, selection, is_died_left ? l.left.adjusted(0, 0, 0, is_empty ? -head - 6 : 0) : column, f);
   if (is_empty) return (out.died.rect.isEmpty() ? column.top() : out.died.rect.top()) - 6;
-  const double bottom = out.died.rect.isEmpty() ? l.right.bottom() : out.died.rect.top() - 12;
+  const double bottom = out.died.rect.isEmpty() || is_died_left ? l.right.bottom() : out.died.rect.top() - 12;
   out.right_clip = QRectF(x - 4, l.right.top() + head + 4, w + 8, std::max(20.0, bottom - l.right.top() - head - 4));
   const auto place = [&](double scroll) {
     out.consumers.clear();
@@ -351,12 +378,12 @@ double layoutRight(SideLayout& out, const api::Snapshot& s, const Layout& l, con
     double y = out.right_clip.top() + 2 - scroll;
     std::vector<bool> placed(s.consumers.size());
     const auto put = [&](std::size_t i) {
-      out.consumers.push_back(layoutConsumer(s, static_cast<int>(i), x, y, w, f));
+      out.consumers.push_back(layoutConsumer(s, static_cast<int>(i), x, y, w, l.view.details, f));
       y = out.consumers.back().rect.bottom() + 8;
       placed[i] = true;
     };
     for (const api::GroupView& g : s.groups) {
-      out.groups.push_back(layoutGroup(s, g, x, y, w, f));
+      out.groups.push_back(layoutGroup(s, g, x, y, w, l.view.details, f));
       y = out.groups.back().rect.bottom() + 5;
       for (std::size_t i = 0; i < s.consumers.size(); ++i)
         if (s.consumers[i].group == g.id) put(i);
@@ -365,7 +392,7 @@ double layoutRight(SideLayout& out, const api::Snapshot& s, const Layout& l, con
     // Without a heading of their own, these would seem to belong to the last group.
     const auto has_no_id = [](const api::GroupView& g) { return g.id.empty(); };
     if (!s.groups.empty() && none_of(s.groups, has_no_id) && is_among(placed, false)) {
-      out.groups.push_back(layoutGroup(s, {}, x, y, w, f));
+      out.groups.push_back(layoutGroup(s, {}, x, y, w, l.view.details, f));
       y = out.groups.back().rect.bottom() + 5;
     }
     for (std::size_t i = 0; i < s.consumers.size(); ++i)
@@ -374,7 +401,7 @@ double layoutRight(SideLayout& out, const api::Snapshot& s, const Layout& l, con
   };
   out.max_right_scroll = std::max(0.0, place(0) - out.right_clip.height() + 4);
   place(std::min(l.view.right_scroll, out.max_right_scroll));
-  return l.left.bottom();
+  return is_died_left && !out.died.rect.isEmpty() ? out.died.rect.top() - 6 : l.left.bottom();
 }
 
 }  // namespace
@@ -387,7 +414,7 @@ void addCardButton(ProducerCard& card, Control button, const QString& label, con
 SideLayout layoutSides(const api::Snapshot& s, const Layout& l, const Fonts& f, const Selection& selection) {
   SideLayout out;
   const bool shows_records = findPartition(s, l.view.records) != nullptr;
-  layoutLeft(out, s, l, f, selection, shows_records ? l.left.bottom() : layoutRight(out, s, l, f, selection));
+  layoutLeft(out, s, l, f, shows_records ? l.left.bottom() : layoutRight(out, s, l, f, selection));
   return out;
 }
 

@@ -14,54 +14,44 @@ namespace {
 using api::PacketKind;
 using MarkKind = TrafficMark::Kind;
 
-double dotRadius(const api::PacketView& p, bool retry) {
-  if (isIdlePacket(p)) return 2.6;
-  if (p.error != 0 || p.kind == PacketKind::disconnect || retry) return 5;
-  if (p.kind == PacketKind::produce_answer) return 4.2;
-  return 3.4 + std::min(2.0, std::log10(static_cast<double>(std::max<std::int64_t>(1, p.records))));
-}
+bool hasFailed(const api::PacketView& packet) { return packet.error != 0 || packet.kind == PacketKind::disconnect; }
 
-QString tokenText(const Track& track, const Journey& journey) {
-  if (track.packet.error != 0 || track.packet.kind == PacketKind::disconnect) return CanvasText::tr("error");
-  if (track.packet.kind == PacketKind::produce_answer) return CanvasText::tr("ack");
+/// A record has no offset until a leader has appended it. The text is then empty for a single one.
+QString tokenText(const Track& track) {
+  const api::PacketView& packet = track.packet;
+  if (packet.kind == PacketKind::disconnect) return CanvasText::tr("Connection lost");
+  if (packet.error != 0) return QString::fromStdString(std::string(error_name(static_cast<ErrorCode>(packet.error))));
+  if (packet.kind == PacketKind::produce_answer) return CanvasText::tr("ack");
+  if (packet.kind == PacketKind::fetch) return CanvasText::tr("fetch");
   if (track.retry) return CanvasText::tr("retry");
-  if (track.packet.records > 1 || track.packet.kind == PacketKind::produce || journey.part.first.v < 0)
-    return CanvasText::tr("%n record(s)", nullptr, pluralOf(track.packet.records));
-  return CanvasText::tr("offset %1").arg(journey.part.first.v);
+  if (track.first.v < 0) return packet.records > 1 ? QChar(0xD7) + countText(packet.records) : QString();
+  const QString first = offsetEndText(track.first.v);
+  return packet.records > 1 ? first + QChar(0x2013) + offsetEndText(track.first.v + packet.records - 1) : first;
 }
 
 class TrafficPlacer {
  public:
-  TrafficPlacer(const Scene& scene, const Fonts& fonts, Router& router, const Traffic& traffic, bool reduced_motion)
+  TrafficPlacer(const Scene& scene, const Fonts& fonts, Router& router, bool reduced_motion)
       : scene_(scene),
         fonts_(fonts),
         router_(router),
-        traffic_(traffic),
         reduced_motion_(reduced_motion),
+        followed_(followedRecord(*scene.snapshot)),
         area_(trafficArea(scene)) {}
 
-  std::vector<TrafficMark> place() {
-    for (const Track& track : traffic_.tracks())
-      if (track.started) placeTrack(track);
-    for (const Journey& journey : traffic_.journeys()) {
-      if (!isFollowed(journey)) continue;
-      placeError(journey);
-      placeRecord(journey);
-    }
+  std::vector<TrafficMark> place(const Traffic& traffic) {
+    if (!reduced_motion_)
+      for (const Light& light : traffic.lights()) placeLight(light);
+    placeQueues();
+    placeFollowedRecord();
+    for (const Track& track : traffic.tracks())
+      if (isInFocus(track.packet.partition)) placeTrack(track);
     std::ranges::stable_sort(marks_, {}, &TrafficMark::kind);
     return std::move(marks_);
   }
 
  private:
-  /// The user follows a record by stepping through its path, or by sending it alone. In a paused picture, its label would stay on
-  /// top of the logs.
-  bool isFollowed(const Journey& journey) const {
-    const api::Snapshot& snapshot = *scene_.snapshot;
-    if (snapshot.caption && snapshot.caption->steps > 0) return true;
-    const api::ProducerView* producer =
-        journey.producer.kind == NodeKind::producer ? findProducer(snapshot, ProducerIndex{journey.producer.id}) : nullptr;
-    return !snapshot.paused && producer != nullptr && producer->sends_one_record;
-  }
+  bool isInFocus(TopicPartition partition) const { return followed_ == nullptr || followed_->what.partition == partition; }
 
   const Route* routeOf(NodeId from, NodeId to, TopicPartition partition) {
     // The records of a hidden topic have no row. Under the headers they would mean nothing.
@@ -72,31 +62,65 @@ class TrafficPlacer {
     return route != nullptr && route->visible ? route : nullptr;
   }
 
-  std::optional<QRectF> slotOf(const Journey& journey, NodeId node) const {
-    if (node.kind != NodeKind::broker || journey.part.first.v < 0) return std::nullopt;
-    const auto at = [&](std::int64_t offset) {
-      return recordRect(scene_, fonts_, journey.part.partition, BrokerId{node.id}, Offset{offset});
+  void placeLight(const Light& light) {
+    const auto is_lit = [&light](const Wire& wire) {
+      return wire.from == light.from && wire.to == light.to && wire.partition == light.partition;
     };
-    std::optional<QRectF> slot = at(journey.part.first.v);
-    if (slot && journey.part.records > 1) *slot |= at(journey.part.first.v + journey.part.records - 1).value_or(*slot);
-    return slot;
+    const bool is_control = light.partition.partition.v < 0 && scene_.layout.view.show_control;
+    // The records view has no wires, and there only a write can be shown without crossing a log.
+    if (!is_control && (scene_.records ? light.from.kind != NodeKind::producer : none_of(scene_.wires, is_lit))) return;
+    const Tone tone = light.failed ? Tone::packet_error : wireTone(*scene_.snapshot, light.from, light.to);
+    if (const Route* route = routeOf(light.from, light.to, light.partition))
+      marks_.push_back({.kind = MarkKind::light, .tone = tone, .route = route});
   }
 
-  QRectF label(const QString& text, QPointF center, bool with_icon) const {
-    const double height = std::ceil(fonts_.height(FontRole::small)) + 1;
-    QRectF rect(0, 0, std::ceil(fonts_.width(FontRole::small, text) + 10 + (with_icon ? height - 4 : 0)), height);
-    rect.moveCenter(center);
-    rect.moveLeft(std::max(area_.left() + 1, std::min(rect.left(), area_.right() - rect.width() - 1)));
-    // Text is sharp only on whole pixels.
-    rect.moveTopLeft(rect.topLeft().toPoint());
-    return rect;
+  void placeQueues() {
+    const Layout& layout = scene_.layout;
+    const double left = layout.left.right() + 11;
+    const double width = layout.gutter.left() - 9 - left;
+    const std::size_t before = marks_.size();
+    for (const Wire& wire : scene_.wires) {
+      if (wire.queued == 0 || !isInFocus(wire.partition) || routeOf(wire.from, wire.to, wire.partition) == nullptr) continue;
+      const double height = std::min(layout.row_h - 4, std::ceil(fonts_.height(FontRole::small)) + 26 * fonts_.scale());
+      const double middle = std::round(layout.rowRect(layout.rowOf(wire.partition)).center().y());
+      const Tone tone = wire.state == Wire::State::open ? wireTone(*scene_.snapshot, wire.from, wire.to) : Tone::trouble;
+      marks_.push_back(
+          {MarkKind::queue, QRectF(left, middle - std::floor(height / 2), width, height), countText(wire.queued), tone});
+      marks_.back().records = wire.queued;
+    }
+    const QString title = CanvasText::tr("Waiting");
+    const double line = fonts_.height(FontRole::small);
+    if (marks_.size() > before && fonts_.width(FontRole::small, title) <= width + 8)
+      marks_.push_back({MarkKind::queue, QRectF(left, layout.gutter.top() - line + 1, width + 8, line), title, Tone::text_dim});
   }
 
-  /// A token goes on from the end of its route to the record's place in the log.
-  QPointF tokenCenter(const Track& track, const Journey& journey, const Route& route) const {
+  void placeFollowedRecord() {
+    const api::PartitionView* partition =
+        followed_ != nullptr ? findPartition(*scene_.snapshot, followed_->what.partition) : nullptr;
+    if (partition == nullptr || followed_->offset.v < 0) return;
+    for (const api::ReplicaView& replica : partition->replicas) {
+      const bool has_it =
+          replica.leo > followed_->offset && (replica.divergent_from.v < 0 || replica.divergent_from > followed_->offset);
+      const std::optional<QRectF> slot = recordRect(scene_, fonts_, partition->id, replica.broker, followed_->offset);
+      if (has_it && slot && slot->width() >= 6)
+        marks_.push_back({MarkKind::outline, slot->adjusted(0, -1, -1, 1), {}, Tone::accent});
+    }
+  }
+
+  /// The place in a broker's log that the track's records leave or fill. A write goes to the end of the log.
+  std::optional<QRectF> slotOf(const Track& track, NodeId end) const {
+    const api::PartitionView* partition = findPartition(*scene_.snapshot, track.packet.partition);
+    if (end.kind != NodeKind::broker || partition == nullptr || track.packet.records == 0) return std::nullopt;
+    const api::ReplicaView* replica = findReplica(*partition, BrokerId{end.id});
+    if (replica == nullptr) return std::nullopt;
+    return recordRect(scene_, fonts_, partition->id, replica->broker, track.first.v >= 0 ? track.first : replica->leo);
+  }
+
+  /// Records go on from the ends of their route to their places in the logs.
+  QPointF centerOf(const Track& track, const Route& route) const {
     if (reduced_motion_ || track.packet.held) return route.at(reduced_motion_ ? 0.5 : track.place);
     const auto end = [&](NodeId node, double place) {
-      const std::optional<QRectF> slot = slotOf(journey, node);
+      const std::optional<QRectF> slot = slotOf(track, node);
       return slot ? slot->center() : route.at(place);
     };
     const QLineF leave(end(track.packet.from, 0), route.at(0));
@@ -108,94 +132,49 @@ class TrafficPlacer {
     return enter.length() > 0 ? enter.pointAt((way - route.total()) / enter.length()) : enter.p2();
   }
 
+  /// Text is sharp only on whole pixels, and all marks of a kind then share one sprite.
+  QRectF boxAround(QPointF center, QSizeF size) const {
+    QRectF rect(QPointF(), size);
+    rect.moveCenter(center);
+    rect.moveLeft(std::max(area_.left() + 1, std::min(rect.left(), area_.right() - rect.width() - 1)));
+    rect.moveTopLeft(rect.topLeft().toPoint());
+    return rect;
+  }
+
+  /// The follower has asked for the records, which would otherwise seem to be pushed.
+  void placeFetchNote(const Route& route, Tone tone) {
+    const bool is_said = followed_ == nullptr && std::ranges::count(marks_, MarkKind::note, &TrafficMark::kind) > 0;
+    if (is_said || scene_.records || scene_.layout.row_gap < fonts_.height(FontRole::tiny) || route.total() < 150) return;
+    const QString word = CanvasText::tr("fetch");
+    const QSizeF size(std::ceil(fonts_.width(FontRole::tiny, word)) + 6, std::floor(fonts_.height(FontRole::tiny)) - 2);
+    marks_.push_back({MarkKind::note, boxAround(route.at(1 - (size.width() / 2 + 22) / route.total()), size), word, tone});
+  }
+
   void placeTrack(const Track& track) {
     const api::PacketView& packet = track.packet;
-    // A request that has arrived can wait long for its turn, or for a paused broker.
-    if (track.place >= 1 && !track.gone && !packet.held && packet.arrives < scene_.snapshot->now) return;
-    const bool is_fetch = packet.kind == PacketKind::fetch || packet.kind == PacketKind::fetch_answer ||
-                          packet.kind == PacketKind::consume || packet.kind == PacketKind::consume_answer;
-    const bool is_routine = track.journey < 0 && packet.error == 0 && !packet.held;
-    if (is_fetch && is_routine && !scene_.records && !scene_.layout.view.details) return;
     const Route* route = routeOf(packet.from, packet.to, packet.partition);
     if (route == nullptr) return;
-    TrafficMark mark;
-    mark.track = &track;
-    mark.route = route;
-    mark.failed = packet.error != 0 || packet.kind == PacketKind::disconnect;
-    const std::vector<Journey>& journeys = traffic_.journeys();
-    const auto journey = std::ranges::find_if(journeys, [&](const Journey& j) { return j.part.batch == track.journey; });
-    if (journey == journeys.end() || !isFollowed(*journey) || (scene_.layout.level == Level::overview && !scene_.records)) {
-      const double radius = dotRadius(packet, track.retry);
-      // On whole pixels, all dots of a kind share one sprite.
-      const QPointF center = route->at(reduced_motion_ ? 0.5 : track.place).toPoint();
-      mark.rect = QRectF(center - QPointF(radius, radius), center + QPointF(radius, radius));
-      mark.acks = packet.acks;
-    } else {
-      mark.kind = MarkKind::token;
-      mark.text = tokenText(track, *journey);
-      mark.acks = journey->acks;
-      const bool with_icon = mark.failed || track.retry || packet.kind == PacketKind::produce_answer;
-      mark.rect = label(mark.text, tokenCenter(track, *journey, *route), with_icon);
-    }
-    marks_.push_back(std::move(mark));
-  }
-
-  void addMark(MarkKind kind, const QRectF& rect, const Journey& journey) {
-    TrafficMark& mark = marks_.emplace_back();
-    mark.kind = kind;
-    mark.rect = rect;
-    mark.acks = journey.acks;
-  }
-
-  void addNote(const QString& text, QPointF above, const Journey& journey, bool failed) {
-    const double lift = fonts_.height(FontRole::small) / 2 + 4;
-    const QRectF rect = label(text, above - QPointF(0, lift), false);
-    // When the high watermark passes many records at once, one word is enough.
-    const auto covers = [&](const TrafficMark& mark) { return mark.kind == MarkKind::note && mark.rect.intersects(rect); };
-    if (any_of(marks_, covers)) return;
-    addMark(MarkKind::note, rect, journey);
-    marks_.back().text = text;
-    marks_.back().failed = failed;
-  }
-
-  void placeRecord(const Journey& journey) {
-    const double now = traffic_.now();
-    if (now < journey.arrival_ms || now >= journey.end_ms) return;
-    const std::optional<QRectF> slot = slotOf(journey, node(journey.leader));
-    if (!slot || !area_.contains(slot->center())) return;
-    const double widen = std::max(1.0, (6 - slot->width()) / 2);
-    const QRectF outline = slot->adjusted(-widen, -1, widen, 1);
-    addMark(MarkKind::slot, outline, journey);
-    if (!journey.crossing_ms || now < *journey.crossing_ms) return;
-    const double crossed = (now - *journey.crossing_ms) / Traffic::kCrossMs;
-    if (crossed < 1) {
-      addMark(MarkKind::crossing, outline.adjusted(0, -3, 0, 3), journey);
-      marks_.back().crossed = reduced_motion_ ? 1 : crossed;
-    }
-    if (crossed <= 0.4 || crossed >= 2) return;
-    const QString text = CanvasText::tr("committed");
-    // A cell has its high watermark above the log, so the word lies on the committed records there.
-    const QPointF on_log(outline.left() - fonts_.width(FontRole::small, text) / 2 - 9,
-                         outline.center().y() + fonts_.height(FontRole::small) / 2 + 4);
-    addNote(text, scene_.records ? QPointF(outline.center().x(), outline.top()) : on_log, journey, false);
-  }
-
-  void placeError(const Journey& journey) {
-    if (!journey.bounce_ms || traffic_.now() < *journey.bounce_ms || traffic_.now() >= journey.error_until_ms) return;
-    const Route* route = routeOf(journey.producer, node(journey.leader), journey.part.partition);
-    if (route == nullptr) return;
-    const std::string name(error_name(static_cast<ErrorCode>(journey.error)));
-    const QString text = journey.error == 0 ? CanvasText::tr("Connection lost") : QString::fromStdString(name);
-    // It stands beside the turning point, so that the response does not start under it.
-    const QPointF beside(fonts_.width(FontRole::small, text) / 2 + 40, 6);
-    addNote(text, route->at(1) + beside, journey, true);
+    const bool is_ack = packet.kind == PacketKind::produce_answer;
+    Tone tone = isControlPacket(packet) ? Tone::packet_control : wireTone(*scene_.snapshot, packet.from, packet.to);
+    if (packet.partition.partition.v >= 0 && !packet.held)
+      marks_.push_back({.kind = MarkKind::light, .tone = tone, .route = route});
+    if (packet.kind == PacketKind::fetch_answer && packet.partition.partition.v >= 0) placeFetchNote(*route, tone);
+    if (is_ack) tone = Tone::good;
+    if (hasFailed(packet)) tone = Tone::packet_error;
+    const bool is_named = packet.partition.partition.v >= 0 && (hasFailed(packet) || is_ack || packet.kind == PacketKind::fetch);
+    const bool is_token = (packet.records > 0 || is_named) && (scene_.records || scene_.layout.level != Level::overview);
+    const QString text = is_token ? tokenText(track) : QString();
+    const double height = is_token ? std::ceil(fonts_.height(FontRole::small)) + 1 : 9;
+    const QSizeF size(std::max(height, std::ceil(fonts_.width(FontRole::small_bold, text)) + 9), height);
+    marks_.push_back(
+        {is_token ? MarkKind::token : MarkKind::dot, boxAround(centerOf(track, *route), size), text, tone, &track, route});
   }
 
   const Scene& scene_;
   const Fonts& fonts_;
   Router& router_;
-  const Traffic& traffic_;
   bool reduced_motion_;
+  const api::Caption* followed_;
   QRectF area_;
   std::vector<TrafficMark> marks_;
 };
@@ -204,7 +183,16 @@ class TrafficPlacer {
 
 std::vector<TrafficMark> layoutTraffic(const Scene& scene, const Fonts& fonts, Router& router, const Traffic& traffic,
                                        bool reduced_motion) {
-  return TrafficPlacer(scene, fonts, router, traffic, reduced_motion).place();
+  return TrafficPlacer(scene, fonts, router, reduced_motion).place(traffic);
+}
+
+Tone wireTone(const api::Snapshot& snapshot, NodeId from, NodeId to) {
+  for (const NodeId end : {from, to}) {
+    if (end.kind == NodeKind::consumer) return Tone::packet_consume;
+    if (end.kind != NodeKind::producer) continue;
+    if (const api::ProducerView* producer = findProducer(snapshot, ProducerIndex{end.id})) return acksTone(producer->acks);
+  }
+  return from.kind == NodeKind::broker && to.kind == NodeKind::broker ? Tone::packet_fetch : Tone::packet_control;
 }
 
 QRectF trafficArea(const Scene& scene) {

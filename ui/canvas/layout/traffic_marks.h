@@ -1,4 +1,4 @@
-// Places the legs and journeys of Traffic in a scene. Painting, hit testing and the damaged region all use these marks.
+// Places the traffic and the queues in a scene. Painting, hit testing and the damaged region all use these marks.
 #pragma once
 
 #include <QRectF>
@@ -13,36 +13,38 @@ namespace hw::ui::canvas {
 struct TrafficMark {
   /// Later kinds are painted over earlier ones.
   enum class Kind : std::uint8_t {
-    /// A leg that is not part of a journey.
-    dot,
-    /// The outline of a journey's record in a log.
-    slot,
-    /// The high watermark, passing over that record.
-    crossing,
-    /// The word "committed", or the name of an error, at the leader.
+    /// A route that has just carried something, or that carries a message now.
+    light,
+    /// A producer's records that wait for one partition, or the title above all of them.
+    queue,
+    /// The outline of the followed record in a log.
+    outline,
+    /// The word "fetch" on a follower's wire.
     note,
-    /// A labelled leg of a journey.
+    /// A message without records.
+    dot,
+    /// Records, an acknowledgement or an error in flight.
     token
   };
 
   Kind kind = Kind::dot;
   QRectF rect;
   QString text;
+  Tone tone = Tone::link;
   /// Set for a dot and a token. It is valid until the traffic changes.
   const Track* track = nullptr;
-  /// The route of that track. It is valid as long as the router.
+  /// Set for those and for a light. It is valid as long as the router.
   const Route* route = nullptr;
-  /// Of the write that it belongs to. It gives the mark its colour.
-  api::Acks acks = api::Acks::all;
-  bool failed = false;
-  /// How far the high watermark has passed over the record, from 0 to 1.
-  double crossed = 0;
+  /// The length of a queue.
+  std::int64_t records = 0;
 };
 
-/// With `reduced_motion`, a leg stands in the middle of its route for as long as it would travel.
+/// With `reduced_motion`, a message stands in the middle of its route for as long as it travels, and no wire flashes.
 std::vector<TrafficMark> layoutTraffic(const Scene& scene, const Fonts& fonts, Router& router, const Traffic& traffic,
                                        bool reduced_motion);
 
+/// The colour of what travels between these two while all is well.
+Tone wireTone(const api::Snapshot& snapshot, NodeId from, NodeId to);
 /// The part of the canvas in which traffic is drawn.
 QRectF trafficArea(const Scene& scene);
 

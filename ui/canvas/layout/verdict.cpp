@@ -58,15 +58,18 @@ Verdict verdictOf(const api::Snapshot& s, const api::ProducerView& p) {
   if (news || (open && (!p.running || (p.takes_input && p.unanswered == 0)))) return {{errorWords(p.last_error)}, Icon::cross, news ? Tone::loss : Tone::text_dim, true};
   if (!p.running) return {};
   const QString awaited = p.wait && waitsTooLong(s, p) ? awaitedWords(*p.wait, explain::time_overdue(p, s.now)) : QString();
-  if (!awaited.isEmpty()) return {{awaited}, Icon::hourglass, Tone::notice, true};
+  const QString waiting = p.unanswered > 0 ? CanvasText::tr("%1 waiting").arg(countText(p.unanswered)) : CanvasText::tr("Waiting");
+  if (!awaited.isEmpty()) return {{awaited}, Icon::hourglass, Tone::notice, true, waiting};
   if (p.acks == api::Acks::none) return {{CanvasText::tr("No acks requested"), CanvasText::tr("No acks")}, Icon::ring, Tone::text_dim};
   if (waitsTooLong(s, p)) {
     const QString seconds = QString::number(explain::time_overdue(p, s.now).us / 1000000), count = countText(p.unanswered);
-    if (p.unanswered == 0) return {{CanvasText::tr("No ack for %1 s").arg(seconds), CanvasText::tr("No ack yet")}, Icon::hourglass, Tone::notice};
-    return {{CanvasText::tr("%1 waiting, oldest %2 s").arg(count, seconds), CanvasText::tr("%1 waiting").arg(count), CanvasText::tr("No ack yet")}, Icon::hourglass, Tone::notice};
+    if (p.unanswered == 0)
+      return {{CanvasText::tr("No ack for %1 s").arg(seconds), waiting}, Icon::hourglass, Tone::notice, false, waiting};
+    return {
+        {CanvasText::tr("%1 waiting, oldest %2 s").arg(count, seconds), waiting}, Icon::hourglass, Tone::notice, false, waiting};
   }
   if (p.wait && p.wait->obstacle.blocks)
-    return {{coming::begun(CostWords::reason(p.wait->obstacle))}, Icon::hourglass, Tone::notice, true};
+    return {{coming::begun(CostWords::reason(p.wait->obstacle))}, Icon::hourglass, Tone::notice, true, waiting};
   // The brokers do not see whether a real producer waits, so an old acknowledgement says nothing about the present.
   const Duration quiet = p.real && p.record ? s.now - p.record->progressed_at.value_or(s.now) : Duration{};
   if (quiet > api::kUsualWait * 2)
@@ -80,8 +83,13 @@ Verdict verdictOf(const api::Snapshot& s, const api::ProducerView& p) {
     return {{CanvasText::tr("Acked, not committed"), CanvasText::tr("Not committed")}, Icon::hourglass, Tone::notice};
   if (p.ledger.acked_then_lost + p.ledger.unconfirmed_lost > 0)
     return {{CanvasText::tr("Writing, after a loss"), CanvasText::tr("Lost records")}, Icon::warning, Tone::loss};
-  if (p.acks == api::Acks::leader) return {{CanvasText::tr("Acked by the leader"), CanvasText::tr("Acked by leader")}, Icon::tick, Tone::good};
-  return {{CanvasText::tr("Acked by all in-sync replicas"), CanvasText::tr("Acked by the ISR"), CanvasText::tr("Acked by ISR")}, Icon::tick, Tone::good};
+  QStringList words{CanvasText::tr("Acked by all in-sync replicas"), CanvasText::tr("Acked by the ISR"),
+                    CanvasText::tr("Acked by ISR")};
+  if (p.acks == api::Acks::leader) words = {CanvasText::tr("Acked by the leader"), CanvasText::tr("Acked by leader")};
+  // The mean of the second after a stall is that of the records that waited.
+  const Duration latency = p.record ? p.record->latency : Duration{};
+  const QString brief = latency.us > 0 ? CanvasText::tr("Acked in %1").arg(CostWords::latency(latency)) : QString();
+  return {words, Icon::tick, Tone::good, false, brief};
 }
 
 }  // namespace hw::ui::canvas

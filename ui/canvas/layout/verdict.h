@@ -14,6 +14,7 @@ struct Verdict {
   Icon icon = Icon::ring;
   Tone tone = Tone::text_dim;
   bool wraps = false;  // The first of the words is kept, on two lines if necessary.
+  QString brief;       // The status without the details, which has no timer. If it is empty, the words are used.
   bool loud() const { return tone != Tone::text_dim; }
 };
 

@@ -11,14 +11,14 @@
 namespace hw::ui::canvas {
 namespace {
 
-LeaderMotion::Locate cellCorners(const Layout& layout, double line) {
-  return [&layout, line](TopicPartition partition, BrokerId broker) -> std::optional<QPointF> {
-    const int row = layout.rowOf(partition);
-    const int column = layout.columnOf(broker);
-    if (row < 0 || column < 0 || layout.level == Level::overview || !layout.rowRect(row).intersects(layout.rows_area))
-      return std::nullopt;
-    return layout.cellRect(row, column).topLeft() + QPointF(6 + line / 2, 4 + line / 2);
-  };
+constexpr double kBadgeInset = 6;
+
+/// The place of the crown and the word "Leader" in a replica's cell. It is empty if the cell is out of view.
+QRectF rolePlace(const Layout& layout, TopicPartition partition, BrokerId broker, const Fonts& fonts) {
+  const int row = layout.rowOf(partition);
+  const int column = layout.columnOf(broker);
+  if (row < 0 || column < 0 || layout.level == Level::overview || !layout.rowRect(row).intersects(layout.rows_area)) return {};
+  return cellFrame(layout.cellRect(row, column), layout.level, layout.view.details, fonts).role;
 }
 
 }  // namespace
@@ -108,8 +108,17 @@ QRectF LeaderMotion::crownRect(const Locate& locate, TopicPartition partition, d
 }
 
 QRectF LeaderMotion::crownRect(const Scene& scene, TopicPartition partition, const Fonts& fonts) const {
-  const double line = fonts.height(FontRole::small);
-  return crownRect(cellCorners(scene.layout, line), partition, line);
+  const auto travel = travels_.find(partition);
+  if (travel == travels_.end()) return {};
+  const QRectF from = rolePlace(scene.layout, partition, travel->second.change.from, fonts);
+  const QRectF to = rolePlace(scene.layout, partition, travel->second.change.to, fonts);
+  if (from.isEmpty() || to.isEmpty()) return {};
+  const double progress = QEasingCurve(QEasingCurve::InOutQuad).valueForProgress((now_ms_ - travel->second.began_ms) / kTravelMs);
+  const double line = fonts.height(FontRole::body) + 6;
+  const double width = fonts.height(FontRole::small) + 2 + fonts.width(FontRole::body_bold, CanvasText::tr("Leader"));
+  const double lift = std::sin(progress * std::numbers::pi) * line / 2;
+  return {std::lerp(from.left(), to.left(), progress) - kBadgeInset, to.center().y() - line / 2 - lift, width + 2 * kBadgeInset,
+          line};
 }
 
 void LeaderMotion::paint(QPainter& painter, const Scene& scene, const Fonts& fonts) const {
@@ -123,9 +132,21 @@ void LeaderMotion::paint(QPainter& painter, const Scene& scene, const Fonts& fon
               {log, fonts.fit(FontRole::small_bold, CanvasText::tr("copy"), log.width()), FontRole::small_bold, Tone::text,
                Qt::AlignCenter});
   }
-  if (travels_.empty()) return;
-  const double line = fonts.height(FontRole::small);
-  paint(painter, cellCorners(scene.layout, line), line);
+  for (const auto& [partition, travel] : travels_) {
+    const QRectF badge = crownRect(scene, partition, fonts);
+    const api::PartitionView* shown = findPartition(*scene.snapshot, partition);
+    if (badge.isEmpty() || shown == nullptr || shown->leader != travel.change.to) continue;
+    // The new leader's own crown and word are hidden until these arrive.
+    painter.fillRect(rolePlace(scene.layout, partition, travel.change.to, fonts).adjusted(0, 1, 0, 0),
+                     groundColor(CellGround::leader));
+    paintPill(painter, badge, QPen(toneColor(Tone::new_leader), 2), toneColor(Tone::leader));
+    std::vector<TextBox> texts;
+    std::vector<Glyph> glyphs;
+    layoutRole({{CanvasText::tr("Leader")}, Tone::text_on_accent, Icon::crown}, badge.adjusted(kBadgeInset, 0, 0, 0), fonts, texts,
+               glyphs);
+    paintGlyphs(painter, glyphs);
+    paintTexts(painter, fonts, texts);
+  }
 }
 
 void LeaderMotion::paint(QPainter& painter, const Locate& locate, double size) const {

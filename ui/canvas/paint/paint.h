@@ -35,24 +35,28 @@ void paintSegment(QPainter& p, const Fonts& f, const QRectF& rect, const QString
 void paintColumnPanel(QPainter& p, const api::BrokerView& b, const QRectF& rect, HeaderMode mode, bool selected);
 void paintHeader(QPainter& p, const Fonts& f, const api::BrokerView& b, const HeaderLayout& h, HeaderMode mode, Duration lag,
                  Duration lag_time_max, const Control* hovered, const Control* pressed);
-void paintLagSlider(QPainter& p, const QRectF& s, Duration lag, Duration lag_time_max, bool hot);
+void paintLagSlider(QPainter& p, const QRectF& s, Duration lag, Duration lag_time_max, bool hot, bool with_scale);
 /// Stop, Start, Kill or Resume.
 void paintBrokerButton(QPainter& p, const Fonts& f, const Control& button, const Control* hovered, const Control* pressed);
-/// The fill of CellLayout::band.
-QColor bandColor(Tone tone);
+QColor groundColor(CellGround ground);
+void paintGlyphs(QPainter& p, const std::vector<Glyph>& glyphs);
 void paintCell(QPainter& p, const Fonts& f, const api::ReplicaView& r, const CellLayout& c, Level level);
-/// The matrix colours records by their state, or with the details by leader epoch. The records view colours them by acks.
-enum class LogColors { by_state, by_epoch, by_acks };
-void paintLog(QPainter& painter, const Fonts& fonts, const LogLayout& log, LogColors colors, bool offline);
-void paintRecordBox(QPainter& painter, const Fonts& fonts, const RecordBox& box, LogColors colors, bool offline);
-/// What a replica lacks.
-void paintGap(QPainter& painter, const QRectF& gap, Tone tone, bool offline);
+/// What the tiles of a log depend on besides their own state.
+struct LogStyle {
+  bool offline = false;
+  /// With the details, a committed record has the colour of its leader epoch.
+  bool by_epoch = false;
+  /// The colour of the empty slots.
+  Tone gap = Tone::quiet;
+};
+void paintLog(QPainter& painter, const Fonts& fonts, const LogLayout& log, const LogStyle& style);
+void paintRecordBox(QPainter& painter, const Fonts& fonts, const RecordBox& box, const LogStyle& style = {});
 /// A text on the ground colour, so that no line or hatch runs through it.
 void paintCoveringText(QPainter& painter, const Fonts& fonts, const TextBox& text, bool offline);
 /// Four shapes, full and then hollow.
 void paintProducerSign(QPainter& painter, ProducerIndex producer, const QRectF& box, const QColor& color);
-/// The chip without its broker id.
-void paintReplicaChip(QPainter& painter, const ReplicaChip& chip);
+/// The lines through the brokers that have left an ISR.
+void paintStrikes(QPainter& p, const std::vector<QLineF>& strikes);
 /// A group's marks in a cell of the matrix, below the log that ends at `y`.
 void paintGroupMark(QPainter& p, const GroupMark& mark, double y);
 /// One replica as a mark; also in the legend.
@@ -68,7 +72,7 @@ void paintProducer(QPainter& p, const Fonts& f, const api::ProducerView& v, cons
                    const Control* hovered);
 void paintConsumer(QPainter& p, const Fonts& f, const api::ConsumerView& v, const ConsumerCard& c, bool selected);
 void paintDied(QPainter& p, const Fonts& f, const DiedCard& c);
-/// The icon is at the left end of a wide button.
+/// The icon is at the left end of a wide button. It has a frame only under the pointer.
 void paintIconButton(QPainter& p, const QRectF& rect, Icon icon, bool hovered);
 void paintLegend(QPainter& p, const Fonts& f, const std::vector<LegendEntry>& entries, Level level);
 /// The mark alone; nothing for a word that has none.
@@ -89,8 +93,5 @@ void paintFocus(QPainter& p, const QRectF& rect, bool round);
 struct CaptionBox;  // caption_layout.h
 /// The frame around the place that the caption is about.
 void paintCaption(QPainter& p, const CaptionBox& box);
-constexpr double kHintMargin = 11;
-/// With a cross: a click closes it.
-void paintHint(QPainter& p, const Fonts& f, const QString& text, const QRectF& bubble);
 
 }  // namespace hw::ui::canvas

@@ -59,8 +59,8 @@ void paintSegment(QPainter& p, const Fonts& f, const QRectF& rect, const QString
 
 void paintIconButton(QPainter& p, const QRectF& r, Icon icon, bool hovered) {
   if (r.isEmpty()) return;
-  paintBox(p, shrunk(r, 0.5), 6, toneColor(Tone::panel_border), toneColor(hovered ? Tone::accent_soft : Tone::panel));
-  const double inset = std::round(r.height() * 0.22);
+  if (hovered) paintBox(p, shrunk(r, 0.5), 6, toneColor(Tone::panel_border), toneColor(Tone::accent_soft));
+  const double inset = std::round(r.height() * 0.2);
   drawIcon(p, icon, QRectF(r.topLeft(), QSizeF(r.height(), r.height())).adjusted(inset, inset, -inset, -inset), toneColor(hovered ? Tone::accent : Tone::text_dim));
 }
 
@@ -75,15 +75,6 @@ void paintCaption(QPainter& p, const CaptionBox& box) {
   if (box.place.isEmpty()) return;
   paintBox(p, box.place, 9, QPen(withAlpha(toneColor(box.tone), 70), 9));
   paintBox(p, box.place, 9, QPen(toneColor(box.tone), 3));
-}
-
-void paintHint(QPainter& p, const Fonts& f, const QString& text, const QRectF& bubble) {
-  for (int i = 3; i >= 1; --i) paintBox(p, bubble.translated(0, 1.5), 9, QPen(withAlpha(toneColor(Tone::panel_border), 70), 2 * i));
-  paintBox(p, bubble, 9, Qt::NoPen, toneColor(Tone::accent));
-  drawIcon(p, Icon::cross, QRectF(bubble.right() - 17, bubble.top() + 7, 10, 10), toneColor(Tone::text_on_accent));
-  p.setPen(toneColor(Tone::text_on_accent));
-  p.setFont(f.font(FontRole::body));
-  p.drawText(bubble.adjusted(kHintMargin, 2 * kHintMargin, -kHintMargin, -kHintMargin), Qt::AlignLeft | Qt::AlignTop | Qt::TextWordWrap, text);
 }
 
 }  // namespace hw::ui::canvas

@@ -11,54 +11,46 @@ namespace hw::ui::canvas {
 namespace {
 
 void paintFrame(QPainter& p, const CellLayout& c, const api::ReplicaView& r, Level level) {
-  const double radius = level == Level::compact ? 4 : 7;
-  QPen pen(toneColor(replicaTone(c.state)), 1.2);
-  QColor fill = toneColor(Tone::panel);
-  switch (c.state) {
-    case ReplicaState::leader: pen.setWidthF(1.6); break;
-    case ReplicaState::in_sync: pen = c.lagging ? QPen(toneColor(Tone::trouble), 2.4) : QPen(mix(toneColor(Tone::in_sync), toneColor(Tone::panel), 0.7), 1.2); break;
-    case ReplicaState::out_of_sync: {
-      pen.setWidthF(2.2);
-      pen.setDashPattern({4, 2.5});
-      fill = mix(toneColor(Tone::panel), toneColor(Tone::out_of_sync), 0.05);
-      break;
-    }
-    case ReplicaState::unknown: pen.setDashPattern({1, 3}); break;
-    case ReplicaState::offline: {
-      pen.setColor(toneColor(Tone::quiet));
-      pen.setDashPattern({3, 3});
-      fill = toneColor(Tone::offline_fill);
-      break;
-    }
-  }
-  if (c.band_tone == Tone::loss) {
+  QPen pen(toneColor(Tone::panel_border), 1);
+  if (c.state == ReplicaState::leader) pen = QPen(toneColor(Tone::leader), 1.8);
+  if (c.lagging) pen = QPen(toneColor(Tone::trouble), 1.8);
+  if (c.state == ReplicaState::out_of_sync) pen = dashedPen(toneColor(Tone::out_of_sync), 1.8, {4, 2.5});
+  if (c.state == ReplicaState::unknown) pen = dashedPen(toneColor(Tone::quiet), 1.2, {1, 3});
+  if (c.ground == CellGround::unreachable_leader) {
     pen = QPen(toneColor(Tone::loss), 2.6);
   } else if (r.adding || r.removing) {
-    pen.setColor(toneColor(Tone::adding));
-    pen.setDashPattern({1.5, 2});
+    pen = dashedPen(toneColor(Tone::adding), 1.8, {1.5, 2});
   }
-  const double in = pen.widthF() / 2;
-  const QRectF band = c.band.translated(-c.rect.topLeft());
-  const PieceLook look(c.state, r.adding || r.removing, level, pen.color().rgba(), fill.rgba(), bandColor(c.band_tone).rgba(), qRound(band.width()), qRound(band.height()));
+  const QColor fill = groundColor(c.ground);
+  const PieceLook look(c.state, r.adding || r.removing, level, pen.color().rgba(), fill.rgba());
   drawSprite(p, c.rect, look, [&](QPainter& painter, const QRectF& rect) {
-    paintBox(painter, shrunk(rect, in), radius, pen, fill);
-    if (band.isEmpty()) return;
-    painter.save();
-    painter.setClipRect(band.translated(rect.topLeft()), Qt::IntersectClip);
-    paintBox(painter, shrunk(rect, in), radius, pen, bandColor(c.band_tone));
-    painter.restore();
+    paintBox(painter, shrunk(rect, pen.widthF() / 2), level == Level::compact ? 5 : 8, pen, fill);
   });
 }
 
-void paintHighWatermark(QPainter& p, const CellLayout& c, Level level) {
-  if (c.hw_x < 0 || (c.hw_x > c.gap_label.rect.left() && c.hw_x < c.gap_label.rect.right())) return;
-  const double over = level == Level::compact ? 1 : 3;
-  p.fillRect(QRectF(c.hw_x - 1, c.log.lane.top() - over + 1, 2, c.log.lane.height() + 2 * over - 1), toneColor(Tone::high_watermark));
+void paintHighWatermark(QPainter& p, const CellLayout& c) {
+  if (c.hw_x < 0) return;
+  const QRectF lane = c.log.lane;
+  const double over = std::clamp(c.rect.bottom() - lane.bottom() - 2, 1.0, 5.0), above = c.role.bottom() <= lane.top() ? 1 : over;
+  p.fillRect(QRectF(c.hw_x - 1.5, lane.top() - above, 2, lane.height() + above + over).toRect(), toneColor(Tone::high_watermark));
 }
 
 }  // namespace
 
-QColor bandColor(Tone tone) { return mix(toneColor(Tone::panel), toneColor(tone), tone == Tone::loss ? 1 : 0.16); }
+QColor groundColor(CellGround ground) {
+  switch (ground) {
+    case CellGround::leader: return mix(toneColor(Tone::panel), toneColor(Tone::leader), 0.12);
+    case CellGround::unreachable_leader: return toneColor(Tone::loss_fill);
+    case CellGround::trouble: return mix(toneColor(Tone::panel), toneColor(Tone::trouble), 0.06);
+    case CellGround::offline: return toneColor(Tone::offline_fill);
+    case CellGround::plain: break;
+  }
+  return toneColor(Tone::panel);
+}
+
+void paintGlyphs(QPainter& p, const std::vector<Glyph>& glyphs) {
+  for (const Glyph& g : glyphs) drawIcon(p, g.icon, g.rect, toneColor(g.tone));
+}
 
 void paintGroupMark(QPainter& p, const GroupMark& mark, double y) {
   const QColor color = toneColor(Tone::packet_consume);
@@ -71,13 +63,11 @@ void paintGroupMark(QPainter& p, const GroupMark& mark, double y) {
 void paintCell(QPainter& p, const Fonts& f, const api::ReplicaView& r, const CellLayout& c, Level level) {
   paintFrame(p, c, r, level);
   const bool offline = c.state == ReplicaState::offline, troubled = explain::holds_up_commits(r.status()) || c.state == ReplicaState::out_of_sync;
-  paintLog(p, f, c.log, c.details ? LogColors::by_epoch : LogColors::by_state, offline);
-  paintGap(p, c.log.gap, troubled ? Tone::trouble : Tone::quiet, offline);
-  paintHighWatermark(p, c, level);
-  c.gap_label.tone == Tone::trouble ? paintCoveringText(p, f, c.gap_label, offline) : paintText(p, f, c.gap_label);
+  paintLog(p, f, c.log, {offline, c.details, troubled ? Tone::trouble : Tone::quiet});
+  paintHighWatermark(p, c);
   if (level != Level::compact)
     for (const GroupMark& mark : c.groups) paintGroupMark(p, mark, c.log.lane.bottom());
-  for (const Glyph& g : c.glyphs) drawIcon(p, g.icon, g.rect, toneColor(g.tone));
+  paintGlyphs(p, c.glyphs);
   paintTexts(p, f, c.texts);
 }
 

@@ -45,15 +45,16 @@ void paintTiny(QPainter& p, const api::BrokerView& b, const HeaderLayout& h) {
 
 }  // namespace
 
-void paintLagSlider(QPainter& p, const QRectF& s, Duration lag, Duration lag_time_max, bool hot) {
+void paintLagSlider(QPainter& p, const QRectF& s, Duration lag, Duration lag_time_max, bool hot, bool with_scale) {
   const double y = std::round(s.center().y()), x0 = lagX(s, {}), x1 = lagX(s, secs(60)), x = lagX(s, lag);
   const bool over = lag > lag_time_max && lag_time_max.us > 0;
   const QColor ink = toneColor(over ? Tone::loss : lag.us > 0 ? Tone::trouble : hot ? Tone::accent : Tone::quiet);
   p.setRenderHint(QPainter::Antialiasing);
   p.setPen(QPen(toneColor(Tone::panel_border), 3, Qt::SolidLine, Qt::RoundCap));
   p.drawLine(QLineF(x0, y, x1, y));
-  for (const Duration tick : kLagTicks) p.fillRect(QRectF(std::round(lagX(s, tick)) - 0.5, y - 4, 1, 8), toneColor(Tone::quiet));
-  if (lag_time_max.us > 0 && lag_time_max < secs(60)) {
+  for (const Duration tick : kLagTicks)
+    if (with_scale) p.fillRect(QRectF(std::round(lagX(s, tick)) - 0.5, y - 4, 1, 8), toneColor(Tone::quiet));
+  if (lag_time_max.us > 0 && lag_time_max < secs(60) && (with_scale || hot || lag.us > 0)) {
     // Beyond this mark a follower leaves the ISR. It can from half of that, because catching up takes two fetches.
     const double m = lagX(s, lag_time_max);
     p.setPen(QPen(withAlpha(toneColor(Tone::loss), 110), 3, Qt::SolidLine, Qt::RoundCap));
@@ -83,6 +84,9 @@ void paintColumnPanel(QPainter& p, const api::BrokerView& b, const QRectF& rect,
   } else if (!brokerIsUp(b)) {
     pen = dashedPen(toneColor(brokerIsDown(b) ? Tone::quiet : Tone::trouble), 1.2, {5, 4});
     fill = mix(toneColor(Tone::window), toneColor(Tone::offline_fill), 0.8);
+  } else if (b.any()) {
+    pen = QPen(toneColor(Tone::trouble), 1.8);
+    fill = mix(fill, toneColor(Tone::trouble), 0.07);
   }
   paintBox(p, shrunk(rect, 0.6), 12, selected ? QPen(toneColor(Tone::selection), 2) : pen, fill);
 }
@@ -122,14 +126,15 @@ void paintHeader(QPainter& p, const Fonts& f, const api::BrokerView& b, const He
     paintTexts(p, f, h.texts);
     return;
   }
-  paintStateGlyph(p, b, h.state_glyph);
+  if (!h.state_glyph.isEmpty()) paintStateGlyph(p, b, h.state_glyph);
   paintIndicators(p, h.indicators);
   if (!h.crown.isEmpty()) drawIcon(p, Icon::crown, h.crown, toneColor(h.crown_tone));
   if (!h.leaders_glyph.isEmpty()) drawIcon(p, Icon::crown, h.leaders_glyph, toneColor(Tone::text_dim));
   if (h.buttons.power.isEmpty()) return paintTexts(p, f, h.texts);
   const QString base = QStringLiteral("broker/%1").arg(b.id.v);
   for (const Control& button : brokerButtonControls(b, h.buttons)) paintBrokerButton(p, f, button, hovered, pressed);
-  paintLagSlider(p, h.lag, lag, lag_time_max, (hovered && hovered->id == base + "/lag") || (pressed && pressed->id == base + "/lag"));
+  const bool is_hot = (hovered && hovered->id == base + "/lag") || (pressed && pressed->id == base + "/lag");
+  if (!h.lag.isEmpty()) paintLagSlider(p, h.lag, lag, lag_time_max, is_hot, h.has_scale);
   paintTexts(p, f, h.texts);
 }
 

@@ -18,15 +18,17 @@ void paintSign(QPainter& p, const QRectF& box, Term term) {
       break;
     case Term::position: paintGroupMark(p, {std::round(x), -1}, std::round(box.center().y()) - 2); break;
     case Term::group_offset: paintGroupMark(p, {-1, std::round(x)}, std::round(box.center().y()) - 1); break;
-    case Term::list_in_isr: paintReplicaChip(p, {mid, ReplicaChip::Role::in_isr}); break;
-    case Term::request: drawIcon(p, Icon::circle, mid, toneColor(Tone::acks_all)); break;
-    case Term::answer: drawIcon(p, Icon::ring, mid, toneColor(Tone::packet_fetch)); break;
+    case Term::waiting:
+      for (const double dx : {-6.0, 0.0, 6.0})
+        drawIcon(p, Icon::circle, QRectF(x + dx - 3.5, box.center().y() - 3.5, 7, 7), toneColor(Tone::trouble));
+      break;
+    case Term::request: drawIcon(p, Icon::ring, mid, toneColor(Tone::packet_fetch)); break;
     case Term::ack: drawIcon(p, Icon::tick, mid, toneColor(Tone::good)); break;
     case Term::error: drawIcon(p, Icon::cross, mid, toneColor(Tone::packet_error)); break;
     case Term::lagging: drawIcon(p, Icon::hourglass, mid, toneColor(Tone::trouble)); break;
     case Term::new_leader: paintBox(p, cell, 3, QPen(toneColor(Tone::new_leader), 2.6), toneColor(Tone::panel)); break;
     case Term::leader:
-      paintBox(p, cell, 3, QPen(toneColor(Tone::leader), 1.6), bandColor(Tone::leader));
+      paintBox(p, cell, 3, QPen(toneColor(Tone::leader), 1.6), groundColor(CellGround::leader));
       drawIcon(p, Icon::crown, inner, toneColor(Tone::leader));
       break;
     case Term::in_sync:

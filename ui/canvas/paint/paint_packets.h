@@ -11,7 +11,6 @@ class QPainter;
 namespace hw::ui::canvas {
 
 struct PacketLook {
-  bool reduced_motion = false;
   /// While time stands still, an arrow shows each packet's direction.
   bool paused = false;
   /// The packet with a selection ring, if any.
@@ -19,8 +18,10 @@ struct PacketLook {
 };
 
 void paintPackets(QPainter& painter, const Fonts& fonts, const std::vector<TrafficMark>& marks, const PacketLook& look);
-/// Returns a rectangle that contains everything that is painted for the mark.
-QRectF paintedRect(const TrafficMark& mark, const PacketLook& look);
+/// Returns rectangles that contain everything that is painted for the mark.
+std::vector<QRectF> paintedRects(const TrafficMark& mark, const PacketLook& look);
+/// Paints the head of an arrow whose tip is at `tip`.
+void paintArrowHead(QPainter& painter, QPointF tip, QPointF direction, const QColor& color);
 /// Paints the bar across a cut link.
 void paintCut(QPainter& painter, QPointF at, QPointF direction);
 

@@ -35,9 +35,8 @@ void paintRecordsFrame(QPainter& p, const RecordsRow& r, bool chosen) {
   paintRowFrame(p, r.rect, pen, r.offline, chosen);
 }
 
-void paintRecordsLog(QPainter& p, const Fonts& f, const RecordsRow& r) {
-  paintLog(p, f, r.log, LogColors::by_acks, r.offline);
-  paintGap(p, r.log.gap, !r.offline && r.tone != Tone::in_sync ? Tone::trouble : Tone::quiet, r.offline);
+void paintRecordsLog(QPainter& p, const Fonts& f, const RecordsRow& r, bool details) {
+  paintLog(p, f, r.log, {r.offline, details, !r.offline && r.tone != Tone::in_sync ? Tone::trouble : Tone::quiet});
   const QRectF lane = r.log.lane;
   p.setRenderHint(QPainter::Antialiasing, false);
   p.setPen(QPen(toneColor(Tone::text_dim), 1, Qt::DotLine));
@@ -51,12 +50,12 @@ void paintRecordsBroker(QPainter& p, const Fonts& f, const Scene& s, const Recor
     if (t.rect.left() < r.log.lane.left()) paintText(p, f, t);
     else paintCoveringText(p, f, t, r.offline);
   }
-  paintCoveringText(p, f, r.gap_label, r.offline);
   const api::BrokerView* b = findBroker(*s.snapshot, r.broker);
   if (!b) return;
   for (const Control& button : brokerButtonControls(*b, r.buttons)) paintBrokerButton(p, f, button, hovered, pressed);
   const auto is_slider = [&](const Control* c) { return c && c->kind == ControlKind::lag && c->target.broker == r.broker; };
-  if (!r.lag_slider.isEmpty()) paintLagSlider(p, r.lag_slider, r.lag, s.snapshot->lag_time_max, is_slider(hovered) || is_slider(pressed));
+  const bool is_hot = is_slider(hovered) || is_slider(pressed);
+  if (!r.lag_slider.isEmpty()) paintLagSlider(p, r.lag_slider, r.lag, s.snapshot->lag_time_max, is_hot, s.layout.view.details);
 }
 
 /// The track is pale up to the group offset, full up to the position, and dashed over the unread records.
@@ -107,13 +106,12 @@ void paintGone(QPainter& p, const Fonts& f, const RecordsLayout& l, bool hot) {
   const QColor fill = l.loses ? mix(toneColor(Tone::panel), toneColor(Tone::loss_fill), 0.6) : mix(toneColor(Tone::panel), toneColor(Tone::good), 0.07);
   paintBox(p, shrunk(l.gone, 1), 9, dashedPen(toneColor(tone), hot ? 2 : 1.3, {2, 2.5}), fill);
   drawIcon(p, l.loses ? Icon::cross : Icon::tick, l.gone_glyph, toneColor(tone));
-  for (const RecordBox& b : l.gone_boxes) paintRecordBox(p, f, b, LogColors::by_acks, false);
+  for (const RecordBox& b : l.gone_boxes) paintRecordBox(p, f, b);
   paintTexts(p, f, l.gone_texts);
 }
 
 void paintRecordsHead(QPainter& p, const Fonts& f, const RecordsLayout& l, const Control* hovered) {
   paintIconButton(p, l.back, Icon::arrow_left, hovered && hovered->kind == ControlKind::records_back);
-  for (const ReplicaChip& chip : l.replicas) paintReplicaChip(p, chip);
   paintTopicControls(p, f, l.settings, hovered ? hovered->id : QString());
   const auto band = [&](const QRectF& rect, Tone tone, double part) {
     if (!rect.isEmpty()) paintBox(p, rect, 4, Qt::NoPen, mix(toneColor(Tone::panel), toneColor(tone), part));
@@ -122,6 +120,7 @@ void paintRecordsHead(QPainter& p, const Fonts& f, const RecordsLayout& l, const
   band(l.uncommitted, l.uncommitted_tone, 0.12);
   band(l.hw_flag, Tone::high_watermark, 1);
   paintTexts(p, f, l.texts);
+  paintStrikes(p, l.strikes);
 }
 
 }  // namespace
@@ -139,7 +138,7 @@ void paintRecords(QPainter& p, const Fonts& f, const Scene& s, const Control* ho
   }
   for (const RecordsRow& r : l.rows) {
     paintRecordsFrame(p, r, chosen(Selection::ofReplica(id, r.broker)));
-    paintRecordsLog(p, f, r);
+    paintRecordsLog(p, f, r, s.layout.view.details);
   }
   for (const RecordsGroupRow& r : l.groups) {
     const GroupTrack& first = r.tracks.front();
@@ -161,20 +160,22 @@ void paintRecords(QPainter& p, const Fonts& f, const Scene& s, const Control* ho
 void paintRecordTerm(QPainter& p, const Fonts& f, const LegendEntry& e) {
   if (const auto state = sharedOf(e.term)) return paintSharedBox(p, f, sharedSign(*state, e.sign.adjusted(0, -1, 0, 1)));
   const QRectF sign(std::round(e.sign.left()), std::round(e.sign.top()), e.sign.width(), e.sign.height());
-  if (e.term == Term::missing) return paintGap(p, sign, Tone::trouble, false);
   RecordBox box;
-  box.rect = e.term == Term::folded ? sign : sign.adjusted(4, 0, -3, 0);
+  box.rect = e.term == Term::folded ? sign : sign.adjusted(2, -1, -2, 1);
   box.count = e.term == Term::folded ? 2 : 1;
-  for (const auto& [term, look] : {std::pair(Term::uncommitted, Look::uncommitted), std::pair(Term::alone, Look::alone), std::pair(Term::divergent, Look::divergent),
-                                   std::pair(Term::deleted, Look::deleted), std::pair(Term::compacted, Look::compacted), std::pair(Term::above_high_watermark, Look::uncommitted)})
+  for (const auto& [term, look] :
+       {std::pair(Term::uncommitted, Look::uncommitted), std::pair(Term::alone, Look::alone),
+        std::pair(Term::divergent, Look::divergent), std::pair(Term::deleted, Look::deleted),
+        std::pair(Term::compacted, Look::compacted), std::pair(Term::above_high_watermark, Look::uncommitted),
+        std::pair(Term::missing, Look::missing)})
     if (term == e.term) box.look = look;
   if (e.term == Term::epoch) box.rect = QRectF(sign.topLeft(), QSizeF(8, sign.height()));
-  paintRecordBox(p, f, box, e.term == Term::epoch || e.term == Term::folded ? LogColors::by_epoch : LogColors::by_state, false);
+  paintRecordBox(p, f, box, {false, e.term == Term::epoch, Tone::trouble});
   if (e.term == Term::alone) p.fillRect(QRectF(box.rect.left(), sign.bottom() + 1, box.rect.width(), 2), toneColor(Tone::loss));
   if (e.term != Term::epoch) return;
   box.rect.translate(10, 0);
   box.epoch = 3;
-  paintRecordBox(p, f, box, LogColors::by_epoch, false);
+  paintRecordBox(p, f, box, {.by_epoch = true});
 }
 
 }  // namespace hw::ui::canvas

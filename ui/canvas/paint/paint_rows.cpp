@@ -27,17 +27,22 @@ void paintRowLabel(QPainter& p, const Fonts& f, const RowLabel& l, bool selected
                                                                                                    : Icon::warning;
     drawIcon(p, icon, l.glyph, toneColor(rowTroubleTone(l.trouble)));
   }
-  for (const ReplicaChip& chip : l.replicas) paintReplicaChip(p, chip);
   paintTexts(p, f, l.texts);
+  paintStrikes(p, l.strikes);
+}
+
+void paintStrikes(QPainter& p, const std::vector<QLineF>& strikes) {
+  p.setRenderHint(QPainter::Antialiasing);
+  p.setPen(QPen(toneColor(Tone::loss), 1.3, Qt::SolidLine, Qt::RoundCap));
+  for (const QLineF& strike : strikes) p.drawLine(strike);
 }
 
 void paintCountdowns(QPainter& p, const Fonts& f, const std::vector<Countdown>& all) {
   for (const Countdown& c : all) {
-    for (const QRectF& covered : {c.rect.adjusted(0, 1, 0, 0.5), c.crown}) p.fillRect(covered, c.band ? bandColor(*c.band) : toneColor(Tone::panel));
-    paintText(p, f, c.text);
-    if (c.cell.isEmpty()) continue;
-    paintBox(p, c.cell, 7, QPen(toneColor(c.text.tone), 2.4, Qt::DashLine, Qt::FlatCap));
-    drawIcon(p, Icon::crown, c.crown, withAlpha(toneColor(c.text.tone), 130));
+    if (!c.rect.isEmpty()) p.fillRect(c.rect.adjusted(0, 1, 0, 0), groundColor(c.ground));
+    paintTexts(p, f, c.texts);
+    for (const Glyph& g : c.glyphs) drawIcon(p, g.icon, g.rect, withAlpha(toneColor(g.tone), 130));
+    if (!c.cell.isEmpty()) paintBox(p, shrunk(c.cell, 0.5), 8, QPen(toneColor(c.tone), 2, Qt::DashLine, Qt::FlatCap));
   }
 }
 

@@ -39,79 +39,75 @@ std::optional<QRectF> roomForChip(const QRectF& bus, double middle, QSizeF size,
   return std::nullopt;
 }
 
-}  // namespace
-
-std::vector<LinkLine> linksOf(const Scene& s, const Selection& selection) {
-  std::vector<LinkLine> out;
-  if (s.layout.level == Level::overview) return out;
-  const auto [a, b] = s.layout.visibleRows();
-  if (b - a > 60) return out;
-  const auto add = [&](NodeId from, const api::PartitionView& p, bool out_of_sync) {
-    using Kind = Selection::Kind;
-    const NodeId to = node(p.leader);
-    const auto joins = [&](NodeId one, NodeId other) { return (one == from && other == to) || (one == to && other == from); };
-    const bool selected = (selection.kind == Kind::link && joins(selection.from, selection.to)) || (selection.kind == Kind::partition && selection.partition == p.id) ||
-                          (selection.kind == Kind::producer && from == node(selection.client.producer)) ||
-                          (selection.kind == Kind::consumer && from == node(selection.client.consumer));
-    const bool cut = any_of(s.layout.racks->other_links, [&](const api::LinkView& link) { return link.cut && joins(link.from, link.to); });
-    if (selected || cut || s.layout.view.details) out.push_back({from, to, p.id, selected, cut, out_of_sync});
-  };
-  for (int row = a; row < b; ++row) {
-    const Row& r = s.layout.rows[static_cast<std::size_t>(row)];
-    const api::PartitionView* p = partitionOf(*s.snapshot, r);
-    if (!p || p->leader.v < 0) continue;
-    const std::string& topic = s.snapshot->topics[static_cast<std::size_t>(r.topic)]->name;
-    for (const api::ReplicaView& v : p->replicas)
-      if (!v.leader && v.online) add(node(v.broker), *p, !v.in_isr);
-    for (const api::ProducerView& v : s.snapshot->producers)
-      if (v.running && v.topic == topic && (v.partition < 0 || v.partition == p->id.partition.v)) add(node(v.index), *p, false);
-    for (const api::ConsumerView& v : s.snapshot->consumers)
-      for (const api::AssignedPartition& x : v.assigned)
-        if (x.partition == p->id && v.running) add(node(v.index), *p, false);
-  }
-  return out;
+/// A request that waits behind another has not reached its own log, so its wire leads on to the log that holds up the connection.
+bool paintWaitBehind(QPainter& p, const Scene& s, const Wire& wire, const Route& route, const QColor& color) {
+  const Layout& l = s.layout;
+  const int row = l.rowOf(wire.behind), column = l.columnOf(BrokerId{wire.to.id});
+  if (row < 0 || column < 0 || wire.behind == wire.partition) return false;
+  const QRectF cell = l.cellRect(row, column);
+  const double x = std::round(l.columnX(column) - l.column_gap / 2) + 0.5, y = std::round(cell.center().y()) + 0.5;
+  QPolygonF points = route.points;
+  points.removeIf([x](QPointF point) { return point.x() > x - 6; });
+  // The route ends with a rounded corner, whose first point is on the lane.
+  const double lane = route.points[route.points.size() - 8].y();
+  points << roundedRoute({{x - 6, lane}, {x, lane}, {x, y}, {cell.left(), y}}, 5).points;
+  p.drawPolyline(points);
+  paintArrowHead(p, {cell.left(), y}, {1, 0}, color);
+  return true;
 }
 
-std::uint64_t linksKey(const Scene& s, const std::vector<LinkLine>& links) {
+void paintWire(QPainter& p, const Scene& s, const Wire& wire, const Route& route) {
+  const bool is_open = wire.state == Wire::State::open, is_broken = wire.state == Wire::State::broken;
+  const bool is_write = wire.from.kind == NodeKind::producer;
+  const QColor full = toneColor(is_open ? wireTone(*s.snapshot, wire.from, wire.to) : is_broken ? Tone::loss : Tone::trouble);
+  // Wires share their trunks, so a pale one is mixed with the ground rather than translucent.
+  const double strength = wire.selected ? 1 : is_open ? (is_write ? 0.42 : 0.28) : is_write ? 1 : 0.6;
+  const QColor color = mix(toneColor(Tone::window), full, strength);
+  const double width = wire.selected ? 2 : 1;
+  p.setPen(is_broken ? dashedPen(color, width, {3, 3}) : QPen(color, width));
+  p.setBrush(Qt::NoBrush);
+  if (paintWaitBehind(p, s, wire, route, color)) return;
+  p.drawPolyline(route.points);
+  const QPointF direction = route.points.back() - route.points[route.points.size() - 2];
+  const QPointF unit = direction / std::hypot(direction.x(), direction.y());
+  if (!is_broken) return paintArrowHead(p, route.at(1), unit, mix(color, full, 0.5));
+  // The cross is at the broker that fails a client, or at the follower that is cut off.
+  const double away = 9 / route.total();
+  const QPointF at = route.at(wire.to.kind == NodeKind::consumer ? away : 1 - away);
+  drawIcon(p, Icon::cross, QRectF(at - QPointF(6, 6), QSizeF(12, 12)), full);
+}
+
+}  // namespace
+
+std::uint64_t wiresKey(const Scene& s) {
   PieceLook look;
-  for (const LinkLine& k : links)
-    look.add(PieceLook(k.from.kind, k.from.id, k.to.id, k.partition.topic.v, k.partition.partition.v, k.selected, k.cut, k.out_of_sync).sum());
-  for (const LegendEntry& e : s.legend) look.add(e.term);  // It is kept with the links.
+  for (const Wire& w : s.wires) {
+    look.add(PieceLook(w.from.kind, w.from.id, w.to.kind, w.to.id, w.partition.topic.v, w.partition.partition.v).sum());
+    look.add(PieceLook(w.state, w.selected, w.behind.partition.v).sum());
+  }
+  for (const LegendEntry& e : s.legend) look.add(e.term);  // It is kept with the wires.
   for (const api::ProducerView& producer : s.snapshot->producers) look.add(producer.acks);
   for (const ProducerCard& c : s.sides.producers) look.add(c.rect.top());
-  for (const ConsumerCard& c : s.sides.consumers) look.add(PieceLook(c.rect.top(), c.rect.bottom()).sum());
+  for (const ConsumerCard& c : s.sides.consumers) look.add(c.rect.top());
   return look.sum();
 }
 
-void paintLinks(QPainter& p, const Scene& s, Router& router, const std::vector<LinkLine>& links) {
-  p.setRenderHint(QPainter::Antialiasing);
-  p.setBrush(Qt::NoBrush);
-  const Layout& l = s.layout;
-  const double left = l.left.right(), right = l.right.left(), bottom = l.rows_area.bottom();
-  const auto clients = count_if(links, [](const LinkLine& k) { return k.from.kind != NodeKind::broker; });
-  // A few links may be seen well; a hundred of them are only a hint.
-  const int alpha = std::clamp(static_cast<int>(90 * 20 / std::max<std::ptrdiff_t>(1, clients)), 34, 100);
-  NodeKind clipped = NodeKind::external;
+void paintWires(QPainter& p, const Scene& s, Router& router) {
   p.save();
-  for (const LinkLine& k : links) {
-    const Route* r = router.route(k.from, k.to, k.partition);
-    if (!r || !r->visible) continue;
-    if (k.from.kind != clipped) {
-      clipped = k.from.kind;
-      p.restore();
+  p.setRenderHint(QPainter::Antialiasing);
+  const Layout& l = s.layout;
+  // On a shared trunk, a wire in trouble lies over the others.
+  for (const Wire::State state : {Wire::State::open, Wire::State::broken, Wire::State::waiting}) {
+    for (const Wire& wire : s.wires) {
+      const Route* route = wire.state == state ? router.route(wire.from, wire.to, wire.partition) : nullptr;
+      if (route == nullptr || !route->visible) continue;
+      const double left = wire.from.kind == NodeKind::producer ? l.left.right() : l.rows_area.left();
+      const double right = wire.to.kind == NodeKind::consumer ? l.right.left() : l.rows_area.right();
       p.save();
-      p.setClipRect(clipped == NodeKind::broker     ? l.rows_area
-                    : clipped == NodeKind::producer ? QRectF(left, 0, l.rows_area.right() - left, bottom)
-                                                    : QRectF(l.rows_area.left(), 0, right - l.rows_area.left(), bottom),
-                    Qt::IntersectClip);
+      p.setClipRect(QRectF(left, 0, right - left, l.rows_area.bottom()), Qt::IntersectClip);
+      paintWire(p, s, wire, *route);
+      p.restore();
     }
-    const api::ProducerView* producer = k.from.kind == NodeKind::producer ? findProducer(*s.snapshot, ProducerIndex{k.from.id}) : nullptr;
-    const Tone tone = producer ? acksTone(producer->acks) : k.from.kind == NodeKind::consumer ? Tone::packet_consume : k.out_of_sync ? Tone::out_of_sync : Tone::link;
-    QPen pen(withAlpha(toneColor(tone), k.selected || k.out_of_sync ? 255 : k.from.kind == NodeKind::broker ? 150 : alpha), k.selected ? 2 : 1.1);
-    if (k.from.kind == NodeKind::broker) pen.setDashPattern({3, 3});
-    p.setPen(pen);
-    p.drawPolyline(r->points);
-    if (k.cut) paintCut(p, r->at(0.5), r->directionAt(0.5));
   }
   p.restore();
 }

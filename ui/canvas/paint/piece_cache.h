@@ -48,7 +48,7 @@ class PieceLook {
   std::size_t sum_ = 0;
 };
 
-enum class Piece : std::uint8_t { heading, labels, header, producer, group, consumer, died, hint, add, controllers };
+enum class Piece : std::uint8_t { heading, labels, header, producer, group, consumer, died, add, controllers };
 
 class PieceCache {
  public:

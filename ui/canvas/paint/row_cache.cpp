@@ -45,7 +45,7 @@ RowLook lookOfRow(const Scene& s, int row) {
   if (!p) return {};
   // While every replica keeps up, no text above the logs has a count.
   const auto keeps_up = [&](const api::ReplicaView& r) {
-    if (!r.online || !r.in_isr || r.throttled || r.adding || r.removing || r.dir_offline) return false;
+    if (p->last_stable.v >= 0 || !r.online || !r.in_isr || r.throttled || r.adding || r.removing || r.dir_offline) return false;
     const CellNote note = cellNoteOf(*s.snapshot, s.layout.view, *p, r);
     return !note.lagging && note.alone_from < 0 && !note.details;
   };
@@ -57,12 +57,11 @@ RowLook lookOfRow(const Scene& s, int row) {
 }
 
 QRectF scaleRect(const Scene& s, const Fonts& f, int row) {
-  const QRectF cell = s.layout.cellRect(row, 0), lane = barRect(cell, s.layout.level, f);
-  // A low cell has the label of the high watermark above its log, and a tall one has the label of the log end there.
-  const double line = f.height(FontRole::small);
-  const bool labels_below = lane.bottom() + line <= cell.bottom() && lane.top() - cell.top() < 2 * line + 12;
-  const QRectF strip(QPointF(s.layout.rows_area.left(), labels_below ? lane.top() - 4 : cell.top()), QPointF(s.layout.rows_area.right(), cell.bottom()));
-  return QRectF(strip.toAlignedRect()).intersected(s.layout.rowRect(row));
+  const Layout& l = s.layout;
+  const QRectF cell = l.cellRect(row, 0), lane = cellFrame(cell, l.level, l.view.details, f).lane;
+  // The details have offsets above and below the log.
+  const QRectF band = l.view.details ? cell : lane.adjusted(0, -6, 0, 6) & cell;
+  return QRectF(l.rows_area.left(), band.top(), l.rows_area.width(), band.height()).toAlignedRect();
 }
 
 void paintGround(QPainter& p, const Scene& s, const Selection& selection, const Underlay& underlay) {

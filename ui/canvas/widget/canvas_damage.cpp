@@ -96,11 +96,15 @@ QRectF areaOfCards(const std::vector<Card>& cards) {
 bool CanvasImpl::bringsOnlyPackets() const {
   const api::Snapshot& before = *snapshot;
   const api::Snapshot& after = *newest;
-  const auto same_producer = [](const api::ProducerView& a, const api::ProducerView& b) {
-    return a.ledger.sent == b.ledger.sent && a.ledger.acked == b.ledger.acked && a.ledger.failed == b.ledger.failed;
+  const auto same_wires = [](const auto& a, const auto& b) {
+    return !a.record || !b.record || (a.record->wires == b.record->wires && a.record->waits.empty() && b.record->waits.empty());
   };
-  const auto same_consumer = [](const api::ConsumerView& a, const api::ConsumerView& b) {
-    return a.records_read == b.records_read && a.lag == b.lag && a.standing == b.standing;
+  const auto same_producer = [&](const api::ProducerView& a, const api::ProducerView& b) {
+    return a.ledger.sent == b.ledger.sent && a.ledger.acked == b.ledger.acked && a.ledger.failed == b.ledger.failed &&
+           same_wires(a, b);
+  };
+  const auto same_consumer = [&](const api::ConsumerView& a, const api::ConsumerView& b) {
+    return a.records_read == b.records_read && a.lag == b.lag && a.standing == b.standing && same_wires(a, b);
   };
   const bool soon = before.now < after.now && after.now - before.now < millis(120) && !after.paused && after.tempo >= 1;
   return soon && !scene.records && !compared.all && held.broker.v < 0 && before.topics == after.topics &&
@@ -110,8 +114,7 @@ bool CanvasImpl::bringsOnlyPackets() const {
 }
 
 canvas::PacketLook CanvasImpl::packetLook() const {
-  return {reduced_motion, snapshot->paused,
-          selection.kind == Selection::Kind::packet ? std::optional(selection.packet) : std::nullopt};
+  return {snapshot->paused, selection.kind == Selection::Kind::packet ? std::optional(selection.packet) : std::nullopt};
 }
 
 const std::vector<canvas::TrafficMark>& CanvasImpl::trafficMarks() {
@@ -125,8 +128,11 @@ const std::vector<canvas::TrafficMark>& CanvasImpl::trafficMarks() {
     placed.rects.clear();
     painted = {};
   }
+  const std::ptrdiff_t before = std::ssize(placed.rects);
   for (const canvas::TrafficMark& mark : placed.marks)
-    placed.rects.push_back(canvas::paintedRect(mark, packetLook()).toAlignedRect());
+    for (const QRectF& rect : canvas::paintedRects(mark, packetLook())) placed.rects.push_back(rect.toAlignedRect());
+  placed.newest_rects = std::ssize(placed.rects) - before;
+  placed.is_painted = false;
   return placed.marks;
 }
 
@@ -134,14 +140,14 @@ bool CanvasImpl::keepsRoutes(const canvas::Layout& before) const {
   const canvas::Layout& now = scene.layout;
   return painted.snapshot && painted.records == 0 && !scene.records && before.rows_area == now.rows_area &&
          before.column_x0 == now.column_x0 && before.column_w == now.column_w && before.row_h == now.row_h &&
-         before.view.scroll_y == now.view.scroll_y && painted.links == canvas::linksKey(scene, links) &&
+         before.view.scroll_y == now.view.scroll_y && painted.links == canvas::wiresKey(scene) &&
          painted.producers_area == areaOfCards(scene.sides.producers) && differOnlyInTraffic(*painted.snapshot, *snapshot);
 }
 
 CanvasImpl::Painted CanvasImpl::shownNow() const {
   Painted next{
       snapshot,
-      canvas::linksKey(scene, links),
+      canvas::wiresKey(scene),
       scene.records ? lookOfRecords(scene) : 0,
       lookOfCards(scene.sides.producers).sum(),
       canvas::PieceLook(lookOfCards(scene.sides.consumers).sum(), lookOfCards(scene.sides.groups).sum(), scene.sides.died.texts)
@@ -162,10 +168,10 @@ CanvasImpl::Painted CanvasImpl::shownNow() const {
 }
 
 QRegion CanvasImpl::takeDamage(bool offsets_moved) {
-  const auto marks = static_cast<std::ptrdiff_t>(trafficMarks().size());
+  trafficMarks();
   const canvas::Layout& layout = scene.layout;
-  QRegion packets = regionOf(placed.rects);
-  placed.rects.erase(placed.rects.begin(), placed.rects.end() - marks);
+  QRegion packets = std::exchange(placed.is_painted, true) ? QRegion() : regionOf(placed.rects);
+  placed.rects.erase(placed.rects.begin(), placed.rects.end() - placed.newest_rects);
 
   const bool plain_view = !compared.all && (scene.records || layout.level != canvas::Level::overview);
   if (plain_view && !offsets_moved && painted.scene == made && differOnlyInTraffic(*snapshot, *snapshot)) {

@@ -35,16 +35,14 @@ struct CanvasImpl {
   explicit CanvasImpl(ClusterCanvas* canvas);
 
   ClusterCanvas* q;
-  std::shared_ptr<const api::Snapshot> snapshot;  // What is drawn: `newest` with `holds` applied.
+  std::shared_ptr<const api::Snapshot> snapshot;  // What is drawn. `newest` can be a little later, if it brings only packets.
   std::shared_ptr<const api::Snapshot> newest;
-  std::vector<canvas::LogHold> holds;
   std::function<QString(const Command&)> tool_line;
   const api::ClientFaults* client_faults = nullptr;
   canvas::ViewState view;
   canvas::Fonts fonts;
   canvas::Scene scene;
   std::unique_ptr<canvas::Router> router;
-  std::vector<canvas::LinkLine> links;
   canvas::Traffic traffic;
   canvas::OffsetMotion motion;
   canvas::LeaderMotion crowns;
@@ -61,8 +59,6 @@ struct CanvasImpl {
   QTimer halo;  // It runs while the ring around the pointer is shown.
   QPointF pointer{-100, -100};
   bool stale = true;  // the scene must be made anew
-  QString hint;
-  mutable std::pair<std::size_t, double> hint_height;  // Wrapping is slow, so the last result is kept with its key.
   std::vector<TopicPartition> detail;
   api::RecordsWanted looked;  // the core was told of it
   canvas::Compared compared;
@@ -100,8 +96,7 @@ struct CanvasImpl {
   void wake();
   void awaitFrame();
   void tick();
-  /// Makes `snapshot` from `newest` and the traffic.
-  void holdLogs();
+  void showNewest();
   /// Whether `newest` brings only packets and a few milliseconds, so that the scene can stay (canvas_damage.cpp).
   bool bringsOnlyPackets() const;
   /// The traffic as it is drawn now (canvas_damage.cpp).
@@ -111,6 +106,8 @@ struct CanvasImpl {
     quint64 scene = 0, traffic = 0;
     std::vector<canvas::TrafficMark> marks;
     std::vector<QRect> rects;  // Where marks may have been painted since the last frame.
+    std::ptrdiff_t newest_rects = 0;  // This many at the end belong to `marks`.
+    bool is_painted = false;   // Whether a frame has had those.
   } placed;
   /// What the last frame showed, as far as takeDamage() compares it.
   struct Painted {
@@ -150,25 +147,22 @@ struct CanvasImpl {
   void paintUnderPackets(QPainter& p, bool live);
   void paintRecordsScene(QPainter& p, bool live);
   void paintAddButtons(QPainter& p, bool live);
-  void paintFirstHint(QPainter& p, bool live);
   void paintPacketsAndAbove(QPainter& p, bool live);
-  void paintTopicHeadings(QPainter& p, bool live);
+  void paintTopicHeadings(QPainter& p, bool live, bool above_brokers);
   void paintLabels(QPainter& p, bool live);
   void paintHeaders(QPainter& p, bool live);
   void paintProducers(QPainter& p, bool live);
   void paintConsumers(QPainter& p, bool live);
   void paintMarkedBrokers(QPainter& p);
+  /// Dims every row but that of the followed record.
+  void paintVeil(QPainter& p);
   void paintOverlays(QPainter& p);
   void paintDrag(QPainter& p);
   QRectF controllersArea() const { return {scene.layout.strip.topLeft(), QPointF(scene.layout.strip.right(), scene.layout.headers.top())}; }
   /// Shows the what-if card of the broker that this control belongs to, or none.
   void pointAt(const canvas::Control* control);
-  QRectF hintRect() const;
-  /// The button that the hint speaks of.
-  QRectF hintTarget() const;
 
   void send(Command command);
-  void closeHint();
   void choose(const Selection& s, bool tell = true);
   bool isChosen(const Selection& s) const { return s == selection || is_among(marked, s); }
   void activateControl(const canvas::Control& c, QPointF at);

@@ -19,17 +19,7 @@ using namespace canvas;
 /// The halo goes when the pointer has rested for this long.
 constexpr int kHaloMs = 1500;
 
-void CanvasImpl::closeHint() {
-  if (hint.isEmpty()) return;
-  hint.clear();
-  q->update();
-  emit q->hintClosed();
-}
-
-void CanvasImpl::send(Command command) {
-  closeHint();
-  emit q->commandRequested(std::move(command));
-}
+void CanvasImpl::send(Command command) { emit q->commandRequested(std::move(command)); }
 
 void CanvasImpl::choose(const Selection& s, bool tell) {
   if (selection == s && marked.empty()) return;
@@ -87,8 +77,9 @@ void CanvasImpl::activateControl(const Control& c, QPointF at) {
       else emit q->messageRequested(CanvasText::tr("There is no topic to write to."));
       break;
     case ControlKind::send_record:
-      choose(Selection(c.target));  // A copy, because choosing lays the scene out again.
-      emit q->sendRecordRequested();
+      // A stopped producer has no queue and no connections.
+      if (const api::ProducerView* p = findProducer(*snapshot, c.target.client.producer))
+        send(p->running ? Command{cmd::ProducerQueue{p->name}} : Command{cmd::ProducerSend{p->name, {}}});
       break;
     case ControlKind::add_consumer:
       if (auto command = newConsumer(*snapshot)) send(*command);
@@ -113,7 +104,7 @@ Selection CanvasImpl::recordAt(const Control& cell, QPointF at) {
   const api::PartitionView* p = findPartition(*snapshot, cell.target.partition);
   const api::ReplicaView* r = p ? findReplica(*p, cell.target.broker) : nullptr;
   if (!r || scene.layout.level != Level::close) return cell.target;
-  const QRectF bar = barRect(cell.rect, scene.layout.level, fonts);
+  const QRectF bar = cellFrame(cell.rect, scene.layout.level, view.details, fonts).lane;
   if (!bar.contains(at)) return cell.target;
   const api::OffsetAxis axis = shownScale(scene, scene.layout.rowOf(p->id)).axis;
   const std::int64_t offset = axis.offset_at(at.x() - bar.left());
@@ -141,13 +132,14 @@ Selection CanvasImpl::hitThing(QPointF at) {
   if (found.kind != Selection::Kind::none || scene.records) return found;
   if (scene.at(at)) return {};  // a cell lies over a link
   best = 5;
-  for (const LinkLine& k : links) {
-    const Route* r = router->route(k.from, k.to, k.partition);
+  for (const Wire& k : scene.wires) {
+    const Route* r = k.from.id < 0 || k.to.id < 0 ? nullptr : router->route(k.from, k.to, k.partition);
     if (!r || !r->visible || !r->bounds().adjusted(-6, -6, 6, 6).contains(at)) continue;
     const double d = r->distanceTo(at);
     if (d < best) {
       best = d;
-      found = Selection::ofLink(k.from, k.to);
+      // A link goes from the node that sends the requests.
+      found = k.from.kind == NodeKind::producer ? Selection::ofLink(k.from, k.to) : Selection::ofLink(k.to, k.from);
     }
   }
   for (const api::LinkView& k : l.racks->other_links) {
@@ -161,7 +153,6 @@ void ClusterCanvas::mousePressEvent(QMouseEvent* e) {
   const QPointF at = e->position();
   d_->focus_visible = false;
   if (e->button() != Qt::LeftButton) return QWidget::mousePressEvent(e);
-  if (d_->hintRect().contains(at)) return d_->closeHint();
   d_->ensure();
   // A packet under the hand is meant, also where it lies over a cell.
   const Selection thing = d_->hitThing(at);
@@ -247,6 +238,8 @@ void ClusterCanvas::mouseReleaseEvent(QMouseEvent* e) {
 void ClusterCanvas::mouseDoubleClickEvent(QMouseEvent* e) {
   d_->ensure();
   const Control* c = d_->scene.at(e->position());
+  // The first click has turned Start into Stop, or the other way round.
+  if (c && (c->kind == ControlKind::power || c->kind == ControlKind::rack_kill || c->kind == ControlKind::rack_isolate)) return;
   if (e->button() != Qt::LeftButton || (c && (c->isButton() || c->kind == ControlKind::lag))) return mousePressEvent(e);
   Selection s = d_->hitThing(e->position());
   if (s.kind == Selection::Kind::none && c) s = c->target;

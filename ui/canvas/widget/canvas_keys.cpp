@@ -68,7 +68,7 @@ void CanvasImpl::moveFocus(Qt::Key key) {
     const double along = QPointF::dotProduct(d, dir);
     const double across = std::abs(d.x() * dir.y()) + std::abs(d.y() * dir.x());
     if (along < 4 || across > 3 * along + 40) continue;
-    const double cost = along + 2.2 * across;
+    const double cost = along + 4 * across;
     if (cost < best_cost) {
       best_cost = cost;
       best = &c;
@@ -111,7 +111,6 @@ void ClusterCanvas::keyPressEvent(QKeyEvent* e) {
         unsetCursor();
         return update();
       }
-      if (!d_->hint.isEmpty()) return d_->closeHint();
       if (d_->selection.kind != Selection::Kind::none) return d_->choose({});
       break;
     case Qt::Key_Left:

@@ -71,10 +71,13 @@ Html CanvasImpl::tipAt(QPointF at) {
     }
     return out + lineBreak() + CanvasText::tr("Right-click to add delay or packet loss, or to cut the link.");
   }
-  if (const Control* c = scene.at(at)) return foldTipAt(scene, fonts, *c, at) + tipOf(*c);
+  const std::optional<Term> term = termAt(scene, at);
+  const Html definition = term ? element("b", termText(*term)) + QStringLiteral(": ") + termMeaning(*term) : Html();
+  if (const Control* c = scene.at(at))
+    return (term ? definition + lineBreak() : Html()) + foldTipAt(scene, fonts, *c, at) + tipOf(*c);
   // Far away a mark is no control, but it still says what it is.
   const Selection mark = scene.layout.level == Level::overview && scene.layout.columnAt(at.x()) >= 0 ? scene.placeAt(at) : Selection();
-  if (mark.kind == Selection::Kind::none) return {};
+  if (mark.kind == Selection::Kind::none) return definition;
   return tipOf({QString(), mark.kind == Selection::Kind::replica ? ControlKind::cell : ControlKind::partition, {}, mark});
 }
 
@@ -132,7 +135,6 @@ QMenu* ClusterCanvas::makeMenu(const Selection& of) {
   const std::vector<MenuEntry> entries = menuFor(*d_->snapshot, of);
   fillMenu(menu, entries, [this](const std::vector<Command>& commands) {
     if (commands.size() == 1) return d_->send(commands.front());
-    d_->closeHint();
     emit commandsRequested(commands);
   });
   if (d_->tool_line) {

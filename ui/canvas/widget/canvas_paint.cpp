@@ -44,8 +44,8 @@ void CanvasImpl::paintUnderPackets(QPainter& p, bool live) {
   const Layout& l = scene.layout;
   p.setRenderHint(QPainter::TextAntialiasing);
   if (scene.records) return paintRecordsScene(p, live);
-  const Underlay underlay{linksKey(scene, links) * 2 + (scene.compared.all ? 1 : 0), [&](QPainter& painter) {
-                            paintLinks(painter, scene, *router, links);
+  const Underlay underlay{wiresKey(scene) * 2 + (scene.compared.all ? 1 : 0), [&](QPainter& painter) {
+                            paintWires(painter, scene, *router);
                             paintLegend(painter, fonts, scene.legend, l.level);
                           }};
   if (live) {
@@ -59,11 +59,11 @@ void CanvasImpl::paintUnderPackets(QPainter& p, bool live) {
     piece(p, live, Piece::controllers, 0, controllersArea(), PieceLook(lookOfControllers(scene.controllers).sum(), touchOf({})),
           [&](QPainter& painter) { paintControllers(painter, fonts, scene.controllers, l.strip, scene.find(hovered), scene.find(pressed)); });
 
-  if (!l.heading.isEmpty()) paintTopicHeadings(p, live);
+  paintTopicHeadings(p, live, true);
   p.save();
   const QRectF rows_all = l.rows_area.united(l.gutter).adjusted(0, 0, 2, 0);
   p.setClipRect(rows_all, Qt::IntersectClip);
-  if (l.heading.isEmpty()) paintTopicHeadings(p, live);
+  paintTopicHeadings(p, live, false);
   paintLabels(p, live);
   if (l.level == Level::overview) {
     paintFarGutter(p, fonts, *snapshot, l);
@@ -92,7 +92,7 @@ void CanvasImpl::paintUnderPackets(QPainter& p, bool live) {
   piece(p, live, Piece::died, 0, scene.sides.died.rect, PieceLook(scene.sides.died.texts, scene.sides.died.bad, scene.sides.died.already_bad, scene.sides.died.known),
         [&](QPainter& painter) { paintDied(painter, fonts, scene.sides.died); });
   paintScrollBarDifferences(p, scene);
-  paintFirstHint(p, live);
+  paintVeil(p);
   if (live) pieces.endFrame();
 }
 
@@ -144,9 +144,10 @@ QString CanvasImpl::touchOf(const Selection& thing) const {
   return out;
 }
 
-void CanvasImpl::paintTopicHeadings(QPainter& p, bool live) {
+void CanvasImpl::paintTopicHeadings(QPainter& p, bool live, bool above_brokers) {
   const Layout& l = scene.layout;
   for (const TopicHeading& h : scene.topics) {
+    if (h.above_brokers != above_brokers) continue;
     const auto topic = snapshot->topics[static_cast<std::size_t>(l.rows[static_cast<std::size_t>(h.row)].topic)]->index;
     const bool chosen = isChosen(Selection::ofTopic(topic));
     PieceLook look(h.texts, h.settings.labels, chosen, touchOf(Selection::ofTopic(topic)));
@@ -168,7 +169,7 @@ void CanvasImpl::paintLabels(QPainter& p, bool live) {
     for (const TextBox& t : r.texts) whole |= t.rect;
     const bool hot = pointed && pointed->rect == r.open_records;
     PieceLook look(r.rect, r.glyph, r.trouble, r.texts, chosen, hot);
-    for (const ReplicaChip& chip : r.replicas) look.add(chip.role);
+    look.add(r.strikes.size());
     piece(p, live, Piece::labels, r.row, whole | r.open_records, look, [&](QPainter& painter) { paintRowLabel(painter, fonts, r, chosen, hot); });
   }
 }
@@ -263,38 +264,16 @@ void CanvasImpl::paintOverlays(QPainter& p) {
   paintCaption(p, layoutCaption(scene));
 }
 
-void CanvasImpl::paintFirstHint(QPainter& p, bool live) {
-  if (const QRectF bubble = hintRect(); !bubble.isEmpty())
-    piece(p, live, Piece::hint, 0, bubble.adjusted(-5, -5, 5, 7), PieceLook(bubble, hint), [&](QPainter& painter) { paintHint(painter, fonts, hint, bubble); });
-  if (const QRectF target = hintTarget(); !target.isEmpty() && isInClip(p, target.adjusted(-4, -4, 4, 4)))
-    paintBox(p, grown(target, 1.5), 8, QPen(toneColor(Tone::accent), 3));
-}
-
-QRectF CanvasImpl::hintTarget() const {
-  if (hint.isEmpty() || scene.headers.empty() || scene.records) return {};
-  const QRectF power = scene.headers.back().buttons.power;
-  return power.right() > scene.layout.headers.right() ? QRectF() : power;
-}
-
-/// Under the cards, where there is nothing to hide.
-QRectF CanvasImpl::hintRect() const {
-  if (hintTarget().isEmpty() || !view.sides) return {};
-  const auto below = [&](const QRectF& column, double top, double bottom) {
-    const double room = column.width() - 20;
-    if (const std::size_t key = PieceLook(room, hint, fonts.width(FontRole::body, hint)).sum(); key != hint_height.first)
-      hint_height = {key, QFontMetricsF(fonts.font(FontRole::body)).boundingRect(QRectF(0, 0, room - 2 * kHintMargin, 400), Qt::TextWordWrap, hint).height()};
-    const double h = hint_height.second + 3 * kHintMargin;
-    return top + h > bottom ? QRectF() : QRectF(column.left() + 10, top, room, h);
-  };
-  const SideLayout& s = scene.sides;
+void CanvasImpl::paintVeil(QPainter& p) {
   const Layout& l = scene.layout;
-  double top = s.right_clip.top();
-  for (const ConsumerCard& c : s.consumers) top = std::max(top, c.rect.bottom());
-  const QRectF right = l.right.isEmpty() ? QRectF() : below(l.right, top + 14, (s.died.rect.isEmpty() ? l.rows_area.bottom() : s.died.rect.top()) - 10);
-  if (!right.isEmpty()) return right;
-  top = s.left_clip.top();
-  for (const ProducerCard& c : s.producers) top = std::max(top, c.rect.bottom());
-  return below(l.left, top + 14, s.left_clip.bottom() - 4);
+  const api::Caption* followed = followedRecord(*snapshot);
+  const int row = followed != nullptr ? l.rowOf(followed->what.partition) : -1;
+  if (row < 0) return;
+  const QRectF all(QPointF(l.left.right() + 10, l.rows_area.top()), QPointF(l.right.left() - 14, l.rows_area.bottom()));
+  const QRectF own = l.rowRect(row);
+  for (const QRectF& others :
+       {QRectF(all.topLeft(), QPointF(all.right(), own.top())), QRectF(QPointF(all.left(), own.bottom()), all.bottomRight())})
+    if (others.height() > 0) p.fillRect(others & all, withAlpha(toneColor(Tone::window), 185));
 }
 
 BrokerId CanvasImpl::dropTarget(QPointF at) const {

@@ -90,7 +90,6 @@ bool CanvasImpl::wheelRecords(QWheelEvent& e) {
 bool CanvasImpl::keyRecords(QKeyEvent& e) {
   switch (e.key()) {
     case Qt::Key_Escape:
-      if (!hint.isEmpty()) return false;
       setRecords({});
       return true;
     case Qt::Key_Home: return scrollRecords(-1e15), true;

@@ -40,7 +40,6 @@ void CanvasImpl::remake() {
   scene = makeScene(snapshot, view, fonts, selection, held);
   canvas::setCompared(scene, compared, fonts);
   view = scene.layout.view;  // scroll positions, brought into their bounds
-  links = linksOf(scene, selection);
   if (!keepsRoutes(before)) router = std::make_unique<Router>(scene);
   stale = false;
   ++made;
@@ -82,10 +81,6 @@ void CanvasImpl::tick() {
   const bool offsets = motion.advance(t - last_tick_ms);
   if (offsets && scene.records) stale = true;  // Its scene holds the place of every record.
   last_tick_ms = t;
-  if (traffic.holds() != holds) {
-    holdLogs();
-    fresh = true;
-  }
   const bool chips = assignments.advance(t);
   if (crowns.advance(t) || chips) {
     painted = {};
@@ -97,10 +92,9 @@ void CanvasImpl::tick() {
   }
 }
 
-void CanvasImpl::holdLogs() {
-  holds = traffic.holds();
+void CanvasImpl::showNewest() {
   const std::size_t brokers = snapshot->brokers.size();
-  snapshot = withHeldLogs(newest, holds);
+  snapshot = newest;
   stale = true;
   if (brokers == snapshot->brokers.size()) return;
   refont();
@@ -155,8 +149,8 @@ void CanvasImpl::tellDetail() {
     emit q->recordsWanted(look);
   }
   std::vector<TopicPartition> want;
-  if (scene.layout.level == Level::close || scene.layout.level == Level::middle) {
-    const auto [a, b] = scene.layout.visibleRows();
+  const auto [a, b] = scene.layout.visibleRows();
+  if (scene.layout.level < Level::compact || (scene.layout.level == Level::compact && b - a <= 24)) {
     for (int row = a; row < b; ++row)
       if (const auto* p = partitionOf(*snapshot, scene.layout.rows[static_cast<std::size_t>(row)])) want.push_back(p->id);
   }
@@ -195,7 +189,7 @@ void ClusterCanvas::apply(std::shared_ptr<const api::Snapshot> s) {
   if (!d_->reduced_motion && d_->newest) d_->crowns.startCopies(*d_->newest, *s, d_->now());
   d_->newest = std::move(s);
   d_->traffic.apply(*d_->newest, d_->now(), d_->view.show_control);
-  if (d_->traffic.holds() != d_->holds || !d_->bringsOnlyPackets()) d_->holdLogs();
+  if (!d_->bringsOnlyPackets()) d_->showNewest();
   if (rewound) d_->cache.invalidate();
   if (d_->held.broker.v >= 0 && !d_->lag_dragging) {
     const api::BrokerView* b = findBroker(*d_->snapshot, d_->held.broker);
@@ -305,7 +299,11 @@ void CanvasImpl::setOption(bool& option, bool on) {
   invalidate(true);
 }
 
-void ClusterCanvas::setShowDetails(bool on) { d_->setOption(d_->view.details, on); }
+void ClusterCanvas::setShowDetails(bool on) {
+  if (on == showDetails()) return;
+  d_->setOption(d_->view.details, on);
+  emit detailsChanged(on);
+}
 void ClusterCanvas::setShowControl(bool on) { d_->setOption(d_->view.show_control, on); }
 void ClusterCanvas::setShowInternal(bool on) { d_->setOption(d_->view.show_internal, on); }
 void ClusterCanvas::setFoldIdentical(bool on) { d_->setOption(d_->view.fold, on); }
@@ -322,10 +320,6 @@ void ClusterCanvas::setReducedMotion(bool on) {
 void ClusterCanvas::setFrameMs(int ms) { d_->frame_ms = ms; }
 void ClusterCanvas::setFilmTime(double ms) { d_->film_ms = ms; }
 int ClusterCanvas::frameMs() const { return d_->frame_ms; }
-void ClusterCanvas::setHint(const QString& text) {
-  d_->hint = text;
-  update();
-}
 bool ClusterCanvas::waits() const { return d_->snapshot->caption && d_->snapshot->caption->waits; }
 bool ClusterCanvas::showControl() const { return d_->view.show_control; }
 bool ClusterCanvas::showInternal() const { return d_->view.show_internal; }

@@ -63,7 +63,7 @@ class ClusterCanvas : public QWidget {
   void setShowControl(bool on);    // heartbeats, fencing and other traffic of the controller
   void setShowInternal(bool on);   // topics such as __consumer_offsets; hidden by default
   void setFoldIdentical(bool on);  // partitions that look alike become one counted row
-  void setReducedMotion(bool on);  // nothing glides: links light up instead
+  void setReducedMotion(bool on);  // Nothing glides or flashes.
   static constexpr int kFrameMs = 16;
   void setFrameMs(int ms);         // what moves is painted so often
   int frameMs() const;
@@ -81,8 +81,6 @@ class ClusterCanvas : public QWidget {
   void showRecord(TopicPartition partition, Offset offset);
   /// The partition that is shown so, or {-1,-1}.
   TopicPartition recordsShown() const;
-  /// A bubble, and a ring around the Stop button of the last broker, of which it speaks. Goes away with the first command. Empty: none.
-  void setHint(const QString& text);
 
   std::shared_ptr<const explain::RecentChanges> recentChanges() const;
   bool showControl() const;
@@ -136,6 +134,7 @@ class ClusterCanvas : public QWidget {
   void selectionShown(hw::ui::Selection selection);
   /// What other widgets change now is painted in the same frame as the canvas.
   void frameStarted();
+  void detailsChanged(bool on);
   /// Zoomed or scrolled.
   void viewChanged();
   /// A double click or Enter on something: show it in the inspector. (A double click on a partition shows its records instead.)
@@ -155,8 +154,6 @@ class ClusterCanvas : public QWidget {
   void faultRequested(const QString& fault, const std::string& client);
   /// A sentence for the person, such as why a greyed control does nothing.
   void messageRequested(QString text);
-  /// A person has read it, or done something.
-  void hintClosed();
 
  protected:
   void paintEvent(QPaintEvent* event) override;
