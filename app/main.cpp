@@ -325,6 +325,7 @@ void add_shot_options(CLI::App& shot, ShotArguments& arguments) {
   shot.add_option("--partition", arguments.options.partition, "Partition for the records view, such as test_repli-2 (default: the selected "
                                                               "partition, or the first one)");
   shot.add_flag("--curves", arguments.options.curves, "Shows charts of Kafka metrics above the timeline");
+  shot.add_flag("--details", arguments.options.details, "Adds the figures, timers and lanes of the Details button");
   shot.add_flag("--large-text", arguments.options.large_text, "Uses larger text");
 }
 

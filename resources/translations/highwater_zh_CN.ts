@@ -2267,6 +2267,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>%1后关闭完成</translation>
     </message>
     <message>
+        <source>Slow motion: the clock follows this record.</source>
+        <translation>慢动作：时钟跟着这条消息走。</translation>
+    </message>
+    <message>
         <source>Step %1 of %2: %3</source>
         <translation>第 %1 步，共 %2 步：%3</translation>
     </message>
@@ -3972,10 +3976,6 @@ writes</source>
         <translation>全部恢复(&amp;B)</translation>
     </message>
     <message>
-        <source>&amp;Broker %1</source>
-        <translation>&amp;Broker %1</translation>
-    </message>
-    <message>
         <source>&amp;Cluster</source>
         <translation>集群(&amp;C)</translation>
     </message>
@@ -3990,6 +3990,10 @@ writes</source>
     <message>
         <source>&amp;Export…</source>
         <translation>导出(&amp;E)…</translation>
+    </message>
+    <message>
+        <source>&amp;Failures</source>
+        <translation>故障(&amp;F)</translation>
     </message>
     <message>
         <source>&amp;File</source>
@@ -4092,10 +4096,6 @@ writes</source>
         <translation>停止(&amp;S)</translation>
     </message>
     <message>
-        <source>&amp;Tables</source>
-        <translation>表格(&amp;T)</translation>
-    </message>
-    <message>
         <source>&amp;Tables of brokers and partitions</source>
         <translation>Broker 与分区表格(&amp;T)</translation>
     </message>
@@ -4188,8 +4188,8 @@ writes</source>
         <translation>深色</translation>
     </message>
     <message>
-        <source>De&amp;mos</source>
-        <translation>演示(&amp;M)</translation>
+        <source>Demos</source>
+        <translation>演示</translation>
     </message>
     <message>
         <source>Det&amp;ails</source>
@@ -4206,10 +4206,6 @@ writes</source>
     <message>
         <source>Export a picture, a GIF, a page that plays the run, or a report</source>
         <translation>导出图片、GIF、可播放这次运行的网页或报告</translation>
-    </message>
-    <message>
-        <source>F&amp;ailure scenarios on this cluster</source>
-        <translation>在这个集群上执行故障场景(&amp;A)</translation>
     </message>
     <message>
         <source>Faster</source>
@@ -4496,8 +4492,8 @@ writes</source>
         <translation>选择该编号的 broker</translation>
     </message>
     <message>
-        <source>Selected &amp;broker</source>
-        <translation>选中的 &amp;broker</translation>
+        <source>Selected broker</source>
+        <translation>选中的 broker</translation>
     </message>
     <message>
         <source>Show all panels</source>
@@ -4508,8 +4504,8 @@ writes</source>
         <translation>显示或隐藏时间轴上方的 Kafka 指标图表</translation>
     </message>
     <message>
-        <source>Show or hide epochs, group offsets, fetch traffic, fold sizes and the what-if card</source>
-        <translation>显示或隐藏 epoch、消费组位移、拉取流量、折叠的条数和假设卡片</translation>
+        <source>Show or hide figures, timers, epochs and the timeline&apos;s lanes</source>
+        <translation>显示或隐藏数据、计时、epoch 与时间线的泳道</translation>
     </message>
     <message>
         <source>Show or hide the full-size tables of brokers and partitions</source>
@@ -4570,6 +4566,10 @@ writes</source>
     <message>
         <source>System default</source>
         <translation>系统默认</translation>
+    </message>
+    <message>
+        <source>Tables</source>
+        <translation>表格</translation>
     </message>
     <message>
         <source>Theme</source>
@@ -5120,12 +5120,28 @@ writes</source>
         </translation>
     </message>
     <message>
-        <source>A broker&apos;s response to a request.</source>
-        <translation>broker 发回的响应。</translation>
+        <source>A Kafka server. It stores replicas of partitions.</source>
+        <translation>一台 Kafka 服务器，负责存储分区的副本。</translation>
+    </message>
+    <message>
+        <source>A client that reads committed records.</source>
+        <translation>读取已提交消息的客户端。</translation>
+    </message>
+    <message>
+        <source>A client that writes records. Its wires lead to the brokers that it takes for the leaders.</source>
+        <translation>写入消息的客户端。它的连线通往它认为是 Leader 的 broker。</translation>
     </message>
     <message>
         <source>A consumer never reads past the high watermark.</source>
         <translation>消费者只能读取高水位之前的消息。</translation>
+    </message>
+    <message>
+        <source>A delay that is added to the fetches of this broker&apos;s followers.</source>
+        <translation>加在这个 broker 上各 Follower 每次拉取的延迟。</translation>
+    </message>
+    <message>
+        <source>A named stream of records, split into partitions.</source>
+        <translation>有名称的消息流，分成若干分区。</translation>
     </message>
     <message>
         <source>A newer record has the same key. Compaction keeps only the newest record of each key and does not change offsets.</source>
@@ -5136,12 +5152,16 @@ writes</source>
         <translation>挂起的进程无法处理停止信号。请强制终止它，或先恢复。</translation>
     </message>
     <message>
-        <source>A produce or fetch request in flight to a broker.</source>
-        <translation>正在发往 broker 的写入或拉取请求。</translation>
+        <source>A replica that fetches the leader&apos;s records, so that it can replace the leader.</source>
+        <translation>向 Leader 拉取消息的副本，以便在需要时接替 Leader。</translation>
     </message>
     <message>
         <source>A replication throttle limits how fast this replica catches up.</source>
         <translation>复制限速限制了此副本追赶的速度。</translation>
+    </message>
+    <message>
+        <source>A request or response without records, at its place on the wire. Pause to inspect or drop it.</source>
+        <translation>不含消息的请求或响应，画在它在连线上的位置。暂停后可以查看或丢弃它。</translation>
     </message>
     <message>
         <source>A static member that restarts within its session gets its partitions back without a rebalance.</source>
@@ -5196,6 +5216,10 @@ writes</source>
         <translation>Leader 已确认</translation>
     </message>
     <message>
+        <source>Acked in %1</source>
+        <translation>%1 后确认</translation>
+    </message>
+    <message>
         <source>Acked, above the HW</source>
         <translation>已确认，高于高水位</translation>
     </message>
@@ -5238,6 +5262,10 @@ writes</source>
     <message>
         <source>An error response. Hover over it to see the error.</source>
         <translation>错误响应。将鼠标悬停在上面可查看错误。</translation>
+    </message>
+    <message>
+        <source>An ordered log of records. Each record has a number, its offset.</source>
+        <translation>有顺序的消息日志。每条消息都有编号，也就是它的位移。</translation>
     </message>
     <message>
         <source>At %1, %2 detects the lost connection.</source>
@@ -5372,6 +5400,10 @@ writes</source>
         <translation>消费者目前无法读取这条消息。新 Leader 从它最后拉取到的高水位开始，因此前任 Leader 可能已经提交了这条消息。</translation>
     </message>
     <message>
+        <source>Consumers that divide the partitions of their topics among themselves.</source>
+        <translation>彼此分摊主题各分区的一组消费者。</translation>
+    </message>
+    <message>
         <source>Controller</source>
         <translation>控制器</translation>
     </message>
@@ -5458,6 +5490,10 @@ writes</source>
     <message>
         <source>Delay the link to</source>
         <translation>延迟链路</translation>
+    </message>
+    <message>
+        <source>Delayed</source>
+        <translation>读取延迟</translation>
     </message>
     <message>
         <source>Delete the topic</source>
@@ -5622,6 +5658,10 @@ writes</source>
         <translation>拉取响应（消费者）</translation>
     </message>
     <message>
+        <source>Follower</source>
+        <translation>Follower</translation>
+    </message>
+    <message>
         <source>Freeze the fetcher</source>
         <translation>冻结拉取</translation>
     </message>
@@ -5706,10 +5746,6 @@ writes</source>
     <message>
         <source>If this leader died now, the partition would go offline: %1.</source>
         <translation>若这个 Leader 现在故障，分区将离线：%1。</translation>
-    </message>
-    <message>
-        <source>In sync</source>
-        <translation>同步</translation>
     </message>
     <message>
         <source>In the ELR</source>
@@ -5968,6 +6004,10 @@ writes</source>
         <translation>新 Leader，来自 broker %1</translation>
     </message>
     <message>
+        <source>Next</source>
+        <translation>即将接任</translation>
+    </message>
+    <message>
         <source>No ack for %1 s</source>
         <translation>%1 秒未获确认</translation>
     </message>
@@ -6010,6 +6050,10 @@ writes</source>
     <message>
         <source>No group</source>
         <translation>无消费组</translation>
+    </message>
+    <message>
+        <source>No heartbeat</source>
+        <translation>没有心跳</translation>
     </message>
     <message>
         <source>No heartbeat for %1</source>
@@ -6128,10 +6172,6 @@ writes</source>
         <translation>丢包</translation>
     </message>
     <message>
-        <source>Partition %1</source>
-        <translation>分区 %1</translation>
-    </message>
-    <message>
         <source>Pause broker %1 (SIGSTOP)</source>
         <translation>挂起 broker %1（SIGSTOP）</translation>
     </message>
@@ -6240,6 +6280,10 @@ writes</source>
         <translation>不在 Leader 日志中的消息。这个副本再次跟随 Leader 时，会截断这些消息。</translation>
     </message>
     <message>
+        <source>Records that the producer holds for this partition until they are acknowledged.</source>
+        <translation>生产者为这个分区保留、尚未得到确认的消息。</translation>
+    </message>
+    <message>
         <source>Remove an injected fault</source>
         <translation>移除注入的故障</translation>
     </message>
@@ -6262,10 +6306,6 @@ writes</source>
     <message>
         <source>Replicas</source>
         <translation>副本</translation>
-    </message>
-    <message>
-        <source>Replicas, in order</source>
-        <translation>副本（按顺序）</translation>
     </message>
     <message>
         <source>Replicas: %1</source>
@@ -6348,20 +6388,20 @@ writes</source>
         <translation>滚动消息</translation>
     </message>
     <message>
-        <source>Send a record</source>
-        <translation>发送一条消息</translation>
-    </message>
-    <message>
-        <source>Send a record with the topic and acks of %1</source>
-        <translation>以 %1 的主题和 acks 发送一条消息</translation>
-    </message>
-    <message>
         <source>Send a record…</source>
         <translation>发送一条消息…</translation>
     </message>
     <message>
         <source>Send and trace one record</source>
         <translation>发送并跟踪一条消息</translation>
+    </message>
+    <message>
+        <source>Send one</source>
+        <translation>发送一条</translation>
+    </message>
+    <message>
+        <source>Send one record with %1</source>
+        <translation>用 %1 发送一条消息</translation>
     </message>
     <message>
         <source>Sent</source>
@@ -6422,6 +6462,10 @@ writes</source>
     <message>
         <source>Slowest record</source>
         <translation>最慢的消息</translation>
+    </message>
+    <message>
+        <source>Slows the clock and follows the record to the consumer.</source>
+        <translation>放慢时钟，跟着这条消息直到消费者。</translation>
     </message>
     <message>
         <source>Stale</source>
@@ -6528,6 +6572,10 @@ writes</source>
         <translation>已停止</translation>
     </message>
     <message>
+        <source>Stopping</source>
+        <translation>停止中</translation>
+    </message>
+    <message>
         <source>Thaw the fetcher</source>
         <translation>解冻拉取</translation>
     </message>
@@ -6592,6 +6640,10 @@ writes</source>
         <translation>这是单向延迟。点击可更改延迟或切断链路。</translation>
     </message>
     <message>
+        <source>The election of a leader that is not in the ISR, and may lack records.</source>
+        <translation>从 ISR 之外选出 Leader，它可能缺少消息。</translation>
+    </message>
+    <message>
         <source>The follower is still in the ISR, but is at least 1 s behind or held back that long. acks=all waits for it.</source>
         <translation>这个 Follower 仍在 ISR 中，但落后或被延迟至少 1 秒。acks=all 会等待它。</translation>
     </message>
@@ -6628,6 +6680,10 @@ writes</source>
         <translation>日志中没有此刻的 Leader 或 ISR。</translation>
     </message>
     <message>
+        <source>The number of brokers that store each partition.</source>
+        <translation>存储每个分区的 broker 数量。</translation>
+    </message>
+    <message>
         <source>The offset of the next record that a consumer reads.</source>
         <translation>消费者接下来要读取的消息的位移。</translation>
     </message>
@@ -6646,6 +6702,10 @@ writes</source>
     <message>
         <source>The packet is blocked by a cut link.</source>
         <translation>数据包因链路切断而受阻。</translation>
+    </message>
+    <message>
+        <source>The part of the cluster that watches the brokers&apos; heartbeats and elects leaders.</source>
+        <translation>集群中监视 broker 心跳并选举 Leader 的角色。</translation>
     </message>
     <message>
         <source>The partition has a leader. An unclean election applies only to offline partitions.</source>
@@ -6718,6 +6778,10 @@ writes</source>
     <message>
         <source>The replica&apos;s log directory is offline, so its requests fail with KAFKA_STORAGE_ERROR.</source>
         <translation>副本的日志目录已离线，因此对它的请求会以 KAFKA_STORAGE_ERROR 失败。</translation>
+    </message>
+    <message>
+        <source>The replicas that must have a record before the producer gets an acknowledgement.</source>
+        <translation>生产者收到确认之前，哪些副本必须已有这条消息。</translation>
     </message>
     <message>
         <source>The share group gave up on the record. The start offset stays here until the leader writes a dead letter or that write fails.</source>
@@ -6896,6 +6960,10 @@ writes</source>
         <translation>
             <numerusform>若选出其他副本，最多丢失 %1 条消息</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Up to date</source>
+        <translation>已读到最新</translation>
     </message>
     <message>
         <source>Value: %1</source>
@@ -7130,6 +7198,10 @@ writes</source>
         <translation>被位移 %1 的毒消息阻塞</translation>
     </message>
     <message>
+        <source>broker</source>
+        <translation>broker</translation>
+    </message>
+    <message>
         <source>broker %1</source>
         <translation>broker %1</translation>
     </message>
@@ -7196,6 +7268,14 @@ writes</source>
     <message>
         <source>connection lost</source>
         <translation>连接断开</translation>
+    </message>
+    <message>
+        <source>consumer</source>
+        <translation>消费者</translation>
+    </message>
+    <message>
+        <source>consumer group</source>
+        <translation>消费者组</translation>
     </message>
     <message>
         <source>consumer position</source>
@@ -7318,6 +7398,10 @@ writes</source>
         <translation>已隔离，但以为自己是 Leader</translation>
     </message>
     <message>
+        <source>fetch</source>
+        <translation>拉取</translation>
+    </message>
+    <message>
         <source>fetch delay %1</source>
         <translation>拉取延迟 %1</translation>
     </message>
@@ -7392,10 +7476,6 @@ writes</source>
     <message>
         <source>high watermark</source>
         <translation>高水位</translation>
-    </message>
-    <message>
-        <source>high watermark (HW)</source>
-        <translation>高水位（HW）</translation>
     </message>
     <message>
         <source>idle: no free partition</source>
@@ -7772,6 +7852,10 @@ writes</source>
         <translation>%1 后过期</translation>
     </message>
     <message>
+        <source>partition</source>
+        <translation>分区</translation>
+    </message>
+    <message>
         <source>partition %1</source>
         <translation>分区 %1</translation>
     </message>
@@ -7802,6 +7886,10 @@ writes</source>
     <message>
         <source>processed once: %1, processed twice: %2, skipped: %3</source>
         <translation>处理一次：%1，重复处理：%2，已跳过：%3</translation>
+    </message>
+    <message>
+        <source>producer</source>
+        <translation>生产者</translation>
     </message>
     <message>
         <source>producer %1</source>
@@ -7844,10 +7932,6 @@ writes</source>
         <translation>移除中</translation>
     </message>
     <message>
-        <source>replica in the ISR</source>
-        <translation>在 ISR 中的副本</translation>
-    </message>
-    <message>
         <source>replication factor %1</source>
         <translation>副本因子 %1</translation>
     </message>
@@ -7858,10 +7942,6 @@ writes</source>
     <message>
         <source>request</source>
         <translation>请求</translation>
-    </message>
-    <message>
-        <source>response</source>
-        <translation>响应</translation>
     </message>
     <message>
         <source>retention overtakes it in %1</source>
@@ -7956,6 +8036,10 @@ writes</source>
         <translation>墓碑：值为 null，用于删除该键</translation>
     </message>
     <message>
+        <source>topic</source>
+        <translation>主题</translation>
+    </message>
+    <message>
         <source>truncated on broker %1 at %2: not in the leader&apos;s log</source>
         <translation>于 %2 从 broker %1 截断：不在 Leader 的日志中</translation>
     </message>
@@ -8006,6 +8090,10 @@ writes</source>
     <message>
         <source>voting, epoch %1</source>
         <translation>投票中，epoch %1</translation>
+    </message>
+    <message>
+        <source>waiting</source>
+        <translation>等待中</translation>
     </message>
     <message>
         <source>waiting for partitions</source>
@@ -8096,6 +8184,10 @@ writes</source>
     <message>
         <source>Ahead in this run: %1</source>
         <translation>本次运行即将发生：%1</translation>
+    </message>
+    <message>
+        <source>Click Send one, or kill a broker.</source>
+        <translation>点击“发送一条”，或强制终止一个 broker。</translation>
     </message>
     <message>
         <source>Exercise: read the canvas, and then act.</source>
@@ -10630,8 +10722,16 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
 <context>
     <name>hw::ui::PanelBar</name>
     <message>
-        <source>All panels</source>
-        <translation>所有面板</translation>
+        <source>Details</source>
+        <translation>详细信息</translation>
+    </message>
+    <message>
+        <source>Panels</source>
+        <translation>面板</translation>
+    </message>
+    <message>
+        <source>Show or hide figures, timers, epochs and the timeline&apos;s lanes (O)</source>
+        <translation>显示或隐藏数据、计时、epoch 与时间线的泳道（O）</translation>
     </message>
     <message>
         <source>Show or hide the %1 panel</source>
@@ -10757,10 +10857,6 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
 </context>
 <context>
     <name>hw::ui::Presenter</name>
-    <message>
-        <source>Stop or kill a broker and watch its leaders move</source>
-        <translation>停止或强制终止一个 broker，观察它的 Leader 迁移</translation>
-    </message>
     <message>
         <source>Window blanked. Press any key to restore it.</source>
         <translation>窗口已遮住。按任意键即可恢复。</translation>

@@ -2267,6 +2267,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>%1後關閉完成</translation>
     </message>
     <message>
+        <source>Slow motion: the clock follows this record.</source>
+        <translation>慢動作：時鐘跟著這則訊息走。</translation>
+    </message>
+    <message>
         <source>Step %1 of %2: %3</source>
         <translation>第 %1 步，共 %2 步：%3</translation>
     </message>
@@ -3972,10 +3976,6 @@ writes</source>
         <translation>全部恢復(&amp;B)</translation>
     </message>
     <message>
-        <source>&amp;Broker %1</source>
-        <translation>&amp;Broker %1</translation>
-    </message>
-    <message>
         <source>&amp;Cluster</source>
         <translation>叢集(&amp;C)</translation>
     </message>
@@ -3990,6 +3990,10 @@ writes</source>
     <message>
         <source>&amp;Export…</source>
         <translation>匯出(&amp;E)…</translation>
+    </message>
+    <message>
+        <source>&amp;Failures</source>
+        <translation>故障(&amp;F)</translation>
     </message>
     <message>
         <source>&amp;File</source>
@@ -4092,10 +4096,6 @@ writes</source>
         <translation>停止(&amp;S)</translation>
     </message>
     <message>
-        <source>&amp;Tables</source>
-        <translation>表格(&amp;T)</translation>
-    </message>
-    <message>
         <source>&amp;Tables of brokers and partitions</source>
         <translation>Broker 與分割區表格(&amp;T)</translation>
     </message>
@@ -4188,8 +4188,8 @@ writes</source>
         <translation>深色</translation>
     </message>
     <message>
-        <source>De&amp;mos</source>
-        <translation>示範(&amp;M)</translation>
+        <source>Demos</source>
+        <translation>示範</translation>
     </message>
     <message>
         <source>Det&amp;ails</source>
@@ -4206,10 +4206,6 @@ writes</source>
     <message>
         <source>Export a picture, a GIF, a page that plays the run, or a report</source>
         <translation>匯出圖片、GIF、可播放這次執行的網頁或報告</translation>
-    </message>
-    <message>
-        <source>F&amp;ailure scenarios on this cluster</source>
-        <translation>在這個叢集上執行故障情境(&amp;A)</translation>
     </message>
     <message>
         <source>Faster</source>
@@ -4496,8 +4492,8 @@ writes</source>
         <translation>選取該編號的 broker</translation>
     </message>
     <message>
-        <source>Selected &amp;broker</source>
-        <translation>選取的 &amp;broker</translation>
+        <source>Selected broker</source>
+        <translation>選取的 broker</translation>
     </message>
     <message>
         <source>Show all panels</source>
@@ -4508,8 +4504,8 @@ writes</source>
         <translation>顯示或隱藏時間軸上方的 Kafka 指標圖表</translation>
     </message>
     <message>
-        <source>Show or hide epochs, group offsets, fetch traffic, fold sizes and the what-if card</source>
-        <translation>顯示或隱藏 epoch、群組位移、擷取流量、摺疊的筆數與假設卡片</translation>
+        <source>Show or hide figures, timers, epochs and the timeline&apos;s lanes</source>
+        <translation>顯示或隱藏數據、計時、epoch 與時間軸的泳道</translation>
     </message>
     <message>
         <source>Show or hide the full-size tables of brokers and partitions</source>
@@ -4570,6 +4566,10 @@ writes</source>
     <message>
         <source>System default</source>
         <translation>系統預設</translation>
+    </message>
+    <message>
+        <source>Tables</source>
+        <translation>表格</translation>
     </message>
     <message>
         <source>Theme</source>
@@ -5120,12 +5120,28 @@ writes</source>
         </translation>
     </message>
     <message>
-        <source>A broker&apos;s response to a request.</source>
-        <translation>broker 傳回的回應。</translation>
+        <source>A Kafka server. It stores replicas of partitions.</source>
+        <translation>一台 Kafka 伺服器，負責儲存分割區的副本。</translation>
+    </message>
+    <message>
+        <source>A client that reads committed records.</source>
+        <translation>讀取已提交訊息的用戶端。</translation>
+    </message>
+    <message>
+        <source>A client that writes records. Its wires lead to the brokers that it takes for the leaders.</source>
+        <translation>寫入訊息的用戶端。它的連線通往它認為是 Leader 的 broker。</translation>
     </message>
     <message>
         <source>A consumer never reads past the high watermark.</source>
         <translation>消費者只能讀取高水位之前的訊息。</translation>
+    </message>
+    <message>
+        <source>A delay that is added to the fetches of this broker&apos;s followers.</source>
+        <translation>加在這個 broker 上各 Follower 每次抓取的延遲。</translation>
+    </message>
+    <message>
+        <source>A named stream of records, split into partitions.</source>
+        <translation>有名稱的訊息串流，分成數個分割區。</translation>
     </message>
     <message>
         <source>A newer record has the same key. Compaction keeps only the newest record of each key and does not change offsets.</source>
@@ -5136,12 +5152,16 @@ writes</source>
         <translation>凍住的行程無法處理停止訊號。請強制終止它，或先解凍。</translation>
     </message>
     <message>
-        <source>A produce or fetch request in flight to a broker.</source>
-        <translation>正在傳送給 broker 的寫入或抓取請求。</translation>
+        <source>A replica that fetches the leader&apos;s records, so that it can replace the leader.</source>
+        <translation>向 Leader 抓取訊息的副本，以便在需要時接替 Leader。</translation>
     </message>
     <message>
         <source>A replication throttle limits how fast this replica catches up.</source>
         <translation>複寫限速限制了這個副本追趕的速度。</translation>
+    </message>
+    <message>
+        <source>A request or response without records, at its place on the wire. Pause to inspect or drop it.</source>
+        <translation>不含訊息的請求或回應，畫在它於連線上的位置。暫停後可以檢視或丟棄它。</translation>
     </message>
     <message>
         <source>A static member that restarts within its session gets its partitions back without a rebalance.</source>
@@ -5196,6 +5216,10 @@ writes</source>
         <translation>Leader 已確認</translation>
     </message>
     <message>
+        <source>Acked in %1</source>
+        <translation>%1 後確認</translation>
+    </message>
+    <message>
         <source>Acked, above the HW</source>
         <translation>已確認，高於高水位</translation>
     </message>
@@ -5238,6 +5262,10 @@ writes</source>
     <message>
         <source>An error response. Hover over it to see the error.</source>
         <translation>錯誤回應。將游標移到上面可查看錯誤。</translation>
+    </message>
+    <message>
+        <source>An ordered log of records. Each record has a number, its offset.</source>
+        <translation>有順序的訊息日誌。每則訊息都有編號，也就是它的位移。</translation>
     </message>
     <message>
         <source>At %1, %2 detects the lost connection.</source>
@@ -5372,6 +5400,10 @@ writes</source>
         <translation>消費者目前無法讀取這則訊息。新 Leader 從它最後抓取到的高水位開始，因此前任 Leader 可能已經提交了這則訊息。</translation>
     </message>
     <message>
+        <source>Consumers that divide the partitions of their topics among themselves.</source>
+        <translation>彼此分攤主題各分割區的一組消費者。</translation>
+    </message>
+    <message>
         <source>Controller</source>
         <translation>控制器</translation>
     </message>
@@ -5458,6 +5490,10 @@ writes</source>
     <message>
         <source>Delay the link to</source>
         <translation>延遲鏈路</translation>
+    </message>
+    <message>
+        <source>Delayed</source>
+        <translation>讀取延遲</translation>
     </message>
     <message>
         <source>Delete the topic</source>
@@ -5622,6 +5658,10 @@ writes</source>
         <translation>抓取回應（消費者）</translation>
     </message>
     <message>
+        <source>Follower</source>
+        <translation>Follower</translation>
+    </message>
+    <message>
         <source>Freeze the fetcher</source>
         <translation>停住抓取</translation>
     </message>
@@ -5706,10 +5746,6 @@ writes</source>
     <message>
         <source>If this leader died now, the partition would go offline: %1.</source>
         <translation>若這個 Leader 現在故障，分割區將離線：%1。</translation>
-    </message>
-    <message>
-        <source>In sync</source>
-        <translation>同步</translation>
     </message>
     <message>
         <source>In the ELR</source>
@@ -5968,6 +6004,10 @@ writes</source>
         <translation>新 Leader，來自 broker %1</translation>
     </message>
     <message>
+        <source>Next</source>
+        <translation>即將接任</translation>
+    </message>
+    <message>
         <source>No ack for %1 s</source>
         <translation>%1 秒未獲確認</translation>
     </message>
@@ -6010,6 +6050,10 @@ writes</source>
     <message>
         <source>No group</source>
         <translation>無群組</translation>
+    </message>
+    <message>
+        <source>No heartbeat</source>
+        <translation>沒有心跳</translation>
     </message>
     <message>
         <source>No heartbeat for %1</source>
@@ -6128,10 +6172,6 @@ writes</source>
         <translation>丟包</translation>
     </message>
     <message>
-        <source>Partition %1</source>
-        <translation>分割區 %1</translation>
-    </message>
-    <message>
         <source>Pause broker %1 (SIGSTOP)</source>
         <translation>凍住 broker %1（SIGSTOP）</translation>
     </message>
@@ -6240,6 +6280,10 @@ writes</source>
         <translation>不在 Leader 日誌中的訊息。這個副本再次跟隨 Leader 時，會截斷這些訊息。</translation>
     </message>
     <message>
+        <source>Records that the producer holds for this partition until they are acknowledged.</source>
+        <translation>生產者為這個分割區保留、尚未獲得確認的訊息。</translation>
+    </message>
+    <message>
         <source>Remove an injected fault</source>
         <translation>移除注入的故障</translation>
     </message>
@@ -6262,10 +6306,6 @@ writes</source>
     <message>
         <source>Replicas</source>
         <translation>副本</translation>
-    </message>
-    <message>
-        <source>Replicas, in order</source>
-        <translation>副本（依順序）</translation>
     </message>
     <message>
         <source>Replicas: %1</source>
@@ -6348,20 +6388,20 @@ writes</source>
         <translation>捲動訊息</translation>
     </message>
     <message>
-        <source>Send a record</source>
-        <translation>送出一則訊息</translation>
-    </message>
-    <message>
-        <source>Send a record with the topic and acks of %1</source>
-        <translation>以 %1 的主題與 acks 送出一則訊息</translation>
-    </message>
-    <message>
         <source>Send a record…</source>
         <translation>送出一則訊息…</translation>
     </message>
     <message>
         <source>Send and trace one record</source>
         <translation>送出並追蹤一則訊息</translation>
+    </message>
+    <message>
+        <source>Send one</source>
+        <translation>送出一則</translation>
+    </message>
+    <message>
+        <source>Send one record with %1</source>
+        <translation>用 %1 送出一則訊息</translation>
     </message>
     <message>
         <source>Sent</source>
@@ -6422,6 +6462,10 @@ writes</source>
     <message>
         <source>Slowest record</source>
         <translation>最慢的訊息</translation>
+    </message>
+    <message>
+        <source>Slows the clock and follows the record to the consumer.</source>
+        <translation>放慢時鐘，跟著這則訊息直到消費者。</translation>
     </message>
     <message>
         <source>Stale</source>
@@ -6528,6 +6572,10 @@ writes</source>
         <translation>已停止</translation>
     </message>
     <message>
+        <source>Stopping</source>
+        <translation>停止中</translation>
+    </message>
+    <message>
         <source>Thaw the fetcher</source>
         <translation>放行抓取</translation>
     </message>
@@ -6592,6 +6640,10 @@ writes</source>
         <translation>這是單向延遲。按一下可變更延遲或切斷鏈路。</translation>
     </message>
     <message>
+        <source>The election of a leader that is not in the ISR, and may lack records.</source>
+        <translation>從 ISR 之外選出 Leader，它可能缺少訊息。</translation>
+    </message>
+    <message>
         <source>The follower is still in the ISR, but is at least 1 s behind or held back that long. acks=all waits for it.</source>
         <translation>這個 Follower 仍在 ISR 中，但落後或被延遲至少 1 秒。acks=all 會等待它。</translation>
     </message>
@@ -6628,6 +6680,10 @@ writes</source>
         <translation>日誌中沒有此刻的 Leader 或 ISR。</translation>
     </message>
     <message>
+        <source>The number of brokers that store each partition.</source>
+        <translation>儲存每個分割區的 broker 數量。</translation>
+    </message>
+    <message>
         <source>The offset of the next record that a consumer reads.</source>
         <translation>消費者接下來要讀取的訊息的位移。</translation>
     </message>
@@ -6646,6 +6702,10 @@ writes</source>
     <message>
         <source>The packet is blocked by a cut link.</source>
         <translation>封包因鏈路切斷而受阻。</translation>
+    </message>
+    <message>
+        <source>The part of the cluster that watches the brokers&apos; heartbeats and elects leaders.</source>
+        <translation>叢集中監看 broker 心跳並選舉 Leader 的角色。</translation>
     </message>
     <message>
         <source>The partition has a leader. An unclean election applies only to offline partitions.</source>
@@ -6718,6 +6778,10 @@ writes</source>
     <message>
         <source>The replica&apos;s log directory is offline, so its requests fail with KAFKA_STORAGE_ERROR.</source>
         <translation>副本的日誌目錄已離線，因此對它的請求會以 KAFKA_STORAGE_ERROR 失敗。</translation>
+    </message>
+    <message>
+        <source>The replicas that must have a record before the producer gets an acknowledgement.</source>
+        <translation>生產者收到確認之前，哪些副本必須已有這則訊息。</translation>
     </message>
     <message>
         <source>The share group gave up on the record. The start offset stays here until the leader writes a dead letter or that write fails.</source>
@@ -6896,6 +6960,10 @@ writes</source>
         <translation>
             <numerusform>若選出其他副本，最多遺失 %1 則訊息</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Up to date</source>
+        <translation>已讀到最新</translation>
     </message>
     <message>
         <source>Value: %1</source>
@@ -7130,6 +7198,10 @@ writes</source>
         <translation>被位移 %1 的毒訊息卡住</translation>
     </message>
     <message>
+        <source>broker</source>
+        <translation>broker</translation>
+    </message>
+    <message>
         <source>broker %1</source>
         <translation>broker %1</translation>
     </message>
@@ -7196,6 +7268,14 @@ writes</source>
     <message>
         <source>connection lost</source>
         <translation>連線中斷</translation>
+    </message>
+    <message>
+        <source>consumer</source>
+        <translation>消費者</translation>
+    </message>
+    <message>
+        <source>consumer group</source>
+        <translation>消費者群組</translation>
     </message>
     <message>
         <source>consumer position</source>
@@ -7318,6 +7398,10 @@ writes</source>
         <translation>已隔離，但以為自己是 Leader</translation>
     </message>
     <message>
+        <source>fetch</source>
+        <translation>抓取</translation>
+    </message>
+    <message>
         <source>fetch delay %1</source>
         <translation>抓取延遲 %1</translation>
     </message>
@@ -7392,10 +7476,6 @@ writes</source>
     <message>
         <source>high watermark</source>
         <translation>高水位</translation>
-    </message>
-    <message>
-        <source>high watermark (HW)</source>
-        <translation>高水位（HW）</translation>
     </message>
     <message>
         <source>idle: no free partition</source>
@@ -7772,6 +7852,10 @@ writes</source>
         <translation>%1 後過期</translation>
     </message>
     <message>
+        <source>partition</source>
+        <translation>分割區</translation>
+    </message>
+    <message>
         <source>partition %1</source>
         <translation>分割區 %1</translation>
     </message>
@@ -7802,6 +7886,10 @@ writes</source>
     <message>
         <source>processed once: %1, processed twice: %2, skipped: %3</source>
         <translation>處理一次：%1，重複處理：%2，已略過：%3</translation>
+    </message>
+    <message>
+        <source>producer</source>
+        <translation>生產者</translation>
     </message>
     <message>
         <source>producer %1</source>
@@ -7844,10 +7932,6 @@ writes</source>
         <translation>移除中</translation>
     </message>
     <message>
-        <source>replica in the ISR</source>
-        <translation>在 ISR 中的副本</translation>
-    </message>
-    <message>
         <source>replication factor %1</source>
         <translation>副本因子 %1</translation>
     </message>
@@ -7858,10 +7942,6 @@ writes</source>
     <message>
         <source>request</source>
         <translation>請求</translation>
-    </message>
-    <message>
-        <source>response</source>
-        <translation>回應</translation>
     </message>
     <message>
         <source>retention overtakes it in %1</source>
@@ -7956,6 +8036,10 @@ writes</source>
         <translation>墓碑：值為 null，用來刪除該鍵</translation>
     </message>
     <message>
+        <source>topic</source>
+        <translation>主題</translation>
+    </message>
+    <message>
         <source>truncated on broker %1 at %2: not in the leader&apos;s log</source>
         <translation>於 %2 從 broker %1 截斷：不在 Leader 的日誌中</translation>
     </message>
@@ -8006,6 +8090,10 @@ writes</source>
     <message>
         <source>voting, epoch %1</source>
         <translation>投票中，epoch %1</translation>
+    </message>
+    <message>
+        <source>waiting</source>
+        <translation>等待中</translation>
     </message>
     <message>
         <source>waiting for partitions</source>
@@ -8096,6 +8184,10 @@ writes</source>
     <message>
         <source>Ahead in this run: %1</source>
         <translation>這次執行即將發生：%1</translation>
+    </message>
+    <message>
+        <source>Click Send one, or kill a broker.</source>
+        <translation>按「送出一則」，或強制終止一個 broker。</translation>
     </message>
     <message>
         <source>Exercise: read the canvas, and then act.</source>
@@ -10630,8 +10722,16 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
 <context>
     <name>hw::ui::PanelBar</name>
     <message>
-        <source>All panels</source>
-        <translation>所有面板</translation>
+        <source>Details</source>
+        <translation>詳細資料</translation>
+    </message>
+    <message>
+        <source>Panels</source>
+        <translation>面板</translation>
+    </message>
+    <message>
+        <source>Show or hide figures, timers, epochs and the timeline&apos;s lanes (O)</source>
+        <translation>顯示或隱藏數據、計時、epoch 與時間軸的泳道（O）</translation>
     </message>
     <message>
         <source>Show or hide the %1 panel</source>
@@ -10757,10 +10857,6 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
 </context>
 <context>
     <name>hw::ui::Presenter</name>
-    <message>
-        <source>Stop or kill a broker and watch its leaders move</source>
-        <translation>停止或強制終止一個 broker，觀察它的 Leader 移轉</translation>
-    </message>
     <message>
         <source>Window blanked. Press any key to restore it.</source>
         <translation>視窗已遮住。按任意鍵即可恢復。</translation>

@@ -74,7 +74,7 @@ int main(int argc, char** argv) {
     measure(name);
   }
   window.frames().choose(Frames::kChoices[0]);
-  window.presenter().showFirstHint(*window.bridge().current());
+  window.showFirstHint();
   measure("with the first hint");
   window.presenter().dropHint();
   window.canvas().showRecords({TopicIndex{0}, PartitionIndex{0}});

@@ -99,6 +99,12 @@ void CaptionStrip::restyle() {
 }
 
 void CaptionStrip::present(const CaptionText& text, bool with_outlook, const std::set<Button>& buttons) {
+  const auto has_any = [&buttons](Button first, Button last) { return buttons.lower_bound(first) != buttons.upper_bound(last); };
+  for (const Button kept : {Button::skip, Button::why}) {
+    QSizePolicy policy = button(kept)->sizePolicy();
+    policy.setRetainSizeWhenHidden(has_any(Button::balance, kept));
+    button(kept)->setSizePolicy(policy);
+  }
   for (std::size_t i = 0; i < buttons_.size(); ++i) buttons_.at(i)->setVisible(buttons.contains(static_cast<Button>(i)));
   if (text == text_ && with_outlook == !outlook_->isHidden()) return;
   if (text.mood != text_.mood) {

@@ -18,13 +18,13 @@ class CaptionStrip : public QWidget {
  public:
   enum class Button : std::uint8_t {
     proceed,
-    // These three come and go, and must not move the buttons to their right.
-    skip,
-    elect,
-    why,
     balance,
     throttle,
     cancel_operation,
+    elect,
+    // These two keep their places while one of the four above is shown, which thus never appears where they were.
+    skip,
+    why,
     replay,
     other_setting,
     back,

@@ -68,7 +68,7 @@ class BrokerBar::Slider : public QSlider {
  protected:
   void paintEvent(QPaintEvent* /*event*/) override {
     QPainter painter(this);
-    canvas::paintLagSlider(painter, rect(), millis(value()), bar_.snapshot_->lag_time_max, underMouse() || isSliderDown());
+    canvas::paintLagSlider(painter, rect(), millis(value()), bar_.snapshot_->lag_time_max, underMouse() || isSliderDown(), true);
     if (hasFocus()) paintFocusFrame(painter, *this);
   }
 

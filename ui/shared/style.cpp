@@ -323,9 +323,11 @@ void applyStyle(QApplication& app, const StyleOptions& given) {
     app.setProperty("hwStyled", true);
   }
   QFont font = QFontDatabase::systemFont(QFontDatabase::GeneralFont);
-  QStringList families = font.families();
+  // An alias such as "Sans Serif" is skipped in a list of families, and a Chinese one would then set the Latin letters too.
+  QStringList families{QFontInfo(font).family()};
   // Without a desktop there is no chosen font; these are the ones that usually exist.
-  if (qEnvironmentVariable("QT_QPA_PLATFORM").startsWith(QLatin1String("offscreen")) || QGuiApplication::platformName() == QLatin1String("offscreen"))
+  if (QGuiApplication::platformName() == QLatin1String("offscreen") || chineseFamilies().contains(families.front()) ||
+      families.front().contains(QLatin1String("CJK")))
     families = {QStringLiteral("Noto Sans"), QStringLiteral("DejaVu Sans")};
   font.setFamilies(families + chineseFamilies() + QStringList{QStringLiteral("sans-serif")});
   // A font once made keeps the order of the others it asks; only one that differs asks in the order of the language now in force.

@@ -19,8 +19,10 @@
 #include "ui/dialogs/keys_dialog.h"
 #include "ui/dialogs/send_record_dialog.h"
 #include "ui/docks/console_panel.h"
+#include "ui/docks/describe_panel.h"
 #include "ui/docks/dock.h"
 #include "ui/docks/inspector/inspector_panel.h"
+#include "ui/docks/why_panel.h"
 #include "ui/export/export_dialog.h"
 #include "ui/language/language.h"
 #include "ui/lessons/lessons_panel.h"
@@ -102,8 +104,11 @@ void Actions::addTime() {
        },
        .why_not = [this, why_not_rewind] { return parts_.panels.lessons().active() ? tr("Leave the lesson first: click All lessons in the Lessons panel (F2).") : why_not_rewind(); },
        .needs = anyOf<&api::HostParts::branches>});
-  add({.id = "time.live", .menu = menu, .text = tr("&Live"), .does = [this] { parts_.bridge.host().go_live(); }});
-  add({.id = "time.backwards", .menu = menu, .text = tr("Play back&wards"), .does = [this] { parts_.time.playBackwards(); }, .needs = anyOf<&api::HostParts::playback>});
+  add({.id = "time.live", .text = tr("&Live"), .does = [this] { parts_.bridge.host().go_live(); }});
+  add({.id = "time.backwards",
+       .text = tr("Play back&wards"),
+       .does = [this] { parts_.time.playBackwards(); },
+       .needs = anyOf<&api::HostParts::playback>});
 }
 
 void Actions::addSpeaker() {
@@ -119,6 +124,7 @@ void Actions::addSpeaker() {
        .does =
            [this] {
              if (parts_.canvas.recordsShown().topic.v >= 0) return parts_.views.showRecords({});
+             if (parts_.panels.why().isVisible()) return parts_.panels.closeWhy();
              if (parts_.stage.on()) return parts_.stage.leave();
              parts_.window.isFullScreen() ? parts_.presenter.toggleFullScreen() : parts_.selected.choose({});
            },
@@ -139,7 +145,7 @@ void Actions::addSpeaker() {
 
 void Actions::addView() {
   const auto menu = InMenu::view;
-  add({.id = "view.stage", .menu = menu, .text = tr("Pr&esentation mode"), .plain = {Qt::Key_F5}, .does = [this] { parts_.stage.toggle(); },
+  add({.id = "view.stage", .text = tr("Pr&esentation mode"), .plain = {Qt::Key_F5}, .does = [this] { parts_.stage.toggle(); },
        .on = [this] { return parts_.stage.on(); }, .help_keys = QStringLiteral("F5"),
        .help = tr("Presentation mode on or off: full screen, large records, no panels")});
   add({.id = "view.find", .menu = menu, .text = tr("Fi&nd…"), .keys = QKeySequence(QKeySequence::Find), .does = [this] { openFind(); }, .line_before = true,
@@ -157,18 +163,23 @@ void Actions::addView() {
   add({.id = "view.records", .menu = menu, .text = tr("Record&s of one partition"), .plain = {Qt::Key_R}, .does = [this] { toggleRecords(); },
        .on = [this] { return parts_.canvas.recordsShown().topic.v >= 0; }, .help_keys = QStringLiteral("R"),
        .help = tr("Show or hide the records of one partition (or double-click the partition)")});
-  add({.id = "view.details", .menu = menu, .text = tr("Det&ails"), .plain = {Qt::Key_O},
-       .does = [this] {
-         parts_.canvas.setShowDetails(!parts_.canvas.showDetails());
-         save("window/details", parts_.canvas.showDetails());
-       },
-       .on = [this] { return parts_.canvas.showDetails(); }, .help = tr("Show or hide epochs, group offsets, fetch traffic, fold sizes and the what-if card")});
-  add({.id = "view.tables", .menu = InMenu::show, .text = tr("&Tables of brokers and partitions"), .plain = {Qt::Key_D},
+  add({.id = "view.details",
+       .menu = menu,
+       .text = tr("Det&ails"),
+       .plain = {Qt::Key_O},
+       .does =
+           [this] {
+             parts_.canvas.setShowDetails(!parts_.canvas.showDetails());
+             save("window/details", parts_.canvas.showDetails());
+           },
+       .on = [this] { return parts_.canvas.showDetails(); },
+       .help = tr("Show or hide figures, timers, epochs and the timeline's lanes")});
+  add({.id = "view.tables", .text = tr("&Tables of brokers and partitions"), .plain = {Qt::Key_D},
        .does = [this] { parts_.views.toggleTables(); }, .on = [this] { return parts_.views.shown() == Views::View::tables; }, .help_keys = QStringLiteral("D"),
        .help = tr("Show or hide the full-size tables of brokers and partitions")});
   add({.id = "view.plots", .menu = InMenu::show, .text = tr("Metrics o&ver time"), .plain = {Qt::Key_V}, .does = [this] { parts_.plots.setOn(!parts_.plots.isOn()); },
        .on = [this] { return parts_.plots.isOn(); }, .help_keys = QStringLiteral("V"), .help = tr("Show or hide charts of Kafka metrics above the timeline")});
-  add({.id = "time.lanes", .menu = InMenu::show, .text = tr("All &lanes of the timeline"),
+  add({.id = "time.lanes", .text = tr("All &lanes of the timeline"),
        .does = [this] { parts_.time.track()->setExpanded(!parts_.time.track()->isExpanded()); },
        .on = [this] { return parts_.time.track()->isExpanded(); }});
   add({.id = "view.controller_traffic", .menu = InMenu::show, .text = tr("&Controller traffic"),
@@ -184,10 +195,10 @@ void Actions::addView() {
   add({.id = "view.fold", .menu = InMenu::show, .text = tr("Fold i&dentical partitions"),
        .does = [this] { parts_.canvas.setFoldIdentical(!parts_.canvas.foldIdentical()); },
        .on = [this] { return parts_.canvas.foldIdentical(); }});
-  add({.id = "view.next_trouble", .menu = InMenu::show, .text = tr("Ne&xt unhealthy partition"), .plain = {Qt::Key_N},
+  add({.id = "view.next_trouble", .text = tr("Ne&xt unhealthy partition"), .plain = {Qt::Key_N},
        .does = [this] { parts_.views.nextTrouble(QGuiApplication::keyboardModifiers() & Qt::ShiftModifier ? -1 : 1); },
        .help_keys = tr("N, Shift+N"), .help = tr("Go to the next or previous unhealthy partition, worst first")});
-  add({.id = "view.full_screen", .menu = InMenu::show, .text = tr("&Full screen"), .keys = QKeySequence(Qt::Key_F11),
+  add({.id = "view.full_screen", .text = tr("&Full screen"), .keys = QKeySequence(Qt::Key_F11),
        .does = [this] { parts_.presenter.toggleFullScreen(); }, .line_before = true, .help = tr("Full screen on or off")});
   addPanels();
 }
@@ -233,7 +244,10 @@ void Actions::addPanels() {
   int number = 0;
   for (const Panels::Entry& entry : parts_.panels.entries()) {
     const QWidget* panel = entry.panel;
-    Action row{.id = "panel." + entry.name.toStdString(), .menu = entry.is_table ? InMenu::tables : InMenu::panels, .text = entry.title(),
+    // The tables are tabs of the panel that Describe opens, the lessons are in Help, and Why needs a question.
+    InMenu group = entry.is_table && panel != &parts_.panels.describe() ? InMenu::tables : InMenu::panels;
+    if (panel == &parts_.panels.lessons() || panel == &parts_.panels.why()) group = InMenu::none;
+    Action row{.id = "panel." + entry.name.toStdString(), .menu = group, .text = entry.title(),
                .does = [this, panel] { parts_.panels.goTo(*panel); }};
     if (panel == &parts_.panels.inspector()) {
       row.keys = QKeySequence(Qt::CTRL | Qt::Key_I);
@@ -247,9 +261,13 @@ void Actions::addPanels() {
     }
     add(std::move(row));
   }
-  add({.id = "panels.show_all", .menu = InMenu::panels, .text = tr("Show all panels"), .does = [this] { parts_.panels.showAll(); }, .line_before = true});
-  add({.id = "panels.hide_all", .menu = InMenu::panels, .text = tr("Hide all panels"), .does = [this] { parts_.panels.hideAll(); }});
-  add({.id = "view.reset_layout", .menu = InMenu::panels, .text = tr("Reset &layout"), .does = [this] { parts_.panels.resetLayout(); }});
+  add({.id = "panels.show_all", .text = tr("Show all panels"), .does = [this] { parts_.panels.showAll(); }, .line_before = true});
+  add({.id = "panels.hide_all", .text = tr("Hide all panels"), .does = [this] { parts_.panels.hideAll(); }});
+  add({.id = "view.reset_layout",
+       .menu = InMenu::panels,
+       .text = tr("Reset &layout"),
+       .does = [this] { parts_.panels.resetLayout(); },
+       .line_before = true});
 }
 
 void Actions::addHelp() {
@@ -280,7 +298,9 @@ void Actions::addCluster() {
        .does = [this] { (new StartConsumerDialog(parts_.bridge, &parts_.window))->open(); }, .why_not = [this] { return whyNot(Command{cmd::ConsumerStart{}}); }});
   add({.id = "cluster.send_record", .menu = menu, .text = tr("Se&nd a record…"),
        .does = [this] { (new SendRecordDialog(parts_.selected.thing(), parts_.canvas.recordsShown(), parts_.bridge, &parts_.window))->open(); }, .needs = anyOf<&api::HostParts::sessions>});
-  add({.id = "cluster.add_broker", .menu = InMenu::maintenance, .text = tr("A&dd a broker"), .does = [this] { parts_.bridge.submit(canvas::newBroker(*parts_.bridge.current())); },
+  add({.id = "cluster.add_broker",
+       .text = tr("A&dd a broker"),
+       .does = [this] { parts_.bridge.submit(canvas::newBroker(*parts_.bridge.current())); },
        .why_not = [this] { return whyNot(Command{cmd::BrokerAdd{}}); }});
   const auto operation = [this](const char* id, const QString& text, Command command, std::optional<api::OperationView> api::Snapshot::*running) {
     add({.id = id, .menu = InMenu::maintenance, .text = text, .does = [this, command] { parts_.bridge.submit(command); },
@@ -289,33 +309,39 @@ void Actions::addCluster() {
   operation("cluster.balance", tr("&Balance replicas and leaders"), cmd::Balance{}, &api::Snapshot::balancing);
   operation("cluster.rolling_restart", tr("&Rolling restart"), cmd::RollingRestart{}, &api::Snapshot::rolling_restart);
   operation("cluster.rolling_restart_without_wait", tr("Rolling restart &without waiting for ISRs"), cmd::RollingRestart{.waits_for_isr = false}, &api::Snapshot::rolling_restart);
+  addAccidents();
   const auto reason = [this](api::WhyNot api::PartitionView::*why) {
     const auto partition = findPartition(*parts_.bridge.current(), parts_.focus.targetPartition());
     return partition ? whyNotText((*partition).*why) : tr("There is no topic yet.");
   };
-  add({.id = "cluster.below_min_isr", .menu = menu, .text = tr("Drop below min &ISR"),
+  add({.id = "cluster.below_min_isr", .menu = InMenu::failures, .text = tr("Drop below min &ISR"),
        .keys = QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_M),
        .does = [this] { parts_.bridge.submit(cmd::DropBelowMinIsr{parts_.focus.targetName()}); },
        .why_not = [reason] { return reason(&api::PartitionView::can_drop_below_min_isr); }, .says_why = true, .line_before = true,
        .help = tr("Drop below min ISR")});
-  add({.id = "cluster.kill_leader", .menu = menu, .text = tr("&Kill the leader now"),
+  add({.id = "cluster.kill_leader", .menu = InMenu::failures, .text = tr("&Kill the leader now"),
        .keys = QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_L),
        .does = [this] { parts_.bridge.submit(cmd::KillLeader{parts_.focus.targetName()}); },
        .why_not = [reason] { return reason(&api::PartitionView::can_kill_leader); }, .says_why = true, .help = tr("Kill the leader now")});
-  add({.id = "cluster.bring_back", .menu = menu, .text = tr("&Bring all back"), .keys = QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_B),
+  add({.id = "cluster.bring_back",
+       .menu = InMenu::failures,
+       .text = tr("&Bring all back"),
+       .keys = QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_B),
        .does = [this] { parts_.bridge.submit(cmd::BringBack{}); },
-       .why_not = [this] {
-         const QString why = whyNot(Command{cmd::BringBack{}});
-         return why.isEmpty() ? whyNotText(parts_.bridge.current()->can_bring_back) : why;
-       }, .says_why = true,
+       .why_not =
+           [this] {
+             const QString why = whyNot(Command{cmd::BringBack{}});
+             return why.isEmpty() ? whyNotText(parts_.bridge.current()->can_bring_back) : why;
+           },
+       .says_why = true,
+       .line_before = true,
        .help = tr("Bring all back")});
   addDemos();
-  addAccidents();
   addBroker();
   add({.id = "cluster.elect_preferred", .menu = InMenu::maintenance, .text = tr("&Elect all preferred leaders"),
        .does = [this] { parts_.bridge.submit(cmd::Elect{cmd::ElectionKind::preferred, std::nullopt, std::nullopt}); },
        .why_not = [this] { return whyNot(Command{cmd::Elect{}}); }});
-  add({.id = "cluster.heal", .menu = menu, .text = tr("&Heal all links"), .does = [this] { parts_.bridge.submit(cmd::Heal{}); },
+  add({.id = "cluster.heal", .text = tr("&Heal all links"), .does = [this] { parts_.bridge.submit(cmd::Heal{}); },
        .why_not = [this] { return whyNot(Command{cmd::Heal{}}); }});
 }
 
@@ -331,8 +357,15 @@ void Actions::addDemos() {
 
 void Actions::addAccidents() {
   for (const FailureScenario& scenario : failureScenarios())
-    add({.id = scenario.id, .menu = InMenu::accident, .text = scenario.title, .does = [this, scenario] { parts_.demos.start(scenario, parts_.focus.targetPartition()); },
-         .why_not = [this] { return parts_.panels.lessons().away() ? tr("Leave the lesson first: click All lessons in the Lessons panel (F2).") : whyNot(Command{cmd::KillLeader{}}); }});
+    add({.id = scenario.id,
+         .menu = InMenu::failures,
+         .text = scenario.title,
+         .does = [this, scenario] { parts_.demos.start(scenario, parts_.focus.targetPartition()); },
+         .why_not =
+             [this] {
+               return parts_.panels.lessons().away() ? tr("Leave the lesson first: click All lessons in the Lessons panel (F2).")
+                                                     : whyNot(Command{cmd::KillLeader{}});
+             }});
 }
 
 void Actions::addExports() {

@@ -48,6 +48,14 @@ QString keysOf(const Action& row) {
   return row.plain.empty() ? QString() : QKeySequence(row.plain.front()).toString(QKeySequence::NativeText);
 }
 
+/// A Russian layout has no Latin letters, so a key stands for the one in the same place on a US keyboard.
+int latinKey(int key) {
+  constexpr std::u16string_view kRussian = u"ЙЦУКЕНГШЩЗХЪФЫВАПРОЛДЯЧСМИТЬБЮ";
+  constexpr std::u16string_view kLatin = u"QWERTYUIOP[]ASDFGHJKLZXCVBNM,.";
+  const std::size_t place = key > 0xffff ? kRussian.npos : kRussian.find(static_cast<char16_t>(key));
+  return place == kRussian.npos ? key : kLatin[place];
+}
+
 QString nameOf(const Action& row) { return row.text.isEmpty() ? row.help : withoutMark(row.text); }
 
 }  // namespace
@@ -62,6 +70,7 @@ void Actions::bindButtons() {
   const std::pair<QAbstractButton*, const char*> all[] = {
       {parts_.top.playButton(), "time.pause"},        {parts_.top.stepButton(), "time.step"},           {parts_.top.startOverButton(), "time.start_over"},
       {parts_.top.lessonsButton(), "help.lessons"},   {parts_.top.presentButton(), "view.stage"},
+      {parts_.panel_bar.detailsButton(), "view.details"},
       {parts_.time.undoButton(), "time.undo"},        {parts_.time.redoButton(), "time.redo"},         {parts_.time.liveButton(), "time.live"}};
   for (const auto& [button, id] : all)
     connect(button, &QAbstractButton::clicked, this, [this, clicked = button, name = std::string_view(id)] {
@@ -106,10 +115,10 @@ void Actions::rebuild() {
     if (row.id == "file.open_scenario") menuOf(InMenu::recent);  // It has no rows of its own.
   }
   parts_.panel_bar.moreButton()->setMenu(menuOf(InMenu::panels));
-  connect(menuOf(InMenu::cluster), &QMenu::hovered, this, [this](const QAction* entry) {
+  connect(menuOf(InMenu::failures), &QMenu::hovered, this, [this](const QAction* entry) {
     preview(entry->objectName() == QLatin1String("cluster.below_min_isr"), entry->objectName() == QLatin1String("cluster.kill_leader"));
   });
-  connect(menuOf(InMenu::cluster), &QMenu::aboutToHide, this, [this] { preview(false, false); });
+  connect(menuOf(InMenu::failures), &QMenu::aboutToHide, this, [this] { preview(false, false); });
   connect(menuOf(InMenu::recent), &QMenu::aboutToShow, this, &Actions::fillRecent);
 }
 
@@ -123,14 +132,14 @@ QString Actions::titleOf(InMenu menu) const {
     case InMenu::share: return tr("S&hare");
     case InMenu::cluster: return tr("&Cluster");
     case InMenu::maintenance: return tr("Maint&enance");
-    case InMenu::demos: return tr("De&mos");
-    case InMenu::accident: return tr("F&ailure scenarios on this cluster");
-    case InMenu::broker: return tr("Selected &broker");
+    case InMenu::failures: return tr("&Failures");
+    case InMenu::broker: return tr("Selected broker");
+    case InMenu::demos: return tr("Demos");
     case InMenu::time: return tr("&Timeline");
     case InMenu::view: return tr("&View");
     case InMenu::zoom: return tr("&Zoom");
     case InMenu::show: return tr("S&how");
-    case InMenu::tables: return tr("&Tables");
+    case InMenu::tables: return tr("Tables");
     case InMenu::theme: return tr("Theme");
     case InMenu::language: return tr("Language");
     case InMenu::motion: return tr("Motion");
@@ -148,8 +157,8 @@ QMenu* Actions::menuOf(InMenu menu) {
   InMenu parent = InMenu::none;
   for (const InMenu top : kMenuBar)
     if (top <= menu) parent = top;
-  QMenu* in = parent == menu ? nullptr : menuOf(menu == InMenu::tables ? InMenu::panels : parent);
-  if (menu == InMenu::broker || menu == InMenu::panels) in->addSeparator();
+  QMenu* in = parent == menu ? nullptr : menuOf(parent);
+  if (menu == InMenu::panels) in->addSeparator();
   auto* made = in ? in->addMenu(titleOf(menu)) : menu_->addMenu(titleOf(menu));
   made->setToolTipsVisible(true);
   menus_.emplace(menu, made);
@@ -157,8 +166,8 @@ QMenu* Actions::menuOf(InMenu menu) {
 }
 
 QAction* Actions::makeEntry(const Action& row) {
-  if (row.menu == InMenu::none && row.keys.isEmpty()) return nullptr;
-  QMenu* menu = row.menu == InMenu::none || row.menu >= InMenu::language ? nullptr : menuOf(row.menu);
+  if (row.menu == InMenu::none && row.keys.isEmpty() && row.text.isEmpty()) return nullptr;
+  QMenu* menu = row.menu == InMenu::none || row.menu > InMenu::help ? nullptr : menuOf(row.menu);
   auto* entry = new QAction(row.text, menu ? static_cast<QObject*>(menu) : this);
   entry->setObjectName(QString::fromStdString(row.id));
   entry->setShortcut(row.keys);
@@ -187,10 +196,6 @@ void Actions::update() {
     entry->setToolTip(why);
     entry->setStatusTip(why);
   }
-  const auto& s = *parts_.bridge.current();
-  const Selection& selected = parts_.selected.thing();
-  const auto broker = selected.kind == Selection::Kind::broker ? findBroker(s, selected.broker) : nullptr;
-  menuOf(InMenu::broker)->setTitle(broker ? tr("&Broker %1").arg(broker->id.v) : titleOf(InMenu::broker));
   parts_.top.showDemo(parts_.demos.demo());
 }
 
@@ -218,13 +223,12 @@ QString Actions::whyNot(const Action& row) const {
   return row.why_not ? row.why_not() : QString();
 }
 
-bool Actions::press(const QKeyEvent& key) {
-  if (parts_.panels.lessons().takeLetter(key.key())) return true;  // before all else that a letter stands for
-  const bool shifted_digit = key.key() >= Qt::Key_0 && key.key() <= Qt::Key_9 && (key.modifiers() & Qt::ShiftModifier);
-  const Action* row = first_where(rows_, [&](const Action& a) { return is_among(a.plain, key.key()); });
-  if (row == nullptr || shifted_digit) return false;
-  run(*row);
-  return true;
+bool Actions::press(const QKeyEvent& event) {
+  const int key = latinKey(event.key());
+  if (parts_.panels.lessons().takeLetter(key)) return true;  // before all else that a letter stands for
+  const Action* row = first_where(rows_, [key](const Action& a) { return is_among(a.plain, key); });
+  if (row != nullptr) run(*row);
+  return row != nullptr;
 }
 
 std::vector<KeyLine> Actions::keyLines() const {

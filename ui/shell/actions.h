@@ -47,8 +47,9 @@ struct WordLine;
 
 /// Those from `language` on are the groups of the Preferences dialog, and have no menu.
 enum class InMenu {
-  none, file, recent, real, share, cluster, maintenance, demos, accident, broker, time, view, zoom, show, panels, tables, help,
-  language, theme, motion, frames, display
+  none, file, recent, real, share, cluster, maintenance, failures, time, view, zoom, show, panels, help,
+  // These are groups of the action search and of the preferences.
+  demos, broker, tables, language, theme, motion, frames, display
 };
 
 /// To add one, add its row in action_rows.cpp.

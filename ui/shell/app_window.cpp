@@ -23,6 +23,7 @@
 #include "ui/shared/text.h"
 #include "ui/demos/demos.h"
 #include "ui/docks/inspector/inspector_panel.h"
+#include "ui/shell/desktop.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/session_keeper.h"
 #include "ui/shell/views.h"
@@ -102,6 +103,12 @@ int runWindow(api::Host& host, int& argc, char** argv, const WindowOptions& opti
     large = large || settings.value(QStringLiteral("window/large"), false).toBool();
   }
   Theme::instance().setMode(mode);
+  // The style is changed in another program, so it is read again whenever the user returns.
+  const auto follow_desktop = [](Qt::ApplicationState state) {
+    if (state == Qt::ApplicationActive) Theme::instance().setDesktopPrefersDark(desktopPrefersDark());
+  };
+  follow_desktop(Qt::ApplicationActive);
+  QObject::connect(&app, &QGuiApplication::applicationStateChanged, &app, follow_desktop);
   Language::instance().choose(language);
   applyStyle(app, {});
   MainWindow window(host, options.keep_settings ? &settings : nullptr);
@@ -149,6 +156,7 @@ int runShot(api::Host& host, int& argc, char** argv, const ShotOptions& options,
   for (const auto& [name, view] : {std::pair("map", Views::View::map), std::pair("matrix", Views::View::matrix), std::pair("tables", Views::View::tables)})
     if (options.view == name) window.views().choose(view);
   if (options.curves) window.plots().setOn(true);
+  window.canvas().setShowDetails(options.details);
   if (options.view == "records")
     window.views().showRecords(options.partition.empty() ? window.focus().targetPartition()
                                                           : selectionOf(options.partition, *window.bridge().current()).partition);

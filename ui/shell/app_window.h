@@ -38,6 +38,7 @@ struct ShotOptions {
   std::string language;       // one of Language::all(); empty: the desktop's
   std::string select;         // "broker 2", "test_repli-0", or empty
   bool curves = false;        // metrics over the time bar
+  bool details = false;
   std::string view;           // "map", "matrix", "tables", "records" (one partition, record by record); empty: as the size of the cluster asks
   std::string partition;      // which one; empty: the selected one
   std::string version;

@@ -79,6 +79,11 @@ void Captions::setPresenting(bool presenting) {
   refresh();
 }
 
+void Captions::setShowsHint(bool shown) {
+  shows_hint_ = shown;
+  refresh();
+}
+
 void Captions::openThrottleMenu() {
   const std::optional<api::OperationView> balancing = bridge_.current()->balancing;
   if (!balancing) return;
@@ -174,7 +179,9 @@ void Captions::refresh() {
   if (bridge_.futureHidden()) return strip_.present({narration_.headline, {}, narration_.mood}, true, buttons);
   if ((why_event_.v > 0 || !why_client_.isEmpty()) && !presenting_) buttons.insert(Button::why);
   if (!in_lesson_) buttons.merge(waitButtons(*snapshot, election_));
-  strip_.present(narration_, true, buttons);
+  CaptionText text = narration_;
+  if (shows_hint_ && text.mood == CaptionText::Mood::calm) text.explanation = {tr("Click Send one, or kill a broker.")};
+  strip_.present(text, true, buttons);
 }
 
 }  // namespace hw::ui

@@ -22,6 +22,9 @@ class Captions : public QObject {
   /// Brings the strip up to date with the current snapshot.
   void refresh();
   void setPresenting(bool presenting);
+  /// Until the first action, the caption of a healthy cluster suggests one.
+  void setShowsHint(bool shown);
+  bool showsHint() const { return shows_hint_; }
   /// A lesson has its own pace and actions, so the strip offers none.
   void setInLesson(bool in_lesson, bool hides_answer) {
     in_lesson_ = in_lesson;
@@ -44,6 +47,7 @@ class Captions : public QObject {
   const EventModel& events_;
   Demos& demos_;
   bool presenting_ = false;
+  bool shows_hint_ = false;
   bool in_lesson_ = false;
   bool hides_answer_ = false;
   std::optional<explain::PendingElection> election_;

@@ -1,16 +1,13 @@
 #include "ui/shell/frames.h"
 
-#include <QApplication>
 #include <QEvent>
-#include <QProcess>
 #include <QSettings>
-#include <QStandardPaths>
 #include <QWidget>
 #include <algorithm>
 
-#include "core/system/system.h"
 #include "ui/bridge/host_bridge.h"
 #include "ui/canvas/widget/cluster_canvas.h"
+#include "ui/shell/desktop.h"
 
 namespace hw::ui {
 
@@ -21,27 +18,6 @@ constexpr int kUnseenMs = 250;
 constexpr int kSnapshotMs = 33;
 const QString kKey = QStringLiteral("window/frames");
 const QString kMotionKey = QStringLiteral("window/motion");
-
-/// Qt 6.4 does not report this setting, so each desktop is asked in its own way.
-bool desktopReducesMotion() {
-#if defined(Q_OS_MACOS)
-  return QSettings(QStringLiteral("apple.com"), QStringLiteral("universalaccess")).value("reduceMotion").toBool();
-#elif defined(Q_OS_WIN)
-  return !QApplication::isEffectEnabled(Qt::UI_General);
-#else
-  const auto setting = [](const char* file, const char* key) {
-    return QSettings(QStandardPaths::locate(QStandardPaths::GenericConfigLocation, QLatin1String(file)), QSettings::IniFormat).value(key, 1);
-  };
-  const QString desktop = qEnvironmentVariable("XDG_CURRENT_DESKTOP");
-  if (desktop.contains(QLatin1String("KDE"))) return setting("kdeglobals", "KDE/AnimationDurationFactor").toDouble() == 0;
-  if (!setting("gtk-3.0/settings.ini", "Settings/gtk-enable-animations").toBool()) return true;
-  if (desktop.isEmpty()) return false;
-  os::keep_descriptors_from_children();
-  QProcess gsettings;
-  gsettings.start(QStringLiteral("gsettings"), {QStringLiteral("get"), QStringLiteral("org.gnome.desktop.interface"), QStringLiteral("enable-animations")});
-  return gsettings.waitForFinished(500) && gsettings.readAllStandardOutput().trimmed() == "false";
-#endif
-}
 }  // namespace
 
 Frames::Frames(QWidget& window, HostBridge& bridge, QSettings* settings) : QObject(&window), window_(window), bridge_(bridge), settings_(settings) {

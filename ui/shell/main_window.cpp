@@ -78,7 +78,8 @@ std::shared_ptr<const api::Snapshot> withoutStory(const api::Snapshot& snapshot)
 
 MainWindow::MainWindow(api::Host& host, QSettings* settings, QWidget* parent) : QMainWindow(parent), bridge_(host), settings_(settings) {
   setObjectName(QStringLiteral("MainWindow"));
-  setDockOptions(AnimatedDocks | AllowTabbedDocks | AllowNestedDocks | GroupedDragging);
+  // With GroupedDragging, floating tabs would have no button that docks them again.
+  setDockOptions(AnimatedDocks | AllowTabbedDocks | AllowNestedDocks);
   setTabPosition(Qt::AllDockWidgetAreas, QTabWidget::North);
   setCorner(Qt::TopRightCorner, Qt::RightDockWidgetArea);
   setCorner(Qt::BottomRightCorner, Qt::BottomDockWidgetArea);
@@ -153,6 +154,13 @@ void MainWindow::build() {
   demos_ = new Demos(bridge_, this);
   captions_ = new Captions(*strip_, bridge_, panels_->eventModel(), *demos_, this);
   reruns_ = new Reruns(bridge_, *canvas_, this);
+  const auto follow_details = [this, panel_bar](bool on) {
+    time_->setShowsDetails(on);
+    panel_bar->setShowsDetails(on);
+    last_command_->setVisible(on);
+  };
+  follow_details(false);
+  connect(canvas_, &ClusterCanvas::detailsChanged, this, follow_details);
   canvas_->setShowDetails(settings_ && settings_->value(QStringLiteral("window/details")).toBool());
   source_ = new SourceBar(centre);
   column->insertWidget(0, source_);
@@ -219,9 +227,6 @@ void MainWindow::connectAll() {
     panels_->inspector().rebuild();
     actions_->update();
   });
-  connect(presenter_, &Presenter::hintRead, this, [this] {
-    if (settings_) settings_->setValue(kHintRead, true);
-  });
   connect(&Theme::instance(), &Theme::changed, this, &MainWindow::restyle);
 
   connect(canvas_, &ClusterCanvas::messageRequested, this, &MainWindow::showMessage);
@@ -250,7 +255,7 @@ void MainWindow::connectPanels() {
   connect(&panels_->inspector(), &InspectorPanel::commandsRequested, &bridge_, &HostBridge::submitAll);
   connect(&panels_->inspector(), &InspectorPanel::reassignRequested, this,
           [this](TopicPartition partition) { (new ReassignDialog(partition, bridge_, this))->open(); });
-  connect(&panels_->console(), &ConsolePanel::ranLine, presenter_, &Presenter::dropHint);
+  connect(&panels_->console(), &ConsolePanel::ranLine, this, &MainWindow::dropHint);
   connect(&panels_->topics(), &TablePanel::addRequested, this, [this] { actions_->run("cluster.create_topic"); });
   connect(&panels_->groups(), &TablePanel::addRequested, this, [this] { actions_->run("cluster.start_consumer"); });
   connect(&panels_->ledger(), &TablePanel::addRequested, this, [this] { actions_->run("cluster.start_producer"); });
@@ -258,7 +263,7 @@ void MainWindow::connectPanels() {
   connect(&panels_->compare(), &ComparePanel::messageRequested, this, &MainWindow::showMessage);
   const auto* lessons = &panels_->lessons();
   connect(lessons, &LessonsPanel::ran, this, [this](const QString& line) {
-    presenter_->dropHint();
+    dropHint();
     showLastCommand(line, {});
   });
   connect(&panels_->lessons().player(), &LessonPlayer::answerHiddenChanged, this, [this] {
@@ -296,6 +301,7 @@ void MainWindow::connectCaptions() {
   connect(stage_, &Stage::presentingChanged, this, [this](bool on) {
     panels_->setPresenting(on);
     captions_->setPresenting(on);
+    dropHint();
     time_->track()->setLanesHidden(on);
     panels_->makeRoom();
     restyle();
@@ -305,7 +311,7 @@ void MainWindow::connectCaptions() {
   connect(&panels_->lessons(), &LessonsPanel::aboutToOpen, demos_, [this] { demos_->stop(); });
   connect(demos_, &Demos::failed, this, &MainWindow::showMessage);
   connect(demos_, &Demos::changed, actions_, &Actions::update);
-  connect(&bridge_, &HostBridge::sandboxEntered, presenter_, &Presenter::dropHint);
+  connect(&bridge_, &HostBridge::sandboxEntered, this, &MainWindow::dropHint);
   connect(&bridge_, &HostBridge::sandboxEntered, this, [this] { showLastCommand({}, {}); });
 }
 
@@ -318,7 +324,13 @@ void MainWindow::requestRecords() {
 }
 
 void MainWindow::showFirstHint() {
-  if (!settings_ || !settings_->value(kHintRead).toBool()) presenter_->showFirstHint(*bridge_.current());
+  captions_->setShowsHint((!settings_ || !settings_->value(kHintRead).toBool()) && !bridge_.current()->brokers.empty());
+}
+
+void MainWindow::dropHint() {
+  if (!captions_->showsHint()) return;
+  captions_->setShowsHint(false);
+  if (settings_) settings_->setValue(kHintRead, true);
 }
 
 void MainWindow::onSnapshot(const std::shared_ptr<const api::Snapshot>& s) {
@@ -327,7 +339,7 @@ void MainWindow::onSnapshot(const std::shared_ptr<const api::Snapshot>& s) {
     panels_->beginCluster(shown_cluster_ == 0);
     selected_->choose({});
     if (shown_cluster_ != 0) statusBar()->clearMessage();
-    if (shown_cluster_ != 0) presenter_->dropHint();
+    if (shown_cluster_ != 0) dropHint();
   }
   shown_cluster_ = s->cluster;
   canvas::setClockOrigin(s->source ? std::optional(s->source->began_unix_ms) : std::nullopt, api::has(*s, api::Capability::incident));
@@ -392,7 +404,7 @@ void MainWindow::onAnswer(const api::CommandResult& result) {
 }
 
 void MainWindow::onSubmitted(const Command& command, quint64 id) {
-  presenter_->dropHint();
+  dropHint();
   const QString line = text::qs(scenario::command_text(bridge_.host(), command));
   const QString tool = bridge_.toolLine(command);
   panels_->console().echo(line, id);
@@ -451,7 +463,6 @@ void MainWindow::retranslate() {
   last_command_->clear();
   wordLastCommand();
   statusBar()->clearMessage();
-  presenter_->retranslate(*bridge_.current());
 }
 
 void MainWindow::keyPressEvent(QKeyEvent* key) {
@@ -478,6 +489,9 @@ void MainWindow::closeEvent(QCloseEvent* event) {
   }
   stage_->leave();
   panels_->keepLayout();
+  // A floating panel is a window of its own, and would keep the program running.
+  for (QWidget* child : findChildren<QWidget*>(QString(), Qt::FindDirectChildrenOnly))
+    if (child->isWindow()) child->hide();
   QMainWindow::closeEvent(event);
 }
 

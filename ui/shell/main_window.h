@@ -74,6 +74,7 @@ class MainWindow : public QMainWindow {
 
   /// The parts that follow a few times a second do it now.
   void showAll();
+  void dropHint();
   void run(const Command& command);
   void showMessage(const QString& text);
   /// To somebody who has not read it yet.

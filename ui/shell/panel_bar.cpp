@@ -1,6 +1,7 @@
 #include "ui/shell/panel_bar.h"
 
 #include <QToolButton>
+#include <algorithm>
 
 #include "ui/docks/dock.h"
 #include "ui/language/language.h"
@@ -11,13 +12,13 @@ namespace hw::ui {
 
 PanelBar::PanelBar(Panels& panels, QWidget* parent) : QWidget(parent) {
   flushRow(this, 0);
-  // The first screen has room for three. The others are in the menu.
-  const QStringList with_button{QStringLiteral("events"), QStringLiteral("console"), QStringLiteral("inspector")};
-  for (Dock* dock : panels.docks()) {
-    if (!with_button.contains(dock->objectName())) continue;
+  // The buttons that come with the details are at the left, so that the others stay in place.
+  for (const QString& name : {QStringLiteral("events"), QStringLiteral("inspector"), QStringLiteral("console")}) {
+    Dock* dock = *std::ranges::find(panels.docks(), name, &Dock::objectName);
     QToolButton* button = addButton();
     button->setObjectName(QStringLiteral("open.") + dock->objectName());
     button->setCheckable(true);
+    if (name != QLatin1String("console")) with_details_.push_back(button);
     const auto show_title = [button](const QString& title) {
       button->setText(title);
       button->setAccessibleName(tr("Show or hide the %1 panel").arg(title));
@@ -32,7 +33,19 @@ PanelBar::PanelBar(Panels& panels, QWidget* parent) : QWidget(parent) {
   }
   more_ = addButton();
   more_->setPopupMode(QToolButton::InstantPopup);
-  inEveryLanguage(this, [this] { setButtonText(more_, tr("All panels")); });
+  details_ = addButton();
+  details_->setObjectName(QStringLiteral("details"));
+  details_->setCheckable(true);
+  inEveryLanguage(this, [this] {
+    setButtonText(more_, tr("Panels"));
+    setButtonText(details_, tr("Details"));
+    details_->setToolTip(tr("Show or hide figures, timers, epochs and the timeline's lanes (O)"));
+  });
+}
+
+void PanelBar::setShowsDetails(bool on) {
+  details_->setChecked(on);
+  for (QToolButton* button : with_details_) button->setVisible(on);
 }
 
 QToolButton* PanelBar::addButton() {

@@ -283,7 +283,7 @@ void Panels::readLayout() {
   const QRect screen = window_.screen()->availableGeometry();
   // The size of the window's frame is not known before it is shown, so a screen that the window nearly fills is filled by maximizing.
   const QSize usual(1440, 900), frame(16, 48);
-  window_.resize(usual.boundedTo(screen.size().expandedTo(window_.minimumSize())));
+  window_.resize(usual.boundedTo((screen.size() - frame).expandedTo(window_.minimumSize())));
   const bool first_start = settings_ && !settings_->contains(QStringLiteral("window/geometry"));
   if (first_start && (usual + frame).boundedTo(screen.size()) != usual + frame && QGuiApplication::platformName() != QLatin1String("offscreen"))
     window_.setWindowState(Qt::WindowMaximized);

@@ -75,7 +75,6 @@ bool isForWidget(int key, const QWidget* at, bool full_screen) {
 
 Presenter::Presenter(QMainWindow& window, ClusterCanvas& canvas) : QObject(&window), window_(window), canvas_(canvas) {
   qApp->installEventFilter(this);
-  connect(&canvas_, &ClusterCanvas::hintClosed, this, &Presenter::dropHint);
 }
 
 Presenter::~Presenter() { qApp->removeEventFilter(this); }
@@ -106,27 +105,17 @@ void Presenter::setLargeText(bool large) {
   emit largeTextChanged();
 }
 
-void Presenter::showFirstHint(const api::Snapshot& s) {
-  if (hint_gone_ || s.brokers.empty()) return;
-  hint_shown_ = true;
-  canvas_.setHint(tr("Stop or kill a broker and watch its leaders move"));
-}
-
-void Presenter::dropHint() {
-  if (hint_gone_) return;
-  hint_gone_ = true;
-  canvas_.setHint({});
-  if (hint_shown_) emit hintRead();
-}
-
-void Presenter::retranslate(const api::Snapshot& s) {
-  if (hint_shown_) showFirstHint(s);
-}
-
 // --- keys -----------------------------------------------------------------------------------------------------------------
 
 bool Presenter::eventFilter(QObject* watched, QEvent* event) {
   if (event->type() == QEvent::Resize && watched == &window_ && blank_) blank_->setGeometry(window_.rect());
+  if (event->type() == QEvent::FocusIn) {
+    // Returning to the window, or closing a menu, does not change how its control was reached.
+    const Qt::FocusReason reason = static_cast<QFocusEvent*>(event)->reason();
+    if (reason != Qt::ActiveWindowFocusReason && reason != Qt::PopupFocusReason && reason != Qt::MenuBarFocusReason)
+      is_keyboard_focus_ = reason == Qt::TabFocusReason || reason == Qt::BacktabFocusReason || reason == Qt::ShortcutFocusReason;
+  }
+  if (event->type() == QEvent::MouseButtonPress) is_keyboard_focus_ = false;
   if (event->type() != QEvent::KeyPress) return false;
   auto* widget = qobject_cast<QWidget*>(watched);
   // Only keys that go to a widget of this window, and only once: not again for each parent they are handed up to.
@@ -148,14 +137,14 @@ bool Presenter::takeLeftKey(const QKeyEvent& key) {
 }
 
 bool Presenter::take(const QKeyEvent& key, const QWidget* at) {
-  const auto modifiers = key.modifiers() & ~Qt::KeypadModifier;
+  const auto modifiers = key.modifiers() & ~(Qt::KeypadModifier | Qt::GroupSwitchModifier);  // AltGr types [ and ] on many layouts.
   if (isBlank() && modifiers == Qt::NoModifier) {
     setBlank(false);
     return true;
   }
   if (modifiers != Qt::NoModifier && modifiers != Qt::ShiftModifier) return false;
-  // What time stands still for is more than the button that was clicked last.
-  const bool urgent = key.key() == Qt::Key_Space && canvas_.waits();
+  // Space presses only a button that was reached by keyboard, and not while time stands still for something.
+  const bool urgent = key.key() == Qt::Key_Space && (canvas_.waits() || !is_keyboard_focus_);
   if (takesText(at) || (!urgent && isForWidget(key.key(), at, window_.isFullScreen()))) return false;
   return press_ && press_(key);
 }

@@ -1,4 +1,4 @@
-// The window before an audience: its keys without Ctrl, full screen, the blank window, large text, the hint for the first click. GUI thread.
+// The window before an audience: its keys without Ctrl, full screen, the blank window, large text. GUI thread.
 #pragma once
 
 #include <QObject>
@@ -31,19 +31,11 @@ class Presenter : public QObject {
   /// The factor of all sizes.
   double scale() const;
 
-  /// The bubble for the first click; gone after the first command.
-  void showFirstHint(const api::Snapshot& snapshot);
-  void dropHint();
-  /// The hint anew, in another language.
-  void retranslate(const api::Snapshot& snapshot);
-
   /// A key that nobody else had a use for. True: it was one of the window's own.
   bool takeLeftKey(const QKeyEvent& key);
 
  signals:
   void largeTextChanged();
-  /// It need not be shown again, also not the next time.
-  void hintRead();
 
  protected:
   bool eventFilter(QObject* watched, QEvent* event) override;
@@ -57,7 +49,7 @@ class Presenter : public QObject {
   Press press_;
   QWidget* blank_ = nullptr;
   bool large_ = false;
-  bool hint_gone_ = false, hint_shown_ = false;
+  bool is_keyboard_focus_ = false;
 };
 
 }  // namespace hw::ui

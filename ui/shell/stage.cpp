@@ -38,7 +38,6 @@ void Stage::enter() {
     if (dock->widget() != &lessons_) dock->hide();
   top_bar_.setPresenting(true);
   window_.statusBar()->hide();
-  presenter_.dropHint();
   canvas_.setPresenting(true);
   cluster_ = 0;
   followActions(*bridge_.current());

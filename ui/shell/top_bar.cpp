@@ -255,7 +255,8 @@ void TopBar::fitTexts() {
   }
   // From roomy to tight; the first that fits is taken.
   for (int tier = 0; tier < 6; ++tier) {
-    for (const Demo demo : kDemos) demoButton(demo)->setText(tier < 2 ? demoTitle(demo) : demoShortTitle(demo));
+    const bool is_wide = tier < 2 && width() >= scaled(1500);
+    for (const Demo demo : kDemos) demoButton(demo)->setText(is_wide ? demoTitle(demo) : demoShortTitle(demo));
     speed_->setFixedWidth(scaled(tier < 1 ? 110 : tier < 4 ? 60 : 30));
     for (QWidget* w : std::initializer_list<QWidget*>{speed_, speed_text_}) w->setVisible((tier < 3 || presenting_) && (!real_ || replay_));
     if (tier == 4) speed_text_->hide();

@@ -129,7 +129,7 @@ bool isOurPalette(const QPalette& p) {
 }  // namespace
 
 void Theme::settle() {
-  const bool now = mode_ == ThemeMode::dark || (mode_ == ThemeMode::follow_desktop && desktop_dark_);
+  const bool now = mode_ == ThemeMode::dark || (mode_ == ThemeMode::follow_desktop && (desktop_dark_ || desktop_prefers_dark_));
   const bool clear = stark_chosen_.value_or(desktop_stark_);
   if (now == dark_ && clear == stark_) return;
   dark_ = now;
@@ -180,6 +180,11 @@ Theme& Theme::instance() {
 
 void Theme::setMode(ThemeMode mode) {
   mode_ = mode;
+  settle();
+}
+
+void Theme::setDesktopPrefersDark(bool on) {
+  desktop_prefers_dark_ = on;
   settle();
 }
 

@@ -27,6 +27,8 @@ class Theme : public QObject {
   static Theme& instance();
   void setMode(ThemeMode mode);
   ThemeMode mode() const { return mode_; }
+  /// For a desktop whose palette does not show its dark style.
+  void setDesktopPrefersDark(bool on);
   bool isDark() const { return dark_; }
   /// Words and lines stand out more, for who sees little. Follows the desktop until somebody chooses.
   void setHighContrast(bool on);
@@ -52,7 +54,7 @@ class Theme : public QObject {
   void readDesktop();
 
   ThemeMode mode_ = ThemeMode::follow_desktop;
-  bool desktop_dark_ = false, dark_ = false;
+  bool desktop_dark_ = false, desktop_prefers_dark_ = false, dark_ = false;
   bool desktop_stark_ = false, stark_ = false;
   std::optional<bool> stark_chosen_;
   bool reading_ = false;

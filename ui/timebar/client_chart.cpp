@@ -52,6 +52,12 @@ void ClientChart::setRoom(int height) {
   refresh();
 }
 
+void ClientChart::setShowsDetails(bool on) {
+  details_ = on;
+  look_ = 0;
+  refresh();
+}
+
 void ClientChart::apply(const std::shared_ptr<const api::Snapshot>& snapshot) {
   snapshot_ = snapshot;
   refresh();
@@ -65,11 +71,11 @@ void ClientChart::refresh() {
   constexpr int kRoomMin = 520;
   const api::Experience* experience = snapshot_ ? snapshot_->time.experience.get() : nullptr;
   const bool is_shown = experience != nullptr && experience->writes.has_clients && !snapshot_->beside && room_ >= scaled(kRoomMin);
-  rows_ = !is_shown ? 0 : experience->reads.has_clients ? 2 : 1;
+  rows_ = !is_shown ? 0 : experience->reads.has_clients && details_ ? 2 : 1;
   if (is_shown == isHidden()) setVisible(is_shown);
   if (!is_shown) return;
   // It has no minimum, so that a panel can take its room.
-  setMaximumHeight(rows_ * std::clamp(room_ / 26, scaled(20), scaled(36)));
+  setMaximumHeight(rows_ * std::clamp(room_ / (details_ ? 26 : 20), scaled(20), scaled(36)));
   std::size_t look = qHashMulti(0, track_.first().us, track_.last().us, snapshot_->cluster, snapshot_->time.branch.v,
                                 snapshot_->now.us / secs(1).us);
   for (int row = 0; row < rows_; ++row) {
@@ -102,6 +108,8 @@ void ClientChart::addStalls(int row, std::vector<Mark>& marks) const {
     mark.tip =
         (row == 0 ? tr("Writes from %1 to %2. %3.") : tr("Reads from %1 to %2. %3."))
             .arg(text::clock(stall.start), stall.continues ? tr("the present") : text::clock(stall.end), mark.labels.front());
+    // The caption gives the reason, and counts the time of a stall that goes on.
+    if (!details_) mark.labels = {stall.continues ? QString() : mark.labels.back()};
     const QString start = canvas::wholeSeconds(stall.start) + QStringLiteral(" \u00b7 ");
     mark.distant_label = QStringLiteral("\u2190 ") + (stall.continues ? QString() : start) + mark.labels.front();
     if (!stall.continues || !snapshot_->time.live) mark.moment = stall.start + std::max(secs(1), (stall.end - stall.start) / 2);
@@ -163,7 +171,7 @@ void ClientChart::paintFlow(QPainter& painter, int row) const {
   const QRectF name(scaled(4), area.top(), area.left() - scaled(10), area.height());
   painter.setPen(toned(tone));
   painter.drawText(name, Qt::AlignLeft | Qt::AlignVCenter, row == 0 ? tr("Writes") : tr("Reads"));
-  if (const std::optional<double> rate = rateAt(flow, snapshot_->now - flow.interval))
+  if (const std::optional<double> rate = rateAt(flow, snapshot_->now - flow.interval); rate && details_)
     painter.drawText(name, Qt::AlignRight | Qt::AlignVCenter, tr("%1/s").arg(canvas::countText(std::llround(*rate))));
 }
 
@@ -191,9 +199,10 @@ void ClientChart::paintLabels(QPainter& painter, const std::vector<Mark>& marks)
     const auto placeInside = [&](const QString& label) {
       return widthOf(label) <= mark->rect.width() && place(*mark, label, mark->rect.center().x() - widthOf(label) / 2);
     };
-    if (placeInside(mark->labels.front())) continue;
+    if (mark->labels.front().isEmpty() || placeInside(mark->labels.front())) continue;
     // The newest stall of a row has room for its reason where the curve ends.
-    const bool is_newest = !mark->is_loss && (mark + 1 == marks.end() || (mark + 1)->rect.top() != mark->rect.top());
+    const bool is_last = mark + 1 == marks.end() || (mark + 1)->rect.top() != mark->rect.top();
+    const bool is_newest = details_ && !mark->is_loss && is_last;
     const double end = track_.xOf(snapshot_->time.end) + scaled(12);
     const bool is_told =
         is_newest && (place(*mark, mark->distant_label, end) || place(*mark, mark->distant_label, end + scaled(64)));

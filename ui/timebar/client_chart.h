@@ -36,6 +36,8 @@ class ClientChart : public QWidget {
   void apply(const std::shared_ptr<const api::Snapshot>& snapshot);
   /// The height that the timeline shares with the canvas. The chart is hidden if the partitions need it all.
   void setRoom(int height);
+  /// The details add the reads, the rates and the reasons of stalls.
+  void setShowsDetails(bool on);
   std::vector<Mark> marks() const;
   QSize sizeHint() const override { return {0, maximumHeight()}; }
 
@@ -64,6 +66,7 @@ class ClientChart : public QWidget {
   std::shared_ptr<const api::Snapshot> snapshot_;
   int room_ = 0;
   int rows_ = 0;
+  bool details_ = true;
   /// A hash of what is painted. In a healthy run it changes once per second.
   std::size_t look_ = 0;
   /// It is asked when its moment is shown.

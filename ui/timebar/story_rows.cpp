@@ -24,6 +24,9 @@ std::shared_ptr<const api::Future> drawnForecast(const api::Snapshot& snapshot) 
 
 bool isAboutSubject(const history::Note& note, const StorySubject& subject) {
   switch (subject.kind) {
+    case StorySubject::Kind::actions:
+      // What set the cluster up needs no label.
+      return note.is_action && note.at > Time{};
     case StorySubject::Kind::brokers:
       return note.kind != EventKind::group_rebalance;
     case StorySubject::Kind::partition:
@@ -101,7 +104,8 @@ void StoryRows::chooseNotes() {
   if (!story_.notes) return;
   for (const history::Note& note : *story_.notes) {
     const bool is_known = note.at <= recorded_until_ || note.at <= forecastUntil();
-    if (is_known && isAboutSubject(note, subject_)) notes_.push_back(&note);
+    if (is_known && isAboutSubject(note, key_.subject.kind == StorySubject::Kind::actions ? key_.subject : subject_))
+      notes_.push_back(&note);
   }
 }
 

@@ -13,7 +13,8 @@ namespace hw::ui {
 
 /// What the lanes are about.
 struct StorySubject {
-  enum class Kind : std::uint8_t { brokers, partition, group };
+  /// `actions` has no lanes, and marks only what the user did.
+  enum class Kind : std::uint8_t { brokers, partition, group, actions };
   Kind kind = Kind::brokers;
   TopicPartition partition{};
   std::string group{};

@@ -108,6 +108,11 @@ void TimeBar::restyle() {
   track_->restyle();
 }
 
+void TimeBar::setShowsDetails(bool on) {
+  track_->setShowsDetails(on);
+  chart_->setShowsDetails(on);
+}
+
 bool TimeBar::event(QEvent* event) {
   if (event->type() == QEvent::ParentChange && parentWidget() != nullptr) parentWidget()->installEventFilter(this);
   return QWidget::event(event);

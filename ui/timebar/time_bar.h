@@ -39,6 +39,8 @@ class TimeBar : public QWidget {
   void stepBack();
   void playBackwards();
   void restyle();
+  /// Without the details, a simulation has one strip of writes, and only the user's actions are marked.
+  void setShowsDetails(bool on);
 
  signals:
   void messageRequested(QString text);

@@ -38,6 +38,7 @@ class TimeTrack : public QWidget {
   void setExpanded(bool expanded);
   /// For a presentation: only the scale and the labels stay.
   void setLanesHidden(bool hidden);
+  void setShowsDetails(bool on);
   /// For a lesson about the lanes. It overrides the other two.
   void setLanesLarge(bool large);
   /// It takes effect with the next snapshot.
@@ -101,7 +102,10 @@ class TimeTrack : public QWidget {
   /// Brings the story up to date, and schedules a repaint of what has moved.
   void refresh();
   /// The lanes' names and their title, where a click expands or collapses them.
-  bool isOnNames(QPointF at) const { return !lanes_hidden_ && at.x() < StoryPicture::gutter() - 2 && at.y() < picture_.height() && picture_.markerAt(at) == nullptr; }
+  bool isOnNames(QPointF at) const {
+    return picture_.rows().height() > 0 && at.x() < StoryPicture::gutter() - 2 && at.y() < picture_.height() &&
+           picture_.markerAt(at) == nullptr;
+  }
   int branchRows() const { return time().branches.size() > 1 ? static_cast<int>(lanes_.shown().size()) : 0; }
   void moveLane(int by);
   void describe();
@@ -127,7 +131,7 @@ class TimeTrack : public QWidget {
   TopicPartition records_partition_;
   QSettings* settings_ = nullptr;
   int room_ = 0;
-  bool expanded_ = false, lanes_hidden_ = false, lanes_large_ = false, shows_forecast_ = true;
+  bool expanded_ = false, lanes_hidden_ = false, lanes_large_ = false, shows_forecast_ = true, details_ = true;
   /// What moves while the story stays the same, in pixels.
   struct Drawn {
     int now_x = 0;

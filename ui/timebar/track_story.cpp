@@ -40,6 +40,11 @@ void TimeTrack::setLanesHidden(bool hidden) {
   refresh();
 }
 
+void TimeTrack::setShowsDetails(bool on) {
+  details_ = on;
+  refresh();
+}
+
 void TimeTrack::setLanesLarge(bool large) {
   if (std::exchange(lanes_large_, large) != large) restyle();
 }
@@ -80,11 +85,14 @@ StorySubject TimeTrack::subject() const {
 void TimeTrack::refresh() {
   const int height_before = picture_.height();
   const int rows_all = std::clamp(room_ / scaled(kRoomPerLane), kLanesMin, kLanesMax);
-  const int rows_max = lanes_large_ ? kLanesMin : lanes_hidden_ ? 0 : expanded_ ? rows_all : 1;
+  // A real cluster and a replay have no strip of writes, so their lanes tell the story.
+  const bool is_brief = !details_ && !expanded_ && !lanes_large_ && !snapshot_->source;
+  const int rows_max = lanes_large_ ? kLanesMin : lanes_hidden_ || is_brief ? 0 : expanded_ ? rows_all : 1;
   QFont lane_font = font();
   lane_font.setPixelSize(scaled(lanes_large_ ? 15 : 12));
   const bool other_geometry = picture_.setGeometry(axis(), width(), lane_font, lanes_large_);
-  const bool other_story = picture_.setStory(*snapshot_, subject(), rows_max, shows_forecast_);
+  const bool other_story = picture_.setStory(*snapshot_, is_brief ? StorySubject{StorySubject::Kind::actions} : subject(), rows_max,
+                                             shows_forecast_ && !is_brief);
   if (picture_.height() != height_before) updateGeometry();
   followLanes();
   describe();

@@ -40,6 +40,7 @@ class TestApplicationView : public QObject, private HandWindow {
   void play(const QString& lines, bool what_if = false) {
     with_panels_ = false;
     start(scenario::Session::article(), {.paused = true, .what_if = what_if, .foresight = !what_if}, {1280, 720});
+    window_->canvas().setShowDetails(true);
     for (const QString& line : ("advance 10s;" + lines).split(';')) run(line.toStdString());
   }
 

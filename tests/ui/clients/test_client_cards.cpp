@@ -40,10 +40,9 @@ std::shared_ptr<api::Snapshot> snapshotAfter(const QString& scenario, bool with_
   return api::SnapshotBuilder().build(session.cluster().world(), {}, pace);
 }
 
-canvas::SideLayout cardsOf(const std::shared_ptr<api::Snapshot>& snapshot, BrokerId pointed = kNoBroker) {
-  return canvas::makeScene(snapshot, {.size = QSizeF(1280, 560), .pointed = pointed}, canvas::Fonts(QGuiApplication::font()), {},
-                           {})
-      .sides;
+canvas::SideLayout cardsOf(const std::shared_ptr<api::Snapshot>& snapshot, BrokerId pointed = kNoBroker, bool details = true) {
+  const canvas::ViewState view{.size = QSizeF(1280, 560), .details = details, .pointed = pointed};
+  return canvas::makeScene(snapshot, view, canvas::Fonts(QGuiApplication::font()), {}, {}).sides;
 }
 
 constexpr const char* kOnlyTheLeaderRuns =
@@ -127,7 +126,7 @@ class TestClientCards : public QObject, private HandWindow {
         "topic create t assignment=0:1;advance 1s;stop broker 1;advance 2s;kill broker 0;advance 12s;"
         "start broker 1;advance 12s;elect unclean t-0;advance 1s");
     const canvas::Fonts fonts(QGuiApplication::font());
-    const auto scene = canvas::makeScene(snapshot, {.size = QSizeF(1280, 560)}, fonts, {}, {});
+    const auto scene = canvas::makeScene(snapshot, {.size = QSizeF(1280, 560), .details = true}, fonts, {}, {});
     QStringList words;
     for (const auto& box : canvas::layoutTopicHeading(*snapshot, scene.layout, 0, fonts).texts) words << box.text;
     QVERIFY2(words.join(' ').contains("1 under-replicated"), qPrintable(words.join(' ')));
@@ -194,6 +193,13 @@ class TestClientCards : public QObject, private HandWindow {
                  QStringLiteral("Total lag: %1 records").arg(snapshot->consumers[0].lag + snapshot->consumers[1].lag));
   }
 
+  void withoutTheDetailsACardHasOneStatus() {
+    const canvas::SideLayout cards = cardsOf(snapshotAfter(kFollowerLags), kNoBroker, false);
+    QCOMPARE(wordsOf(cards.producers.at(0)), "all acks Send one 23 waiting");
+    QCOMPARE(wordsOf(cards.consumers.at(0)), "c Waiting");
+    QCOMPARE(wordsOf(cards.groups.at(0)), "group g");
+  }
+
   void aNewGroupIsCalm() {
     const canvas::SideLayout cards =
         cardsOf(snapshotAfter("topic create t partitions=2 replication=3;consumer start c group=g topic=t"));
@@ -208,10 +214,13 @@ class TestClientCards : public QObject, private HandWindow {
       const auto snapshot = snapshotAfter(scenario, true);
       for (const QString& language : Language::all()) {
         Language::instance().choose(language);
-        const canvas::SideLayout cards = cardsOf(snapshot);
-        QString words = wordsOf(cards.died);
-        for (const canvas::ProducerCard& card : cards.producers) words += wordsOf(card);
-        for (const canvas::ConsumerCard& card : cards.consumers) words += wordsOf(card);
+        QString words;
+        for (const bool details : {false, true}) {
+          const canvas::SideLayout cards = cardsOf(snapshot, BrokerId{0}, details);
+          words += wordsOf(cards.died);
+          for (const canvas::ProducerCard& card : cards.producers) words += wordsOf(card);
+          for (const canvas::ConsumerCard& card : cards.consumers) words += wordsOf(card);
+        }
         QVERIFY2(!words.contains(QChar(0x2026)), qPrintable(words));
       }
     }
@@ -221,9 +230,8 @@ class TestClientCards : public QObject, private HandWindow {
   void aTypedRecordIsSentWithTheProducersAcksAndCanBeUndone() {
     open();
     run("producer set orders acks=1");
-    QVERIFY(!window_->canvas().controlIds().contains("producer/orders/send"));
     QVERIFY(window_->canvas().activate("producer/orders"));
-    QVERIFY(window_->canvas().activate("producer/orders/send"));
+    action("cluster.send_record")->trigger();
     QVERIFY(dialog());
     dialog()->send();
     QCOMPARE(dialog()->error(), "Type a key or a value.");

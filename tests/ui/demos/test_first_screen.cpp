@@ -127,7 +127,7 @@ class TestFirstScreen : public QObject, private HandWindow {
         controls << widget->metaObject()->className() + widget->accessibleName();
     // A row of segments, such as acks 0 / 1 / all, is one control.
     controls << canvas().controlIds().filter(
-        QRegularExpression("/(power|kill|pause|lag|acks/0|replication/1|min_isr/1|unclean)$|^add/|^reruns$"));
+        QRegularExpression("/(power|kill|pause|lag|send|acks/0|replication/1|min_isr/1|unclean)$|^add/|^reruns$"));
     qInfo("%d controls", static_cast<int>(controls.size()));
     // The button that copies the bootstrap servers is missing here, because this core has no ports.
     QVERIFY2(controls.size() + 1 <= 40, qPrintable(controls.join(", ")));
@@ -147,12 +147,12 @@ class TestFirstScreen : public QObject, private HandWindow {
     for (const QSize size : {QSize(1280, 690), QSize(1440, 870), QSize(1920, 1050)}) {
       open(size);
       expectText("cell/test_repli-0/2", "Leader");
-      expectText("cell/test_repli-5/2", "In sync");
+      expectText("cell/test_repli-5/2", "Follower");
       expectText("broker/2/power", "Stop");
       expectText("broker/2/kill", "Kill");
       click("broker/2/power");
       run("advance 100ms");
-      expectText("cell/test_repli-0/0", "New leader");
+      expectText("cell/test_repli-0/0", "Leader");
       QCOMPARE(textFaults(*window_), QStringList());
     }
   }
@@ -161,7 +161,7 @@ class TestFirstScreen : public QObject, private HandWindow {
     open();
     const auto places = [this] {
       QList<QRectF> rects{canvas().geometry(), QRect(canvas().mapTo(window_.get(), QPoint()), QSize(1, 1))};
-      for (const char* id : {"broker/0/power", "broker/2/kill", "broker/1/lag", "cell/test_repli-5/2", "topic/test_repli/unclean"})
+      for (const char* id : {"broker/0/power", "broker/2/kill", "broker/0/lag", "cell/test_repli-5/2", "topic/test_repli/unclean"})
         rects << canvas().controlRect(id);
       return rects;
     };
@@ -193,6 +193,7 @@ class TestFirstScreen : public QObject, private HandWindow {
 
   void aStopMarksTheNewLeadersUntilTheNextAction() {
     open();
+    canvas().setShowDetails(true);
     click("broker/2/power");
     run("advance 100ms");
     QVERIFY(!CanvasProbe::rectOf(canvas(), "crown/test_repli-0").isEmpty());
@@ -234,6 +235,7 @@ class TestFirstScreen : public QObject, private HandWindow {
     QFETCH(QString, mark);
     QFETCH(QString, reason);
     open();
+    canvas().setShowDetails(true);
     canvas().setReducedMotion(true);
     for (const QString& line : lines) {
       run(line.toStdString());
@@ -246,6 +248,7 @@ class TestFirstScreen : public QObject, private HandWindow {
 
   void aLaggingFollowerShowsItsLagAndACountdown() {
     open();
+    canvas().setShowDetails(true);
     run("producer set orders acks=1");
     run("advance 1s");  // A last request with acks=all would block its connection.
     run("lag broker 1 60s");
@@ -260,6 +263,7 @@ class TestFirstScreen : public QObject, private HandWindow {
 
   void nothingReassuresWhileLeadersAreDown() {
     open();
+    canvas().setShowDetails(true);
     run("producer set orders acks=1");
     run("advance 1s");
     run("kill broker 2");
@@ -320,6 +324,7 @@ class TestFirstScreen : public QObject, private HandWindow {
     QVERIFY(window_->close());
     openWindow({1280, 720}, &settings);
     QVERIFY(window_->panels().describe().isVisible());
+    canvas().setShowDetails(true);
     for (const bool shown : {true, false}) {
       QTest::mouseClick(window_->findChild<QToolButton*>("open.events"), Qt::LeftButton);
       settle();

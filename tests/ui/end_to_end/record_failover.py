@@ -13,9 +13,9 @@ import time
 from desktop import Desktop, xdotool
 
 FRAMES_PER_S = 12
-# The pauses are for the viewer. The second one covers the session timeout of 9 s.
-CLICKS = [(3, "Kill broker 0"), (14, "Compare settings")]
-END_S = 7
+# The pauses are for the viewer. They cover the steps of one record, and the session timeout of 9 s.
+CLICKS = [(2, "Send one record with"), (17, "Kill broker 1"), (13, "Compare settings")]
+END_S = 5
 # One palette without dithering keeps flat colours flat, so that a frame stores only what moved.
 GIF_FILTER = "split[a][b];[a]palettegen=max_colors=128[p];[b][p]paletteuse=dither=none:diff_mode=rectangle"
 
@@ -30,7 +30,7 @@ def record(desktop, video):
                 desktop.click(control)
                 time.sleep(0.5)
                 # A pointer that rests on the button would open its tooltip.
-                xdotool("mousemove", 1200, 450)
+                xdotool("mousemove", 60, 560)
             time.sleep(END_S)
         finally:
             recorder.communicate(b"q")

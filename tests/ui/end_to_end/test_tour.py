@@ -72,6 +72,10 @@ def stop_and_start_a_broker(desktop):
 def follow_tour(desktop):
     desktop.expect_caption("All replicas are in sync.")
 
+    desktop.click("Send one record with")
+    desktop.expect_caption("Slow motion")
+    desktop.expect_caption("All replicas are in sync.")
+
     # The clock is paused, because the next caption lasts only until the broker's session times out.
     desktop.click("Pause")
     desktop.click("Kill broker 1")

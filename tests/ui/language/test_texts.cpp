@@ -204,7 +204,7 @@ class TestTexts : public QObject, private HandWindow {
 
   void ofTheFirstHint() {
     open(kCalm);
-    window_->presenter().showFirstHint(shown());
+    window_->showFirstHint();
     look(QStringLiteral("first hint"));
   }
 

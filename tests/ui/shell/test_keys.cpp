@@ -138,7 +138,7 @@ class TestKeys : public QObject, private HandWindow {
   void spaceOnAButtonPressesIt() {
     press(Qt::Key_Space);
     QTRY_VERIFY(window_->topBar().stepButton()->isVisible());
-    window_->topBar().stepButton()->setFocus();
+    window_->topBar().stepButton()->setFocus(Qt::TabFocusReason);
     const std::int64_t before = steps();
     press(Qt::Key_Space);
     QVERIFY(steps() > before);

@@ -7,8 +7,8 @@
 #include <QTemporaryDir>
 #include <QTreeWidget>
 
-#include "tests/ui/canvas_probe.h"
 #include "tests/ui/window_program.h"
+#include "ui/caption/caption_strip.h"
 #include "ui/dialogs/keys_dialog.h"
 #include "ui/docks/console_panel.h"
 #include "ui/shell/actions.h"
@@ -134,21 +134,18 @@ class TestLocator : public QObject, private HandWindow {
     QCOMPARE(keys("cluster.create_topic"), QStringLiteral("Ctrl+T"));
   }
 
-  void theFirstHintHidesNothingAndDoesNotComeBack() {
-    window_->showFirstHint();
-    settle();
-    const ClusterCanvas& canvas = window_->canvas();
-    const QRectF hint = CanvasProbe::rectOf(canvas, QStringLiteral("hint"));
-    QVERIFY(!hint.isEmpty());
-    for (const QString& id : canvas.controlIds()) QVERIFY2(!canvas.controlRect(id).intersects(hint), qPrintable(id));
-    QTest::mouseClick(&window_->canvas(), Qt::LeftButton, {}, hint.center().toPoint());
-    settle();
-    QVERIFY(CanvasProbe::rectOf(canvas, QStringLiteral("hint")).isEmpty());
-    startCore(scenario::Session::article(), {.paused = true});
-    openWindow(QSize(1440, 900), settings_.get());
-    window_->showFirstHint();
-    settle();
-    QVERIFY(CanvasProbe::rectOf(window_->canvas(), QStringLiteral("hint")).isEmpty());
+  void theFirstHintIsInTheCaptionAndDoesNotComeBack() {
+    const auto hints = [this] { return window_->captionStrip().explanation()->text().contains("Send one"); };
+    for (const bool is_first_start : {true, false}) {
+      startCore(scenario::Session::article(), {.paused = true});
+      openWindow(QSize(1440, 900), settings_.get());
+      window_->showFirstHint();
+      settle();
+      QCOMPARE(hints(), is_first_start);
+      window_->canvas().activate("topic/test_repli/min_isr/2");
+      settle();
+      QVERIFY(!hints());
+    }
   }
 
   void framesAreKept() {

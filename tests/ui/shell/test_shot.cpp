@@ -67,7 +67,7 @@ class TestShot : public QObject, private HandWindow {
     Theme::instance().setMode(dark ? ThemeMode::dark : ThemeMode::light);
     open(look == QLatin1String("calm") ? test::calm() : test::trouble(), size);
     MainWindow& window = *window_;
-    if (look == QLatin1String("calm")) window.presenter().showFirstHint(*window.bridge().current());
+    if (look == QLatin1String("calm")) window.showFirstHint();
     if (look == QLatin1String("broker")) window.select(Selection::ofBroker(BrokerId{0}));
     if (look == QLatin1String("partition")) window.select(Selection::ofPartition({TopicIndex{0}, PartitionIndex{2}}));
     if (look == QLatin1String("producer")) window.select(Selection::ofProducer(shown().producers[0].index));
@@ -99,7 +99,7 @@ class TestShot : public QObject, private HandWindow {
     for (const QRegularExpressionMatch& image : QRegularExpression(QStringLiteral("<image [^>]*?width=\"(\\d+)")).globalMatch(text))
       QVERIFY2(image.captured(1).toInt() < 640, qPrintable(image.captured()));
     // Texts stay texts, of the bar and of the docks.
-    for (const char* word : {"Highwater", "Events", "Leader failover", "Controller fenced broker 2", "Broker 0"})
+    for (const char* word : {"Highwater", "Events", "Failover", "Controller fenced broker 2", "Broker 0"})
       QVERIFY2(text.contains(QLatin1String(word)), word);
   }
 

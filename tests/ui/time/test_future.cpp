@@ -27,7 +27,7 @@ class TestFuture : public QObject, private TimeWindow {
   }
   canvas::Scene scene() {
     static const canvas::Fonts fonts(QGuiApplication::font());
-    return canvas::makeScene(window_->bridge().current(), {}, fonts, {}, {});
+    return canvas::makeScene(window_->bridge().current(), {.details = true}, fonts, {}, {});
   }
   /// The text that begins so or holds it, of broker 2's header.
   QString headerText(const QString& part) {
@@ -92,6 +92,7 @@ class TestFuture : public QObject, private TimeWindow {
 
   void aRestartedBrokerCountsDownItsOldSession() {
     open(true);
+    window_->resize(1920, 1080);
     run("stop broker 2");
     run("advance 5s");
     run("start broker 2");
@@ -123,7 +124,7 @@ class TestFuture : public QObject, private TimeWindow {
     run("advance 5s");
     const auto countdowns = scene().countdowns;
     QCOMPARE(countdowns.size(), std::size_t{1});
-    QVERIFY2(countdowns[0].text.text.contains(QStringLiteral("in ")), qPrintable(countdowns[0].text.text));
+    QVERIFY2(countdowns[0].texts.at(0).text.contains(QStringLiteral("in ")), qPrintable(countdowns[0].texts.at(0).text));
   }
 
   // A lesson asks what will happen: the answer must not stand below it.

@@ -25,6 +25,8 @@ class TestLanes : public QObject, private TimeWindow {
                               "producer start p topic=orders acks=1 rate=4/s key=sequence"}),
               {.paused = true, .foresight = true});
     openWindow(size, settings);
+    window_->canvas().setShowDetails(true);
+    settle();
   }
   void killAndLag() {
     for (const char* line : {"advance 10s", "kill broker 0", "advance 15s", "lag broker 2 60s", "advance 12s"}) run(line);

@@ -12,6 +12,8 @@ class TimeWindow : protected HandWindow {
  protected:
   void open(bool foresight = false) {
     start(scenario::Session::article(), {.paused = true, .foresight = foresight});
+    window_->canvas().setShowDetails(true);
+    settle();
     QVERIFY(shown().time.recorded && window_->timeBar().isVisible());
   }
   TimeBar& bar() { return window_->timeBar(); }
