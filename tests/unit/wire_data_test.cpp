@@ -1,6 +1,7 @@
 // Produce, Fetch, ListOffsets and Metadata of real clients, by their messages.
 #include <gtest/gtest.h>
 
+#include "core/picture/wire_picture.h"
 #include "core/protocol/generated/cluster.h"
 #include "core/protocol/generated/data.h"
 #include "core/protocol/generated/logs.h"
@@ -97,6 +98,21 @@ TEST_F(WireData, AcksAllWaitsForTheIsrAndTheLedgerCounts) {
   const LedgerSums sums = run.world().ledger.sums(run.world().producers.at(0).index);
   EXPECT_EQ(sums.sent, 2);
   EXPECT_EQ(sums.acked, 2);
+}
+
+TEST_F(WireData, ARealClientsWireFollowsItsRequests) {
+  make_topic("partitions=3 replication=3");
+  const auto wires = [this] { return api::wire_pictures(run.world(), run.world().producers.at(0).index); };
+  run.ask<ProduceResponse>(run.connect(leader), produce_of("t", records_of({"a"})), 12);
+  ASSERT_EQ(wires().size(), 1U) << "nothing is known about the other partitions";
+  EXPECT_EQ(wires()[0].broker.v, leader);
+  run.run("stop broker " + std::to_string(leader));
+  run.advance(secs(2));
+  const std::int32_t next = run.world().meta.state(wires().at(0).partition).leader.v;
+  ASSERT_NE(next, leader);
+  EXPECT_EQ(wires()[0].broker.v, leader) << "an election does not move it";
+  run.ask<ProduceResponse>(run.connect(next), produce_of("t", records_of({"b"})), 12);
+  EXPECT_EQ(wires().at(0).broker.v, next);
 }
 
 TEST_F(WireData, ErrorsOfProduce) {

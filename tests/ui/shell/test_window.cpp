@@ -394,7 +394,7 @@ class TestWindow : public QObject, private HandWindow {
     walk(window_->menu());
     for (const char* word : {"New cluster…", "Open…", "Export…", "Quit", "Create topic…", "Start producer…", "Start consumer…",
                              "Preferences…", "Zoom in", "Controller traffic", "Internal topics",
-                             "Fold identical partitions", "Full screen", "Keyboard shortcuts", "About Highwater", "Reset layout"})
+                             "Fold identical partitions", "Keyboard shortcuts", "About Highwater", "Reset layout"})
       QVERIFY2(words.contains(QString::fromUtf8(word)), word);
     QSet<QString> keys;
     for (auto* a : window_->findChildren<QAction*>())

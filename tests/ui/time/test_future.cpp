@@ -27,7 +27,7 @@ class TestFuture : public QObject, private TimeWindow {
   }
   canvas::Scene scene() {
     static const canvas::Fonts fonts(QGuiApplication::font());
-    return canvas::makeScene(window_->bridge().current(), {.details = true}, fonts, {}, {});
+    return canvas::makeScene(window_->bridge().current(), {.size = QSizeF(1440, 640), .details = true}, fonts, {}, {});
   }
   /// The text that begins so or holds it, of broker 2's header.
   QString headerText(const QString& part) {
@@ -92,7 +92,6 @@ class TestFuture : public QObject, private TimeWindow {
 
   void aRestartedBrokerCountsDownItsOldSession() {
     open(true);
-    window_->resize(1920, 1080);
     run("stop broker 2");
     run("advance 5s");
     run("start broker 2");

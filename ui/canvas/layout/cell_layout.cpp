@@ -315,7 +315,7 @@ OffsetScale offsetScale(const api::PartitionView& p, const QRectF& cell, Level l
   const bool is_roomy = lane.width() >= 5 * numberedRecordWidth(s.landmarks.end, FontRole::small, f);
   const double number = numberedRecordWidth(s.landmarks.end, is_roomy ? FontRole::small : FontRole::tiny, f);
   const double square = std::min(lane.height() + 2, (lane.width() - 8) / 6);
-  const double typed = std::min(typedRecordWidth(p, f), lane.width() / 2.4);
+  const double typed = std::min(typedRecordWidth(p, f), lane.width() / 2.1);
   request.record_width = std::floor(s.numbered ? std::max({number, square, typed}) : 8);
   request.fold_width =
       std::ceil(f.width(FontRole::small, s.landmarks.end < 1000 ? QStringLiteral("+000") : QStringLiteral("+000k"))) + 8;

@@ -68,7 +68,7 @@ RowLabel layoutRowLabel(const api::Snapshot& snapshot, const Layout& layout, int
   const bool has_second = out.rect.height() >= 2 * line && (!note.isEmpty() || !partition->elr.empty());
   const bool has_room = out.rect.height() >= fonts.height(columns.font) + (has_second ? line : 0);
   const FontRole list_font = has_room ? columns.font : FontRole::small;
-  const double first = fonts.height(list_font);
+  const double first = std::min(fonts.height(list_font), out.rect.height());
   const double y = has_second ? middle - (first + line) / 2 + 1 : middle - first / 2;
   const QString name = rowName(*partition, place.count, columns.name - kColumnGap + 1, fonts);
   out.texts.push_back(textAt(fonts, FontRole::small, Tone::text, name, left, y, columns.name, first));
