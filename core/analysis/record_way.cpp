@@ -31,6 +31,7 @@ class Steps {
 
   /// True: there is no more to tell.
   bool look(const World& world) {
+    if (!readable_) look_at_metadata(world);
     if (batch_ < 0) find_batch(world);
     const BatchFate* fate = batch_ < 0 ? nullptr : world.ledger.find(batch_);
     if (fate == nullptr || fate->told != BatchFate::Told::failed) refusals(world);
@@ -72,6 +73,20 @@ class Steps {
       sent_ = producer::tp_of(producer, partition);
       add(world, "trace.record_queued"_msg, {producer::partition_name(producer, partition)}, BrokerId{-1});
     }
+  }
+
+  /// An election or a smaller ISR is what ends a long wait, which the user does not see pass.
+  void look_at_metadata(const World& world) {
+    const Slot slot = batch_created_ ? world.meta.slot_of(sent_) : Slot{-1};
+    if (slot.v < 0) return;
+    const PartitionState& state = world.meta.partition(slot).now();
+    const bool is_elected = leader_ && state.leader.v >= 0 && state.leader != *leader_;
+    const auto tell = [&](TextId text, BrokerId id) { add(world, text, {std::to_string(id.v), world.meta.name_of(sent_)}, id); };
+    if (is_elected) tell("trace.leader_elected"_msg, state.leader);
+    for (const BrokerId id : isr_)
+      if (!is_elected && !contains(state.isr, id)) tell("trace.left_isr"_msg, id);
+    leader_ = state.leader;
+    isr_.assign(state.isr.begin(), state.isr.end());
   }
 
   void find_batch(const World& world) {
@@ -117,9 +132,11 @@ class Steps {
       const LogEntry* entry = r == nullptr || offset_ >= r->log.end() ? nullptr : r->log.find(offset_);
       if (entry == nullptr || entry->batch->id != batch_) continue;
       if (!contains(have_, id)) {
+        const bool is_acks_1 = producer_in(world).settings->acks == 1;
         have_.push_back(id);
         if (have_.size() == 1)
-          add(world, "trace.leader_appended"_msg, {std::to_string(id.v), std::to_string(offset_.v)}, id);
+          add(world, is_acks_1 ? "trace.leader_appended_and_acknowledges"_msg : "trace.leader_appended"_msg,
+              {std::to_string(id.v), std::to_string(offset_.v)}, id);
         else
           add(world, "trace.follower_fetched"_msg, {std::to_string(id.v)}, id);
       }
@@ -187,6 +204,8 @@ class Steps {
   std::int64_t number_ = -1, place_in_batch_ = 0;
   std::optional<Time> batch_created_;   // It is set for a record in the queue of a running producer.
   BrokerId target_{-1};
+  std::optional<BrokerId> leader_;
+  std::vector<BrokerId> isr_;
   Offset offset_{-1};
   std::vector<BrokerId> have_;
   bool readable_ = false, is_read_ = false;

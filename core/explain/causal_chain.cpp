@@ -201,8 +201,7 @@ Reassignments reassignments_of(const CausalChain& chain, const RecentEvents& rec
 bool has_finished_sending(const Event& action, const api::Snapshot& snapshot) {
   if (action.reason != EventReason::records_requested) return false;
   const api::ProducerView* producer = api::producer_in(snapshot, action.client.producer);
-  // One more record in the queue of a running producer changes nothing that the caption should tell.
-  return producer == nullptr || !producer->one_shot || (producer->unanswered == 0 && snapshot.now - action.time >= api::kUsualWait);
+  return producer == nullptr || (producer->unanswered == 0 && snapshot.now - action.time >= api::kUsualWait);
 }
 
 LossCounts loss_of(const CausalChain& chain, const api::Snapshot& snapshot) {

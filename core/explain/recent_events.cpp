@@ -27,6 +27,8 @@ bool is_user_action(const Event& event, const api::Snapshot& snapshot) {
       break;
   }
   const api::ProducerView* producer = api::producer_in(snapshot, event.client.producer);
+  // One more record in the queue of a running producer must not displace the fault that it meets.
+  if (event.reason == EventReason::records_requested && producer != nullptr && !producer->one_shot) return false;
   const api::ConsumerView* consumer = api::consumer_in(snapshot, event.client.consumer);
   return (producer == nullptr || !producer->real) && (consumer == nullptr || !consumer->real);
 }

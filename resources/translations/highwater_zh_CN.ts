@@ -2267,8 +2267,8 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>%1后关闭完成</translation>
     </message>
     <message>
-        <source>Slow motion: the clock follows this record.</source>
-        <translation>慢动作：时钟跟着这条消息走。</translation>
+        <source>Slow motion. Long waits are skipped.</source>
+        <translation>慢动作。较长的等待会跳过。</translation>
     </message>
     <message>
         <source>Step %1 of %2: %3</source>

@@ -2267,8 +2267,8 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>%1後關閉完成</translation>
     </message>
     <message>
-        <source>Slow motion: the clock follows this record.</source>
-        <translation>慢動作：時鐘跟著這則訊息走。</translation>
+        <source>Slow motion. Long waits are skipped.</source>
+        <translation>慢動作。較長的等待會略過。</translation>
     </message>
     <message>
         <source>Step %1 of %2: %3</source>

@@ -113,7 +113,7 @@ CaptionText narrate(const api::Caption& caption, const api::Snapshot& snapshot) 
   if (caption.step > 0) headline = CaptionWords::tr("Step %1 of %2: %3").arg(caption.step).arg(caption.steps).arg(what);
   const api::Coming::Phrase& because = caption.what.because;
   QStringList line;
-  if (caption.step > 0) line << CaptionWords::tr("Slow motion: the clock follows this record.");
+  if (caption.step > 0) line << CaptionWords::tr("Slow motion. Long waits are skipped.");
   if (!because.text.empty()) line << CaptionWords::tr("Cause: %1.").arg(coreFilled(because.text, because.args));
   // These captions have no countdown.
   if (wordCount(headline) + wordCount(line.value(0)) > kCaptionWordsMax) line.clear();

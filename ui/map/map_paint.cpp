@@ -150,7 +150,10 @@ void MapPicture::paintChip(QPainter& p, const QRectF& rect, const Mark& m, Broke
 }
 
 /// As in the matrix, under its name.
-void MapPicture::paintReplica(QPainter& p, const QRectF& rect, const Mark& m, BrokerId broker) {
+void MapPicture::paintReplica(QPainter& p, const QRectF& whole, const Mark& m, BrokerId broker) {
+  // A cell that is wider than the window is laid out in its visible part, so that the end of its log is seen.
+  const QRectF visible = whole.intersected(QRectF(0, whole.top(), width(), whole.height()));
+  const QRectF rect = whole.width() > width() && visible.width() >= 160 * fonts_.scale() ? visible : whole;
   const api::PartitionView& part = *m.partition;
   const api::ReplicaView* r = canvas::findReplica(part, broker);
   if (!r) return;

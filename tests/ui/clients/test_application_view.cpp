@@ -510,7 +510,7 @@ class TestApplicationView : public QObject, private HandWindow {
   void aHarmlessUncleanElectionIsExplained() {
     play("kill broker 0;kill broker 1;advance 15s;kill broker 2;advance 15s");
     HW_SHOWS("Kafka waits for broker 2");
-    HW_SHOWS("Offline, in the ELR");
+    HW_SHOWS("In the ELR");
     run("start broker 2");
     run("advance 10s");
     HW_SHOWS("With no ISR or ELR, the last known leader is elected");
@@ -635,7 +635,7 @@ class TestApplicationView : public QObject, private HandWindow {
     play(
         "cluster brokers=2;topic create t assignment=0:1,0:1 min.insync.replicas=2;producer start p topic=t rate=10/s acks=1;lag "
         "broker 1 8s;advance 30s;kill broker 0;advance 15s");
-    HW_SHOWS("committed above the HW high watermark");
+    HW_SHOWS("committed high watermark above the HW");
     QVERIFY2(!painted().contains(QRegularExpression("(un|not )committed")), qPrintable(painted()));
     window_->canvas().showRecords(shown().topics.front()->partitions.front()->id);
     QVERIFY2(until([this] { return painted().contains("Not known to be committed"); }, 2000), qPrintable(painted()));

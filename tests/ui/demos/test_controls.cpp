@@ -178,6 +178,7 @@ class TestControls : public QObject, private HandWindow {
 
   void undoKeepsTheLinesOfAScript() {
     open();
+    window_->canvas().setShowDetails(true);
     window_->bridge().run(scenario::parse_line("kill broker 2").value(), false, this, [](const api::CommandResult&) {});
     run("advance 1s");
     click("broker/1/kill", "1s");
@@ -189,6 +190,7 @@ class TestControls : public QObject, private HandWindow {
 
   void aNewClusterClearsTheLastAction() {
     open();
+    window_->canvas().setShowDetails(true);
     click("broker/1/kill", "1s");
     QVERIFY(hasLabel(*window_->statusBar(), "Broker 1 killed"));
     run("cluster brokers=2");

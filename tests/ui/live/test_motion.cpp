@@ -13,6 +13,7 @@
 #include "tests/ui/window_program.h"
 #include "ui/canvas/layout/cell_layout.h"
 #include "ui/canvas/layout/traffic_marks.h"
+#include "ui/canvas/layout/verdict.h"
 #include "ui/caption/caption_strip.h"
 
 namespace test_motion {
@@ -193,6 +194,7 @@ class TestMotion : public QObject, private HandWindow {
       const api::Caption* step = followedRecord(shown());
       if (step == nullptr) return !seen.isEmpty();
       note(window_->captionStrip().headline()->text().section(": ", 1));
+      if (step->step == 1 && verdictOf(shown(), shown().producers.front()).tone == Tone::good) note("acked too early");
       for (const api::ReplicaView& replica : canvas::findPartition(shown(), step->what.partition)->replicas)
         if (!replica.leader && step->offset.v >= 0 && replica.leo > step->offset) note("in a follower");
       for (const TrafficMark& mark : CanvasProbe::marks(canvas)) {
@@ -283,15 +285,16 @@ class TestMotion : public QObject, private HandWindow {
     QVERIFY2(inOrder(seen, {".*queue for t-.*", "write", ".*appended.*", "copy", "in a follower", ".*high watermark.*", "ack"}) &&
                  inOrder(seen, {".*high watermark.*", "read", "consumer c read the record"}),
              qPrintable(seen.join(" | ")));
-    QVERIFY(!seen.contains("another partition") && !seen.contains("no end"));
+    QVERIFY(!seen.contains("another partition") && !seen.contains("acked too early") && !seen.contains("no end"));
     QCOMPARE(shown().producers.size(), 1U);
+    QCOMPARE(window_->captionStrip().headline()->text(), "All replicas are in sync.");
     QVERIFY(!shown().paused);
   }
 
   void withAcksOneTheAcknowledgementLeavesFirst() {
     open("1");
     const QStringList seen = sendOne();
-    QVERIFY2(inOrder(seen, {"write", "ack", "in a follower"}), qPrintable(seen.join(" | ")));
+    QVERIFY2(inOrder(seen, {"write", ".*acknowledges it at once", "ack", "in a follower"}), qPrintable(seen.join(" | ")));
   }
 
   void withAcksZeroThereIsNoAcknowledgement() {
@@ -306,7 +309,9 @@ class TestMotion : public QObject, private HandWindow {
     pass(2000);
     const Time sent = shown().now;
     const QStringList seen = sendOne();
-    QVERIFY2(inOrder(seen, {".*queue for t-.*", ".*appended.*", ".*acknowledgement"}), qPrintable(seen.join(" | ")));
+    QVERIFY2(inOrder(seen, {".*queue for t-.*", ".*(left the ISR|elected leader) of t-.*", ".*acknowledgement"}),
+             qPrintable(seen.join(" | ")));
+    QVERIFY(window_->captionStrip().headline()->text().startsWith("Broker 1 killed."));
     QVERIFY(shown().now - sent > secs(5) && !seen.contains("no end"));
   }
 

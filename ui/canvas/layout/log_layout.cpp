@@ -90,6 +90,12 @@ void labelTypedRecord(RecordBox& box, const api::RecordCell& record, const Fonts
   };
   const int lines = static_cast<int>(box.rect.height() / (fonts.height(FontRole::mono_tiny) - 1));
   if (lines == 0 || elided(record.value) == QStringLiteral("\u2026")) return;
+  const QString value = QString::fromStdString(record.value);
+  if (elided(record.value) != value && fonts.width(FontRole::tiny, value) <= box.rect.width() - 2) {
+    box.number_font = FontRole::tiny;
+    box.number = value;
+    return;
+  }
   box.number_font = FontRole::mono_tiny;
   (lines == 1 || box.number.isEmpty() ? box.number : box.value) = elided(record.value);
   if (lines > 2 && !box.value.isEmpty()) box.key = elided(record.key);

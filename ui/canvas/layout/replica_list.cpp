@@ -59,7 +59,7 @@ double layoutBrokerList(const api::PartitionView& partition, BrokerList list, co
                         std::vector<TextBox>& texts, std::vector<QLineF>& strikes) {
   const std::vector<ListedBroker> brokers = listedBrokers(partition, list);
   const QString more(QChar(0x2026));
-  const double top = room.center().y() - fonts.height(font) / 2;
+  const double height = std::min(fonts.height(font), room.height()), top = room.center().y() - height / 2;
   double x = room.left();
   for (std::size_t i = 0; i < brokers.size(); ++i) {
     const ListedBroker& broker = brokers[i];
@@ -68,10 +68,10 @@ double layoutBrokerList(const api::PartitionView& partition, BrokerList list, co
     const FontRole role = broker.tone == Tone::trouble ? boldOf(font) : font;
     const double next = is_last ? 0 : std::min(fonts.width(font, more), fonts.width(font, brokers[i + 1].id));
     const bool fits = x + fonts.width(role, text) + next <= room.right();
-    texts.push_back(textAt(fonts, fits ? role : font, broker.tone, fits ? text : more, x, top, room.width()));
+    texts.push_back(textAt(fonts, fits ? role : font, broker.tone, fits ? text : more, x, top, room.width(), height));
     if (fits && broker.is_struck) {
-      const double rise = fonts.height(font) * 0.3;
-      strikes.emplace_back(x, room.center().y() + rise, x + fonts.width(role, broker.id), room.center().y() - rise);
+      const double rise = fonts.height(font) * 0.08;
+      strikes.emplace_back(x - 1, room.center().y() + rise, x + fonts.width(role, broker.id) + 1, room.center().y() - rise);
     }
     x = texts.back().rect.right();
     if (!fits) break;

@@ -162,7 +162,10 @@ class TrafficPlacer {
     if (is_ack) tone = Tone::good;
     if (hasFailed(packet)) tone = Tone::packet_error;
     const bool is_named = packet.partition.partition.v >= 0 && (hasFailed(packet) || is_ack || packet.kind == PacketKind::fetch);
-    const bool is_token = (packet.records > 0 || is_named) && (scene_.records || scene_.layout.level != Level::overview);
+    // Between low rows, a token would cover the logs.
+    const bool has_room =
+        scene_.layout.level != Level::overview && (followed_ != nullptr || scene_.layout.row_h >= 30 * fonts_.scale());
+    const bool is_token = (packet.records > 0 || is_named) && (scene_.records || has_room);
     const QString text = is_token ? tokenText(track) : QString();
     const double height = is_token ? std::ceil(fonts_.height(FontRole::small)) + 1 : 9;
     const QSizeF size(std::max(height, std::ceil(fonts_.width(FontRole::small_bold, text)) + 9), height);

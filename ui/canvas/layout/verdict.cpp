@@ -2,6 +2,7 @@
 
 #include "core/api/client_views.h"
 #include "core/explain/client_cost.h"
+#include "ui/canvas/layout/wires.h"
 #include "ui/shared/broker_words.h"
 #include "ui/shared/coming.h"
 #include "ui/shared/cost_words.h"
@@ -68,6 +69,9 @@ Verdict verdictOf(const api::Snapshot& s, const api::ProducerView& p) {
     return {
         {CanvasText::tr("%1 waiting, oldest %2 s").arg(count, seconds), waiting}, Icon::hourglass, Tone::notice, false, waiting};
   }
+  // In slow motion, the latest acknowledgement would be taken for that of the followed record.
+  if (const api::Caption* followed = followedRecord(s); followed && followed->what.client.producer == p.index && p.unanswered > 0)
+    return {{waiting}, Icon::hourglass, Tone::text_dim};
   if (p.wait && p.wait->obstacle.blocks)
     return {{coming::begun(CostWords::reason(p.wait->obstacle))}, Icon::hourglass, Tone::notice, true, waiting};
   // The brokers do not see whether a real producer waits, so an old acknowledgement says nothing about the present.

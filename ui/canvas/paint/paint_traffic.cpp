@@ -39,21 +39,17 @@ std::optional<QRectF> roomForChip(const QRectF& bus, double middle, QSizeF size,
   return std::nullopt;
 }
 
-/// A request that waits behind another has not reached its own log, so its wire leads on to the log that holds up the connection.
-bool paintWaitBehind(QPainter& p, const Scene& s, const Wire& wire, const Route& route, const QColor& color) {
-  const Layout& l = s.layout;
+/// Joins a log whose request waits to the log whose earlier request holds up the connection.
+void paintWaitBehind(QPainter& p, const Layout& l, const Wire& wire, const QColor& color) {
   const int row = l.rowOf(wire.behind), column = l.columnOf(BrokerId{wire.to.id});
-  if (row < 0 || column < 0 || wire.behind == wire.partition) return false;
-  const QRectF cell = l.cellRect(row, column);
-  const double x = std::round(l.columnX(column) - l.column_gap / 2) + 0.5, y = std::round(cell.center().y()) + 0.5;
-  QPolygonF points = route.points;
-  points.removeIf([x](QPointF point) { return point.x() > x - 6; });
-  // The route ends with a rounded corner, whose first point is on the lane.
-  const double lane = route.points[route.points.size() - 8].y();
-  points << roundedRoute({{x - 6, lane}, {x, lane}, {x, y}, {cell.left(), y}}, 5).points;
-  p.drawPolyline(points);
-  paintArrowHead(p, {cell.left(), y}, {1, 0}, color);
-  return true;
+  if (row < 0 || column < 0 || wire.behind == wire.partition) return;
+  const QRectF own = l.cellRect(l.rowOf(wire.partition), column), earlier = l.cellRect(row, column);
+  const double x = std::round(l.columnX(column) - l.column_gap / 2) + 0.5, y = std::round(earlier.center().y()) + 0.5;
+  const QRectF sign(x - 6, own.center().y() - 6, 12, 12);
+  p.setPen(dashedPen(color, 1.4, {1, 2}));
+  p.drawPolyline(roundedRoute({{x, y < sign.top() ? sign.top() : sign.bottom()}, {x, y}, {earlier.left(), y}}, 5).points);
+  paintArrowHead(p, {earlier.left(), y}, {1, 0}, color);
+  drawIcon(p, Icon::hourglass, sign, color);
 }
 
 void paintWire(QPainter& p, const Scene& s, const Wire& wire, const Route& route) {
@@ -66,8 +62,8 @@ void paintWire(QPainter& p, const Scene& s, const Wire& wire, const Route& route
   const double width = wire.selected ? 2 : 1;
   p.setPen(is_broken ? dashedPen(color, width, {3, 3}) : QPen(color, width));
   p.setBrush(Qt::NoBrush);
-  if (paintWaitBehind(p, s, wire, route, color)) return;
   p.drawPolyline(route.points);
+  paintWaitBehind(p, s.layout, wire, color);
   const QPointF direction = route.points.back() - route.points[route.points.size() - 2];
   const QPointF unit = direction / std::hypot(direction.x(), direction.y());
   if (!is_broken) return paintArrowHead(p, route.at(1), unit, mix(color, full, 0.5));
