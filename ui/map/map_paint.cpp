@@ -159,7 +159,9 @@ void MapPicture::paintReplica(QPainter& p, const QRectF& whole, const Mark& m, B
   if (!r) return;
   const double line = fonts_.height(FontRole::small);
   p.setPen(toneColor(Tone::text));
-  fonts_.draw(p, m.leads ? FontRole::small_bold : FontRole::small, rect.topLeft() + QPointF(4, 0), QString::fromStdString(part.name));
+  const FontRole font = m.leads ? FontRole::small_bold : FontRole::small;
+  if (rect.top() >= 0 && rect.top() + line <= height())
+    fonts_.draw(p, font, rect.topLeft() + QPointF(4, 0), QString::fromStdString(part.name));
   const QRectF cell = rect.adjusted(0, line, 0, -2);
   constexpr canvas::Level kLevel = canvas::Level::middle;
   canvas::ViewState view;

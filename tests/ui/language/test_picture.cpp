@@ -1,4 +1,5 @@
 // Random clicks on the first screen. After each, at a random moment of the animation, every painted text is checked.
+#include "tests/ui/canvas_probe.h"
 #include "tests/ui/hand_window.h"
 
 #include <QDockWidget>
@@ -82,6 +83,10 @@ class TestPicture : public QObject, private HandWindow {
     static const QRegularExpression kBoxes("^(cell/.*|(broker|producer|consumer)/\\w+|reruns.*)$");
     ClusterCanvas& canvas = window_->canvas();
     QStringList faults;
+    // A travelling record belongs to no box.
+    for (const canvas::TrafficMark& mark : CanvasProbe::marks(canvas))
+      if (mark.text == text.text && mark.rect.translated(canvas.mapTo(window_.get(), QPoint())).contains(text.seen.center()))
+        return {};
     for (const QString& id : canvas.controlIds().filter(kBoxes)) {
       const QRectF box = canvas.controlRect(id).translated(canvas.mapTo(window_.get(), QPoint()));
       if (box.contains(text.seen.center()) && !box.adjusted(-1, -3, 1, 3).contains(text.seen))

@@ -46,6 +46,14 @@ class TrafficPlacer {
     placeFollowedRecord();
     for (const Track& track : traffic.tracks())
       if (isInFocus(track.packet.partition)) placeTrack(track);
+    // A note gives way to a record that passes it.
+    std::vector<QRectF> moving;
+    for (const TrafficMark& mark : marks_)
+      if (mark.track != nullptr) moving.push_back(mark.rect);
+    std::erase_if(marks_, [&moving](const TrafficMark& mark) {
+      return mark.kind == MarkKind::note &&
+             std::ranges::any_of(moving, [&](const QRectF& rect) { return rect.intersects(mark.rect); });
+    });
     std::ranges::stable_sort(marks_, {}, &TrafficMark::kind);
     return std::move(marks_);
   }
@@ -107,29 +115,27 @@ class TrafficPlacer {
     }
   }
 
-  /// The place in a broker's log that the track's records leave or fill. A write goes to the end of the log.
-  std::optional<QRectF> slotOf(const Track& track, NodeId end) const {
+  /// The empty place in a broker's log that the track's records will fill. A write goes to the end of the log.
+  std::optional<QRectF> slotOf(const Track& track) const {
     const api::PartitionView* partition = findPartition(*scene_.snapshot, track.packet.partition);
-    if (end.kind != NodeKind::broker || partition == nullptr || track.packet.records == 0) return std::nullopt;
-    const api::ReplicaView* replica = findReplica(*partition, BrokerId{end.id});
-    if (replica == nullptr) return std::nullopt;
-    return recordRect(scene_, fonts_, partition->id, replica->broker, track.first.v >= 0 ? track.first : replica->leo);
+    if (track.packet.to.kind != NodeKind::broker || partition == nullptr || track.packet.records == 0) return std::nullopt;
+    const api::ReplicaView* replica = findReplica(*partition, BrokerId{track.packet.to.id});
+    if (replica == nullptr || (track.first.v >= 0 && track.first != replica->leo)) return std::nullopt;
+    return recordRect(scene_, fonts_, partition->id, replica->broker, replica->leo);
   }
 
-  /// Records go on from the ends of their route to their places in the logs.
-  QPointF centerOf(const Track& track, const Route& route) const {
+  /// A mark keeps clear of the logs at the ends of its route, except that it goes on into a slot in which it fits.
+  QPointF centerOf(const Track& track, const Route& route, QSizeF size) const {
     if (reduced_motion_ || track.packet.held) return route.at(reduced_motion_ ? 0.5 : track.place);
-    const auto end = [&](NodeId node, double place) {
-      const std::optional<QRectF> slot = slotOf(track, node);
-      return slot ? slot->center() : route.at(place);
-    };
-    const QLineF leave(end(track.packet.from, 0), route.at(0));
-    const QLineF enter(route.at(1), end(track.packet.to, 1));
-    double way = track.place * (leave.length() + route.total() + enter.length());
-    if (way < leave.length()) return leave.pointAt(way / leave.length());
-    way -= leave.length();
-    if (way < route.total()) return route.at(way / route.total());
-    return enter.length() > 0 ? enter.pointAt((way - route.total()) / enter.length()) : enter.p2();
+    const std::optional<QRectF> slot = slotOf(track);
+    const bool enters = slot && size.width() <= slot->width() + 6;
+    const double margin = std::min(size.width() / 2 + 2, route.total() / 3);
+    const double along = route.total() - (enters ? 1 : 2) * margin;
+    const QLineF enter(route.at(1), enters ? slot->center() : route.at(1));
+    const double way = track.place * (along + enter.length());
+    if (way < along || !enters || enter.length() == 0)
+      return route.at((margin + std::min(way, along)) / std::max(1.0, route.total()));
+    return enter.pointAt((way - along) / enter.length());
   }
 
   /// Text is sharp only on whole pixels, and all marks of a kind then share one sprite.
@@ -170,7 +176,7 @@ class TrafficPlacer {
     const double height = is_token ? std::ceil(fonts_.height(FontRole::small)) + 1 : 9;
     const QSizeF size(std::max(height, std::ceil(fonts_.width(FontRole::small_bold, text)) + 9), height);
     marks_.push_back(
-        {is_token ? MarkKind::token : MarkKind::dot, boxAround(centerOf(track, *route), size), text, tone, &track, route});
+        {is_token ? MarkKind::token : MarkKind::dot, boxAround(centerOf(track, *route, size), size), text, tone, &track, route});
   }
 
   const Scene& scene_;
