@@ -30,7 +30,7 @@ def record(desktop, video):
                 desktop.click(control)
                 time.sleep(0.5)
                 # A pointer that rests on the button would open its tooltip.
-                xdotool("mousemove", 60, 560)
+                xdotool("mousemove", 500, 706)
             time.sleep(END_S)
         finally:
             recorder.communicate(b"q")

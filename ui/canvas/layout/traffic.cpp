@@ -117,6 +117,10 @@ void Traffic::addTracks(const api::PacketView& packet, const api::Snapshot& snap
 }
 
 void Traffic::addLights(const api::PacketView& packet, double real_ms) {
+  // Older lights go out in the same frame, which saves a frame of their own.
+  if (packet.records > 0 &&
+      std::erase_if(lights_, [real_ms](const Light& old) { return old.until_ms - real_ms < kVisibleMs * 0.6; }) > 0)
+    ++revision_;
   for (const api::PacketPart& part : partsOf(packet)) {
     const bool is_response = packet.kind == PacketKind::produce_answer;
     if (is_response && part.error == 0) continue;

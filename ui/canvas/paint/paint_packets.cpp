@@ -1,5 +1,6 @@
 #include "ui/canvas/paint/paint_packets.h"
 
+#include <QtMath>
 #include <algorithm>
 #include <cmath>
 
@@ -58,6 +59,23 @@ void paintTrafficShape(QPainter& painter, const Fonts& fonts, const TrafficMark&
             {box, mark.text, FontRole::small_bold, packet.records > 0 ? Tone::text_on_accent : mark.tone, Qt::AlignCenter});
 }
 
+/// Filling the straight parts of a wire is much faster than stroking them.
+void paintLight(QPainter& painter, const QPolygonF& points, const QColor& color) {
+  QList<QLineF> bends;
+  painter.setRenderHint(QPainter::Antialiasing, false);
+  for (qsizetype i = 1; i < points.size(); ++i) {
+    const QRectF part = QRectF(points[i - 1], points[i]).normalized();
+    if (std::min(part.width(), part.height()) > 0.01)
+      bends << QLineF(points[i - 1], points[i]);
+    else
+      painter.fillRect(QRect(QPoint(qFloor(part.left()), qFloor(part.top())), QPoint(qFloor(part.right()), qFloor(part.bottom()))),
+                       color);
+  }
+  painter.setRenderHint(QPainter::Antialiasing);
+  painter.setPen(QPen(color, 1));
+  painter.drawLines(bends);
+}
+
 bool isSelected(const TrafficMark& mark, const PacketLook& look) {
   return mark.track != nullptr && look.selected == mark.track->packet.id;
 }
@@ -93,9 +111,7 @@ void paintPackets(QPainter& painter, const Fonts& fonts, const std::vector<Traff
   painter.setRenderHint(QPainter::Antialiasing);
   for (const TrafficMark& mark : marks) {
     if (mark.kind == MarkKind::light) {
-      // A line of one pixel is drawn much faster than a wider one.
-      painter.setPen(QPen(toneColor(mark.tone), 1));
-      painter.drawPolyline(mark.route->points);
+      paintLight(painter, mark.route->points, toneColor(mark.tone));
       continue;
     }
     if (isSelected(mark, look))

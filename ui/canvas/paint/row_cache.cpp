@@ -53,7 +53,13 @@ RowLook lookOfRow(const Scene& s, int row) {
   const bool steady = has_logs && all_of(p->replicas, keeps_up);
   PieceLook states(steady ? 0 : p->version + 1, p->id.topic.v, p->id.partition.v, p->leader.v, p->leader_epoch.v, p->trouble, p->min_isr);
   for (const api::ReplicaView& r : p->replicas) states.add(r.broker.v);
-  return {states.sum(), PieceLook(p->version, has_logs ? s.scaleOf(row)->key(shownAxis(s, row)) : 0).sum()};
+  // The version also counts what a steady row does not show, such as a follower's own high watermark.
+  PieceLook logs(steady ? 0 : p->version + 1, has_logs ? s.scaleOf(row)->key(shownAxis(s, row)) : 0);
+  for (const api::ReplicaView& r : p->replicas) {
+    logs.add(PieceLook(r.leo.v, r.log_start.v, r.divergent_from.v, r.frozen, r.slow.us, r.status()).sum());
+    for (const api::RecordCell& record : r.tail) logs.add(record.offset.v * 2 + (record.compacted ? 1 : 0));
+  }
+  return {states.sum(), logs.sum()};
 }
 
 QRectF scaleRect(const Scene& s, const Fonts& f, int row) {

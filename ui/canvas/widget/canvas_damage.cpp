@@ -117,6 +117,22 @@ canvas::PacketLook CanvasImpl::packetLook() const {
   return {snapshot->paused, selection.kind == Selection::Kind::packet ? std::optional(selection.packet) : std::nullopt};
 }
 
+/// A wire crosses the whole canvas, so it is repainted only when its light goes on or off.
+void CanvasImpl::noteChangedLights() {
+  auto gone = std::exchange(placed.lights, {});
+  const auto repaint = [this](const std::vector<QRectF>& rects) {
+    for (const QRectF& rect : rects) placed.rects.push_back(rect.toAlignedRect());
+  };
+  for (const canvas::TrafficMark& mark : placed.marks) {
+    if (mark.kind != canvas::TrafficMark::Kind::light) continue;
+    canvas::PieceLook look(mark.tone);
+    for (const QPointF point : mark.route->points) look.add(QRectF(point, point));
+    if (auto lit = gone.extract(look.sum())) placed.lights.insert(std::move(lit));
+    if (!placed.lights.contains(look.sum())) repaint(placed.lights[look.sum()] = canvas::paintedRects(mark, packetLook()));
+  }
+  for (const auto& [look, rects] : gone) repaint(rects);
+}
+
 const std::vector<canvas::TrafficMark>& CanvasImpl::trafficMarks() {
   ensure();
   if (placed.scene == made && placed.traffic == traffic.revision()) return placed.marks;
@@ -128,9 +144,11 @@ const std::vector<canvas::TrafficMark>& CanvasImpl::trafficMarks() {
     placed.rects.clear();
     painted = {};
   }
+  noteChangedLights();
   const std::ptrdiff_t before = std::ssize(placed.rects);
   for (const canvas::TrafficMark& mark : placed.marks)
-    for (const QRectF& rect : canvas::paintedRects(mark, packetLook())) placed.rects.push_back(rect.toAlignedRect());
+    if (mark.kind != canvas::TrafficMark::Kind::light)
+      for (const QRectF& rect : canvas::paintedRects(mark, packetLook())) placed.rects.push_back(rect.toAlignedRect());
   placed.newest_rects = std::ssize(placed.rects) - before;
   placed.is_painted = false;
   return placed.marks;

@@ -101,11 +101,13 @@ struct CanvasImpl {
   bool bringsOnlyPackets() const;
   /// The traffic as it is drawn now (canvas_damage.cpp).
   const std::vector<canvas::TrafficMark>& trafficMarks();
+  void noteChangedLights();
   canvas::PacketLook packetLook() const;
   struct Placed {
     quint64 scene = 0, traffic = 0;
     std::vector<canvas::TrafficMark> marks;
     std::vector<QRect> rects;  // Where marks may have been painted since the last frame.
+    std::map<std::size_t, std::vector<QRectF>> lights;  // Where each lit wire is, by its look.
     std::ptrdiff_t newest_rects = 0;  // This many at the end belong to `marks`.
     bool is_painted = false;   // Whether a frame has had those.
   } placed;

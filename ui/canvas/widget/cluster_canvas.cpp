@@ -87,6 +87,8 @@ void CanvasImpl::tick() {
     q->update();
   } else if (std::exchange(fresh, false) || packets || offsets) {
     q->update(takeDamage(offsets));
+    // Lights do not move, so every second frame is enough for them.
+    if (!offsets && !traffic.lights().empty() && traffic.tracks().empty()) awaitFrame();
   } else {
     timer.stop();
   }
