@@ -31,6 +31,8 @@ std::set<CaptionStrip::Button> waitButtons(const api::Snapshot& snapshot, const 
   return buttons;
 }
 
+bool hasEnded(Demos::State state) { return state == Demos::State::finished || state == Demos::State::taken_over; }
+
 bool offersContinue(const Demos& demos, const api::Snapshot& snapshot) {
   using State = Demos::State;
   if (demos.state() == State::paused) return true;
@@ -135,7 +137,6 @@ void Captions::updateNarration(const api::Snapshot& snapshot) {
 
 void Captions::refresh() {
   using Button = CaptionStrip::Button;
-  using State = Demos::State;
   const std::shared_ptr<const api::Snapshot> snapshot = bridge_.current();
   updateNarration(*snapshot);
   // While a lesson asks what will happen, the countdown would give the answer away.
@@ -144,10 +145,9 @@ void Captions::refresh() {
   std::set<Button> buttons;
   if (presenting_) buttons.insert(Button::exit_presentation);
   const std::optional<Demo> demo = demos_.demo();
-  const State state = demos_.state();
   if (demo) buttons.insert(Button::back);
   if (offersContinue(demos_, *snapshot)) buttons.insert(Button::proceed);
-  if (demo && (state == State::finished || state == State::taken_over)) {
+  if (demo && hasEnded(demos_.state())) {
     buttons.insert({Button::replay, Button::other_setting});
     strip_.nameOtherSetting(demoVariantLabel(*demo, !demos_.variant()));
   }

@@ -1,6 +1,7 @@
 // The first screen has few words, defines each term, and holds still.
 #include "tests/ui/hand_window.h"
 
+#include <QLayout>
 #include <QMenu>
 #include <QPushButton>
 #include <QSettings>

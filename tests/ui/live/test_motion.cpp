@@ -182,6 +182,18 @@ std::string randomAction(std::mt19937& random) {
 class TestMotion : public QObject, private HandWindow {
   Q_OBJECT
 
+  QStringList movingThings(TopicPartition followed) {
+    QStringList names;
+    for (const TrafficMark& mark : CanvasProbe::marks(window_->canvas())) {
+      if (mark.kind != MarkKind::token || mark.track->place <= 0) continue;
+      if (mark.track->packet.partition != followed) names << "another partition";
+      for (const auto& [kind, name] : {std::pair(PacketKind::produce, "write"), std::pair(PacketKind::produce_answer, "ack"),
+                                       std::pair(PacketKind::fetch_answer, "copy"), std::pair(PacketKind::consume_answer, "read")})
+        if (mark.track->packet.kind == kind) names << name;
+    }
+    return names;
+  }
+
   /// Clicks Send one, and returns what was seen, in the order in which each thing first appeared.
   QStringList sendOne() {
     ClusterCanvas& canvas = window_->canvas();
@@ -197,14 +209,7 @@ class TestMotion : public QObject, private HandWindow {
       if (step->step == 1 && verdictOf(shown(), shown().producers.front()).tone == Tone::good) note("acked too early");
       for (const api::ReplicaView& replica : canvas::findPartition(shown(), step->what.partition)->replicas)
         if (!replica.leader && step->offset.v >= 0 && replica.leo > step->offset) note("in a follower");
-      for (const TrafficMark& mark : CanvasProbe::marks(canvas)) {
-        if (mark.kind != MarkKind::token || mark.track->place <= 0) continue;
-        if (mark.track->packet.partition != step->what.partition) note("another partition");
-        for (const auto& [kind, name] :
-             {std::pair(PacketKind::produce, "write"), std::pair(PacketKind::produce_answer, "ack"),
-              std::pair(PacketKind::fetch_answer, "copy"), std::pair(PacketKind::consume_answer, "read")})
-          if (mark.track->packet.kind == kind) note(name);
-      }
+      for (const QString& name : movingThings(step->what.partition)) note(name);
       return false;
     };
     if (!until(is_over, 30000)) seen << "no end";
