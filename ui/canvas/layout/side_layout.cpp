@@ -269,7 +269,10 @@ ConsumerCard layoutConsumer(const api::Snapshot& s, int index, double x, double 
   c.dot = QRectF(left, y + head / 2 - 5, 10, 10);
   const auto [state, state_tone] = consumerState(s, v);
   double room = right - left - 16;
-  const bool is_state_below = !v.real && f.width(FontRole::small, state) > w / 2;
+  const double state_width = f.width(FontRole::small, state);
+  const bool cuts_name =
+      v.software.empty() && f.width(FontRole::body_bold, QString::fromStdString(v.name)) + 8 + state_width > room;
+  const bool is_state_below = v.real ? cuts_name : state_width > w / 2;
   if (!state.isEmpty() && !is_state_below) {
     c.texts.push_back(textEndingAt(f, FontRole::small, state_tone, state, right, y, v.real ? realTextWidth(v, w, f) : w / 2, head));
     room = c.texts.back().rect.left() - 8 - left - 16;
