@@ -103,7 +103,7 @@ class FrameCheck {
       for (const RecordBox& box : cell.log.boxes) {
         expect("tile", box.offset == next && (box.count > 1 || box.number.isEmpty() || box.number.toLongLong() == next));
         next += box.count;
-        if (leads && view.broker == leader_id) checkCommit(box, cell.hw_x, leader->log.high_watermark().v);
+        if (leads && view.broker == leader_id) checkCommit(box, cell.hw_x, committedEnd(id));
       }
       expect("tile", next == end);
       for (const RecordBox& empty : cell.log.empty_slots) {
@@ -113,6 +113,19 @@ class FrameCheck {
       if (leads && next != end) expect("slot", next == leader->log.end().v);
       if (leads) expect("slot", next >= leader->log.end().v);
     }
+  }
+
+  /// A new leader can be paused before it learns what its predecessor has committed. A follower or the consumer then proves it.
+  std::int64_t committedEnd(TopicPartition id) const {
+    const Slot slot = world_.meta.slot_of(id);
+    const PartitionState& state = world_.meta.state(id);
+    const auto& log = world_.replica(state.leader, slot)->log;
+    Offset end = log.high_watermark();
+    if (world_.broker(state.leader)->state != ProcessState::paused) return end.v;
+    for (const BrokerId broker : state.replicas) end = std::max(end, world_.replica(broker, slot)->log.high_watermark());
+    for (const ConsumedPartition& read : world_.consumers.front().assigned)
+      if (read.tp == id) end = std::max(end, read.position);
+    return std::min(end, log.end()).v;
   }
 
   void checkCommit(const RecordBox& box, double line, std::int64_t high_watermark) {
