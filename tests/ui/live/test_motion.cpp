@@ -3,6 +3,7 @@
 #include "core/picture/snapshot_builder.h"
 #include "tests/ui/hand_window.h"
 
+#include <QLabel>
 #include <QPainter>
 #include <QScreen>
 #include <random>
