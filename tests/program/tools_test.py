@@ -118,6 +118,17 @@ class Tools(unittest.TestCase):
         self.assertIn("kill broker 2 (west)", outputs[2])
         self.assertIn("no leader", outputs[3])
 
+    def test_the_quorum_tool_has_the_format_of_the_image(self):
+        lines = [f"kafka-metadata-quorum describe --{option}" for option in ("status", "replication")]
+        node = {"KAFKA_PROCESS_ROLES": "broker,controller", "KAFKA_CONTROLLER_QUORUM_VOTERS": "1@a:9093,2@b:9093"}
+        old, new = (
+            self.play([self.imported(f"apache/kafka:{tag}", {"a": node, "b": node})[1], *lines]) for tag in ("3.8.1", "3.9.1")
+        )
+        self.assertRegex(old[1], r"CurrentVoters: +\[\d,\d\]")
+        self.assertRegex(old[2], r"NodeId\s+LogEndOffset")
+        self.assertRegex(new[1], r'CurrentVoters: +\[{"id": \d')
+        self.assertRegex(new[2], r"NodeId\s+DirectoryId\s+LogEndOffset")
+
     def test_play_says_how_to_use_a_compose_file(self):
         self.imported("apache/kafka", {"a": {}})
         self.assertRegex(run("play", self.scenario.with_name("compose.yml")).stderr, r"^[^\n]*import .* --out lab.hw[^\n]*\n$")

@@ -25,6 +25,8 @@ enum class ToolTrait : std::uint8_t {
   groups_tool_in_java,
   /// kafka-topics --describe has the columns Elr and LastKnownElr (KIP-966).
   elr_columns,
+  /// kafka-metadata-quorum shows directory ids, and its lists are JSON (KIP-853).
+  quorum_directories,
   /// The changes of Kafka 4.0: no formatters in kafka.tools, and GroupIdNotFoundException for an unknown group.
   fourth_generation,
   /// A reset of offsets goes through GroupOffsetsResetter, which fits its columns to the names.
