@@ -226,6 +226,10 @@ class Pasted(Played):
         ]
         self.assertEqual("a\nc\nm1\nm2", self.output("\n".join(script)))
 
+    def test_a_backslash_is_no_escape_in_a_string_of_powershell(self):
+        script = ['$n = "x"', r'$share = "\\host\$n"', r'"$share","C:\logs\","`"a`" `$n``" | cat']
+        self.assertEqual([r"\\host\x", "C:\\logs\\", '"a" $n`'], self.output("\n".join(script)).split("\n"))
+
 
 class Limits(Played):
     def test_a_long_here_document_is_whole_or_refused_whole(self):

@@ -18,6 +18,8 @@ namespace {
 
 using Words = std::vector<std::string>;
 
+constexpr std::string_view kString = R"re((?:"(?:[^"`]|`.)*"|'[^']*'))re";
+
 bool read_set(const std::string& line, std::string& name, std::string& value) {
   static const RE2 kSet(R"re((?i)@?set +(?:([a-z_]\w*)=(.*)|"([a-z_]\w*)=(.*)"))re");
   std::string quoted_name;
@@ -52,19 +54,34 @@ std::string with_percent_variables(const std::string& line, const std::map<std::
   return out;
 }
 
+/// In PowerShell's double quotes, a backtick begins an escape, and a backslash is an ordinary character.
+std::string as_bash_string(const std::string& quoted) {
+  if (!quoted.starts_with('"')) return quoted;
+  std::string out;
+  for (std::size_t at = 0; at < quoted.size(); ++at) {
+    const bool is_escape = quoted[at] == '`';
+    const char c = is_escape ? quoted.at(++at) : quoted[at];
+    if (is_escape && has_substring("abefnrtv", {&c, 1})) {
+      out += fmt::format(R"("$'\{}'")", c);
+      continue;
+    }
+    if (c == '\\' || (is_escape && has_substring("\"$`", {&c, 1}))) out += '\\';
+    out += c;
+  }
+  return out;
+}
+
 /// PowerShell writes a value that stands alone into the pipe, each on its own line.
-std::string with_printed_values(std::string text) {
-  static const RE2 kValues(R"re(^((?:"[^"]*"|'[^']*')(?: *, *(?:"[^"]*"|'[^']*'))*)( *(?:\|[^|]|$)))re");
-  static const RE2 kComma(R"re(("[^"]*"|'[^']*') *, *)re");
+std::string with_printed_values(const std::string& text) {
+  static const RE2 kValues(fmt::format(R"(^({0}(?: *, *{0})*) *(?:\|[^|]|$))", kString));
+  static const RE2 kValue(fmt::format("({})", kString));
   static const RE2 kProgram(R"(^"[^"]*(?:[/\\]|\$)[^"]*kafka-[^" ]*"|^"\$\w+" *$)");
   std::string values;
   if (!RE2::PartialMatch(text, kValues, &values) || RE2::PartialMatch(text, kProgram)) return text;
-  const std::string rest = text.substr(values.size());
-  RE2::GlobalReplace(&values, kComma, R"(\1 )");
-  RE2::GlobalReplace(&values, "`n", R"("$'\\n'")");
-  RE2::GlobalReplace(&values, "`t", R"("$'\\t'")");
-  RE2::GlobalReplace(&values, "`\"", R"(\\")");
-  return R"(printf '%s\n' )" + values + rest;
+  std::string out = R"(printf '%s\n')";
+  re2::StringPiece rest(values);
+  for (std::string value; RE2::FindAndConsume(&rest, kValue, &value);) out += ' ' + as_bash_string(value);
+  return out + text.substr(values.size());
 }
 
 std::string with_bash_loops(const std::string& line) {
@@ -171,7 +188,7 @@ std::string as_bash_line(std::string line, const std::map<std::string, std::stri
   static const RE2 kRemark(R"((?i)@?(?:rem\b|::|echo +off$))");
   static const RE2 kStart(R"re((?i)^start +(?:"[^"]*" +)?(?:/(?:b|min) +)?(.*))re");
   static const RE2 kInnerShell(R"re((?i)^cmd(?:\.exe)? +/[ck] +(?:"(.*)"|(.*))$)re");
-  static const RE2 kAssignment(R"re((?i)^\$(?:env:)?([a-z_]\w*) *= *("[^"]*"|'[^']*'|\d+)( *;.*| +#.*)?$)re");
+  static const RE2 kAssignment(fmt::format(R"((?i)\$(?:env:)?([a-z_]\w*) *= *({}|\d+)( *;.*| +#.*)?)", kString));
   static const RE2 kEnvironment(R"((?i)\$env:(\w+))");
   static const RE2 kEmptyEcho(R"((?i)^echo[.:]$)");
   static const RE2 kNoOutput(R"((?i)(?:> *\$null|\| *Out-Null)\b)");
@@ -181,7 +198,8 @@ std::string as_bash_line(std::string line, const std::map<std::string, std::stri
   if (std::string name, value; read_set(line, name, value)) return name + '=' + shell_word(value, "");
   const bool is_started = RE2::Replace(&line, kStart, R"(\1)");
   RE2::Replace(&line, kInnerShell, R"(\1\2)");
-  RE2::Replace(&line, kAssignment, R"(\1=\2\3)");
+  if (std::string name, value, rest; RE2::FullMatch(line, kAssignment, &name, &value, &rest))
+    line = name + '=' + as_bash_string(value) + rest;
   RE2::Replace(&line, kEmptyEcho, "echo");
   line = with_bash_loops(with_literal_echo(line, !names.empty()));
   RE2::GlobalReplace(&line, kEnvironment, R"(${\1})");
