@@ -417,6 +417,13 @@ class Containers(Case):
         )
         self.assertIn("does not remove a running container", self.play(kraft(), "docker rm k2"))
 
+    def test_only_up_creates_a_removed_container(self):
+        for line in ("docker start k2", "docker compose restart"):
+            self.assertIn("its container was removed", self.play(kraft(), "docker rm -f k2", line))
+        self.assertIn("its container was removed", self.play(kraft(), "docker compose down -v", "docker compose start"))
+        lines = ("docker rm -f k2", "docker compose up -d", "docker stop k2", "docker start k2")
+        self.assertNotIn("its container was removed", self.play(kraft(), *lines))
+
     def test_the_engine_replaces_the_cluster_in_the_middle_of_a_line(self):
         lines = f"cluster ids=1,2,3\n{CREATE}\nsleep 0.1; docker compose down -v; echo removed\n"
         self.write({"live.hw": lines.replace("\n", "\nlisten 0\n", 1) + "topic create t\n"})

@@ -50,7 +50,7 @@ struct TerminalState {
   std::int64_t next_text = 0;  // The first PrintedText that no answer has included.
   std::set<std::int64_t> redirected_tools;  // They run in the background, and their output does not belong on the console.
   std::set<std::string> stopped_zookeepers;  // Services. The cluster has one ZooKeeper, which runs while most of them do.
-  std::set<BrokerId> removed_containers;     // These brokers start without their logs.
+  std::map<BrokerId, bool> removed_containers;  // With true, the broker starts without its logs.
 };
 
 class Session {

@@ -159,8 +159,10 @@ void remove_containers(Run& run, const Nodes& nodes, bool removes_volumes) {
   run.then([&run, nodes, removes_volumes] {
     bool keeps_all = true;
     for (const Node& node : nodes) {
-      if (run.world().broker(node.id) == nullptr || !loses_logs(run.world(), node, removes_volumes)) continue;
-      run.state().removed_containers.insert(node.id);
+      if (run.world().broker(node.id) == nullptr) continue;
+      bool& has_lost_logs = run.state().removed_containers[node.id];
+      if (!loses_logs(run.world(), node, removes_volumes)) continue;
+      has_lost_logs = true;
       run.say(english("console.shell.logs_removed"_msg, node.id.v));
       keeps_all = false;
     }
@@ -190,7 +192,10 @@ void take_down(Run& run, DockerCall call) {
     // What the new nodes do while they stop must not depend on the options for the old ones.
     call.grace = cmd::Service{}.grace;
     call.signal = Verb::stop;
-    return stop_in_order(run, call, containers_of(run, call, Verb::stop));
+    stop_in_order(run, call, containers_of(run, call, Verb::stop));
+    return run.then([&run, all] {
+      for (const Node& node : all) run.state().removed_containers[node.id] = false;
+    });
   }
   const Nodes nodes = containers_of(run, call, Verb::stop);
   stop_in_order(run, call, nodes);
@@ -234,6 +239,12 @@ void control_containers(Run& run, const DockerCall& call) {
   if (call.action == "kill") return signal_containers(run, call, call.signal.value_or(Verb::kill));
   if (call.action.ends_with("pause")) return signal_containers(run, call, call.action == "pause" ? Verb::pause : Verb::resume);
   const Nodes nodes = containers_of(run, call, call.action == "start" ? Verb::start : Verb::stop);
+  // The node still starts, as it did in earlier releases, so that the rest of the lab can be tried.
+  const auto is_removed = [&run](const Node& node) {
+    return is_down(run, node) && run.state().removed_containers.contains(node.id);
+  };
+  if (const Node* removed = call.action == "stop" ? nullptr : first_where(nodes, is_removed))
+    run.warn(english("console.shell.container_removed"_msg, removed->id.v));
   if (call.action != "start") stop_in_order(run, call, nodes);
   if (call.action != "stop") start_in_order(run, nodes);
 }

@@ -72,10 +72,11 @@ void signal_nodes(Run& run, const Nodes& nodes, Verb verb) {
       signal_zookeeper(run, node, verb);
       continue;
     }
-    const bool is_new_container = run.state().removed_containers.erase(node.id) > 0 && is_down(run, node);
+    auto removed = run.state().removed_containers.extract(node.id);
+    const bool is_new_container = removed && removed.mapped() && is_down(run, node);
     const std::string action = action_text(run.world(), node, verb);
     if (is_in_wanted_state(run, node, verb)) {
-      if (is_new_container) run.state().removed_containers.insert(node.id);
+      if (is_down(run, node)) run.state().removed_containers.insert(std::move(removed));
       sentences.push_back(english("console.shell.done_already"_msg, action, verb == Verb::start ? "running" : "down"));
     } else if (is_new_container && verb == Verb::start) {
       commands.emplace_back(cmd::BrokerAction{.verb = verb, .broker = node.id, .empty_disk = true});
