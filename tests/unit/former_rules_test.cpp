@@ -62,6 +62,12 @@ TEST(FormerRules, Version1SessionsWithRealClientsEndAsTheyDid) {
   }
 }
 
+// Snappy 1.1.9 and 1.2.2 pack the two records that remain into 14.2 and 14.0 KB. tests/platforms opens this session with both.
+TEST(FormerRules, TodayACompactedBatchHasTheSameSizeWithEveryCodecLibrary) {
+  Session session = open_session(tests::folder() + "/data/sessions/compacted-snappy.hwsession").value().session;
+  EXPECT_THAT(tests::run(session, "log-dirs"), HasSubstr("2.93 KB"));
+}
+
 TEST(FormerRules, ALinkToASessionKeepsThem) {
   const Result<OpenedSession> opened = read_session("link", plain_text_of(session_of("0.2", "early-retention-check")));
   EXPECT_EQ(warning_of(opened), "");

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "core/base/sort.h"
+#include "core/cluster/settings/former_rules.h"
 #include "core/cluster/world/batch_bytes.h"
 #include "core/cluster/world/views.h"
 #include "core/protocol/batch_build.h"
@@ -36,6 +37,10 @@ bool each_key(const RecordBatch& batch, Show show) {
   return protocol::each_record(views.value().front(), protocol::kUnpackedMax,
                                [&](const protocol::RecordView& r) { show(r.offset_delta, r.key, r.value.has_value()); })
       .ok();
+}
+
+bool is_compressed(const RecordBatch& batch) {
+  return protocol::read_batch_header(batch.stored()).value().codec() != protocol::Codec::none;
 }
 
 /// Transactions as one reads a log from its beginning (CleanedTransactionMetadata).
@@ -154,7 +159,9 @@ class Cleaning {
       const protocol::BatchHeader header = protocol::read_batch_header(bytes.value()).value();
       out->newest = header.max_timestamp_ms < 0 ? kNoTime : virtual_time(world_, header.max_timestamp_ms);
       out->store(std::move(bytes.value()));
-    } else {
+    }
+    // The size of packed bytes depends on the version of the codec's library, so a run must not depend on it.
+    if (before.stored().empty() || (is_compressed(before) && !world_.preset.has(FormerRule::repacked_size))) {
       constexpr auto kHeader = static_cast<std::int64_t>(protocol::kBatchHeaderBytes);
       out->size_bytes = static_cast<std::int32_t>(kHeader + (before.size_bytes - kHeader) * count / std::max(1, before.records()));
     }

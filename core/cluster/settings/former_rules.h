@@ -60,6 +60,7 @@ enum class FormerRule : int {  // NOLINT(performance-enum-size): the list grows 
   coordinator_by_bytes,
   share_key_with_member,
   untrimmed_rack,
+  repacked_size,
   count
 };
 
@@ -165,6 +166,8 @@ inline constexpr auto kFormerRules = std::to_array<FormerRuleRow>({
     {FormerRule::share_key_with_member, "share-key-with-member", "0.5",
      "The key of a share group's partition list is two bytes longer than that of its tombstone"},
     {FormerRule::untrimmed_rack, "untrimmed-rack", "0.5", "A consumer's client.rack keeps the spaces around it"},
+    {FormerRule::repacked_size, "repacked-size", "0.6",
+     "After compaction, a compressed batch has the size that the installed version of its codec gives it"},
 });
 
 static_assert(
