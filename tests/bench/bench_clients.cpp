@@ -323,6 +323,8 @@ void tell_ratios(const Contender& ours, const Contender& c) {
               median(ours.p99) / median(c.p99));
 }
 
+// Only Linux can keep a process on given cores.
+#if defined(__linux__)
 /// Produce and consume, on new clusters in each round, and with how much the rounds differ. `apart`: the clusters have a core, the producer the others.
 void measure_pairs(const std::string& program, long count, int rounds, bool apart) {
   cpu_set_t all;
@@ -361,6 +363,7 @@ void measure_pairs(const std::string& program, long count, int rounds, bool apar
   }
   std::printf("; in brackets the middle half\n");
 }
+#endif
 
 void measure_start(const std::string& program) {
   const auto began = Clock::now();
@@ -431,7 +434,9 @@ int main(int argc, char** argv) {
     for (std::size_t i = 1; i < all.size(); ++i) tell_ratios(all[0], all[i]);
     tell_ratios(all[2], all[1]);
   }
+#if defined(__linux__)
   for (const bool apart : {false, true}) measure_pairs(program, count, 6 * rounds, apart);
+#endif
   measure_crowd(program, count);
   for (const bool keep : {false, true}) measure_bare_socket(keep);
 }

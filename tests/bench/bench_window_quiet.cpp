@@ -76,7 +76,7 @@ int main(int argc, char** argv) {
   window.frames().choose(Frames::kChoices[0]);
   window.showFirstHint();
   measure("with the first hint");
-  window.presenter().dropHint();
+  window.captions().setShowsHint(false);
   window.canvas().showRecords({TopicIndex{0}, PartitionIndex{0}});
   measure("records");
   window.canvas().showRecords({});

@@ -9,6 +9,7 @@
 #include <algorithm>
 #include <cerrno>
 
+#include "descriptors.h"
 #include "rdkafka/client.h"
 #include "rdkafka/serve.h"
 
@@ -135,7 +136,7 @@ TEST(Metadata, WithoutAutoCreationATopicStaysUnknown) {
 /// A plain connection that can ask for ApiVersions v0.
 class Plain {
  public:
-  explicit Plain(int port) : fd_(socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0)) {
+  explicit Plain(int port) : fd_(tests::stream_socket(AF_INET)) {
     sockaddr_in address{};
     address.sin_family = AF_INET;
     address.sin_port = htons(static_cast<std::uint16_t>(port));

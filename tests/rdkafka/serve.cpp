@@ -4,7 +4,6 @@
 #include <fcntl.h>
 #include <gtest/gtest.h>
 #include <poll.h>
-#include <sys/prctl.h>
 #include <sys/socket.h>
 #include <sys/un.h>
 #include <sys/wait.h>
@@ -18,6 +17,12 @@
 #include <stdexcept>
 #include <thread>
 
+#include "descriptors.h"
+
+#if defined(__linux__)
+#include <sys/prctl.h>
+#endif
+
 namespace hw::rd {
 namespace {
 
@@ -30,7 +35,7 @@ constexpr int kFirstPort = 20000, kPortsInSlot = 20, kSlots = 500;
 int take_slot(int& lock) {
   for (int i = 0; i < kSlots; ++i) {
     const int slot = (static_cast<int>(getpid()) + i) % kSlots;
-    lock = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
+    lock = tests::stream_socket(AF_UNIX);
     sockaddr_un address{};
     address.sun_family = AF_UNIX;
     const std::string name = "highwater-ports-" + std::to_string(slot);
@@ -64,10 +69,12 @@ Serve::Serve(const ServeOptions& options) {
   for (std::string& word : words) arguments.push_back(word.data());
   arguments.push_back(nullptr);
   int to_child[2], from_child[2];
-  if (pipe2(to_child, O_CLOEXEC) != 0 || pipe2(from_child, O_CLOEXEC) != 0) throw std::runtime_error("no pipes");
+  if (!tests::open_pipe(to_child) || !tests::open_pipe(from_child)) throw std::runtime_error("no pipes");
   pid_ = fork();
   if (pid_ == 0) {
+#if defined(__linux__)
     prctl(PR_SET_PDEATHSIG, SIGTERM);
+#endif
     dup2(to_child[0], 0);
     dup2(from_child[1], 1);
     dup2(from_child[1], 2);
@@ -150,7 +157,7 @@ void Serve::verb(const char* word, int broker) {
 void Serve::stop(int broker) {
   verb("stop", broker);
   const auto refused = [&] {
-    const int fd = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+    const int fd = tests::stream_socket(AF_INET);
     sockaddr_in address{};
     address.sin_family = AF_INET;
     address.sin_port = htons(static_cast<std::uint16_t>(port(broker)));

@@ -61,7 +61,7 @@ void read_scenario(const std::string& text) {
 /// A piece of it is gone, doubled, moved, or a few bytes are others.
 std::string damaged(const std::string& text, Random& random) {
   std::string out = text;
-  const std::size_t from = random.below(out.size()), size = std::min(out.size() - from, 1 + random.below(60));
+  const std::size_t from = random.below(out.size()), size = std::min<std::size_t>(out.size() - from, 1 + random.below(60));
   switch (random.below(4)) {
     case 0: out.erase(from, size); break;
     case 1: out.insert(random.below(out.size()), text.substr(from, size)); break;

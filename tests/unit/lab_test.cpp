@@ -18,6 +18,7 @@
 #include "core/lab/cluster.h"
 #include "core/lab/tool.h"
 #include "core/scenario/words/command_text.h"
+#include "descriptors.h"
 
 namespace hw::lab {
 namespace lab_test {
@@ -42,7 +43,7 @@ bool comes_true(F condition) {
 }
 
 int listen_on(std::uint16_t port, std::uint16_t* given = nullptr) {
-  const int fd = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0), yes = 1;
+  const int fd = tests::stream_socket(AF_INET), yes = 1;
   setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &yes, sizeof yes);
   sockaddr_in where{};
   where.sin_family = AF_INET;
@@ -104,7 +105,7 @@ TEST(LabProcesses, TheyAreStartedPausedAndEnded) {
 
 TEST(LabProcesses, NoneOutlivesAProgramThatIsKilled) {
   int tell[2];
-  ASSERT_EQ(::pipe2(tell, O_CLOEXEC), 0);
+  ASSERT_TRUE(tests::open_pipe(tell));
   const pid_t program = ::fork();
   if (program == 0) {
     Processes processes;
