@@ -74,12 +74,11 @@ int main(int argc, char** argv) {
     measure(name);
   }
   window.frames().choose(Frames::kChoices[0]);
-  window.showFirstHint();
-  measure("with the first hint");
-  window.captions().setShowsHint(false);
   window.canvas().showRecords({TopicIndex{0}, PartitionIndex{0}});
   measure("records");
   window.canvas().showRecords({});
+  window.showFirstHint();
+  measure("with the first hint");
   window.hide();
   measure("hidden");
   window.show();
