@@ -22,6 +22,7 @@
 #include "core/scenario/run/session_file.h"
 #include "core/system/system.h"
 #include "core_by_hand.h"
+#include "heap.h"
 #include "lines.h"
 
 // A sanitizer has an allocator of its own, and maps terabytes.
@@ -32,7 +33,6 @@
 #endif
 #if defined(__GLIBC__) && !defined(HW_SANITIZED_HEAP) && !defined(__SANITIZE_ADDRESS__) && !defined(__SANITIZE_THREAD__)
 #define HW_MEASURABLE_HEAP
-#include <malloc.h>
 #include <sys/resource.h>
 #endif
 
@@ -161,10 +161,7 @@ TEST(LongRun, AnOldFateCanChangeWithoutChangingACopy) {
 
 #if defined(HW_MEASURABLE_HEAP)
 
-std::int64_t heap_bytes() {
-  const auto heap = mallinfo2();
-  return static_cast<std::int64_t>(heap.uordblks + heap.hblkhd);
-}
+using tests::heap_bytes;
 
 TEST(LongRun, ARecordOfTheDefaultClusterTakesUnder100Bytes) {
   constexpr std::int64_t kRecordsPerHour = 36'000;

@@ -21,6 +21,7 @@
 #include <QXmlStreamReader>
 #include <QtTest/QtTest>
 
+#include <atomic>
 #include <functional>
 #include <thread>
 
@@ -289,9 +290,13 @@ class TestExport : public QObject {
     const QByteArray expected = page(tests::CoreByHand(failover(), {.paused = true, .foresight = true}));
     const QString data = QRegularExpression("id=\"player-film\">([^<]+)").match(QString::fromUtf8(expected)).captured(1);
     QVERIFY(qUncompress(QByteArray(4, '\0') + QByteArray::fromBase64(data.toLatin1())).contains(">Next<"));
-    std::vector<std::jthread> load;
-    for (unsigned i = 0; i < std::thread::hardware_concurrency(); ++i)
-      load.emplace_back([](const std::stop_token& stop) { while (!stop.stop_requested()) {} });
+    std::atomic<bool> done = false;
+    std::vector<std::thread> load;
+    for (unsigned i = 0; i < std::thread::hardware_concurrency(); ++i) load.emplace_back([&done] { while (!done) {} });
+    const auto end_load = qScopeGuard([&] {
+      done = true;
+      for (std::thread& each : load) each.join();
+    });
     QVERIFY(page(server::CoreThread(failover(), {.paused = true, .frame = std::chrono::milliseconds(1)})) == expected);
   }
 

@@ -3,13 +3,12 @@
 //   state          bytes in use, whether the past is shown, and where it begins          all else: a line of the console
 #include "core/server/core_thread.h"  // before Qt, which makes a macro of `slots`
 
-#include <malloc.h>
-
 #include <QApplication>
 #include <QSocketNotifier>
 #include <QTest>
 #include <iostream>
 
+#include "tests/heap.h"
 #include "ui/shared/style.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/views.h"
@@ -21,7 +20,8 @@ extern "C" __attribute__((weak)) std::size_t __sanitizer_get_current_allocated_b
 namespace {
 
 std::size_t bytes_in_use() {
-  return __sanitizer_get_current_allocated_bytes != nullptr ? __sanitizer_get_current_allocated_bytes() : mallinfo2().uordblks + mallinfo2().hblkhd;
+  if (__sanitizer_get_current_allocated_bytes != nullptr) return __sanitizer_get_current_allocated_bytes();
+  return static_cast<std::size_t>(hw::tests::heap_bytes());
 }
 
 void carry_out(const QString& line, hw::api::Host& host, hw::ui::MainWindow& window) {
