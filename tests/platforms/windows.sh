@@ -5,7 +5,8 @@ root=$(CDPATH='' cd -- "$(dirname -- "$0")/../.." && pwd -P) || exit 1
 # shellcheck source=.ci/setup.sh
 . "$root/.ci/setup.sh"
 (need_packages 'wine Wine
-wine64 its 64-bit loader') || exit 77
+wine64 its 64-bit loader
+fonts-wine its system font') || exit 77
 "$root/resources/packaging/windows/build.sh" || exit
 build windows print_session test_unit test_sim test_protocol || exit 1
 

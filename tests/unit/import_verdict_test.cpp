@@ -1,7 +1,6 @@
 // `import` never calls a loss harmless unless it has read and modelled everything relevant.
 #include <gmock/gmock.h>
 
-#include <cstdlib>
 #include <filesystem>
 #include <fstream>
 #include <nlohmann/json.hpp>
@@ -9,6 +8,7 @@
 #include "core/importer/reassign_tool.h"
 #include "core/scenario/run/session.h"
 #include "core/scenario/words/command_text.h"
+#include "core/system/system.h"
 #include "import_run.h"
 
 namespace hw::importer::import_verdict_test {
@@ -29,9 +29,7 @@ constexpr const char* kThreeReplicas = "Topic: t Partition: 0 Leader: 1 Replicas
 
 class Scratch {
  public:
-  Scratch() : folder_((std::filesystem::temp_directory_path() / "import-XXXXXX").string()) {
-    EXPECT_NE(mkdtemp(folder_.data()), nullptr);
-  }
+  Scratch() : folder_(os::make_folder(testing::TempDir() + "import-").value()) {}
   Scratch(const Scratch&) = delete;
   Scratch& operator=(const Scratch&) = delete;
   ~Scratch() { std::filesystem::remove_all(folder_); }

@@ -151,6 +151,7 @@ class LabFolder : public testing::Test {
   std::ostringstream errors_;
 };
 
+#if !defined(_WIN32)
 /// A script takes the place of Java. It logs its arguments and fails, so the lab writes its files and then gives up.
 class LabWithoutKafka : public LabFolder {
  protected:
@@ -218,6 +219,7 @@ TEST_F(LabWithoutKafka, TheLoginStaysInPrivateFilesAndOutOfErrors) {
   options_.login = std::string("alice=") + kMarker;
   EXPECT_EQ(start_error(), "--login: expected USER:PASSWORD");
 }
+#endif
 
 class LabSettingsKafka : public LabFolder {
  protected:

@@ -1,6 +1,7 @@
 // The options of `highwater serve` as the commands they stand for.
 #include <gmock/gmock.h>
 
+#include <fcntl.h>
 #include <unistd.h>
 
 #include <map>
@@ -127,7 +128,11 @@ struct Served {
     options.begun = std::move(what);
     std::ostringstream out, err;
     int pipe[2];
+#if defined(_WIN32)
+    EXPECT_EQ(::_pipe(pipe, 1 << 16, _O_BINARY), 0);
+#else
     EXPECT_EQ(::pipe(pipe), 0);
+#endif
     EXPECT_EQ(::write(pipe[1], lines.data(), lines.size()), static_cast<ssize_t>(lines.size()));
     ::close(pipe[1]);
     const int before = ::dup(STDIN_FILENO);
