@@ -22,4 +22,7 @@ struct JavaProperty {
 /// Returns the entries in order, including repeated keys, of which Java keeps the last. `text` comes from decode_text().
 std::vector<JavaProperty> parse_java_properties(std::string_view text);
 
+/// Returns the line that Java reads back as this value. Java reads Latin-1, so every character beyond ASCII is escaped.
+std::string java_property_line(std::string_view key, std::string_view value);
+
 }  // namespace hw

@@ -1,3 +1,4 @@
+#include "core/base/java_properties.h"
 #include "core/lab/cluster.h"
 
 #include <algorithm>
@@ -222,7 +223,7 @@ std::string LabCluster::properties_of(BrokerId id, const Node& node, const std::
     });
   for (const auto& [key, value] : options_.settings) lines[key] = value;
   std::string out;
-  for (const auto& [key, value] : lines) out += fmt::format("{}={}\n", key, value);
+  for (const auto& [key, value] : lines) out += java_property_line(key, value);
   return out;
 }
 
@@ -253,13 +254,14 @@ Status LabCluster::write_files() {
   }
   // Some settings that people take for a broker's are the controller's: broker.session.timeout.ms.
   std::string text;
-  for (const auto& [key, value] : options_.settings) text += fmt::format("{}={}\n", key, value);
+  for (const auto& [key, value] : options_.settings) text += java_property_line(key, value);
   for (const auto& [id, its] : controllers_) {
     if (!done.ok()) return done;
     const Result<std::string> voters = voters_for(id);
     if (!voters.ok()) return voters.error();
     done = put(id, text + fmt::format("process.roles=controller\nnode.id={}\ncontroller.quorum.voters={}\nlisteners=CONTROLLER://127.0.0.1:{}\n"
-                                        "controller.listener.names=CONTROLLER\nlog.dirs={}\n", id.v, voters.value(), its.controller.port(), path(id, "data")));
+                                        "controller.listener.names=CONTROLLER\n", id.v, voters.value(), its.controller.port()) +
+                       java_property_line("log.dirs", path(id, "data")));
   }
   return done;
 }

@@ -9,6 +9,7 @@
 
 #include <fmt/format.h>
 
+#include "core/base/java_properties.h"
 #include "core/base/search.h"
 #include "core/server/address.h"
 #include "core/server/login.h"
@@ -29,32 +30,7 @@ Result<std::string> text_of(const std::string& option, const std::string& path) 
   return text.str();
 }
 
-/// Code points of UTF-8; a byte that is none stands for itself.
-std::vector<std::uint32_t> code_points(std::string_view text) {
-  std::vector<std::uint32_t> out;
-  for (std::size_t i = 0; i < text.size();) {
-    const auto first = static_cast<unsigned char>(text[i]);
-    const std::size_t more = first >= 0xF0 ? 3 : first >= 0xE0 ? 2 : first >= 0xC0 ? 1 : 0;
-    std::uint32_t code = more == 0 ? first : first & (0x3Fu >> more);
-    for (std::size_t n = 1; n <= more && i + n < text.size(); ++n) code = code << 6 | (static_cast<unsigned char>(text[i + n]) & 0x3Fu);
-    out.push_back(code);
-    i += more + 1;
-  }
-  return out;
-}
-
-/// A value as java.util.Properties reads it back: in Latin-1, so whatever is no ASCII goes by its number.
-std::string property(std::string_view key, std::string_view value) {
-  std::string out = fmt::format("{}=", key);
-  for (const std::uint32_t code : code_points(value)) {
-    if (code == '\n') out += "\\n";
-    else if (code == '\\') out += "\\\\";
-    else if (code >= 0x10000) out += fmt::format("\\u{:04x}\\u{:04x}", 0xD800 + ((code - 0x10000) >> 10), 0xDC00 + (code & 0x3FF));
-    else if (code < 0x20 || code > 0x7E) out += fmt::format("\\u{:04x}", code);
-    else out += static_cast<char>(code);
-  }
-  return out + "\n";
-}
+constexpr auto property = java_property_line;
 
 std::string in_quotes(std::string_view text) {
   std::string out = "\"";

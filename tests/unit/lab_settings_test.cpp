@@ -207,6 +207,15 @@ TEST_F(LabWithoutKafka, VotersAndAllowedSettingsReachServerProperties) {
   EXPECT_THAT(read_all(top_ / "lab/9000/server.properties"), HasSubstr("process.roles=controller\nnode.id=9000\n"));
 }
 
+// Java reads Latin-1, and a path on Windows has backslashes.
+TEST_F(LabWithoutKafka, TheFolderIsEscapedForJava) {
+  options_.folder = (top_ / "\\課").string();
+  write_scenario("cluster ids=1 voters=7\n");
+  EXPECT_THAT(start_error(), HasSubstr("could not format its storage"));
+  for (const char* node : {"/1", "/7"})
+    EXPECT_THAT(read_all(options_.folder + node + "/server.properties"), HasSubstr(std::string(R"(/\\\u8ab2)") + node + "/data\n"));
+}
+
 TEST_F(LabWithoutKafka, TheLoginStaysInPrivateFilesAndOutOfErrors) {
   options_.brokers = 1;
   options_.login = std::string("alice:") + kMarker + " " + kMarker;
