@@ -16,17 +16,6 @@ namespace {
 
 constexpr std::uintmax_t kMaxCommandOutputBytes = 1U << 20U;
 
-/// os::start writes both streams to one file, so the shell moves the standard output to another.
-os::Program token_program(const std::string& command, const std::string& output, const std::string& errors) {
-  const bool is_cmd = os::shell_line({}).front() == "cmd.exe";
-  os::Program program;
-  program.line =
-      os::shell_line(is_cmd ? "(" + command + ") >\"%HIGHWATER_TOKEN_OUTPUT%\"" : "exec >\"$HIGHWATER_TOKEN_OUTPUT\"; " + command);
-  program.environment["HIGHWATER_TOKEN_OUTPUT"] = output;
-  program.log = errors;
-  return program;
-}
-
 bool exceeds_output_limit(const std::string& path) {
   std::error_code missing;
   return std::filesystem::file_size(path, missing) > kMaxCommandOutputBytes && !missing;
@@ -51,7 +40,7 @@ Result<BearerToken> run_token_command_in(const std::string& folder, const std::s
                                          const std::atomic<bool>& cancelled) {
   const std::string output_path = folder + "/output";
   const std::string errors_path = folder + "/errors";
-  const Result<int> process = os::start(token_program(command, output_path, errors_path));
+  const Result<int> process = os::start({.line = os::shell_line(command), .log = output_path, .error_log = errors_path});
   if (!process.ok()) return token_error(Text::of("sasl.token.command_not_started"_msg, process.error().text));
   const auto deadline = std::chrono::steady_clock::now() + timeout;
   std::optional<int> status = os::reap(process.value());
