@@ -10,6 +10,12 @@ if(CMAKE_UNITY_BUILD AND NOT HIGHWATER_BENCH AND NOT HIGHWATER_FUZZ AND NOT MSVC
   add_compile_options(-O0)
 endif()
 
+# GoogleTest matches with platforms/regex.h there.
+if(WIN32)
+  add_compile_definitions(GTEST_HAS_POSIX_RE=1)
+  link_libraries(lib::re2)
+endif()
+
 configure_file(environment.cmake.in environment.cmake @ONLY)
 set_property(DIRECTORY APPEND PROPERTY TEST_INCLUDE_FILES ${CMAKE_CURRENT_BINARY_DIR}/environment.cmake)
 

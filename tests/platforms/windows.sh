@@ -4,9 +4,10 @@ set -u
 root=$(CDPATH='' cd -- "$(dirname -- "$0")/../.." && pwd -P) || exit 1
 # shellcheck source=.ci/setup.sh
 . "$root/.ci/setup.sh"
+# Wine keeps the display that it had when its first program started.
+[ "${1-}" = --has-display ] || exec xvfb-run --auto-servernum --server-args='-noreset -screen 0 1366x768x24' "$0" --has-display
 (need_packages 'wine Wine
-wine64 its 64-bit loader
-fonts-wine its system font') || exit 77
+wine64 its 64-bit loader') || exit 77
 "$root/resources/packaging/windows/build.sh" || exit
 build windows print_session test_unit test_sim test_protocol || exit 1
 
@@ -19,8 +20,7 @@ trap 'wineserver --kill' EXIT
 wineboot --init >/dev/null 2>&1 || fail 'Wine could not create its prefix.'
 
 failed=0
-xvfb-run --auto-servernum --server-args='-noreset -screen 0 1366x768x24' \
-  python3 -B "$root/tests/platforms/windows_test.py" "$zip" || failed=$((failed + 1))
+python3 -B "$root/tests/platforms/windows_test.py" "$zip" || failed=$((failed + 1))
 # The test programs find their DLLs in the unpacked folder.
 export WINEPATH="Z:${zip%.zip}"
 python3 -B "$root/tests/platforms/same_results.py" "$root/build/release" "$dir" -- wine || failed=$((failed + 1))

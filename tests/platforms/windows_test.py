@@ -95,6 +95,7 @@ class Zip(unittest.TestCase):
         manager = subprocess.Popen(["openbox"], stderr=subprocess.DEVNULL)
         self.addCleanup(manager.wait)
         self.addCleanup(manager.terminate)
+        wait_for("the window manager", lambda: output_of("xdotool", "get_num_desktops"))
         window = subprocess.Popen(["wine", self.programs / "highwater.exe", "--port", address.split(":")[1]], cwd=self.folder)
         self.addCleanup(window.wait)
         self.addCleanup(window.kill)

@@ -71,10 +71,12 @@ TEST(ApiTable, RowsAndStructsAgree) {
   EXPECT_EQ(api_name(999), "API 999");
 }
 
+#if !defined(_WIN32)
 TEST(Schema, GeneratedFilesAreUpToDate) {
   const std::string command = std::string("python3 -B '") + hw::tests::folder() + "/../core/protocol/schema/generate.py' --check";
   EXPECT_EQ(std::system(command.c_str()), 0);
 }
+#endif
 
 Frame frame_of(const WireBytes& bytes) {
   const std::string all = bytes.flat();

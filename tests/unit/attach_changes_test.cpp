@@ -378,6 +378,7 @@ TEST_F(AttachChanges, NoOutputHoldsASecret) {
   const std::string history{std::istreambuf_iterator<char>(file), {}};
   EXPECT_THAT(history, HasSubstr("ssl.keystore.password=[hidden]"));
   EXPECT_THAT(all + history, Not(HasSubstr("MARKER")));
+  file.close();
   std::filesystem::remove_all(options.folder);
 }
 

@@ -73,11 +73,13 @@ TEST(AttachHistory, UnknownTopicSettingsAreStoredAndAreNoChangeOnceKnown) {
     seen.topics["t"] = std::make_shared<const remote::SeenTopic>(topic);
     course.look(Time{5000}, {}, seen);
   }
-  Course course(0);
-  ASSERT_TRUE(course.keep_in(folder + "/a.jsonl").ok());
-  EXPECT_FALSE(course.at(Time{0}).topics.at("t")->settings_known);
-  EXPECT_TRUE(course.seen().topics.at("t")->settings_known) << "the line has no such field, like those of earlier versions";
-  EXPECT_TRUE(course.events().empty());
+  {
+    Course course(0);
+    ASSERT_TRUE(course.keep_in(folder + "/a.jsonl").ok());
+    EXPECT_FALSE(course.at(Time{0}).topics.at("t")->settings_known);
+    EXPECT_TRUE(course.seen().topics.at("t")->settings_known) << "the line has no such field, like those of earlier versions";
+    EXPECT_TRUE(course.events().empty());
+  }
   std::filesystem::remove_all(folder);
 }
 

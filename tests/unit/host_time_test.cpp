@@ -437,6 +437,7 @@ TEST(HostTime, TheSameCommandsWithOtherSettingsOfTheBrokers) {
   std::ifstream file(path);
   const std::string text((std::istreambuf_iterator<char>(file)), {});
   EXPECT_THAT(text, HasSubstr("replica.lag.time.max.ms=1000"));
+  file.close();
   std::filesystem::remove(path);
 }
 
@@ -525,6 +526,7 @@ TEST(HostTime, AScenarioOfWhatWasDone) {
   std::ifstream file(path);
   const std::string text((std::istreambuf_iterator<char>(file)), {});
   EXPECT_THAT(text, HasSubstr("advance 4s\nkill broker 0\nadvance 11s\n"));
+  file.close();
   std::filesystem::remove(path);
 }
 

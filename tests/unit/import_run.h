@@ -1,6 +1,7 @@
 // Runs `highwater import` in this process.
 #pragma once
 
+#include <filesystem>
 #include <sstream>
 #include <string>
 #include <utility>
@@ -25,7 +26,7 @@ inline std::string path_of(const std::string& name) { return tests::folder() + "
 
 /// `options.files` names files in tests/data/imports. `text` is read as standard input after them.
 inline Outcome run(ToolOptions options, const std::string& text = {}) {
-  for (std::string& file : options.files) file = file.starts_with('/') ? file : path_of(file);
+  for (std::string& file : options.files) file = std::filesystem::path(file).has_root_directory() ? file : path_of(file);
   if (!text.empty()) options.files.emplace_back("-");
   std::istringstream in(text);
   std::ostringstream out;

@@ -3,6 +3,9 @@
 #include <openssl/pem.h>
 #include <openssl/x509v3.h>
 
+#include <fstream>
+#include <iterator>
+
 #include "core/protocol/generated/access.h"
 #include "core/remote/client.h"
 #include "remote_fixtures.h"
@@ -211,11 +214,12 @@ TEST(RemoteConnection, ConnectionsShareATokenAndSendTheExtensions) {
   const Result<ClientProperties> properties = fixtures::load(
       "security.protocol=SASL_PLAINTEXT\nsasl.oauthbearer.extensions=identityPoolId=pool-1\n"
       "sasl.jaas.config=OAuthBearerLoginModule required extension_logicalCluster='lkc-1';",
-      "echo >> " + runs + "; echo abc");
+      "echo run >> " + runs + " && echo abc");
   for (int i = 0; i < 3; ++i) EXPECT_EQ(error_of(connect(server, properties)), "no error");
   EXPECT_EQ(server.log(),
             std::vector<std::string>(3, "n,,\001auth=Bearer abc\001identityPoolId=pool-1\001logicalCluster=lkc-1\001\001"));
-  EXPECT_EQ(std::filesystem::file_size(runs), 1U);
+  std::ifstream words(runs);
+  EXPECT_EQ(std::distance(std::istream_iterator<std::string>(words), {}), 1);
 }
 
 TEST(RemoteConnection, OnlyARejectedTokenIsAFailedAuthentication) {

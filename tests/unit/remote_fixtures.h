@@ -32,7 +32,8 @@ namespace hw::remote::fixtures {
 
 class Folder {
  public:
-  Folder() : path_(os::make_folder(testing::TempDir() + "hw-remote-").value()) {}
+  // A backslash would begin an escape in a properties file.
+  Folder() : path_(std::filesystem::path(os::make_folder(testing::TempDir() + "hw-remote-").value()).generic_string()) {}
   ~Folder() {
     std::error_code ignored;
     std::filesystem::remove_all(path_, ignored);

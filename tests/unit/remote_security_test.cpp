@@ -76,7 +76,7 @@ TEST(RemoteSecurity, LoginsAreThoseOfKafkasTools) {
   EXPECT_THAT(read("security.protocol=SASL_SSL\nsasl.mechanism=PLAIN").error().text.english(), HasSubstr("sasl.jaas.config"));
   EXPECT_THAT(read("security.protocol=SSL\nssl.truststore.location=/no/such").error().text.english(), HasSubstr("ssl.truststore.location: cannot read /no/such"));
   EXPECT_FALSE(read("security.protocol=SSL\nssl.endpoint.identification.algorithm=").value().security->tls->check_host);
-  const std::string path = testing::TempDir() + "hw-store.jks";
+  const std::string path = std::filesystem::path(testing::TempDir() + "hw-store.jks").generic_string();
   std::ofstream(path) << "\xFE\xED\xFE\xED rest";
   EXPECT_THAT(read("security.protocol=SSL\nssl.truststore.location=" + path).error().text.english(), HasSubstr("keytool"));
   std::ofstream(path) << "no store at all";

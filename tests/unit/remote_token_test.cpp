@@ -87,13 +87,21 @@ TEST(RemoteToken, AFileMustHoldAJwt) {
   const std::string url = "sasl.oauthbearer.token.endpoint.url=file:";
   folder.write("my token", jwt + "\r\n");
   EXPECT_EQ(token_of(url + folder.path() + "/my token"), jwt);
-  EXPECT_EQ(token_of(url + "//" + folder.path() + "/my%20token"), jwt);
+  EXPECT_EQ(token_of(url + (folder.path().starts_with('/') ? "//" : "///") + folder.path() + "/my%20token"), jwt);
   EXPECT_THAT(token_of(url + folder.write("password", "MARKER")), AllOf(HasSubstr("one JWT"), Not(HasSubstr("MARKER"))));
   EXPECT_THAT(token_of(url + folder.path() + "/missing"), HasSubstr("No such file"));
   EXPECT_GT(*parse_bearer_token(jwt)->lifetime, seconds(500));
   EXPECT_LE(*parse_bearer_token(jwt)->lifetime, seconds(600));
 }
 
+#if defined(_WIN32)
+TEST(RemoteToken, ACommandOfCmdPrintsATokenOrIsExplained) {
+  const std::atomic<bool> never = false;
+  EXPECT_EQ(run_token_command("echo warning>&2& echo abc", seconds(60), never).value().value, "abc");
+  EXPECT_EQ(error_of(run_token_command("echo MARKER& echo no profile for MARKER>&2& exit 3", seconds(60), never)),
+            "the token command exited with status 3: no profile for [hidden]");
+}
+#else
 TEST(RemoteToken, ACommandPrintsATokenOrJson) {
   const std::atomic<bool> never = false;
   EXPECT_EQ(run_token_command("echo warning >&2; echo abc # comment", seconds(60), never).value().value, "abc");
@@ -113,6 +121,7 @@ TEST(RemoteToken, AFailingCommandIsExplainedWithoutItsOutput) {
   EXPECT_THAT(failure("head -c 2000000 /dev/zero; sleep 3600"), HasSubstr("more than 1 MiB"));
   EXPECT_THAT(error_of(run_token_command("sleep 3600", milliseconds(20), never)), HasSubstr("within 20 ms"));
 }
+#endif
 
 TEST(RemoteToken, EveryFormOfClientCredentialsSendsTheSameRequest) {
   Server server(token_endpoint(success));

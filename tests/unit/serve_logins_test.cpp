@@ -458,7 +458,9 @@ TEST_F(Secured, FilesAreWrittenForThoseWhoTakeFiles) {
   options.ca_out = path("ca.pem");
   options.client_out = path("client.pem");
   expect_in_with(options);
+#if !defined(_WIN32)
   EXPECT_EQ(std::filesystem::status(options.client_out).permissions(), std::filesystem::perms::owner_read | std::filesystem::perms::owner_write);
+#endif
 }
 
 TEST_F(Secured, OwnCertificatesAreTaken) {

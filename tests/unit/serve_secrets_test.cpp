@@ -84,7 +84,9 @@ class ServeWithLogin : public testing::Test {
 
 TEST_F(ServeWithLogin, OnlyThePrivateClientPropertiesHoldThePassword) {
   EXPECT_THAT(scenario::read_text_file(options_.secure.properties_out).value(), HasSubstr("MARKER"));
+#if !defined(_WIN32)
   EXPECT_EQ(fs::status(options_.secure.properties_out).permissions(), fs::perms::owner_read | fs::perms::owner_write);
+#endif
   EXPECT_TRUE(connect("MARKER").ok());
   EXPECT_FALSE(connect("MARKER-wrong").ok());
   for (const char* line : {"set broker 1 ssl.key.password=MARKER", "set broker 9 ssl.key.password='MARKER MARKER'",

@@ -104,7 +104,11 @@ recipe() {
       # Debian's patch asks for libatomic with options that only ELF linkers know. This processor does not need it.
       sed -i 's/;*-Wl,--push-state[^"]*--pop-state//' "$prefix/lib/cmake/absl/abslTargets.cmake"
       ;;
-    re2 | googletest) with_cmake . ;;
+    re2) with_cmake . ;;
+    googletest)
+      cp "$here/../../../tests/platforms/regex.h" "$prefix/include"
+      (export CPLUS_INCLUDE_PATH="$prefix/include" && with_cmake . -DCMAKE_CXX_FLAGS=-DGTEST_HAS_POSIX_RE=1)
+      ;;
     openssl)
       ./Configure mingw64 --cross-compile-prefix=x86_64-w64-mingw32- --prefix="$prefix" --libdir=lib \
         --openssldir='C:/Program Files/SSL' -O1 no-apps no-docs no-engine no-legacy no-module no-quic no-shared no-tests
