@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "core/server/listeners.h"
+#include "core/system/ports.h"
 
 namespace hw::server {
 
@@ -13,7 +14,7 @@ boost::system::error_code bind_port(asio::ip::tcp::acceptor& acceptor, const std
   acceptor.close(error);
   const asio::ip::tcp::endpoint where(asio::ip::make_address(address == "localhost" ? "127.0.0.1" : address, error), static_cast<std::uint16_t>(port));
   if (!error) acceptor.open(where.protocol(), error);
-  if (!error) acceptor.set_option(asio::socket_base::reuse_address(true), error);
+  if (!error) acceptor.set_option(asio::socket_base::reuse_address(!os::kReuseTakesPorts), error);
   if (!error) acceptor.bind(where, error);
   return error;
 }

@@ -15,6 +15,7 @@
 #include "core/server/address.h"
 #include "core/server/connection.h"
 #include "core/server/tls.h"
+#include "core/system/ports.h"
 #include "core/system/system.h"
 
 namespace hw::server {
@@ -252,7 +253,7 @@ struct Listeners::Impl {
     }
     if (before == Mode::refusing) {
       // The connections of the former process may still linger on the port.
-      p.acceptor.set_option(asio::socket_base::reuse_address(true), error);
+      p.acceptor.set_option(asio::socket_base::reuse_address(!os::kReuseTakesPorts), error);
       p.acceptor.listen(kBacklog, error);
       if (error) {
         p.mode = Mode::refusing;  // tried again with the next look

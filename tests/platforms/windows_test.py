@@ -82,6 +82,13 @@ class Zip(unittest.TestCase):
         self.assertEqual(status, 7)
         self.assertRegex(output, r'"at 127\.0\.0\.1:\d+,')
 
+    def test_a_second_cluster_does_not_take_the_ports_of_the_first(self):
+        inner = r"highwater-cli.exe serve --brokers 1 --port 19492 --exec inner.bat"
+        (self.programs / "inner.bat").write_text("@echo inner=%KAFKA_BROKERS%")
+        outer = f"cd {self.programs.name} & echo outer=%KAFKA_BROKERS%& {inner}"
+        _, output, errors = self.run_program("serve", "--brokers", "1", "--port", "19492", "--exec", outer)
+        self.assertEqual(len(set(re.findall(r"(?:inner|outer)=\S+:(\d+)", output))), 2, output + errors)
+
     def test_verify_says_what_it_lacks_and_runs_the_command(self):
         status, output, errors = self.run_program("verify", "--", "cmd", "/c", "echo gave up 1>&2 & exit 3")
         self.assertEqual(status, 2)
