@@ -300,9 +300,11 @@ Status LabCluster::format() {
 }
 
 Status LabCluster::run(BrokerId id) {
+  Node& node = node_of(id);
+  for (HeldPort* port : {&node.client, &node.internal, &node.controller}) port->hand_over();
+  if (node.login) node.login->hand_over();
   const Result<int> pid = processes_.start(java_line({"kafka.Kafka", path(id, "server.properties")}), folder_.path(), path(id, "log.txt"));
   if (!pid.ok()) return pid.error();
-  Node& node = node_of(id);
   node.pid = pid.value();
   node.paused = node.stopping = node.killed = node.up = false;
   return Done{};

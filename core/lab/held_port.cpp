@@ -6,6 +6,8 @@
 #include <boost/asio/ip/tcp.hpp>
 #include <fmt/format.h>
 
+#include "core/system/ports.h"
+
 namespace hw::lab {
 
 struct HeldPort::Socket {
@@ -19,9 +21,13 @@ Result<HeldPort> HeldPort::take(std::uint16_t port) {
   socket->bound.open(boost::asio::ip::tcp::v4(), error);
   // Bound without SO_REUSEADDR it fails where anybody is, another lab's port too; what is set afterwards lets one program in.
   if (!error) socket->bound.bind({boost::asio::ip::address_v4::loopback(), port}, error);
-  if (!error) socket->bound.set_option(boost::asio::socket_base::reuse_address(true), error);
+  if (!error) socket->bound.set_option(boost::asio::socket_base::reuse_address(os::kSharesBoundPorts), error);
   if (error) return Error{ErrorCode::INVALID_REQUEST, fmt::format("port {}: {}", port, error.message())};
   return HeldPort(socket, socket->bound.local_endpoint(error).port());
+}
+
+void HeldPort::hand_over() {
+  if (!os::kSharesBoundPorts) socket_.reset();
 }
 
 Result<HeldPort> HeldPort::take_from(std::uint16_t port) {

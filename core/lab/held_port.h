@@ -19,6 +19,8 @@ class HeldPort {
   static Result<HeldPort> take_from(std::uint16_t port);
 
   std::uint16_t port() const { return port_; }
+  /// Call it before that program starts. Only Linux can keep the port meanwhile, so other systems release it.
+  void hand_over();
 
  private:
   struct Socket;

@@ -24,8 +24,8 @@ void sweep(const fs::path& among) {
     if (!entry.path().filename().string().starts_with(kBegin)) continue;
     const int held = os::lock(path + kLock, false);
     if (held < 0) continue;
-    fs::remove_all(path, ignored);
     os::unlock(held);
+    fs::remove_all(path, ignored);
   }
 }
 
@@ -55,8 +55,9 @@ WorkFolder::WorkFolder(WorkFolder&& other) noexcept : path_(std::move(other.path
 WorkFolder::~WorkFolder() {
   if (lock_ < 0) return;
   std::error_code ignored;
-  fs::remove_all(path_, ignored);
+  // Windows cannot delete an open file.
   os::unlock(lock_);
+  fs::remove_all(path_, ignored);
 }
 
 }  // namespace hw::lab

@@ -303,6 +303,7 @@ TEST(ImportPlans, NoPlanIsWrittenFromIncompleteInput) {
   EXPECT_FALSE(std::filesystem::exists(scratch.path("plan.json")));
 }
 
+#if !defined(_WIN32)
 TEST(ImportPlans, EachBatchWaitsForTheOneBefore) {
   const Scratch scratch;
   const Outcome planned =
@@ -322,5 +323,6 @@ tool() {
   EXPECT_EQ(calls.str(), "p-1.json --execute\np-1.json --verify\np-1.json --verify\np-1.json --verify\np-2.json --execute\n");
   EXPECT_THAT(ReassignTool{.additional = true}.execute("p.json", ""), HasSubstr("--execute --additional"));
 }
+#endif
 
 }  // namespace hw::importer::import_verdict_test
