@@ -111,7 +111,7 @@ recipe() {
       ;;
     openssl)
       ./Configure mingw64 --cross-compile-prefix=x86_64-w64-mingw32- --prefix="$prefix" --libdir=lib \
-        --openssldir='C:/Program Files/SSL' -O1 no-apps no-docs no-engine no-legacy no-module no-quic no-shared no-tests
+        --openssldir='C:/Program Files/SSL' -O1 no-apps no-docs no-engine no-module no-quic no-shared no-tests
       make -j "$jobs" install_dev
       ;;
   esac
