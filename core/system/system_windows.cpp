@@ -16,8 +16,14 @@
 
 #include "core/base/search.h"
 #include "core/base/strings.h"
+#include "core/system/command_line.h"
 #include "core/system/file_calls.h"
 #include "core/system/system.h"
+
+// cmd.exe leaves wildcards to the program, and with this MinGW's start-up code expands those that are not quoted.
+extern "C" {
+int _dowildcard = -1;  // NOLINT
+}
 
 namespace hw::os {
 namespace {
@@ -35,24 +41,11 @@ Child child_of(int process) {
   return found == children.end() ? Child{} : found->second;
 }
 
-/// A program splits its command line itself, by the rules of the C library.
-std::string quoted_argument(const std::string& word) {
-  if (!word.empty() && word.find_first_of(" \t\n\"") == std::string::npos) return word;
-  std::string out = "\"";
-  std::size_t backslashes = 0;
-  for (const char c : word) {
-    if (c == '"') out.append(backslashes + 1, '\\');
-    backslashes = c == '\\' ? backslashes + 1 : 0;
-    out += c;
-  }
-  return out.append(backslashes, '\\') + '"';
-}
-
 std::string command_line_of(const std::vector<std::string>& words) {
   // With /s, cmd.exe removes the outer quotes and knows no escapes.
   if (words == shell_line(words.back())) return "cmd.exe /s /c \"" + words.back() + '"';
   std::string line;
-  for (const std::string& word : words) line += (line.empty() ? "" : " ") + quoted_argument(word);
+  for (const std::string& word : words) line += (line.empty() ? "" : " ") + windows_word(word);
   return line;
 }
 
@@ -182,9 +175,7 @@ std::optional<std::string> find_program(const std::string& name, const std::stri
   const char* variable = std::getenv("PATH");
   const std::string folders = first + ';' + (variable == nullptr ? "" : variable);
   for (const std::string_view folder : split_at(folders, ';'))
-    for (const char* extension : {".exe", ".cmd", ".bat", ""})
-      if (std::string path = std::string(folder) + '\\' + name + extension; !folder.empty() && ::_access(path.c_str(), 0) == 0)
-        return path;
+    if (auto path = folder.empty() ? std::nullopt : program_at(std::string(folder) + '\\' + name)) return path;
   return std::nullopt;
 }
 

@@ -9,6 +9,7 @@
 #include "core/base/printable.h"
 #include "core/base/strings.h"
 #include "core/server/ctl.h"
+#include "core/system/command_line.h"
 #include "core/system/output_file.h"
 
 namespace hw::verify {
@@ -163,15 +164,16 @@ Result<std::vector<std::string>> resolve_command(std::vector<std::string> comman
   const auto refuse = [](std::string why) { return Error{ErrorCode::INVALID_REQUEST, std::move(why)}; };
   if (command.empty()) return refuse("no command was given. Use: verify [options] -- COMMAND");
   std::string& program = command.front();
-  std::error_code error;
-  if (program.find_first_of("/\\") != std::string::npos && std::filesystem::exists(program, error)) return command;
-  if (const std::optional<std::string> path = program.empty() ? std::nullopt : os::find_program(program, {})) {
+  std::optional<std::string> path = program.find_first_of("/\\") != std::string::npos ? os::program_at(program) : std::nullopt;
+  if (!path && !program.empty()) path = os::find_program(program, {});
+  if (path) {
     program = *path;
     return command;
   }
-  const char* hint = program.find(' ') != std::string::npos    ? "To run a shell line, use: -- sh -c 'LINE'"
-                     : std::filesystem::exists(program, error) ? "Write ./ before a program in this directory"
-                                                               : "Check its path";
+  std::string hint = "Check its path";
+  if (os::program_at(program)) hint = fmt::format("Write .{} before a program in this directory", os::kShellIsCmd ? '\\' : '/');
+  if (program.find(' ') != std::string::npos)
+    hint = fmt::format("To run a shell line, use: -- {}", os::kShellIsCmd ? R"(cmd /c "LINE")" : "sh -c 'LINE'");
   return refuse(fmt::format("the command '{}' was not found. {}", printable(program), hint));
 }
 

@@ -15,6 +15,7 @@
 #include "core/base/sort.h"
 #include "core/base/strings.h"
 #include "core/scenario/run/junit.h"
+#include "core/system/command_line.h"
 #include "core/verify/fixes.h"
 
 namespace hw::verify {
@@ -73,7 +74,7 @@ std::vector<std::string> details_of(const RunResult& run, Guarantee guarantee) {
   }
   lines.insert(lines.end(), run.notes.begin(), run.notes.end());
   if (run.verdict == RunVerdict::failed) lines.push_back("Repeat: " + run.repeat_command);
-  if (!run.session.empty()) lines.push_back("Watch:  highwater " + shell_word(run.session));
+  if (!run.session.empty()) lines.push_back("Watch:  highwater " + os::pasted_word(run.session));
   const bool has_output = run.verdict == RunVerdict::not_judged && !run.log_stem.empty();
   if (has_output) lines.push_back(fmt::format("Output: {0}.out and {0}.err", run.log_stem));
   return lines;

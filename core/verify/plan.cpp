@@ -10,6 +10,7 @@
 #include "core/base/strings.h"
 #include "core/base/text_lines.h"
 #include "core/scenario/run/play.h"
+#include "core/system/command_line.h"
 #include "core/verify/application.h"
 
 namespace hw::verify {
@@ -170,7 +171,7 @@ std::string shell_line_of(const std::vector<std::string>& words) {
     // A word is whole here, so all of it is hidden even if it has blanks.
     const bool is_secret = (is_secret_key(option) && !words[i].starts_with("--")) ||
                            ((option == "-u" || option == "--user") && has_substring(words[i], ":"));
-    line += (i == 0 ? "" : " ") + shell_word(is_secret ? std::string(kHiddenValue) : redact_script(words[i]));
+    line += (i == 0 ? "" : " ") + os::pasted_word(is_secret ? std::string(kHiddenValue) : redact_script(words[i]));
   }
   return line;
 }

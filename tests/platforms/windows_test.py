@@ -65,6 +65,16 @@ class Zip(unittest.TestCase):
             status, output, _ = self.run_program("play", "實驗 一.hw", program=program)
             self.assertEqual((status, output), (0, "Created topic t.\n你好\nProcessed a total of 1 messages\n"))
 
+    def test_a_wildcard_is_expanded(self):
+        status, output, _ = self.run_program("play", "實*.hw")
+        self.assertEqual((status, "你好" in output), (0, True))
+
+    def test_verify_finds_a_batch_file_as_cmd_does(self):
+        (self.folder / "gradlew").write_text("#!/bin/sh\n")
+        (self.folder / "gradlew.bat").write_text("@exit 5\r\n")
+        _, output, errors = self.run_program("verify", "--", ".\\gradlew")
+        self.assertIn("exited with status 5", output + errors)
+
     def test_exit_statuses(self):
         status, _, errors = self.run_program("play", "沒有.hw")
         self.assertEqual(status, 2)

@@ -14,7 +14,7 @@ name=highwater-$(sed -n 's/^CMAKE_PROJECT_VERSION:STATIC=//p' "$dir/CMakeCache.t
 cd "$dir"
 rm -rf "$name" "$name.zip"
 mkdir -p "$name/licences" "$name/translations"
-cp highwater.exe highwater-cli.exe "$name"
+cp highwater.exe highwater-cli.exe "$root/resources/packaging/windows/README.txt" "$name"
 for module in Core Gui Widgets Svg; do cp "$prefix/bin/Qt6$module.dll" "$name"; done
 for runtime in libstdc++-6 libgcc_s_seh-1 libssp-0 libwinpthread-1; do
   cp "$(x86_64-w64-mingw32-g++-posix -print-file-name=$runtime.dll)" "$name"
