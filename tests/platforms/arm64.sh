@@ -10,11 +10,12 @@ work=$root/build/arm64-libraries
 # apt keeps these lists apart from the system's, and takes nothing for installed.
 apt_of_arm64() {
   apt-get -qq -o APT::Architecture=arm64 -o APT::Architectures=arm64 -o Dir::Cache="$work" -o Dir::State::Lists="$work/lists" \
-    -o Dir::State::status=/dev/null -o APT::Sandbox::User="$(id -un)" "$@" >&2
+    -o Dir::State::status="$work/status" -o APT::Sandbox::User="$(id -un)" "$@" >&2
 }
 
 if [ ! -d "$work/root" ]; then
   mkdir -p "$work/lists/partial" "$work/archives/partial" "$work/unpacked"
+  : >"$work/status"
   apt_of_arm64 update && apt_of_arm64 install --download-only --no-install-recommends libstdc++-12-dev libboost1.81-dev \
     libcli11-dev libfmt-dev libfast-float-dev nlohmann-json3-dev libisal-dev liblz4-dev libzstd-dev libsnappy-dev zlib1g-dev \
     libre2-dev libyaml-cpp-dev libarchive-dev libssl-dev libgmock-dev || exit 77

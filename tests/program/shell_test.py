@@ -72,9 +72,7 @@ class AgainstBash(Played):
         for tool in TOOLS:
             (self.folder / "bin" / tool).symlink_to(shutil.which(tool))
         # No line may write outside its folder.
-        lines = [
-            line for line in lines if not any(part in line.replace(" ", "").replace(">/dev/null", "") for part in (">/", ">.."))
-        ]
+        lines = [line for line in lines if not re.search(r"> *(?:\.\.|/(?!dev/null(?:[\s;|&)]|$)))", line)]
         for number, line in enumerate(lines):
             (self.folder / f"{number}.hw").write_text(f"cluster brokers=1\n{SETUP}\n{line}\n", encoding="utf-8")
         names = [f"{number}.hw" for number in range(len(lines))]
