@@ -2,6 +2,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "core/system/command_line.h"
 #include "core/verify/application_reports.h"
 #include "core/verify/client_fault.h"
 #include "core/verify/fault_script.h"
@@ -104,7 +105,8 @@ TEST(VerifyReports, ReadsPlainLinesAndTheEventsOfTheVerifiableClients) {
 
 TEST(VerifyCommand, AHiddenPasswordLeavesTheQuotesOfItsScript) {
   EXPECT_EQ(shell_line_of({"sh", "-c", R"(kcat -X "ssl.key.password=two words" -X "acks=1" -t a)"}),
-            R"(sh -c 'kcat -X "ssl.key.password=[hidden]" -X "acks=1" -t a')");
+            os::kShellIsCmd ? R"(sh -c "kcat -X \"ssl.key.password=[hidden]\" -X \"acks=1\" -t a")"
+                            : R"(sh -c 'kcat -X "ssl.key.password=[hidden]" -X "acks=1" -t a')");
 }
 
 TEST(VerifyFixes, TheTextSaysOnceThatALibraryIsUnknown) {
