@@ -7,7 +7,7 @@
 #include <memory>
 
 // NOLINTBEGIN(readability-identifier-naming): POSIX gives these names.
-constexpr int REG_EXTENDED = 1;
+namespace hw::tests::posix {
 
 struct regex_t {
   std::shared_ptr<const RE2> pattern;
@@ -27,4 +27,11 @@ inline int regexec(const regex_t* regex, const char* text, std::size_t /*count*/
 }
 
 inline void regfree(regex_t* regex) { regex->pattern.reset(); }
+
+}  // namespace hw::tests::posix
+
+#if defined(_WIN32)
+constexpr int REG_EXTENDED = 1;
+using namespace hw::tests::posix;
+#endif
 // NOLINTEND(readability-identifier-naming)

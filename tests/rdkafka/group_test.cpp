@@ -153,7 +153,7 @@ TEST_P(Coordinator, OffsetsAndGroupOutliveIt) {
   if (GetParam() == "kill") serve.kill(group.coordinator);
   else serve.stop(group.coordinator);
   ASSERT_TRUE(poll_until({&consumer}, [&] {
-    // Each try has a new client, because librdkafka 2.13 waits for a cached coordinator that has left the metadata (its issue 5511).
+    // Each try has a new client, because librdkafka 2.13 waits for a coordinator that has left the metadata (its issue 5511).
     const GroupView now = Admin(serve.bootstrap()).describe_group("survivors");
     return now.error.empty() && now.coordinator != group.coordinator && now.state == "Stable";
   }, 40));

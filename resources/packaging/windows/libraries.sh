@@ -107,7 +107,7 @@ recipe() {
     re2) with_cmake . ;;
     googletest)
       cp "$here/../../../tests/platforms/regex.h" "$prefix/include"
-      (export CPLUS_INCLUDE_PATH="$prefix/include" && with_cmake . -DCMAKE_CXX_FLAGS=-DGTEST_HAS_POSIX_RE=1)
+      with_cmake . -DCMAKE_CXX_FLAGS=-DGTEST_HAS_POSIX_RE=1 -DCMAKE_CXX_STANDARD_INCLUDE_DIRECTORIES="$prefix/include"
       ;;
     openssl)
       ./Configure mingw64 --cross-compile-prefix=x86_64-w64-mingw32- --prefix="$prefix" --libdir=lib \
