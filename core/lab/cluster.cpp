@@ -1,4 +1,3 @@
-#include "core/base/java_properties.h"
 #include "core/lab/cluster.h"
 
 #include <algorithm>
@@ -12,6 +11,7 @@
 
 #include <fmt/format.h>
 
+#include "core/base/java_properties.h"
 #include "core/api/settings.h"
 #include "core/base/secrets.h"
 #include "core/lab/shared.h"
