@@ -9,6 +9,7 @@
 
 #include "core/base/decode.h"
 #include "core/base/strings.h"
+#include "core/base/text_lines.h"
 
 namespace hw {
 namespace {
@@ -22,21 +23,6 @@ std::optional<std::uint32_t> unicode_escape(std::string_view text) {
   std::uint32_t unit = 0;
   if (text.size() < 6 || !text.starts_with("\\u")) return std::nullopt;
   return std::from_chars(text.data() + 2, text.data() + 6, unit, 16).ptr == text.data() + 6 ? std::optional(unit) : std::nullopt;
-}
-
-/// The code points of UTF-8. A byte that begins none stands for itself.
-std::vector<std::uint32_t> code_points(std::string_view text) {
-  std::vector<std::uint32_t> out;
-  for (std::size_t i = 0; i < text.size();) {
-    const auto first = static_cast<unsigned char>(text[i]);
-    const std::size_t more = first >= 0xF0 ? 3 : first >= 0xE0 ? 2 : first >= 0xC0 ? 1 : 0;
-    std::uint32_t code = more == 0 ? first : first & (0x3FU >> more);
-    for (std::size_t n = 1; n <= more && i + n < text.size(); ++n)
-      code = code << 6 | (static_cast<unsigned char>(text[i + n]) & 0x3FU);
-    out.push_back(code);
-    i += more + 1;
-  }
-  return out;
 }
 
 std::string unescape_property(std::string_view text) {
@@ -99,7 +85,9 @@ std::vector<JavaProperty> parse_java_properties(std::string_view text) {
 
 std::string java_property_line(std::string_view key, std::string_view value) {
   std::string out = fmt::format("{}=", key);
-  for (const std::uint32_t code : code_points(value)) {
+  while (!value.empty()) {
+    const auto [code, length] = first_character(value);
+    value.remove_prefix(length);
     if (code == '\n' || code == '\\') {
       out += code == '\n' ? "\\n" : "\\\\";
     } else if (code >= 0x10000) {
