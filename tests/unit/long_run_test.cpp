@@ -26,12 +26,7 @@
 #include "lines.h"
 
 // A sanitizer has an allocator of its own, and maps terabytes.
-#if defined(__has_feature)
-#if __has_feature(address_sanitizer) || __has_feature(thread_sanitizer)
-#define HW_SANITIZED_HEAP
-#endif
-#endif
-#if defined(__GLIBC__) && !defined(HW_SANITIZED_HEAP) && !defined(__SANITIZE_ADDRESS__) && !defined(__SANITIZE_THREAD__)
+#if defined(__GLIBC__) && !defined(HW_SANITIZED_HEAP)
 #define HW_MEASURABLE_HEAP
 #include <sys/resource.h>
 #endif
@@ -169,7 +164,9 @@ TEST(LongRun, ARecordOfTheDefaultClusterTakesUnder100Bytes) {
   tests::run(session, "advance 5m");
   const std::int64_t before = heap_bytes();
   tests::run(session, "advance 1h");
-  EXPECT_LT((heap_bytes() - before) / kRecordsPerHour, 100);
+  const std::int64_t bytes_per_record = (heap_bytes() - before) / kRecordsPerHour;
+  EXPECT_GT(bytes_per_record, 0);
+  EXPECT_LT(bytes_per_record, 100);
 }
 
 /// While it lives, the process can allocate only that much more.
