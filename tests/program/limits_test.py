@@ -4,7 +4,6 @@ import base64
 import gzip
 import json
 import os
-import re
 import shutil
 import socket
 import struct
@@ -13,20 +12,12 @@ import tempfile
 import unittest
 from pathlib import Path
 
+from capped_program import SANITIZED, capped
 from generate_docs_limits import COMMAND, ROOT, constant, evaluate, with_tables
 
-PROGRAM = str(Path(os.environ["HIGHWATER_PROGRAM"]).resolve())
 MIB = 1 << 20
 DESCRIBE = (ROOT / "tests/data/inputs/describe.clean.txt").read_text(encoding="utf-8")
 LOG_LINE = "[2026-01-01 10:00:00,000] INFO [ReplicaFetcher replicaId=1] Truncating t-0 " + "and more " * 100 + "\n"
-# AddressSanitizer and ThreadSanitizer reserve terabytes of address space, and are several times slower.
-SANITIZED = re.search(rb"__[at]san_init", Path(PROGRAM).read_bytes()) is not None
-
-
-def capped(memory, seconds, *words):
-    """The command line that runs the program under RLIMIT_AS and RLIMIT_CPU."""
-    limits = "" if SANITIZED else f"ulimit -v {memory // 1024} && ulimit -t {seconds} && "
-    return ["sh", "-c", f'ulimit -c 0 && {limits}exec "$@"', "sh", PROGRAM, *words]
 
 
 class InAFolder(unittest.TestCase):

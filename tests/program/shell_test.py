@@ -3,16 +3,15 @@
 import json
 import os
 import re
-import resource
 import shutil
 import subprocess
 import tempfile
 import unittest
 from pathlib import Path
 
+from capped_program import PROGRAM, capped
 from shell_lines import SETUP, Lines
 
-PROGRAM = os.environ["HIGHWATER_PROGRAM"]
 LINES = int(os.environ.get("HIGHWATER_SHELL_LINES", "3000" if os.environ.get("HIGHWATER_SEEDS") == "all" else "400"))
 CLUSTER = "cluster ids=1,2,3 offsets.topic.num.partitions=1\ntopic create t assignment=1:2:3\n"
 READ = "\nkafka-console-consumer --topic t --partition 0 --from-beginning 2>/dev/null"
@@ -35,9 +34,9 @@ class Played(unittest.TestCase):
         self.addCleanup(folder.cleanup)
         self.folder = Path(folder.name)
 
-    def play(self, text, **options):
+    def play(self, text, program=(PROGRAM,), **options):
         (self.folder / "lab.hw").write_text(CLUSTER + text + "\n", encoding="utf-8")
-        return subprocess.run([PROGRAM, "play", "lab.hw"], cwd=self.folder, capture_output=True, text=True, check=False, **options)
+        return subprocess.run([*program, "play", "lab.hw"], cwd=self.folder, capture_output=True, text=True, check=False, **options)
 
     def output(self, text):
         done = self.play(text)
@@ -238,14 +237,11 @@ class Limits(Played):
         self.assertRegex(self.play(document(11000)).stderr, r"^lab.hw:3: the line has \d+ bytes, but the maximum is 1048576\n$")
 
     def test_files_and_variables_are_bounded_in_total(self):
-        def cap():
-            resource.setrlimit(resource.RLIMIT_AS, (1500 << 20, 1500 << 20))
-
         for line in (
             "seq -f '%099g' 100000 > f; for i in {1..1000}; do cat f > f$i; done",
             "a=$(seq -f '%099g' 10000); for i in {1..1000}; do export \"v$i=$a\"; done",
         ):
-            self.assertIn("64 MiB in all files and variables", self.refusal(line, preexec_fn=cap))
+            self.assertIn("64 MiB in all files and variables", self.refusal(line, program=capped(1500 << 20, 300)))
 
     def test_removing_a_file_frees_its_room(self):
         self.assertEqual("done", self.output("seq -f '%099g' 100000 > f; for i in {1..9}; do cat f > g$i; rm g$i; done; echo done"))
