@@ -27,7 +27,10 @@ std::size_t end_of_nested_part(std::string_view text, std::size_t at, bool is_qu
 
 std::size_t after_closer(std::string_view text, std::size_t at, char closer, std::size_t depth) {
   check_count(depth, kNestingMax, "console.limit.nesting"_msg);
-  while (at < text.size() && text[at] != closer) at = end_of_nested_part(text, at, closer == '"', depth + 1);
+  while (at < text.size() && text[at] != closer) {
+    const bool is_comment = closer == ')' && text[at] == '#' && has_substring(" \t\n(;|&", text.substr(at - 1, 1));
+    at = is_comment ? text.find('\n', at) : end_of_nested_part(text, at, closer == '"', depth + 1);
+  }
   if (at >= text.size()) refuse_unclosed({&closer, 1});
   return at + 1;
 }
@@ -200,7 +203,8 @@ class ScriptParser {
   bool at_redirection() const { return !is_word_ && token_.find_first_of("<>") != std::string::npos; }
 
   void refuse_keyword() const {
-    static const RE2 kStray("do|done|in|then|else|elif|fi|esac|}|]]");
+    // The last form is an array's subscript, which bash would read past the end of the word.
+    static const RE2 kStray(R"(do|done|in|then|else|elif|fi|esac|}|]]|[A-Za-z_]\w*\[[^\]]*)");
     static const RE2 kControl(R"(if|case|select|function|coproc|!|\[\[?|test)");
     if (token_.empty()) refuse(english("console.input.awaits_command"_msg));
     if (RE2::FullMatch(token_, kStray)) refuse_here();
