@@ -3,7 +3,7 @@
 import random
 import re
 
-SETUP = "a=one; b='two  words'; n=7; e=; export X=shared; printf 'b 2\\na 10\\nb 2\\nC:3:x\\n\\n-4 z' > f; "
+SETUP = "a=one; b='two  words'; w=$b; n=7; e=; export X=shared; printf 'b 2\\na 10\\nb 2\\nC:3:x\\n\\n-4 z' > f; "
 
 PLAIN = [
     "a",
@@ -95,7 +95,7 @@ AWK = [
         "'NR > 1 && NR < 4'",
         "'$1 == \"b\" {print $2}'",
     ],
-    *["'{s += $2} END {print s}'", "-v p=$a '{print p NR}'", "-F'[: ]' '{print $2}'", "'{printf(\"%.1f \", $1 / 3)}'"],
+    *["'{s += $2} END {print s}'", "-v p=$n '{print p NR}'", "-F'[: ]' '{print $2}'", "'{printf(\"%.1f \", $1 / 3)}'"],
     *["'{c++} END {print c + 0}'", "'{print int($1 / 2)}'", "-F '\\t' '{print $2}'"],
 ]
 FILTERS = [
@@ -231,12 +231,13 @@ class Lines:
             return f"{{ {self.script(depth + 1)}; }}"
         if kind == 7:
             return f"( {self.script(depth + 1)} )"
-        return self.pick(["bash -c 'echo $X ${a:-hidden}; X=2'", "Y=$n bash -c 'echo $Y'", 'bash -c "echo $b"'])
+        return self.pick(["bash -c 'echo $X ${a:-hidden}; X=2'", "Y=$n bash -c 'echo $Y'", 'bash -c "echo $w"'])
 
     def pipeline(self, depth):
         kind = self.random.randrange(12)
         if kind == 0:
-            return f"{self.pick(['a', 'b', 'e'])}={self.pick(QUOTED, EXPANDED, PLAIN)}"
+            # Without quotes, a variable that holds a star would be a pattern of file names, which the console refuses.
+            return f"{self.pick(['a', 'b', 'e'])}={self.pick(QUOTED, EXPANDED, PLAIN)}".replace("'*'", "'+'")
         if kind == 1:
             return self.pick(
                 ["true", "false", "echo $?", "n=$((n + 1))", "export X=$b", "echo hidden >/dev/null 2>&1", "echo e >&2"]
@@ -244,6 +245,9 @@ class Lines:
         text = self.source(depth)
         for _ in range(self.random.choice([0, 0, 1, 1, 2])):
             text += " | " + self.pick(FILTERS, [f"grep {each}" for each in PATTERNS], [f"awk {each}" for each in AWK])
+        # In bash, a race with SIGPIPE decides how much of a compound command runs before a reader that takes nothing.
+        if text.startswith(("for ", "{ ", "( ")):
+            text = text.replace("| head -n 0", "| cat")
         if kind == 2 and depth == 0:
             return f"{{ {text} {self.pick(['>', '>>'])} g; cat g; }}"
         return text

@@ -70,8 +70,8 @@ class AgainstBash(Played):
         (self.folder / "bin").mkdir()
         for tool in TOOLS:
             (self.folder / "bin" / tool).symlink_to(shutil.which(tool))
-        # No line may write outside its folder.
-        lines = [line for line in lines if not re.search(r"> *(?:\.\.|/(?!dev/null(?:[\s;|&)]|$)))", line)]
+        # No line may write outside its folder, or into a subfolder, which only bash would need to create first.
+        lines = [line for line in lines if not re.search(r"> *(?:\.\.|(?!/dev/null(?:[\s;|&)]|$))[^\s;|&]*/)", line)]
         for number, line in enumerate(lines):
             (self.folder / f"{number}.hw").write_text(f"cluster brokers=1\n{SETUP}\n{line}\n", encoding="utf-8")
         names = [f"{number}.hw" for number in range(len(lines))]
@@ -97,7 +97,9 @@ class AgainstBash(Played):
 
     def test_any_other_line_does_too_or_is_refused(self):
         lines = Lines(2)
-        results = list(self.results([lines.damaged() for _ in range(LINES * 2)]))
+        texts = [lines.damaged() for _ in range(LINES * 2)]
+        # Unlike POSIX shells, bash does not split a word whose last $ is literal.
+        results = list(self.results([text for text in texts if not re.search(r"\$[bw]\S*\$(?![\w{(])", text)]))
         silent = [(line, theirs, ours) for line, theirs, ours, is_declared in results if theirs != ours and not is_declared]
         self.assertFalse(len(silent), shortest(silent))
         # A console that refuses everything must not pass. Bash itself reports an error for most of these lines.
@@ -131,6 +133,12 @@ class Values(Played):
         line += "n=$(kafka-get-offsets --topic t | awk -F: '{s += $3} END {print s}'); echo $n"
         self.assertEqual("4", self.output(line))
         self.assertNotIn("after", self.refusal("echo $(kafka-topics --describe --topic absent) after"))
+
+    def test_a_comment_in_a_substitution_reaches_to_the_end_of_the_line(self):
+        self.assertEqual("a#b c", self.output("echo $(echo a#b # it's a comment)\n  echo c)"))
+
+    def test_an_open_subscript_refuses_the_whole_line(self):
+        self.assertNotIn("first\n", self.refusal("echo first; false && awk[ x") + "\n")
 
     def test_date_shows_the_virtual_clock(self):
         self.assertEqual(
