@@ -4,6 +4,7 @@
 
 #include <QDockWidget>
 #include <QLabel>
+#include <algorithm>
 #include <random>
 
 #include "core/scenario/words/command_text.h"
@@ -23,10 +24,12 @@ using namespace hw::ui;
 
 /// The English words of a text, without names, settings, error codes and the terms that Chinese engineers leave untranslated.
 QStringList englishIn(QString text) {
-  // The Why panel quotes the broker's own error message, and ends a fix with the command to type.
-  if (text.remove(QChar(0x200b)).startsWith("The size of the current ISR Set(")) return {};
+  // The Why panel quotes the error message of the broker or the Java client, and ends a fix with the commands to type.
+  static const QRegularExpression kQuoted(R"(^(The size of the current ISR Set\(|Expiring \d+ record\(s\) for ))");
+  if (text.remove(QChar(0x200b)).contains(kQuoted)) return {};
   const QString ending = text.section(QChar(0xff1a), -1);
-  if (ending != text && scenario::parse_line(ending.toStdString())) text.chop(ending.size());
+  const auto is_command = [](const QString& line) { return static_cast<bool>(scenario::parse_line(line.toStdString())); };
+  if (ending != text && std::ranges::all_of(ending.split("; "), is_command)) text.chop(ending.size());
   static const QRegularExpression kKept(
       R"(\b(\w+[._=][\w.=-]+|[A-Z]+|(?i:brokers?|leader|follower|acks|all|min|epoch|unclean|kafka|orders|ms|true|false|range|stable|empty)|\w+Rebalance)\b)");
   QStringList words;
@@ -109,6 +112,8 @@ class TestPicture : public QObject, private HandWindow {
   void noTextIsCoveredCutOrUntranslated_data() {
     QTest::addColumn<unsigned>("seed");
     for (unsigned seed = 0; seed < tests::seeds(9U, 90U); ++seed) QTest::addRow("%u", seed) << seed;
+    QTest::addRow("a delayed record passes a log") << 25U;
+    QTest::addRow("delayed records meet") << 29U;
   }
   void noTextIsCoveredCutOrUntranslated() {
     QFETCH(unsigned, seed);

@@ -14,6 +14,8 @@ namespace {
 using api::PacketKind;
 using MarkKind = TrafficMark::Kind;
 
+constexpr double kDotSize = 9;
+
 bool hasFailed(const api::PacketView& packet) { return packet.error != 0 || packet.kind == PacketKind::disconnect; }
 
 /// A record has no offset until a leader has appended it. The text is then empty for a single one.
@@ -156,6 +158,18 @@ class TrafficPlacer {
     marks_.push_back({MarkKind::note, boxAround(route.at(1 - (size.width() / 2 + 22) / route.total()), size), word, tone});
   }
 
+  /// The row of the records view that `rect` lies on, unless its broker sends or receives the packet.
+  const RecordsRow* passedRow(const QRectF& rect, const api::PacketView& packet) const {
+    if (!scene_.records) return nullptr;
+    return first_where(scene_.records->rows, [&](const RecordsRow& row) {
+      return node(row.broker) != packet.from && node(row.broker) != packet.to && row.rect.intersects(rect);
+    });
+  }
+
+  bool coversToken(const QRectF& rect) const {
+    return any_of(marks_, [&rect](const TrafficMark& mark) { return mark.kind == MarkKind::token && mark.rect.intersects(rect); });
+  }
+
   void placeTrack(const Track& track) {
     const api::PacketView& packet = track.packet;
     const Route* route = routeOf(packet.from, packet.to, packet.partition);
@@ -173,10 +187,19 @@ class TrafficPlacer {
         scene_.layout.level != Level::overview && (followed_ != nullptr || scene_.layout.row_h >= 30 * fonts_.scale());
     const bool is_token = (packet.records > 0 || is_named) && (scene_.records || has_room);
     const QString text = is_token ? tokenText(track) : QString();
-    const double height = is_token ? std::ceil(fonts_.height(FontRole::small)) + 1 : 9;
+    const double height = is_token ? std::ceil(fonts_.height(FontRole::small)) + 1 : kDotSize;
     const QSizeF size(std::max(height, std::ceil(fonts_.width(FontRole::small_bold, text)) + 9), height);
-    marks_.push_back(
-        {is_token ? MarkKind::token : MarkKind::dot, boxAround(centerOf(track, *route, size), size), text, tone, &track, route});
+    QPointF center = centerOf(track, *route, size);
+    const QRectF rect = boxAround(center, size);
+    // A message passes behind another broker's log, which would seem to hold it. One that stands still is shown above that log.
+    const RecordsRow* passed = passedRow(rect, packet);
+    if (passed != nullptr && !reduced_motion_ && !packet.held) return;
+    if (passed != nullptr) center.setY(passed->rect.top() - 3);
+    if (is_token && passed == nullptr && !coversToken(rect)) {
+      marks_.push_back({MarkKind::token, rect, text, tone, &track, route});
+    } else {
+      marks_.push_back({MarkKind::dot, boxAround(center, {kDotSize, kDotSize}), {}, tone, &track, route});
+    }
   }
 
   const Scene& scene_;

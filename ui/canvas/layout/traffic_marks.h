@@ -21,7 +21,7 @@ struct TrafficMark {
     outline,
     /// The word "fetch" on a follower's wire.
     note,
-    /// A message without records.
+    /// A message without records, or one whose token has no room.
     dot,
     /// Records, an acknowledgement or an error in flight.
     token
