@@ -314,6 +314,25 @@ TEST(Claims, ExperimentsConfirmTheCausesOfAStallOrAnOutage) {
   EXPECT_LE(verdicts.tried["redundant"] * 50, verdicts.tried["needed"]);
 }
 
+TEST(Claims, AStallAtAFormerLeaderNamesWhatSilencedIt) {
+  const Lines setup{"cluster brokers=3 racks=a,a,b", "topic create t assignment=2:0:1", "consumer start c group=g topic=t",
+                    "advance 5s"};
+  const std::vector<std::pair<std::vector<Action>, std::size_t>> cases{
+      {{{"isolate rack b", 3}, {"kill broker 2", 15}}, 0},
+      {{{"cut 2<->controller", 25}, {"pause broker 2", 12}}, 1},
+  };
+  for (const auto& [actions, needed] : cases) {
+    const auto run = run_of({0, setup, actions});
+    const explain::Claims claims = claims_of(run.session.cluster());
+    const Claim* stall = first_where(claims, [](const Claim& claim) { return claim.kind == ClaimKind::stalled; });
+    ASSERT_NE(stall, nullptr) << actions.front().command;
+    Actions named;
+    for (const auto& [event, action] : run.action_of)
+      if (is_among(stall->causes, event)) named.insert(action);
+    EXPECT_TRUE(named.contains(needed)) << actions.front().command;
+  }
+}
+
 TEST(Claims, TheExperimentRejectsAHarmlessCause) { EXPECT_TRUE(try_causes(40, true).has_failure_of("the causes matter")); }
 
 }  // namespace

@@ -129,7 +129,14 @@ Obstacle behind(StallReason reason, Obstacle obstacle) {
 }
 
 std::vector<EventSeq> causes_of(const World& world, ClientIndex client, const Obstacle& obstacle) {
-  std::vector<EventSeq> events = causes::of_obstacle(world, node(client), obstacle).all();
+  causes::Causes found = causes::of_obstacle(world, node(client), obstacle);
+  // The client would soon learn of the election if the former leader could answer it.
+  if (obstacle.detail == StallReason::stale_leader) {
+    for (const StallReason silence : {StallReason::dead_leader, StallReason::link})
+      found.add(
+          causes::of_obstacle(world, node(client), {silence, silence, obstacle.partition, obstacle.leader, obstacle.brokers}));
+  }
+  std::vector<EventSeq> events = found.all();
   // Any of the replicas could have led, so the failure of each was needed.
   if (obstacle.detail == StallReason::no_leader && world.meta.slot_of(obstacle.partition).v >= 0) {
     for (const BrokerId id : world.meta.state(obstacle.partition).replicas)
