@@ -123,6 +123,7 @@ Selection CanvasImpl::hitThing(QPointF at) {
     const Track& t = *mark.track;
     // A label passes over records and controls, which must stay clickable while time runs.
     const bool on_label = snapshot->paused && mark.rect.contains(at);
+    if (on_label && mark.kind == TrafficMark::Kind::token) return Selection::ofPacket(t.packet.id);  // It covers any dot.
     const double d = on_label ? 0 : QLineF(mark.rect.center(), at).length() + (isIdlePacket(t.packet) ? 2 : 0);
     if (d < best) {
       best = d;
