@@ -5,6 +5,7 @@
 #include <QDockWidget>
 #include <QLabel>
 #include <algorithm>
+#include <map>
 #include <random>
 
 #include "core/scenario/words/command_text.h"
@@ -111,9 +112,11 @@ class TestPicture : public QObject, private HandWindow {
 
   void noTextIsCoveredCutOrUntranslated_data() {
     QTest::addColumn<unsigned>("seed");
-    for (unsigned seed = 0; seed < tests::seeds(9U, 90U); ++seed) QTest::addRow("%u", seed) << seed;
-    QTest::addRow("a delayed record passes a log") << 25U;
-    QTest::addRow("delayed records meet") << 29U;
+    const std::map<unsigned, const char*> named{
+        {25, "a delayed record passes a log"}, {29, "delayed records meet"}, {83, "a record passes the leader's label"}};
+    for (unsigned seed = 0; seed < tests::seeds(9U, 90U); ++seed)
+      if (!named.contains(seed)) QTest::addRow("%u", seed) << seed;
+    for (const auto& [seed, name] : named) QTest::newRow(name) << seed;
   }
   void noTextIsCoveredCutOrUntranslated() {
     QFETCH(unsigned, seed);

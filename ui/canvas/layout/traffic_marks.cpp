@@ -48,19 +48,30 @@ class TrafficPlacer {
     placeFollowedRecord();
     for (const Track& track : traffic.tracks())
       if (isInFocus(track.packet.partition)) placeTrack(track);
-    // A note gives way to a record that passes it.
-    std::vector<QRectF> moving;
-    for (const TrafficMark& mark : marks_)
-      if (mark.track != nullptr) moving.push_back(mark.rect);
-    std::erase_if(marks_, [&moving](const TrafficMark& mark) {
-      return mark.kind == MarkKind::note &&
-             std::ranges::any_of(moving, [&](const QRectF& rect) { return rect.intersects(mark.rect); });
-    });
+    hidePassedTexts();
     std::ranges::stable_sort(marks_, {}, &TrafficMark::kind);
     return std::move(marks_);
   }
 
  private:
+  /// A note or a label of the records view gives way to a message that passes it, because half of a number would mislead.
+  void hidePassedTexts() {
+    std::vector<QRectF> messages;
+    for (const TrafficMark& mark : marks_)
+      if (mark.track != nullptr) messages.push_back(mark.rect);
+    const auto is_passed = [&messages](const QRectF& text) {
+      return any_of(messages, [&text](const QRectF& message) { return message.intersects(text); });
+    };
+    std::erase_if(marks_, [&](const TrafficMark& mark) { return mark.kind == MarkKind::note && is_passed(mark.rect); });
+    if (!scene_.records) return;
+    const auto hide = [&](const std::vector<TextBox>& texts, Tone ground) {
+      for (const TextBox& text : texts)
+        if (is_passed(text.rect.adjusted(0, 2, 0, -2))) marks_.push_back({MarkKind::blank, text.rect, {}, ground});
+    };
+    for (const RecordsRow& row : scene_.records->rows) hide(row.texts, row.offline ? Tone::offline_fill : Tone::panel);
+    for (const RecordsGroupRow& row : scene_.records->groups) hide(row.texts, Tone::panel);
+  }
+
   bool isInFocus(TopicPartition partition) const { return followed_ == nullptr || followed_->what.partition == partition; }
 
   const Route* routeOf(NodeId from, NodeId to, TopicPartition partition) {
@@ -158,12 +169,14 @@ class TrafficPlacer {
     marks_.push_back({MarkKind::note, boxAround(route.at(1 - (size.width() / 2 + 22) / route.total()), size), word, tone});
   }
 
-  /// The row of the records view that `rect` lies on, unless its broker sends or receives the packet.
-  const RecordsRow* passedRow(const QRectF& rect, const api::PacketView& packet) const {
+  /// The row of records that `rect` lies on, unless its broker sends or receives the packet.
+  const QRectF* passedRow(const QRectF& rect, const api::PacketView& packet) const {
     if (!scene_.records) return nullptr;
-    return first_where(scene_.records->rows, [&](const RecordsRow& row) {
-      return node(row.broker) != packet.from && node(row.broker) != packet.to && row.rect.intersects(rect);
-    });
+    for (const RecordsRow& row : scene_.records->rows)
+      if (node(row.broker) != packet.from && node(row.broker) != packet.to && row.rect.intersects(rect)) return &row.rect;
+    for (const SharesRow& row : scene_.records->shares)
+      if (row.rect.intersects(rect)) return &row.rect;
+    return scene_.records->gone.intersects(rect) ? &scene_.records->gone : nullptr;
   }
 
   bool coversToken(const QRectF& rect) const {
@@ -191,10 +204,10 @@ class TrafficPlacer {
     const QSizeF size(std::max(height, std::ceil(fonts_.width(FontRole::small_bold, text)) + 9), height);
     QPointF center = centerOf(track, *route, size);
     const QRectF rect = boxAround(center, size);
-    // A message passes behind another broker's log, which would seem to hold it. One that stands still is shown above that log.
-    const RecordsRow* passed = passedRow(rect, packet);
+    // A message passes behind another row, which would seem to hold it. One that stands still is shown above that row.
+    const QRectF* passed = passedRow(rect, packet);
     if (passed != nullptr && !reduced_motion_ && !packet.held) return;
-    if (passed != nullptr) center.setY(passed->rect.top() - 3);
+    if (passed != nullptr) center.setY(passed->top() - 3);
     if (is_token && passed == nullptr && !coversToken(rect)) {
       marks_.push_back({MarkKind::token, rect, text, tone, &track, route});
     } else {

@@ -13,6 +13,8 @@ namespace hw::ui::canvas {
 struct TrafficMark {
   /// Later kinds are painted over earlier ones.
   enum class Kind : std::uint8_t {
+    /// A patch in the colour of a row, over a label that a message passes.
+    blank,
     /// A route that has just carried something, or that carries a message now.
     light,
     /// A producer's records that wait for one partition, or the title above all of them.

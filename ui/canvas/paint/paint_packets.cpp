@@ -42,6 +42,7 @@ void paintQueue(QPainter& painter, const Fonts& fonts, const TrafficMark& mark, 
 
 void paintTrafficShape(QPainter& painter, const Fonts& fonts, const TrafficMark& mark, const QRectF& box) {
   const QColor color = toneColor(mark.tone);
+  if (mark.kind == MarkKind::blank) return painter.fillRect(box.adjusted(-1, 1, 1, -1), color);
   if (mark.kind == MarkKind::queue) return paintQueue(painter, fonts, mark, box);
   if (mark.kind == MarkKind::outline) return paintBox(painter, box, 5, QPen(color, 2.2));
   if (mark.kind == MarkKind::note) {
