@@ -130,7 +130,8 @@ Obstacle behind(StallReason reason, Obstacle obstacle) {
 
 std::vector<EventSeq> causes_of(const World& world, ClientIndex client, const Obstacle& obstacle) {
   causes::Causes found = causes::of_obstacle(world, node(client), obstacle);
-  // The client would soon learn of the election if the former leader could answer it.
+  // The client would soon learn of the election if the former leader could answer it. `of_obstacle` leaves this out, because it
+  // also gives the causes of events, which saved sessions must keep.
   if (obstacle.detail == StallReason::stale_leader) {
     for (const StallReason silence : {StallReason::dead_leader, StallReason::link})
       found.add(
