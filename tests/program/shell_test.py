@@ -34,17 +34,17 @@ class Played(unittest.TestCase):
         self.addCleanup(folder.cleanup)
         self.folder = Path(folder.name)
 
-    def play(self, text, program=(PROGRAM,), **options):
+    def play(self, text, program=(PROGRAM,)):
         (self.folder / "lab.hw").write_text(CLUSTER + text + "\n", encoding="utf-8")
-        return subprocess.run([*program, "play", "lab.hw"], cwd=self.folder, capture_output=True, text=True, check=False, **options)
+        return subprocess.run([*program, "play", "lab.hw"], cwd=self.folder, capture_output=True, text=True, check=False)
 
     def output(self, text):
         done = self.play(text)
         self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
         return done.stdout.removeprefix("Created topic t.\n").removesuffix("\n")
 
-    def refusal(self, text, **options):
-        done = self.play(text, **options)
+    def refusal(self, text, program=(PROGRAM,)):
+        done = self.play(text, program)
         self.assertEqual(done.returncode, 2, done.stdout + done.stderr)
         return done.stdout.removeprefix("Created topic t.\n")
 
