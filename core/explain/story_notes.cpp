@@ -47,6 +47,12 @@ bool counts_partitions(const Note& note) {
   return !note.affected.empty() && is_among(kKinds, note.kind);
 }
 
+/// The broker, client or topic of a label, or both ends of its link or replica.
+std::string subject_of(const Text& label, bool is_broker) {
+  const auto& args = label.args();
+  return is_broker || args.size() < 2 ? args[0].english() : args[0].english() + " " + args[1].english();
+}
+
 }  // namespace
 
 int importance_of(const Note& note) {
@@ -94,8 +100,14 @@ Note take_shared_note(std::vector<const Note*>& notes) {
       return true;
     }
     const bool same = can_share && note->label.id() == shared.label.id();
-    if (same && !note->label.args().empty()) subjects.push_back(note->label.args().front().english());
-    return same || note == first;
+    if (!same || note->label.args().empty()) return same || note == first;
+    std::string subject = subject_of(note->label, has_form && form->lists_brokers);
+    // A later note of the same subject has the value that holds.
+    if (has_form && is_among(subjects, subject))
+      shared.label = note->label;
+    else
+      subjects.push_back(std::move(subject));
+    return true;
   });
   if (subjects.size() < 2) return shared;
   std::string argument = std::to_string(subjects.size());

@@ -123,6 +123,15 @@ class TestLanes : public QObject, private TimeWindow {
     QVERIFY(markerWith("Brokers 1, 2 killed") != nullptr);
   }
 
+  void aSharedLabelNamesEachSubjectOnce() {
+    openAt({1920, 1080});
+    for (const char* line : {"advance 10s", "lag broker 1 5s", "lag broker 1 2s", "advance 20s", "kill broker 2", "start broker 2",
+                             "kill broker 2", "kill broker 0", "advance 1s"})
+      run(line);
+    QVERIFY(markerWith("Lag of 2 s on broker 1") != nullptr);
+    QVERIFY(markerWith("Brokers 2, 0 killed") != nullptr);
+  }
+
   void aLossKeepsItsLabelAmongMinorActions() {
     openAt({1280, 720});
     for (const char* line : {"advance 10s", "lag broker 1 20s", "lag broker 2 20s", "advance 4s", "kill broker 0", "advance 10s"})
