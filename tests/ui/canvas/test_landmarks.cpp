@@ -105,8 +105,10 @@ class TestLandmarks : public QObject {
   void everyLandmarkIsInTheMatrix() {
     // Here, the log end offset and a long high watermark compete for the only line of a cell.
     constexpr int kCrowdedLine = 1203;
-    for (int run = -1; run < seeds_; ++run) {
-      const int seed = run < 0 ? kCrowdedLine : run;
+    // Here, long offsets have the narrowest lane beside a role.
+    constexpr int kNarrowLane = 5032;
+    for (int run = -2; run < seeds_; ++run) {
+      const int seed = run == -2 ? kCrowdedLine : run == -1 ? kNarrowLane : run;
       RandomCluster cluster(seed);
       cluster.view.details = seed % 2 == 1;
       const QString name = QStringLiteral("seed %1: ").arg(seed);

@@ -176,6 +176,9 @@ void describeRecords(LogLayout& log, const api::PartitionView& p, const api::Rep
   }
 }
 
+/// The role is named beside the log only if that leaves this width, which holds two tiles with the longest offsets.
+constexpr double kLaneBesideRoleMin = 76;
+
 /// A lane without room for two tiles has one count: the newest offset, or the records that the replica lacks.
 void reduceToCount(CellLayout& out, const api::ReplicaView& r, const Fonts& f) {
   LogLayout& log = out.log;
@@ -210,7 +213,8 @@ void placeLog(CellLayout& out, const api::PartitionView& p, const api::ReplicaVi
   if (reference || follows) out.hw_x = x(note.details && !reference ? r.hw.v : marks.high_watermark);
   if (reference)
     for (const api::GroupOffsets& g : marks.groups) out.groups.push_back({x(g.position.v), x(g.group_offset.v)});
-  if (bar.width() < 2.4 * numberedRecordWidth(marks.end, FontRole::tiny, f)) reduceToCount(out, r, f);
+  const double least = std::min(2.4 * numberedRecordWidth(marks.end, FontRole::tiny, f), kLaneBesideRoleMin * f.scale());
+  if (bar.width() < least) reduceToCount(out, r, f);
 }
 
 /// The room for the longest role and state, so that all logs start at the same place.
@@ -261,7 +265,7 @@ CellFrame cellFrame(const QRectF& cell, Level level, bool details, const Fonts& 
   const double line = std::ceil(f.height(FontRole::small)), pad = std::round(cell.width() < 70 ? 3 : padOf(cell));
   const QRectF inner = cell.adjusted(pad, 2, -pad, -3);
   const double role = roleWidth(f);
-  const bool is_wide = inner.width() >= role + 76 * f.scale();
+  const bool is_wide = inner.width() >= role + kLaneBesideRoleMin * f.scale();
   CellFrame out;
   out.is_stacked = inner.height() >= line + 10 && (details || !is_wide || inner.height() >= 2 * line + 52 * f.scale());
   out.names_role = out.is_stacked || is_wide;
