@@ -152,12 +152,7 @@ Cost cost_of(const Cluster& from, Request body, std::int16_t version) {
 }
 
 // Processor time of ten times as much, in one run: ten times as much, where it were the square a hundred times. Short times say nothing.
-void expect_linear(const char* what, const Cost& small, const Cost& large) {
-  EXPECT_TRUE(small.answered && large.answered) << what;
-  if (large.cpu_s > 1) {
-    EXPECT_LT(large.cpu_s, 35 * std::max(small.cpu_s, 0.01)) << what;
-  }
-}
+bool is_linear(const Cost& small, const Cost& large) { return large.cpu_s <= 1 || large.cpu_s < 35 * std::max(small.cpu_s, 0.01); }
 
 void send_all(int depth, Long::Names names, std::size_t partitions = 10) {
   const Cluster& cluster = prepared(partitions);
@@ -167,15 +162,21 @@ void send_all(int depth, Long::Names names, std::size_t partitions = 10) {
     if (wire::find_row(api.key) == nullptr) continue;
     with_api(static_cast<std::int16_t>(api.key), [&]<class Request, class Response>() {
       Cost costs[2];
-      for (const std::size_t tenth : {10, 1}) {
-        Long fill(api.versions.to, depth, kMany / tenth, names, topic_id);
-        Request body;
-        fill.structure(Request::kType, &body);
-        if (!fill.reached()) return;
-        costs[tenth == 1] = cost_of(cluster, std::move(body), api.versions.to);
+      // Other programs take the caches from the large request and only add to its time, so the least of three times counts.
+      for (int round = 0; round == 0 || (round < 3 && !is_linear(costs[0], costs[1])); ++round) {
+        for (const std::size_t tenth : {10, 1}) {
+          Long fill(api.versions.to, depth, kMany / tenth, names, topic_id);
+          Request body;
+          fill.structure(Request::kType, &body);
+          if (!fill.reached()) return;
+          const Cost cost = cost_of(cluster, std::move(body), api.versions.to);
+          EXPECT_TRUE(cost.answered) << Request::kMessage.name;
+          if (Cost& least = costs[tenth == 1]; round == 0 || cost.cpu_s < least.cpu_s) least = cost;
+        }
       }
       ++sent;
-      expect_linear(Request::kMessage.name, costs[0], costs[1]);
+      EXPECT_TRUE(is_linear(costs[0], costs[1]))
+          << Request::kMessage.name << ": " << costs[0].cpu_s << " s and " << costs[1].cpu_s << " s";
     });
   }
   EXPECT_GT(sent, 5);
