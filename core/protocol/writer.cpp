@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <limits>
 
+#include "core/base/text.h"
+
 namespace hw::protocol {
 
 std::vector<std::string_view> WireBytes::pieces() const {

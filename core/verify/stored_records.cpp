@@ -9,6 +9,7 @@
 
 #include "core/base/json.h"
 #include "core/base/search.h"
+#include "core/base/strings.h"
 #include "core/picture/lag_picture.h"
 #include "core/protocol/batch.h"
 #include "core/verify/traffic.h"

@@ -1,3 +1,4 @@
+#include "core/api/snapshot_lookup.h"
 #include "core/base/duration_text.h"
 #include "ui/language/core_text.h"
 #include "ui/shared/words.h"

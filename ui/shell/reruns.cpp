@@ -4,6 +4,7 @@
 #include <tuple>
 
 #include "core/api/settings.h"
+#include "core/api/snapshot_lookup.h"
 #include "core/api/story.h"
 #include "core/explain/client_cost.h"
 #include "ui/bridge/host_bridge.h"

@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "core/base/strings.h"
 #include "core/base/words.h"
 #include "core/scenario/words/deployment_words.h"
 #include "core/scenario/words/grammar.h"
