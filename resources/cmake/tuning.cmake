@@ -53,7 +53,12 @@ endif()
 # Every change links several programs, and mold links one in a fraction of the default linker's time.
 find_program(HW_MOLD mold)
 if(HW_MOLD AND LINUX AND (HIGHWATER_QUICK_BUILD OR HIGHWATER_SANITIZE))
-  add_link_options(-fuse-ld=mold)
+  # mold 2.40 cannot read a linker script of GCC 16.
+  include(CheckLinkerFlag)
+  check_linker_flag(CXX -fuse-ld=mold HW_MOLD_LINKS)
+  if(HW_MOLD_LINKS)
+    add_link_options(-fuse-ld=mold)
+  endif()
 endif()
 
 # Tests are compiled as without sanitizers: their own code is not what the sanitizers are meant to check.
