@@ -11,8 +11,7 @@ TableProxy::TableProxy(QObject* parent) : QSortFilterProxyModel(parent) {
 }
 
 void TableProxy::setFilterText(const QString& text) {
-  words_ = text.split(QLatin1Char(' '), Qt::SkipEmptyParts);
-  invalidateFilter();
+  changeFilter([&] { words_ = text.split(QLatin1Char(' '), Qt::SkipEmptyParts); });
 }
 
 bool TableProxy::filterAcceptsRow(int row, const QModelIndex& parent) const {
@@ -31,22 +30,20 @@ bool TableProxy::lessThan(const QModelIndex& left, const QModelIndex& right) con
 }
 
 void EventProxy::setHidden(EventKind kind, bool hidden) {
-  if (hidden)
-    hidden_.insert(static_cast<int>(kind));
-  else
-    hidden_.remove(static_cast<int>(kind));
-  invalidateFilter();
+  changeFilter([&] {
+    if (hidden)
+      hidden_.insert(static_cast<int>(kind));
+    else
+      hidden_.remove(static_cast<int>(kind));
+  });
 }
 
 void EventProxy::setHideQuiet(bool hide) {
-  hideQuiet_ = hide;
-  invalidateFilter();
+  changeFilter([&] { hideQuiet_ = hide; });
 }
 
 void EventProxy::setHiddenTopics(const QSet<int>& topics) {
-  if (topics == hiddenTopics_) return;
-  hiddenTopics_ = topics;
-  invalidateFilter();
+  if (topics != hiddenTopics_) changeFilter([&] { hiddenTopics_ = topics; });
 }
 
 bool EventProxy::isWanted(const Event& event) const {

@@ -21,6 +21,19 @@ class TableProxy : public QSortFilterProxyModel {
 
   bool filters() const { return !words_.isEmpty(); }
 
+  /// Calls `change`, which alters the filter, and then filters the rows again.
+  template <class Change>
+  void changeFilter(Change change) {
+#if QT_VERSION >= QT_VERSION_CHECK(6, 10, 0)
+    beginFilterChange();
+    change();
+    endFilterChange();
+#else
+    change();
+    invalidateFilter();
+#endif
+  }
+
  private:
   QStringList words_;
 };

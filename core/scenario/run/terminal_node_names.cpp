@@ -81,7 +81,8 @@ Nodes node_of_number(const World& world, const std::string& name) {
   RE2::PartialMatch(name, kNumber, &role, &id.v);
   const bool fits = role == "controller" ? std::ranges::count(world.quorum.controllers, id.v, &ControllerNode::id) > 0
                                          : is_in_cluster(world, id) && (role != "broker" || world.broker(id) != nullptr);
-  return fits ? Nodes{{.id = id, .is_guess = is_path && role != "id="}} : Nodes();
+  if (!fits) return {};
+  return {Node{.id = id, .is_guess = is_path && role != "id="}};
 }
 
 std::string name_of(const World& world, const Node& node) {
@@ -136,7 +137,8 @@ Nodes nodes_named(const Run& run, const std::string& name) {
   }
   const BrokerId id = id_in_file(run, name);
   if (id == kNoBroker) return node_of_number(world, name);
-  return is_in_cluster(world, id) ? Nodes{{id}} : Nodes();
+  if (!is_in_cluster(world, id)) return {};
+  return {Node{id}};
 }
 
 Nodes required_nodes(const Run& run, const std::string& name, Verb verb) {
