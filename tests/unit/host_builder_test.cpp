@@ -75,10 +75,10 @@ struct Scene {
   }
 };
 
-const TopicView& topic_of(const Snapshot& s, const std::string& name = "test_repli") {
+const TopicView& topic_of(const Snapshot& s, std::string_view name = "test_repli") {
   for (const auto& t : s.topics)
     if (t->name == name) return *t;
-  throw std::runtime_error("no topic " + name);
+  throw std::runtime_error("no topic " + std::string(name));
 }
 const PartitionView& partition_of(const Snapshot& s, int i) { return *topic_of(s).partitions[static_cast<std::size_t>(i)]; }
 const ReplicaView& replica_of(const PartitionView& p, int broker) {

@@ -199,7 +199,8 @@ class TestReplay : public QObject {
     window_->findChild<QAction*>("file.replay_example")->trigger();
     QMimeData files;
     files.setUrls({QUrl::fromLocalFile("/logs/a.log"), QUrl::fromLocalFile("/logs/b.log")});
-    QDragEnterEvent enter(QPoint(10, 10), Qt::CopyAction | Qt::MoveAction, &files, Qt::LeftButton, {});
+    using Position = std::conditional_t<QT_VERSION >= QT_VERSION_CHECK(6, 12, 0), QPointF, QPoint>;
+    QDragEnterEvent enter(Position(10, 10), Qt::CopyAction | Qt::MoveAction, &files, Qt::LeftButton, {});
     QDropEvent drop({10, 10}, Qt::CopyAction | Qt::MoveAction, &files, Qt::LeftButton, {});
     QApplication::sendEvent(window_.get(), &enter);
     QApplication::sendEvent(window_.get(), &drop);

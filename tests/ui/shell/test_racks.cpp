@@ -49,9 +49,9 @@ class TestRacks : public QObject, private TimeWindow {
     return *window_->captionStrip().button(which);
   }
   template <class Widget>
-  static Widget& named(const QWidget& parent, const QString& name) {
+  static Widget& named(const QWidget& parent, const char* name) {
     const QList<Widget*> all = parent.findChildren<Widget*>();
-    return **std::ranges::find(all, name, &QWidget::accessibleName);
+    return **std::ranges::find(all, QString(name), &QWidget::accessibleName);
   }
   /// Set HIGHWATER_PICTURES to a folder to look at the pictures.
   static void keepPicture(QWidget& widget, const char* name) {
