@@ -12,14 +12,15 @@
 
 namespace hw::ui {
 
-enum class RerunColumn : std::uint8_t { throughput, usual_latency, longest_wait, read_delay, lost };
-
 struct RerunFigure {
   QString value;
   /// A few words each, in small type below the value.
   QStringList notes;
   Tone tone = Tone::text;
 };
+
+// If this enum precedes the struct, lupdate 6.8 does not find the class below.
+enum class RerunColumn : std::uint8_t { throughput, usual_latency, longest_wait, read_delay, lost };
 
 class ComparisonWords {
   Q_DECLARE_TR_FUNCTIONS(ComparisonWords)
