@@ -53,6 +53,13 @@ std::string subject_of(const Text& label, bool is_broker) {
   return is_broker || args.size() < 2 ? args[0].english() : args[0].english() + " " + args[1].english();
 }
 
+std::string broker_list(const std::vector<std::string>& brokers) {
+  std::string list = brokers.front();
+  for (std::size_t i = 1; i < std::min(brokers.size(), kBrokersNamedMax); ++i) list += ", " + brokers[i];
+  if (brokers.size() > kBrokersNamedMax) list += " +" + std::to_string(brokers.size() - kBrokersNamedMax);
+  return list;
+}
+
 }  // namespace
 
 int importance_of(const Note& note) {
@@ -89,6 +96,7 @@ Note take_shared_note(std::vector<const Note*>& notes) {
   Note shared = *notes.front();
   const auto* form = std::ranges::find(kSharedLabels, shared.label.id(), &SharedLabel::single);
   const bool has_form = form != kSharedLabels.end();
+  const bool lists_brokers = has_form && form->lists_brokers;
   const bool can_share = has_form || (shared.is_action && shared.affected.empty() && !shared.label.id().empty());
   std::vector<std::string> subjects;
   const Note* first = notes.front();
@@ -101,7 +109,7 @@ Note take_shared_note(std::vector<const Note*>& notes) {
     }
     const bool same = can_share && note->label.id() == shared.label.id();
     if (!same || note->label.args().empty()) return same || note == first;
-    std::string subject = subject_of(note->label, has_form && form->lists_brokers);
+    std::string subject = subject_of(note->label, lists_brokers);
     // A later note of the same subject has the value that holds.
     if (has_form && is_among(subjects, subject))
       shared.label = note->label;
@@ -110,12 +118,7 @@ Note take_shared_note(std::vector<const Note*>& notes) {
     return true;
   });
   if (subjects.size() < 2) return shared;
-  std::string argument = std::to_string(subjects.size());
-  if (has_form && form->lists_brokers) {
-    argument = subjects.front();
-    for (std::size_t i = 1; i < std::min(subjects.size(), kBrokersNamedMax); ++i) argument += ", " + subjects[i];
-    if (subjects.size() > kBrokersNamedMax) argument += " +" + std::to_string(subjects.size() - kBrokersNamedMax);
-  }
+  const std::string argument = lists_brokers ? broker_list(subjects) : std::to_string(subjects.size());
   shared.label = Text(has_form ? form->shared : "timeline.shared.actions"_msg, {argument});
   return shared;
 }
