@@ -83,6 +83,14 @@ bool create_process(std::string& line, std::string& environment, const std::stri
 
 bool is_open(DWORD stream) { return ::GetFileType(::GetStdHandle(stream)) != FILE_TYPE_UNKNOWN; }
 
+void open_output(std::FILE* stream, const char* device) {
+  if (std::freopen(device, "w", stream) != nullptr) return;
+#ifndef _UCRT
+  // Wine's freopen refuses a stream that has no descriptor yet.
+  stream->_file = ::_open(device, _O_RDWR);
+#endif
+}
+
 }  // namespace
 
 int own_process() { return static_cast<int>(::GetCurrentProcessId()); }
@@ -92,8 +100,8 @@ void prepare_standard_streams() {
   const bool has_output = is_open(STD_OUTPUT_HANDLE);
   const bool has_errors = is_open(STD_ERROR_HANDLE);
   const bool has_console = ::AttachConsole(ATTACH_PARENT_PROCESS);
-  if (!has_output) (void)std::freopen(has_console ? "CONOUT$" : "NUL", "w", stdout);
-  if (!has_errors) (void)std::freopen(has_console ? "CONOUT$" : "NUL", "w", stderr);
+  if (!has_output) open_output(stdout, has_console ? "CONOUT$" : "NUL");
+  if (!has_errors) open_output(stderr, has_console ? "CONOUT$" : "NUL");
   for (std::FILE* stream : {stdin, stdout, stderr}) ::_setmode(::_fileno(stream), _O_BINARY);
   // The console outlives the program, and cmd.exe reads batch files in its code page.
   static const UINT output_page = ::GetConsoleOutputCP();

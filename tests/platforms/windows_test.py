@@ -82,6 +82,14 @@ class Zip(unittest.TestCase):
         (self.folder / "wrong.hw").write_text("cluster brokers=1\ntopics\n----\nother\n")
         self.assertEqual(self.run_program("play", "wrong.hw")[0], 1)
 
+    def test_a_program_that_is_started_without_output_has_the_right_status(self):
+        (self.programs / "lab.hw").write_text("cluster brokers=1\n")
+        for name, expected in (("lab.hw", 0), ("missing.hw", 2)):
+            line = ["wine", "cmd", "/c", f"start /wait highwater report {name} --out lab.html"]
+            done = subprocess.run(line, cwd=self.programs, stdin=subprocess.DEVNULL, timeout=180, check=False)
+            self.assertEqual(done.returncode, expected)
+        self.assertIn("</html>", (self.programs / "lab.html").read_text(encoding="utf-8"))
+
     def test_a_file_is_written_and_replaced(self):
         for _ in range(2):
             self.assertEqual(self.run_program("shot", "實驗 一.hw", "--out", "畫面 一.png", program="highwater.exe")[0], 0)
