@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <initializer_list>
 #include <map>
 #include <string>
 #include <utility>
@@ -23,6 +24,14 @@ struct LedgerView {
   std::int64_t out_of_order = 0;
   /// Sent with acks=0, and those of them that no leader has.
   std::int64_t unconfirmed = 0, unconfirmed_lost = 0;
+
+  LedgerView& operator+=(const LedgerView& other) {
+    using L = LedgerView;
+    for (const auto count : {&L::sent, &L::in_flight, &L::acked, &L::failed, &L::acked_then_lost, &L::kept_unacked, &L::duplicated,
+                             &L::out_of_order, &L::unconfirmed, &L::unconfirmed_lost})
+      this->*count += other.*count;
+    return *this;
+  }
 };
 
 /// A run of lost records, newest last in ProducerView::lost.

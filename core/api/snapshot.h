@@ -463,6 +463,7 @@ struct Snapshot {
   std::optional<ZookeeperView> zookeeper;
   std::vector<std::shared_ptr<const TopicView>> topics;     // in order of creation; internal ones too
   std::vector<ProducerView> producers;
+  LedgerView other_producers;         // The sum of the finished one-shot producers that `producers` leaves out.
   std::vector<ConsumerView> consumers;
   std::vector<GroupView> groups;
   std::vector<PacketView> packets;    // on their way, and those that arrived since the last snapshot; at most 400

@@ -8,13 +8,20 @@
 
 namespace hw::explain {
 
+api::LedgerView records_of_all_producers(const api::Snapshot& snapshot) {
+  api::LedgerView records = snapshot.other_producers;
+  for (const api::ProducerView& producer : snapshot.producers) records += producer.ledger;
+  return records;
+}
+
 DeliveryTotals delivery_totals_of(const api::Snapshot& snapshot) {
+  const api::LedgerView records = records_of_all_producers(snapshot);
   DeliveryTotals totals;
+  totals.lost = records.acked_then_lost + records.unconfirmed_lost;
+  totals.duplicated = records.duplicated;
+  totals.failed = records.failed;
   for (const api::ProducerView& producer : snapshot.producers) {
-    totals.lost += producer.ledger.acked_then_lost + producer.ledger.unconfirmed_lost;
-    totals.duplicated += producer.ledger.duplicated;
     totals.undelivered += producer.undelivered;
-    totals.failed += producer.ledger.failed;
     totals.is_complete = totals.is_complete && producer.duplicates_known;
   }
   for (const api::GroupView& group : snapshot.groups) {

@@ -21,6 +21,8 @@ struct DeliveryTotals {
   bool is_complete = true;
 };
 DeliveryTotals delivery_totals_of(const api::Snapshot& snapshot);
+/// Includes the producers that the snapshot no longer lists.
+api::LedgerView records_of_all_producers(const api::Snapshot& snapshot);
 
 /// Each partition counts as stalled only after its own next record has waited, so a new stall looks smaller than it is.
 inline bool has_known_extent(const api::StallPeriod& stall) { return !stall.continues || stall.end - stall.start >= secs(4); }

@@ -280,6 +280,7 @@ void Producers::add_to(api::Snapshot& picture) const {
     }
     if (v.lost.size() > api::kLostShown) v.lost.erase(v.lost.begin(), v.lost.end() - api::kLostShown);
     if (!v.one_shot || !api::is_clean(v.ledger) || v.running) picture.producers.push_back(std::move(v));
+    else picture.other_producers += v.ledger;
   }
 }
 

@@ -230,17 +230,17 @@ static std::vector<ProducerIndex> recent_one_shots(const World& world) {
   return out;
 }
 
-std::vector<ProducerView> producer_pictures(const World& world) {
+void show_producers(const World& world, Snapshot& snapshot) {
   const std::vector<ProducerIndex> recent = recent_one_shots(world);
-  std::vector<ProducerView> out;
+  std::vector<ProducerView>& out = snapshot.producers;
   out.reserve(world.producers.size());
   for (const Producer& p : world.producers) {
     // Its ledger decides for most; the rest of a one-shot producer is not worth the copy.
-    if (!is_among(recent, p.index) && !worth_showing(world, p, ledger_picture(world.ledger.sums(p.index)))) continue;
-    out.push_back(producer_picture(world, p));
+    const LedgerView ledger = ledger_picture(world.ledger.sums(p.index));
+    if (is_among(recent, p.index) || worth_showing(world, p, ledger)) out.push_back(producer_picture(world, p));
+    else snapshot.other_producers += ledger;
   }
   fill_lost(world, out);
-  return out;
 }
 
 std::vector<ConsumerView> consumer_pictures(const World& world) {

@@ -17,7 +17,8 @@ void show_settings(const ProducerSettings& settings, ProducerView& view);
 /// Each record was written once, in its order, and nothing else: of a single `produce` there is nothing to tell then.
 bool is_clean(const LedgerView& ledger);
 
-std::vector<ProducerView> producer_pictures(const World& world);
+/// Sets `producers` and `other_producers` of a new snapshot.
+void show_producers(const World& world, Snapshot& snapshot);
 std::vector<ConsumerView> consumer_pictures(const World& world);
 /// What the groups' coordinators have in memory; a group whose coordinator is gone shows none.
 std::vector<GroupView> group_pictures(const World& world);

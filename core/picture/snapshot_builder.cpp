@@ -440,7 +440,7 @@ std::shared_ptr<Snapshot> SnapshotBuilder::build(World& world, const Detail& det
   out->failures_tolerated = quorum::failures_tolerated(world);
   out->zookeeper = zookeeper_picture(world);
   out->topics = topic_list_;
-  out->producers = producer_pictures(world);
+  show_producers(world, *out);
   pending_.show(world, out->producers);
   out->consumers = consumer_pictures(world);
   out->groups = group_pictures(world);

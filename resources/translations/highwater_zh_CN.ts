@@ -1732,6 +1732,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>从未确认</translation>
     </message>
     <message>
+        <source>Other producers</source>
+        <translation>其他生产者</translation>
+    </message>
+    <message>
         <source>Out of order</source>
         <translation>乱序</translation>
     </message>

@@ -1732,6 +1732,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>從未確認</translation>
     </message>
     <message>
+        <source>Other producers</source>
+        <translation>其他生產者</translation>
+    </message>
+    <message>
         <source>Out of order</source>
         <translation>順序錯亂</translation>
     </message>

@@ -175,8 +175,10 @@ GroupsPanel::GroupsPanel(QWidget* parent) : TablePanel(200, parent) {
 
 LedgerPanel::LedgerPanel(QWidget* parent) : TablePanel(150, parent), lost_(new LostModel(this)), processing_(new ProcessingModel(this)) {
   auto* ledger = new LedgerModel(this);
-  auto* ledger_table = addTable(ledger, [] { return tr("Producer delivery report"); },
-                                [](const QVariant& id) { return Selection::ofProducer(ProducerIndex{id.toInt()}); },
+  const auto producer_of = [](const QVariant& id) {
+    return id.toInt() < 0 ? Selection() : Selection::ofProducer(ProducerIndex{id.toInt()});
+  };
+  auto* ledger_table = addTable(ledger, [] { return tr("Producer delivery report"); }, producer_of,
                                 [ledger](const Selection& thing) { return thing.kind == Selection::Kind::producer ? ledger->find(thing.client.producer.v) : -1; });
   auto* lost_table = addTable(lost_, [] { return tr("Lost records"); });
   processing_table_ = addTable(processing_, [] { return tr("Consumer delivery report"); },

@@ -12,6 +12,7 @@
 #include "core/api/snapshot_lookup.h"
 #include "core/base/html_writer.h"
 #include "core/base/sort.h"
+#include "core/explain/client_cost.h"
 #include "ui/docks/why_panel.h"
 #include "ui/export/film_page.h"
 #include "ui/export/html.h"
@@ -127,13 +128,7 @@ Html Report::head() const {
 }
 
 Html Report::tiles() const {
-  std::int64_t sent = 0, acked = 0, lost = 0, failed = 0;
-  for (const auto& p : s_->producers) {
-    sent += p.ledger.sent;
-    acked += p.ledger.acked;
-    lost += p.ledger.acked_then_lost;
-    failed += p.ledger.failed;
-  }
+  const api::LedgerView records = explain::records_of_all_producers(*s_);
   int offline = 0, no_answer = 0, under_min = 0, under = 0, all = 0, down = 0;
   api::for_each_user_partition(*s_, [&](const api::TopicView&, const api::PartitionView& p) {
     ++all;
@@ -148,10 +143,10 @@ Html Report::tiles() const {
   const auto tile = [&out](const QString& name, std::int64_t n, Tone loud) {
     out += element("li", element("b", text::number(n), n > 0 ? html::toneClass(loud) : QString()) + name);
   };
-  tile(tr("acked but lost"), lost, Tone::loss);
-  tile(tr("failed"), failed, Tone::trouble);
-  tile(tr("acknowledged"), acked, Tone::text);
-  tile(tr("sent"), sent, Tone::text);
+  tile(tr("acked but lost"), records.acked_then_lost, Tone::loss);
+  tile(tr("failed"), records.failed, Tone::trouble);
+  tile(tr("acknowledged"), records.acked, Tone::text);
+  tile(tr("sent"), records.sent, Tone::text);
   tile(tr("partitions"), all, Tone::text);
   tile(tr("offline"), offline, Tone::loss);
   if (no_answer > 0) tile(tr("leader unreachable"), no_answer, Tone::loss);

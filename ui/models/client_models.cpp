@@ -139,6 +139,10 @@ void LedgerModel::apply(const api::Snapshot& snapshot) {
                     l.acked, l.failed, l.acked_then_lost, l.kept_unacked, p.duplicates_known || l.duplicated > 0 ? l.duplicated : -1, p.order_known() ? l.out_of_order : -1, l.unconfirmed,
                     l.unconfirmed_lost});
   }
+  // A producer with lost, duplicated or reordered records always has a row of its own.
+  if (const api::LedgerView& others = snapshot.other_producers; others.sent > 0)
+    next.push_back({.name = tr("Other producers").toStdString(), .running = false, .sent = others.sent, .acked = others.acked,
+                    .failed = others.failed, .unconfirmed = others.unconfirmed});
   setRows(std::move(next));
 }
 
@@ -149,7 +153,8 @@ QVariant LedgerModel::cell(int at, int column, int role) const {
     case name:
       if (role == BoldRole) return p.running;
       if (role == DimRole) return !p.running;
-      if (role == Qt::ToolTipRole && !p.running) return tr("The producer is stopped. Its delivery report is kept.");
+      if (role == Qt::ToolTipRole && !p.running && p.index >= 0)
+        return tr("The producer is stopped. Its delivery report is kept.");
       return textCell(role, p.name);
     case topic: return textCell(role, p.topic);
     case acks: return textCell(role, p.acks);

@@ -1,5 +1,6 @@
 // What is exported from runs of the real core: animations are read back with giflib, reports with an XML reader.
 // Before Qt, whose keywords (slots, signals) are ordinary names in core.
+#include "core/explain/client_cost.h"
 #include "core/scenario/run/play.h"
 #include "core/server/core_thread.h"
 #include "core_by_hand.h"
@@ -480,6 +481,19 @@ class TestExport : public QObject {
     QVERIFY(!html.contains(QStringLiteral("__consumer_offsets-")));
     QVERIFY(html.contains(QRegularExpression(QStringLiteral("test_repli-\\d: leader"))));
     QVERIFY(report({.every_event = true}).contains(QStringLiteral("__consumer_offsets-")));
+  }
+
+  void aReportCountsTheRecordsOfEarlierProduceCommands() {
+    open(scenario::Session::article(), false);
+    for (const char* line : {"cluster brokers=3", "topic create t assignment=0:1:2", "produce t-0 count=41",
+                             "set topic t max.message.bytes=10", "produce t-0 count=7", "set topic t max.message.bytes=100000",
+                             "produce t-0 count=2", "kill broker 0", "advance 12s"})
+      run(line);
+    QVERIFY(becomes([](const Snapshot& s) { return s.now >= Time{} + secs(12) && s.producers.empty(); }));
+    const QString html = report();
+    for (const char* tile : {">50</b>sent", ">43</b>acknowledged", ">7</b>failed"}) QVERIFY2(html.contains(tile), tile);
+    QVERIFY(html.contains(QRegularExpression(QStringLiteral("Other producers.*>50<.*>43<.*>7<"))));
+    QCOMPARE(explain::delivery_totals_of(*bridge_->current()).failed, 7);
   }
 
   void aReportIsWholeInItself() {
