@@ -17,6 +17,7 @@ import contextlib
 import enum
 import math
 import os
+import queue
 import re
 import signal
 import subprocess
@@ -59,6 +60,13 @@ class Counts:
         return f"{self.passed} passed, {self.failed} failed, {self.skipped} skipped"
 
 
+@dataclass(frozen=True)
+class Started:
+    process: subprocess.Popen[str]
+    # The lines that the command has printed. An empty string marks their end.
+    output: queue.SimpleQueue[str] = field(default_factory=queue.SimpleQueue)
+
+
 @dataclass
 class Execution:
     """What one run of a command printed, and how it ended."""
@@ -92,9 +100,15 @@ def read_plan(text: str) -> list[Step]:
     return steps
 
 
-def relay_output(process: subprocess.Popen[str], execution: Execution) -> None:
-    assert process.stdout is not None
-    for line in process.stdout:
+def collect_output(started: Started) -> None:
+    assert started.process.stdout is not None
+    for line in started.process.stdout:
+        started.output.put(line)
+    started.output.put("")
+
+
+def relay_output(started: Started, execution: Execution) -> None:
+    for line in iter(started.output.get, ""):
         print(line, end="", flush=True)
         execution.last_lines.append(line)
         if match := COUNTS.fullmatch(line.strip()):
@@ -109,8 +123,8 @@ def end_process_group(process: subprocess.Popen[str]) -> None:
             process.wait(10)
 
 
-def start(step: Step) -> subprocess.Popen[str]:
-    return subprocess.Popen(
+def start(step: Step) -> Started:
+    process = subprocess.Popen(
         LOWEST_PRIORITY + step.command if step.kind == "background" else step.command,
         shell=True,
         stdin=subprocess.DEVNULL,
@@ -120,11 +134,16 @@ def start(step: Step) -> subprocess.Popen[str]:
         errors="replace",
         start_new_session=True,
     )
+    started = Started(process)
+    # A full pipe would stop a background step, perhaps while it holds the lock of apt that an earlier step needs.
+    threading.Thread(target=collect_output, args=(started,), daemon=True).start()
+    return started
 
 
-def finish(process: subprocess.Popen[str], deadline: float) -> Execution:
+def finish(started: Started, deadline: float) -> Execution:
+    process = started.process
     execution = Execution()
-    relay = threading.Thread(target=relay_output, args=(process, execution), daemon=True)
+    relay = threading.Thread(target=relay_output, args=(started, execution), daemon=True)
     relay.start()
     try:
         with contextlib.suppress(subprocess.TimeoutExpired):
@@ -150,7 +169,7 @@ def judge(execution: Execution) -> Result:
     return Result(Verdict.PASSED, counts or Counts(passed=1))
 
 
-def run_step(step: Step, started: subprocess.Popen[str] | None, deadline: float) -> Result:
+def run_step(step: Step, started: Started | None, deadline: float) -> Result:
     if started is None and time.monotonic() >= deadline:
         return Result(Verdict.FAILED, Counts(failed=1), "not started before the deadline")
     first = judge(finish(started or start(step), deadline))
@@ -191,8 +210,8 @@ def main() -> int:
     # Each line is written at once, so that a run that is killed leaves the results that it had.
     with options.summary.open("w", encoding="utf-8", buffering=1) as kept, contextlib.ExitStack() as unfinished:
         started = {step: start(step) for step in steps if step.kind == "background"}
-        for process in started.values():
-            unfinished.callback(end_process_group, process)
+        for background in started.values():
+            unfinished.callback(end_process_group, background.process)
         for step in steps:
             print(f"\n=== {step.command}", flush=True)
             began, cpu_before = time.monotonic(), cpu_seconds()

@@ -64,6 +64,10 @@ class Steps(unittest.TestCase):
         plan = "required until test -s priority; do sleep 0.05; done; grep -x 19 priority\nbackground nice >priority"
         self.assertEqual(run_plan(plan, "1"), (0, "2 passed, 0 failed, 0 skipped"))
 
+    def test_a_background_step_that_prints_more_than_a_pipe_holds_does_not_block_earlier_steps(self):
+        plan = "required until test -e printed; do sleep 0.05; done\nbackground seq 200000; touch printed; echo 7 passed, 0 failed"
+        self.assertEqual(run_plan(plan, "0.5"), (0, "8 passed, 0 failed, 0 skipped"))
+
     def test_a_background_step_must_pass_before_the_deadline(self):
         for command in ("exit 3", "exit 77", "echo 0 passed, 1 failed", "sleep 1000"):
             self.assertEqual(run_plan(f"{GREEN}background {command}", "0.05"), (1, "5 passed, 1 failed, 0 skipped"), command)
