@@ -1,9 +1,9 @@
 cmake_minimum_required(VERSION 3.25)
 include(resources/cmake/toolchain.cmake)
-project(Highwater VERSION 0.6.0 LANGUAGES CXX)
+project(Highwater VERSION 0.7.0 LANGUAGES CXX)
 # The day of this version: every time that a package holds, so that two builds give the same bytes.
 if(NOT DEFINED ENV{SOURCE_DATE_EPOCH})
-  set(ENV{SOURCE_DATE_EPOCH} 1798934400)
+  set(ENV{SOURCE_DATE_EPOCH} 1799107200)
 endif()
 set(HW_RELEASE_EPOCH $ENV{SOURCE_DATE_EPOCH})
 set(CMAKE_AUTORCC_OPTIONS --format-version 1)  # later ones have the times of the files

@@ -272,7 +272,7 @@ TEST_F(SessionFiles, TheCommandOfTheLargestImportedTopicReadsBack) {
 
 TEST_F(SessionFiles, AnExportedScenarioNamesItsPreset) {
   const SessionContents run = RecordedRun("cluster brokers=3").contents();
-  EXPECT_EQ(scenario_of(run.timeline, run.made_by, BranchId{0}, {}), "cluster brokers=3 rules=0.6 preset=4.4\n");
+  EXPECT_EQ(scenario_of(run.timeline, run.made_by, BranchId{0}, {}), "cluster brokers=3 rules=0.7 preset=4.4\n");
 }
 
 TEST_F(SessionFiles, OpenPortsAloneAreNoRealClientInAnExportedScenario) {

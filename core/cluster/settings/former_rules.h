@@ -74,7 +74,7 @@ struct FormerRuleRow {
 };
 
 /// Oldest first. The last is this release. A patch release corrects no rule.
-inline constexpr auto kReleases = std::to_array<std::string_view>({"0.1", "0.2", "0.3", "0.4", "0.5", "0.6"});
+inline constexpr auto kReleases = std::to_array<std::string_view>({"0.1", "0.2", "0.3", "0.4", "0.5", "0.6", "0.7"});
 
 /// In the order of FormerRule, oldest first. tests/released has a session for each, which the release before `ended` saved.
 inline constexpr auto kFormerRules = std::to_array<FormerRuleRow>({
