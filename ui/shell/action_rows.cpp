@@ -379,22 +379,14 @@ void Actions::addAccidents() {
 }
 
 void Actions::addExports() {
-  using Format = ExportOptions::Format;
-  const auto ask = [this](std::optional<Format> format) {
-    return [this, format] {
-      const std::optional<api::LessonFile> demo = parts_.demos.lesson();
-      parts_.files.askExport({.canvas = &parts_.canvas, .shows_map = parts_.views.shown() == Views::View::map, .caption = parts_.strip.text(),
-                              .lesson = demo ? demo : parts_.panels.lessons().shownLesson(), .from = parts_.time.track()->first(), .to = parts_.time.track()->last()},
-                             format);
-    };
+  const auto ask = [this] {
+    const std::optional<api::LessonFile> demo = parts_.demos.lesson();
+    parts_.files.askExport({.canvas = &parts_.canvas, .shows_map = parts_.views.shown() == Views::View::map,
+                            .caption = parts_.strip.text(), .lesson = demo ? demo : parts_.panels.lessons().shownLesson(),
+                            .from = parts_.time.track()->first(), .to = parts_.time.track()->last()});
   };
-  add({.id = "file.export", .menu = InMenu::file, .text = tr("&Export…"), .keys = QKeySequence(Qt::CTRL | Qt::Key_E), .does = ask(std::nullopt),
+  add({.id = "file.export", .menu = InMenu::file, .text = tr("&Export…"), .keys = QKeySequence(Qt::CTRL | Qt::Key_E), .does = ask,
        .help = tr("Export a picture, a GIF, a page that plays the run, or a report")});
-  // The shortcuts that users gave to the entries of earlier releases keep working.
-  add({.id = "file.save_picture", .does = ask(Format::png)});
-  add({.id = "file.export_canvas", .does = ask(Format::png)});
-  add({.id = "file.export_animation", .does = ask(Format::gif)});
-  add({.id = "file.export_report", .does = ask(Format::report)});
 }
 
 void Actions::addBroker() {
@@ -421,9 +413,6 @@ void Actions::addFiles() {
        }, .why_not = makes_cluster});
   add({.id = "file.open_scenario", .menu = menu, .text = tr("&Open…"), .keys = QKeySequence::Open, .does = [this] { parts_.files.askOpen(); }, .why_not = makes_cluster,
        .help = tr("Open a scenario, a lesson, a session or a saved replay")});
-  // The shortcuts of earlier releases, and those that users gave them, keep working.
-  add({.id = "file.open_lesson", .keys = QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_O), .does = [this] { run("file.open_scenario"); }});
-  add({.id = "file.open_session", .keys = QKeySequence(Qt::CTRL | Qt::ALT | Qt::Key_O), .does = [this] { run("file.open_scenario"); }});
   add({.id = "file.import", .menu = InMenu::real, .text = tr("&Import a real cluster…"), .keys = QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_I),
        .does = [this] { parts_.files.askImport(); }, .needs = anyOf<&api::HostParts::sessions>, .help = tr("Paste the output of kafka-topics --describe or kcat to simulate the loss of a broker")});
   add({.id = "file.attach", .menu = InMenu::real, .text = tr("Attach to a &real cluster…"), .keys = QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_R),

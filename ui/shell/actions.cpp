@@ -39,13 +39,28 @@ namespace hw::ui {
 
 namespace {
 
-const QString kOwnKeys = QStringLiteral("keys/");
 constexpr InMenu kMenuBar[] = {InMenu::file, InMenu::cluster, InMenu::time, InMenu::view, InMenu::help};
+
+QString keysSetting(const std::string& id) { return QString::fromStdString("keys/" + id); }
+
+/// A settings file can have shortcuts for actions that were merged since. They become further shortcuts of the merged action.
+void migrateKeys(QSettings& settings, const Action& row) {
+  constexpr std::pair<const char*, const char*> kMerged[] = {
+      {"file.open_lesson", "file.open_scenario"}, {"file.open_session", "file.open_scenario"},
+      {"file.save_picture", "file.export"},       {"file.export_canvas", "file.export"},
+      {"file.export_animation", "file.export"},   {"file.export_report", "file.export"}};
+  for (const auto& [former, id] : kMerged) {
+    if (row.id != id || !settings.contains(keysSetting(former))) continue;
+    const QString keys = settings.value(keysSetting(id), row.keys.toString()).toString();
+    settings.setValue(keysSetting(id), keys + QLatin1String("; ") + settings.value(keysSetting(former)).toString());
+    settings.remove(keysSetting(former));
+  }
+}
 
 /// As a person reads them: "Ctrl+T", "S".
 QString keysOf(const Action& row) {
   if (!row.own_keys && !row.help_keys.isEmpty()) return row.help_keys;
-  if (!row.keys.isEmpty()) return row.keys.toString(QKeySequence::NativeText);
+  if (!row.keys.isEmpty()) return QKeySequence::listToString(QList{row.keys} + row.further_keys, QKeySequence::NativeText);
   return row.plain.empty() ? QString() : QKeySequence(row.plain.front()).toString(QKeySequence::NativeText);
 }
 
@@ -84,11 +99,16 @@ void Actions::bindButtons() {
 }
 
 void Actions::add(Action row) {
-  const QString kept = parts_.settings ? parts_.settings->value(kOwnKeys + QString::fromStdString(row.id)).toString() : QString();
-  if (!kept.isEmpty() && row.does) {
-    row.keys = QKeySequence(kept, QKeySequence::PortableText);
-    row.plain.clear();
-    row.own_keys = true;
+  if (parts_.settings && row.does) {
+    migrateKeys(*parts_.settings, row);
+    QList<QKeySequence> kept = QKeySequence::listFromString(parts_.settings->value(keysSetting(row.id)).toString());
+    kept.removeAll(QKeySequence());
+    if (!kept.isEmpty()) {
+      row.keys = kept.takeFirst();
+      row.further_keys = kept;
+      row.plain.clear();
+      row.own_keys = true;
+    }
   }
   rows_.push_back(std::move(row));
 }
@@ -171,7 +191,7 @@ QAction* Actions::makeEntry(const Action& row) {
   QMenu* menu = row.menu == InMenu::none || row.menu > InMenu::help ? nullptr : menuOf(row.menu);
   auto* entry = new QAction(row.text, menu ? static_cast<QObject*>(menu) : this);
   entry->setObjectName(QString::fromStdString(row.id));
-  entry->setShortcut(row.keys);
+  if (!row.keys.isEmpty()) entry->setShortcuts(QList{row.keys} + row.further_keys);
   if (row.on) {
     entry->setCheckable(true);
     entry->setChecked(row.on());
@@ -248,13 +268,13 @@ std::vector<KeyRow> Actions::keyRows() const {
 
 QString Actions::changeKeys(const std::string& id, const QKeySequence& keys) {
   if (!parts_.settings) return tr("This window does not save settings.");
-  const QString at = kOwnKeys + QString::fromStdString(id);
+  const QString at = keysSetting(id);
   if (keys.isEmpty()) {
     parts_.settings->remove(at);
   } else {
     for (const Action& row : rows_) {
       const bool plain = keys.count() == 1 && is_among(row.plain, keys[0].toCombined());
-      if (row.id != id && (row.keys == keys || plain))
+      if (row.id != id && (row.keys == keys || row.further_keys.contains(keys) || plain))
         return tr("%1 is already the shortcut for \"%2\".").arg(keys.toString(QKeySequence::NativeText), nameOf(row).isEmpty() ? keysOf(row) : nameOf(row));
     }
     parts_.settings->setValue(at, keys.toString(QKeySequence::PortableText));

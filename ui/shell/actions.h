@@ -68,6 +68,7 @@ struct Action {
   bool line_before = false;         // in its menu
   QString help_keys, help;          // in the list of keys, if there is help; without help_keys those above
   bool own_keys = false;            // a person has chosen others
+  QList<QKeySequence> further_keys;  // Only the settings can give an action more than one shortcut.
 };
 
 class Actions : public QObject {

@@ -275,9 +275,8 @@ void Files::reportSaving(api::CommandId id, const QString& path) {
   });
 }
 
-void Files::askExport(ExportSource source, std::optional<ExportOptions::Format> format) {
+void Files::askExport(ExportSource source) {
   auto* dialog = new ExportDialog(bridge_, std::move(source), make_export_host_, &window_);
-  if (format) dialog->setFormat(*format);
   dialog->setAttribute(Qt::WA_DeleteOnClose);
   connect(dialog, &ExportDialog::saved, this, &Files::messageRequested);
   dialog->open();

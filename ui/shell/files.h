@@ -66,8 +66,7 @@ class Files : public QObject {
   void saveAsScenario();
   /// Waits for a command that writes `path`, and reports its result.
   void reportSaving(api::CommandId id, const QString& path);
-  /// Without a format, the dialog chooses one for the source.
-  void askExport(ExportSource source, std::optional<ExportOptions::Format> format);
+  void askExport(ExportSource source);
   void setExportHostFactory(HostFactory factory) { make_export_host_ = std::move(factory); }
   /// The newest comparison, as a page.
   void saveComparison();

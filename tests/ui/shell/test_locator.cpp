@@ -134,6 +134,20 @@ class TestLocator : public QObject, private HandWindow {
     QCOMPARE(keys("cluster.create_topic"), QStringLiteral("Ctrl+T"));
   }
 
+  void shortcutsOfMergedActionsMoveToTheirSuccessorOnce() {
+    settings_->setValue("keys/file.save_picture", "Ctrl+Shift+1");
+    settings_->setValue("keys/file.export_report", "Ctrl+;");
+    for (int start = 0; start < 2; ++start) {
+      startCore(scenario::Session::article(), {.paused = true});
+      openWindow(QSize(1440, 900), settings_.get());
+      QCOMPARE(window_->findChild<QAction*>("file.export")->shortcuts(),
+               (QList{QKeySequence("Ctrl+E"), QKeySequence("Ctrl+Shift+1"), QKeySequence("Ctrl+;")}));
+      QVERIFY(!settings_->contains("keys/file.save_picture") && !settings_->contains("keys/file.export_report"));
+    }
+    QVERIFY(actions().changeKeys("cluster.create_topic", QKeySequence("Ctrl+Shift+1")).contains("Export"));
+    QCOMPARE(actions().changeKeys("file.export", {}), QString());
+  }
+
   void theFirstHintIsInTheCaptionAndDoesNotComeBack() {
     const auto hints = [this] { return window_->captionStrip().explanation()->text().contains("Send one"); };
     for (const bool is_first_start : {true, false}) {
