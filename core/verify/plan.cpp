@@ -31,7 +31,6 @@ std::string redact_script(std::string_view word) {
   return before + redact_secrets(word.substr(begin, pair.size())) + close[0] + redact_script(word.substr(begin + pair.size() + 1));
 }
 
-constexpr std::ptrdiff_t kFaultsOfRelease040 = 13;
 constexpr std::size_t kFeedLinesMax = 100'000;
 /// A batch with such a line still fits the default max.message.bytes.
 constexpr std::size_t kFeedLineBytesMax = 1'000'000;
@@ -106,9 +105,10 @@ Result<std::vector<FaultScript>> chosen_faults(const ToolOptions& options) {
   for (const std::string& path : options.fault_files) {
     Result<FaultScript> fault = load_fault(path);
     if (!fault) return invalid_option("--fault " + fault.error().text);
-    // A file that worked with release 0.4.0 can have the name of a later built-in fault.
-    const auto is_namesake = [&fault](const FaultScript& other) { return other.path.empty() && other.name == fault.value().name; };
-    faults.erase(std::remove_if(faults.begin() + kFaultsOfRelease040, faults.end(), is_namesake), faults.end());
+    // The baseline is the run without a fault, so nothing may take its place.
+    std::erase_if(faults, [&name = fault.value().name](const FaultScript& other) {
+      return other.path.empty() && other.name == name && name != kBaseline;
+    });
     if (std::ranges::count(faults, fault.value().name, &FaultScript::name) > 0)
       return invalid_option(
           fmt::format("--fault {}: there is already a fault named {}. Rename the file", path, fault.value().name));

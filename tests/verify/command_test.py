@@ -213,6 +213,16 @@ class Command(VerifyTest):
         self.assertEqual(self.runs("--only lost-response --timeout 5", script, status=0)["lost-response"]["result"], "passed")
         self.assertEqual((self.folder / "starts").read_text(), "\n" * 3)
 
+    def test_an_own_fault_replaces_the_built_in_one_of_its_name(self):
+        for name in ("leader-killed", "write-failed", "baseline"):
+            (self.folder / f"{name}.hw").write_text("# Mine.\nadvance 1s\n")
+        for name in ("leader-killed", "write-failed"):
+            listed = self.run_program("verify", "--list", "--fault", f"{name}.hw", status=0)
+            self.assertEqual([line.split() for line in listed.splitlines() if line.startswith(f"{name} ")], [[name, "Mine."]])
+        for files in (["baseline.hw"], ["leader-killed.hw"] * 2):
+            options = [word for file in files for word in ("--fault", file)]
+            self.assertIn("there is already a fault named", self.run_program("verify", "--list", *options, status=2))
+
     def test_the_child_of_a_start_script_gets_time_to_shut_down(self):
         service = f"trap 'sleep 0.5; echo done > flushed; exit' TERM; echo a | {PRODUCE}; while :; do sleep 0.1; done"
         self.verify("--only baseline", f"sh -c {shlex.quote(service)}; true", status=0)
