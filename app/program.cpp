@@ -22,7 +22,6 @@
 #include "core/lab/tool.h"
 #include "core/replay/tool.h"
 #include "core/scenario/run/check.h"
-#include "core/scenario/run/older_rules.h"
 #include "core/scenario/run/output_paths.h"
 #include "core/scenario/run/play.h"
 #include "core/scenario/run/session_file.h"
@@ -225,14 +224,7 @@ struct PlayArguments {
 void add_play_options(CLI::App& play, PlayArguments& arguments) {
   play.add_option("FILE", arguments.files, "Scenarios, as files (.hw) or highwater: links")->required();
   play.add_option("--seed", arguments.options.seed, "Random seed for every cluster. Overrides the seed in the file");
-  play.add_option("--rules", arguments.options.rules, "Release of Highwater whose rules every simulated cluster follows, including "
-                                                      "those that were corrected since")
-      ->check(CLI::IsMember(scenario::release_names()))
-      // `--version` prints three numbers, and a patch release corrects no rule.
-      ->transform([](const std::string& name) { return std::ranges::count(name, '.') == 2 ? name.substr(0, name.rfind('.')) : name; });
   play.add_flag("--json", arguments.options.json, "Prints results as JSON lines");
-  play.add_flag("--exact", arguments.options.exact, "Requires exactly the expected output. By default, output that an earlier release "
-                                                    "recorded may have its wording, and lack the lines that were added since");
   play.add_flag("--record", arguments.options.record, "Rewrites the files' expected output instead of comparing it");
   arguments.junit.add_to(play);
   play.add_option("--on", arguments.on, "kafka:DIR runs the scenario on real brokers, using the Apache Kafka release in DIR. "

@@ -1,13 +1,12 @@
 # The components of the core, lowest first. A new file in a listed folder needs no change here.
 
-# The catalogs are in no unit, so that rewording a message compiles nothing else.
+# The catalog is in no unit, so that rewording a message compiles nothing else.
 set(HW_MESSAGES ${CMAKE_SOURCE_DIR}/resources/messages)
 file(GLOB HW_FAULTS CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/faults/*.hw)
-file(GLOB HW_FORMER_MESSAGES CONFIGURE_DEPENDS ${HW_MESSAGES}/en-*.txt)
 add_custom_command(OUTPUT embedded_messages.cpp
   COMMAND ${CMAKE_COMMAND} -DOUTPUT=${CMAKE_CURRENT_BINARY_DIR}/embedded_messages.cpp -P ${HW_MESSAGES}/embed.cmake
-  DEPENDS ${HW_MESSAGES}/embed.cmake ${HW_MESSAGES}/en.txt ${HW_FORMER_MESSAGES}
-          ${CMAKE_SOURCE_DIR}/resources/incidents/example.hwreplay ${HW_FAULTS} VERBATIM)
+  DEPENDS ${HW_MESSAGES}/embed.cmake ${HW_MESSAGES}/en.txt ${CMAKE_SOURCE_DIR}/resources/incidents/example.hwreplay
+          ${HW_FAULTS} VERBATIM)
 
 hw_component(base FOLDERS base system SOURCES ${CMAKE_CURRENT_BINARY_DIR}/embedded_messages.cpp
              LIBRARIES highwater_common lib::fast_float lib::re2 OpenSSL::SSL)

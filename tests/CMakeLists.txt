@@ -129,7 +129,7 @@ list(FILTER scenarios EXCLUDE REGEX "^resources/(faults|failures)/")
 foreach(scenario ${scenarios})
   string(REGEX REPLACE "^(tests/scenarios|resources)/(.*)\\.hw$" "scenario.\\2" name ${scenario})
   # Run at the top so that a failure names the file as a person would.
-  add_test(NAME ${name} COMMAND highwater play --exact ${scenario} WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
+  add_test(NAME ${name} COMMAND highwater play ${scenario} WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
   set_tests_properties(${name} PROPERTIES LABELS scenario)
   hw_timeout(60 ${name})
 endforeach()

@@ -6,7 +6,6 @@
 #include <fmt/format.h>
 
 #include "core/analysis/why_parts.h"
-#include "core/base/catalog.h"
 #include "core/base/search.h"
 #include "core/base/words.h"
 #include "core/cluster/clients/consumer.h"
@@ -66,7 +65,6 @@ WhySteps chain_of(const World& world, const causes::Causes& events) {
   for (std::size_t followed = 0; followed < all.all().size();) {
     followed = all.all().size();
     ancestry = explain::ancestry_of(all.all(), [&world](EventSeq seq) { return world.event(seq); });
-    if (!has_message("why.offline.no_replica_left"_msg)) break;
     for (const Event* event : ancestry.events) all.add(causes_of_election(world, *event));
   }
   WhySteps out;

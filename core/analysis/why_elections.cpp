@@ -9,7 +9,6 @@
 #include "core/analysis/why_parts.h"
 #include "core/api/client_wait.h"
 #include "core/api/event.h"
-#include "core/base/catalog.h"
 #include "core/base/search.h"
 #include "core/base/words.h"
 #include "core/cluster/top/obstacles.h"
@@ -170,7 +169,7 @@ causes::Causes faults_of_replica(const World& world, Slot slot, const Broker& br
 void explain_offline(const World& world, Slot slot, WhySteps& steps) {
   const Partition& partition = world.meta.partition(slot);
   const PartitionState& state = partition.now();
-  if (state.leader.v >= 0 || !has_message("why.offline.no_replica_left"_msg)) return;
+  if (state.leader.v >= 0) return;
   add_causes(world, faults_of_partition(world, slot), steps);
   add_offline_rule(world, world.event(partition.leader_event), slot, steps);
   std::vector<BrokerId> awaited = brokers_to_elect(world, state);
@@ -188,7 +187,7 @@ void explain_offline(const World& world, Slot slot, WhySteps& steps) {
 
 void explain_lost_quorum(const World& world, WhySteps& steps) {
   const api::Obstacle obstacle = lost_quorum(world);
-  if (obstacle.reason != api::StallReason::quorum || !has_message("why.quorum.lost"_msg)) return;
+  if (obstacle.reason != api::StallReason::quorum) return;
   add_causes(world, causes::of_obstacle(world, NodeId{}, obstacle), steps);
   if (world.zookeeper.exists) {
     // Any one broker could be the controller, so each of them was needed.
@@ -203,7 +202,7 @@ void explain_lost_quorum(const World& world, WhySteps& steps) {
 
 void explain_last_known_leader(const World& world, WhySteps& steps) {
   const auto found = std::ranges::find(steps, "election.last_known_leader_elected"_msg, &WhyStep::text);
-  if (found == steps.end() || !has_message("why.offline.last_known_leader"_msg)) return;
+  if (found == steps.end()) return;
   const Event& event = *world.event(found->event);
   add_step(steps, WhyRole::rule, event.time, "why.offline.last_known_leader"_msg,
            {std::to_string(event.knows<fact::Election>()->to.v), world.meta.name_of(event.partition)});
@@ -211,7 +210,7 @@ void explain_last_known_leader(const World& world, WhySteps& steps) {
 
 void complete_event(const World& world, const Event& event, WhySteps& steps) {
   const Slot slot = world.meta.live_slot_of(event.partition);
-  if (slot.v < 0 || !has_message("why.offline.no_replica_left"_msg)) return;
+  if (slot.v < 0) return;
   const Partition& partition = world.meta.partition(slot);
   // The ISR and the ELR change in the same moment as the leader, and a later error is about the same outage.
   if (partition.now().leader.v < 0 && event.seq >= partition.leader_event) {
@@ -226,7 +225,7 @@ void complete_event(const World& world, const Event& event, WhySteps& steps) {
 }
 
 void add_lasting_fixes(const World& world, WhySteps& steps) {
-  if (steps.empty() || !has_message("why.lasting.voters"_msg)) return;
+  if (steps.empty()) return;
   add_replication_fix(world, steps);
   if (!has_step(steps, "why.quorum.lost"_msg)) return;
   const auto voters = std::ssize(controllers::newest_log(world).voters);

@@ -2,7 +2,6 @@
 #include "core/analysis/repairs.h"
 #include "core/analysis/why.h"
 #include "core/analysis/why_parts.h"
-#include "core/base/catalog.h"
 #include "core/cluster/broker/broker.h"
 #include "core/cluster/quorum/quorum.h"
 #include "core/cluster/world/topic_rules.h"
@@ -28,7 +27,7 @@ class LeaderQuestion {
     } else {
       explain_obstacles();
     }
-    if (!has_step(steps_, "why.leader.leads"_msg) && has_message("why.leader.no_leader_to_copy"_msg)) add_further_causes();
+    if (!has_step(steps_, "why.leader.leads"_msg)) add_further_causes();
     return std::move(steps_);
   }
 

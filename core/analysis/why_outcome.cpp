@@ -12,7 +12,6 @@
 #include "core/analysis/why_parts.h"
 #include "core/api/client_wait.h"
 #include "core/api/event.h"
-#include "core/base/catalog.h"
 #include "core/base/duration_text.h"
 #include "core/base/search.h"
 #include "core/base/words.h"
@@ -307,7 +306,6 @@ Duration recent_wait(const World& world, ClientIndex client) {
 }
 
 void complete_wait(const World& world, ClientIndex client, WhySteps& steps) {
-  if (!has_message("why.wait.other_partition"_msg)) return;
   std::vector<PartitionWait> waits = client_waits::of(world, client);
   std::erase_if(waits, [](const PartitionWait& wait) { return !wait.obstacle.blocks; });
   if (waits.empty()) {
@@ -318,7 +316,6 @@ void complete_wait(const World& world, ClientIndex client, WhySteps& steps) {
 }
 
 void add_outcomes(const World& world, const Producer& producer, WhySteps& steps) {
-  if (!has_message("why.outcome.failed"_msg)) return;
   const LedgerSums sums = world.ledger.sums(producer.index);
   // A real client does not report that it gave up.
   if (sums.failed > 0 && !producer.real) add_failures(world, producer, sums.failed, steps);

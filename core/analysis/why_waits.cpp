@@ -5,7 +5,6 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "core/base/catalog.h"
 #include "core/base/search.h"
 #include "core/base/words.h"
 #include "core/cluster/broker/broker.h"
@@ -175,7 +174,7 @@ WhySteps why_obstacle(const World& world, ClientIndex client, const api::ClientW
   if (obstacle.detail == StallReason::min_isr)
     add(WhyRole::rule, world.now(), "why.wait.isr_size"_msg, {join(state.isr), std::to_string(min_isr_of(world, topic))});
   const bool lacks_replicas = obstacle.detail == StallReason::min_isr && state.isr.size() == state.replicas.size();
-  if (topic.internal && lacks_replicas && has_message("why.wait.fix.offsets_min_isr"_msg)) {
+  if (topic.internal && lacks_replicas) {
     const std::string command = fmt::format("set topic {} min.insync.replicas={}", topic.name, state.isr.size());
     add(WhyRole::remedy, world.now(), "why.wait.fix.offsets_min_isr"_msg, {command});
     out.back().commands = command;

@@ -40,7 +40,7 @@ struct Fared {
   double undelivered = 0;       // Records of `waiting` that were sent with acks=0, and have reached no broker.
 };
 
-/// Fared's fields, a row each: for sums, tables and JSON.
+/// Fared's fields, a row each: for sums, tables and JSON. Loss and outage come first.
 struct FaredColumn {
   double Fared::*field;
   const char* name;             // in JSON
@@ -50,23 +50,23 @@ struct FaredColumn {
   bool of_groups = false;       // JSON omits it where groups were not measured.
 };
 inline constexpr std::array kFaredColumns = std::to_array<FaredColumn>({
-    {&Fared::sent, "sent", "compare.column.sent"_msg, true},
-    {&Fared::acked, "acknowledged", "compare.column.acknowledged"_msg, true},
     {&Fared::lost, "acknowledged_lost", "compare.column.acknowledged_lost"_msg, true, true},
     {&Fared::lost_unconfirmed, "never_acknowledged_lost", "compare.column.never_acknowledged_lost"_msg, false, true},
+    {&Fared::skipped, "skipped", "compare.column.skipped"_msg, false, true, true},
+    {&Fared::no_writes_s, "no_writes_s", "compare.column.no_writes_seconds"_msg, true, true},
+    {&Fared::stopped_s, "partitions_stopped_s", "compare.column.partitions_stopped"_msg, false, true, true},
     {&Fared::refused, "refused", "compare.column.refused"_msg, true, true},
     {&Fared::waiting, "waiting", "compare.column.still_waiting"_msg, false, true},
     {&Fared::twice, "duplicated", "compare.column.duplicated"_msg, false, true},
     {&Fared::out_of_order, "out_of_order", "compare.column.out_of_order"_msg, false, true},
-    {&Fared::no_writes_s, "no_writes_s", "compare.column.no_writes_seconds"_msg, true, true},
     {&Fared::p50_ms, "latency_p50_ms", "compare.column.latency_p50"_msg, true, true},
     {&Fared::p99_ms, "latency_p99_ms", "compare.column.latency_p99"_msg, true, true},
     {&Fared::rebalances, "rebalances", "compare.column.rebalances"_msg, false, true, true},
-    {&Fared::stopped_s, "partitions_stopped_s", "compare.column.partitions_stopped"_msg, false, true, true},
     {&Fared::processed_twice, "processed_twice", "compare.column.processed_twice"_msg, false, true, true},
-    {&Fared::skipped, "skipped", "compare.column.skipped"_msg, false, true, true},
-    {&Fared::records_per_s, "records_per_s", "compare.column.records_per_second"_msg, true},
     {&Fared::no_reads_s, "no_reads_s", "compare.column.no_reads_seconds"_msg, false, true},
+    {&Fared::sent, "sent", "compare.column.sent"_msg, true},
+    {&Fared::acked, "acknowledged", "compare.column.acknowledged"_msg, true},
+    {&Fared::records_per_s, "records_per_s", "compare.column.records_per_second"_msg, true},
 });
 
 /// A run without acknowledgements has no latency.

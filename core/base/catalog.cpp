@@ -3,29 +3,9 @@
 
 #include <algorithm>
 #include <cstddef>
-#include <cstdint>
-#include <utility>
 
 namespace hw {
 namespace {
-
-constexpr std::size_t kCurrentRelease = SIZE_MAX;
-// The position in former_catalogs() of the release whose wording applies.
-thread_local std::size_t imitated_release = kCurrentRelease;
-
-const std::vector<Catalog>& former_catalogs() {
-  static const std::vector<Catalog> catalogs = [] {
-    std::vector<Catalog> all;
-    for (const auto& [release, file] : embedded_former_messages()) all.emplace_back(file);
-    return all;
-  }();
-  return catalogs;
-}
-
-std::size_t position_of_release(std::string_view release) {
-  static const std::vector<std::string_view> releases = FormerWording::releases();
-  return static_cast<std::size_t>(std::ranges::find(releases, release) - releases.begin());
-}
 
 std::string unescape_wording(std::string_view quoted) {
   std::string out;
@@ -83,36 +63,6 @@ const Catalog& Catalog::english() {
 const std::string* Catalog::find(TextId id) const {
   const auto found = wordings_.find(id.name());
   return found == wordings_.end() ? nullptr : &found->second;
-}
-
-FormerWording::FormerWording(std::string_view release) : outer_(std::exchange(imitated_release, position_of_release(release))) {}
-
-FormerWording::~FormerWording() { imitated_release = outer_; }
-
-const std::string* FormerWording::find(TextId id) {
-  if (!is_active()) return nullptr;
-  // A catalog has only what the next release changed, so a message keeps its wording until the first catalog that has it.
-  for (std::size_t i = imitated_release; i < former_catalogs().size(); ++i)
-    if (const std::string* wording = former_catalogs()[i].find(id)) return wording;
-  return nullptr;
-}
-
-bool FormerWording::is_active() { return imitated_release != kCurrentRelease; }
-
-std::vector<std::string_view> FormerWording::releases() {
-  std::vector<std::string_view> releases;
-  for (const auto& [release, file] : embedded_former_messages()) releases.push_back(release);
-  return releases;
-}
-
-bool has_message(TextId id) {
-  const std::string* former = FormerWording::find(id);
-  return former == nullptr || !former->empty();
-}
-
-const char* former_wording_of(TextId id) {
-  const FormerWording former;
-  return wording_of(id);
 }
 
 std::string fill_placeholders(std::string_view wording, const std::vector<std::string>& args) {

@@ -8,7 +8,6 @@
 
 namespace hw {
 
-/// The first two are also the released output of the event log and of `replay`.
 enum class Precision : std::uint8_t {
   /// "90 s", "2500 ms": it can be compared with a setting.
   exact,

@@ -8,8 +8,6 @@
 namespace hw {
 
 std::string_view embedded_english_messages();
-/// Each earlier release and its catalog, oldest first.
-std::vector<std::pair<std::string_view, std::string_view>> embedded_former_messages();
 std::string_view embedded_example_incident();
 /// The file name and the text of each built-in fault of `verify`.
 std::vector<std::pair<std::string_view, std::string_view>> embedded_faults();

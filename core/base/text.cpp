@@ -43,7 +43,6 @@ std::string Text::in(const Catalog& catalog) const { return message_ ? render(me
 std::ostream& operator<<(std::ostream& out, const Text& text) { return out << text.english(); }
 
 const char* wording_of(TextId id) {
-  if (const std::string* wording = FormerWording::find(id)) return wording->c_str();
   const std::string* wording = Catalog::english().find(id);
   // An id without words, such as "{0}: {1}"_msg, is its own wording in every language.
   return wording != nullptr ? wording->c_str() : id.name().data();
@@ -53,8 +52,7 @@ const char* wording_of(TextId id) {
 std::string render(TextId id, const Texts& args) {
   std::vector<std::string> escaped;
   escaped.reserve(args.size());
-  // An argument was rendered when it was created, which can have been in another wording.
-  for (const Text& arg : args) escaped.push_back(printable(FormerWording::is_active() ? arg.in(Catalog()) : arg.english()));
+  for (const Text& arg : args) escaped.push_back(printable(arg.english()));
   return fill_placeholders(wording_of(id), escaped);
 }
 

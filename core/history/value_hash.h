@@ -10,7 +10,7 @@
 #include <type_traits>
 #include <utility>
 
-#include "core/base/catalog.h"
+#include "core/base/text.h"
 #include "core/cluster/world/world.h"
 
 namespace hw::history {

@@ -43,8 +43,7 @@ class ClientConfig {
   std::vector<std::string> unread() const;
   /// Fails if an unread key starts with one of `prefixes`.
   Status reject_unread(std::initializer_list<std::string_view> prefixes) const;
-  /// Adds a warning for each such key instead. Kafka's clients and release 0.1.0 connect despite them, so existing files keep
-  /// working.
+  /// Adds a warning for each such key instead. Kafka's clients connect despite them.
   void warn_of_unread(std::initializer_list<std::string_view> prefixes);
 
   Texts warnings;

@@ -103,7 +103,7 @@ Result<Login> read_sasl_config(ClientConfig& config, const std::string& token_co
   // These tune timing, or apply only to Kerberos or to brokers.
   config.ignore({"sasl.login.refresh.", "sasl.login.retry.", "sasl.login.connect.timeout.ms", "sasl.login.read.timeout.ms",
                  "sasl.kerberos.", "sasl.enabled.mechanisms", "sasl.mechanism.", "sasl.server."});
-  // Nothing that was released reads OAUTHBEARER, so there a setting that is not understood can be an error.
+  // A setting of OAUTHBEARER that is not understood can change the token that is requested.
   if (login.by == Login::By::oauthbearer) status = config.reject_unread({"sasl."});
   if (!status.ok()) return status.error();
   config.warn_of_unread({"sasl.", "enable.sasl."});

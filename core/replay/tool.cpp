@@ -90,10 +90,8 @@ Result<ReplayInput> input_of(const ToolOptions& options) {
 bool is_incident_path(const std::string& path) {
   std::error_code ignored;
   const std::string name = std::filesystem::path(path).filename().string();
-  const bool is_log = name.ends_with(".log") || name.ends_with(".checkpoint");
-  // A released program may have given a scenario any name.
-  return std::filesystem::is_directory(path, ignored) || name.ends_with(".hwreplay") ||
-         (is_log && !scenario::is_scenario_file(path));
+  return std::filesystem::is_directory(path, ignored) || name.ends_with(".hwreplay") || name.ends_with(".log") ||
+         name.ends_with(".checkpoint");
 }
 
 int run_tool(const ToolOptions& options, std::ostream& out, std::ostream& errors) {

@@ -5,7 +5,6 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "core/base/catalog.h"
 #include "core/base/command_input.h"
 #include "core/base/search.h"
 #include "core/base/secrets.h"

@@ -1,4 +1,4 @@
-# Writes OUTPUT, a C++ file that holds the English catalogs, the example incident and the faults of `verify`. The first two are arrays of bytes, because compilers limit the length of a literal.
+# Writes OUTPUT, a C++ file that holds the English catalog, the example incident and the faults of `verify`. The first two are arrays of bytes, because compilers limit the length of a literal.
 set(code "#include <string_view>\n#include <utility>\n#include <vector>\n\nnamespace hw {\n")
 function(embed name file)
   file(READ ${CMAKE_CURRENT_LIST_DIR}/${file} bytes HEX)
@@ -9,16 +9,6 @@ function(embed name file)
 endfunction()
 embed(english_messages en.txt)
 embed(example_incident ../incidents/example.hwreplay)
-file(GLOB catalogs RELATIVE ${CMAKE_CURRENT_LIST_DIR} ${CMAKE_CURRENT_LIST_DIR}/en-*.txt)
-list(SORT catalogs COMPARE NATURAL)
-foreach(catalog ${catalogs})
-  string(REGEX REPLACE "^en-(.*)\\.txt$" "\\1" release ${catalog})
-  string(MAKE_C_IDENTIFIER "messages_${release}" name)
-  embed(${name} ${catalog})
-  string(APPEND releases "{\"${release}\", embedded_${name}()},")
-endforeach()
-string(APPEND code "std::vector<std::pair<std::string_view, std::string_view>> embedded_former_messages() {\n"
-                   "  return {${releases}};\n}\n")
 string(APPEND code "std::vector<std::pair<std::string_view, std::string_view>> embedded_faults() {\n  return {\n")
 file(GLOB faults ${CMAKE_CURRENT_LIST_DIR}/../faults/*.hw)
 foreach(fault ${faults})

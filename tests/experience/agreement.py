@@ -1,4 +1,4 @@
-"""agreement.py PROGRAM FOLDER [OPTION OF PLAY ...]: plays each recording with simulated clients, and lists the differences."""
+"""agreement.py PROGRAM FOLDER [SETTING OF THE CLUSTER ...]: plays each recording with simulated clients, and lists the differences."""
 
 import collections
 import json
@@ -76,10 +76,10 @@ def scenario_of(recording):
     return "\n".join(lines) + "\n"
 
 
-def simulated_outcome(program, recording, options):
+def simulated_outcome(program, recording, settings):
     with tempfile.NamedTemporaryFile("w", suffix=".hw") as file:
-        print(scenario_of(recording), file=file, flush=True)
-        output = subprocess.run([program, "play", *options, file.name], capture_output=True, text=True, check=False).stdout
+        print(scenario_of(recording).replace("cluster ", " ".join(["cluster", *settings, ""]), 1), file=file, flush=True)
+        output = subprocess.run([program, "play", file.name], capture_output=True, text=True, check=False).stdout
     age = re.search(r"age of records: .* max ([\d.]+) (m?s)", output)
     outcome = {name: int(re.search(rf", {name} (\d+)", output)[1]) for name in ("waiting", "failed", "lost", "duplicated")}
     return outcome | {
@@ -97,17 +97,17 @@ def agrees(name, real, simulated):
     return abs(real - simulated) <= TOLERANCE_RECORDS and (real == 0) == (simulated == 0)
 
 
-def differences(program, path, options=()):
+def differences(program, path, settings=()):
     recording = json.loads(path.read_bytes())
-    real, simulated = recorded_outcome(recording), simulated_outcome(program, recording, options)
+    real, simulated = recorded_outcome(recording), simulated_outcome(program, recording, settings)
     if recording["producer"] == "acks=0":
         # The Java client reports success for a record in its socket, where the simulation knows that no broker has read it.
         del real["stalled s"]
     return {name: (value, simulated[name]) for name, value in real.items() if not agrees(name, value, simulated[name])}
 
 
-def differences_in(program, folder, options=()):
-    return {int(path.stem): differences(program, path, options) for path in pathlib.Path(folder).glob("*.json")}
+def differences_in(program, folder, settings=()):
+    return {int(path.stem): differences(program, path, settings) for path in pathlib.Path(folder).glob("*.json")}
 
 
 if __name__ == "__main__":

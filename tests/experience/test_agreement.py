@@ -18,9 +18,9 @@ KNOWN_DIFFERENCES = {
 }
 
 
-def differing(*options):
+def differing(*settings):
     for path in sorted(FOLDER.glob("*/*.json")):
-        if differences(PROGRAM, path, options):
+        if differences(PROGRAM, path, settings):
             yield path.parent.name, int(path.stem)
 
 
@@ -29,7 +29,7 @@ class Agreement(unittest.TestCase):
         self.assertEqual(set(differing()), set(KNOWN_DIFFERENCES))
 
     def test_the_comparison_finds_the_former_rules(self):
-        self.assertTrue(any(each not in KNOWN_DIFFERENCES for each in differing("--rules", "0.4")))
+        self.assertTrue(any(each not in KNOWN_DIFFERENCES for each in differing("rules=0.4")))
 
 
 if __name__ == "__main__":

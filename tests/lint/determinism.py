@@ -25,8 +25,7 @@ FORBIDDEN = [(re.compile(pattern), sentence) for pattern, sentence in [
 ]]
 
 # Defines std::hash for the ids, for containers outside the core.
-# The switch to the former wording is per thread so that it cannot reach another run. No rule reads it.
-EXEMPT = {"core/base/types.h": "std::hash", "core/base/catalog.cpp": "thread_local"}
+EXEMPT = {"core/base/types.h": "std::hash"}
 
 
 def check(root):

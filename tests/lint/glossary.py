@@ -14,7 +14,6 @@ PAGE = "resources/translations/TERMS.md"
 TABLE = re.compile(r"^## Terms to avoid\n.*?(?=^## |\Z)", re.M | re.S)
 ROW = re.compile(r"^\| ([^|]+) \| (en|zh_TW|zh_CN) \| ([^|]+) \|$", re.M)
 TRANSLATIONS = {ts_file.name_of(language): language for language in ts_file.LANGUAGES}
-# en-0.1.0.txt is left out, because it holds the released wording.
 CATALOGS = {f"{message_catalog.FOLDER}/{language}.txt": language for language in ts_file.LANGUAGES}
 CODE_BLOCK = re.compile(r"^ *```.*?^ *```", re.M | re.S)
 CODE_OR_LINK = re.compile(r"`[^`]*`|\]\([^)]*\)")

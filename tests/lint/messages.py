@@ -46,14 +46,12 @@ def check(root):
         yield f"{used[message]}: {message} is not in {FOLDER}/en.txt"
     for message in sorted(english.keys() - used.keys()):
         yield f"{FOLDER}/en.txt: {message} is not used"
-    former = sorted(path.stem for path in (pathlib.Path(root) / FOLDER).glob("en-*.txt"))
-    for name in (*former, "zh_TW", "zh_CN"):
+    for name in ("zh_TW", "zh_CN"):
         wordings, problems = message_catalog.read(root, name)
         yield from problems
         for message in sorted(wordings.keys() - english.keys()):
             yield f"{FOLDER}/{name}.txt: {message} is not in en.txt"
-        if name.startswith("zh"):
-            yield from check_translation(name, wordings, english)
+        yield from check_translation(name, wordings, english)
 
 
 CLEAN = {
@@ -66,9 +64,7 @@ PLANTED = {
     "core/b.cpp": ('auto a = "broker.down"_msg;\n', 1),
     f"{FOLDER}/en.txt": (CLEAN[f"{FOLDER}/en.txt"] + 'console.unused = "x"\nconsole.done = "again"\nno quotes\n', 3),
     f"{FOLDER}/zh_TW.txt": ('broker.up = "broker 已启動"\n', 2),
-    f"{FOLDER}/zh_CN.txt": ("", 1),
-    f"{FOLDER}/en-0.1.0.txt": ('broker.gone = "x"\n', 1),
-    f"{FOLDER}/en-0.5.0.txt": ('broker.gone = ""\n', 1),
+    f"{FOLDER}/zh_CN.txt": ('broker.gone = "x"\n', 2),
 }
 
 if __name__ == "__main__":

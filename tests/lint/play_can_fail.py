@@ -51,14 +51,15 @@ def main():
         expect("output where none is expected", play("missing.hw"), 1, "missing.hw:")
 
         (path / "causes.hw").write_text(RIGHT + "kill broker 1\nadvance 12s\nwhy event 4\n----\n")
-        for mode in ([], ["--exact"]):
-            expect("causes where no output is expected", play("causes.hw", *mode), 1, "causes.hw:")
+        expect("causes where no output is expected", play("causes.hw"), 1, "causes.hw:")
         expect("recording the causes", play("causes.hw", "--record"), 0)
-        expect("all causes", play("causes.hw", "--exact"), 0)
+        expect("all causes", play("causes.hw"), 0)
         lines = (path / "causes.hw").read_text().splitlines(keepends=True)
         (path / "fewer.hw").write_text("".join(line for line in lines if "SIGKILL" not in line))
-        expect("a cause that an earlier release may have left out", play("fewer.hw"), 0)
-        expect("a cause that is not expected", play("fewer.hw", "--exact"), 1, "SIGKILL")
+        expect("a cause that is not expected", play("fewer.hw"), 1, "SIGKILL")
+
+        (path / "former.hw").write_text("cluster brokers=1\ntopic create t\nkill all\nkafka-topics --list\n----\nt\n")
+        expect("output that only an earlier release printed", play("former.hw"), 1, "former.hw:4")
 
         (path / "faulty.hw").write_text(RIGHT + "\nmake coffee\n")
         expect("a command that does not exist", play("faulty.hw"), 2, f"faulty.hw:{RIGHT.count(chr(10)) + 2}")

@@ -76,7 +76,7 @@ def command_of(test):
         for folder in ("tests/scenarios", "resources"):
             file = SOURCES / folder / f"{name}.hw"
             if file.is_file():
-                return "highwater", [BUILD / "highwater", "play", "--exact", file.relative_to(SOURCES)]
+                return "highwater", [BUILD / "highwater", "play", file.relative_to(SOURCES)]
     return None, None
 
 

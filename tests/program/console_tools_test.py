@@ -156,12 +156,6 @@ class Versions(InPlay):
             self.last(*lines, "kafka-consumer-groups --list --state"), r"^GROUP {21}STATE +\na +Stable +\nb +Stable +$"
         )
 
-    def test_output_that_release_0_5_recorded_still_passes(self):
-        scenario = Path(__file__).resolve().parents[1] / "data/tools-of-0.5.hw"
-        lines = scenario.read_text().splitlines()
-        self.assertEqual(self.run_play(lines).returncode, 0)
-        self.assertEqual(self.run_play(lines, "--exact").stderr.count("is not as expected"), lines.count("----"))
-
 
 class Resets(InPlay):
     READ_ALL = (*CLUSTER, f"seq 3 | {WRITE}", f"{READ} --group g --from-beginning")

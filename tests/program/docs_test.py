@@ -77,7 +77,7 @@ def commands_of(text, folder):
             continue
         name = named[1] if (named := re.match(r"# ([\w-]+\.hw)", block)) else "example.hw"
         (folder / name).write_text(block, encoding="utf-8")
-        yield f"./run play --exact {name}", "..."
+        yield f"./run play {name}", "..."
 
 
 def wrong_commands(text, folder):

@@ -1,4 +1,4 @@
-"""`compare.py PROGRAM FOLDER [OPTION OF PLAY ...]` lists where the simulation differs from recordings of Apache Kafka."""
+"""`compare.py PROGRAM FOLDER [SETTING OF THE CLUSTER ...]` lists where the simulation differs from recordings of Apache Kafka."""
 
 import collections
 import itertools
@@ -144,16 +144,14 @@ def decision_differences(real, simulated):
             yield f"{first[2:]} precedes {second[2:]} on Kafka, and follows it in the simulation"
 
 
-def differences_at(play, path, startup_ms, phase_ms):
+def differences_at(program, path, settings, phase_ms):
     rows = [json.loads(line) for line in path.read_text().splitlines()]
     steps = [row for row in rows if "command" in row]
-    scenario, numbers = scenario_of(
-        steps, f"preset={path.parent.name.rpartition('.')[0]} highwater.startup.ms={startup_ms}", phase_ms
-    )
+    scenario, numbers = scenario_of(steps, " ".join([f"preset={path.parent.name.rpartition('.')[0]}", *settings]), phase_ms)
     with tempfile.NamedTemporaryFile("w", suffix=".hw") as file:
         file.write(scenario)
         file.flush()
-        done = subprocess.run([*play, "--json", file.name], capture_output=True, text=True, check=False)
+        done = subprocess.run([program, "play", "--json", file.name], capture_output=True, text=True, check=False)
     answers = [json.loads(line) for line in done.stdout.splitlines()]
     if len(answers) != scenario.count("\n"):
         return [f"the simulation ended early: {done.stderr}"]
@@ -170,11 +168,12 @@ def differences_at(play, path, startup_ms, phase_ms):
     return found + list(decision_differences(tracks_of(rows, assignment), tracks_of(decisions, assignment)))
 
 
-def differences(play, paths):
+def differences(program, paths, settings=()):
     """Nothing if the simulation reproduces one of these recordings of a scenario, and otherwise the shortest list."""
     best = None
     for phase_ms, startup_ms, path in itertools.product(PHASES_MS, STARTUPS_MS, paths):
-        found = [f"{path.name}: {text}" for text in differences_at(play, path, startup_ms, phase_ms)]
+        texts = differences_at(program, path, [*settings, f"highwater.startup.ms={startup_ms}"], phase_ms)
+        found = [f"{path.name}: {text}" for text in texts]
         if not found:
             return []
         best = min(best or found, found, key=len)
@@ -189,8 +188,8 @@ def recordings(folder):
     return found
 
 
-def main(program, folder, *options):
-    results = {name: differences([program, "play", *options], paths) for name, paths in recordings(pathlib.Path(folder)).items()}
+def main(program, folder, *settings):
+    results = {name: differences(program, paths, settings) for name, paths in recordings(pathlib.Path(folder)).items()}
     for found in filter(None, results.values()):
         print(*found, "", sep="\n")
     for kind, is_seed in (("seeded sequences", True), ("other scenarios", False)):

@@ -7,7 +7,7 @@ import unittest
 from compare import differences, recordings
 
 FOLDER = pathlib.Path(__file__).resolve().parents[1] / "data" / "recorded-sequences"
-PLAY = [os.environ["HIGHWATER_PROGRAM"], "play"]
+PROGRAM = os.environ["HIGHWATER_PROGRAM"]
 KNOWN_DIFFERENCES = {
     "4.1.2/cancel-unclean-allowed": "Kafka's controller fails when the killed replica registers",
     "4.4.0/cancel-unclean-allowed": "Kafka's controller fails when the killed replica registers",
@@ -25,9 +25,9 @@ class Recordings(unittest.TestCase):
         for name, paths in sorted(found.items()):
             with self.subTest(name):
                 if name in KNOWN_DIFFERENCES:
-                    self.assertNotEqual(differences(PLAY, paths), [], "it agrees now, so correct docs/limits.md")
+                    self.assertNotEqual(differences(PROGRAM, paths), [], "it agrees now, so correct docs/limits.md")
                 else:
-                    self.assertEqual(differences(PLAY, paths), [])
+                    self.assertEqual(differences(PROGRAM, paths), [])
 
     def test_the_comparison_finds_the_former_rules(self):
         for name in (
@@ -38,7 +38,8 @@ class Recordings(unittest.TestCase):
             "cancel-to-a-lagging-replica",
         ):
             with self.subTest(name):
-                self.assertNotEqual(differences([*PLAY, "--rules", "0.3"], recordings(FOLDER / "4.4.0")[name]), [])
+                found = differences(PROGRAM, recordings(FOLDER / "4.4.0")[name], ["rules=0.3"])
+                self.assertIn("Kafka", "".join(found))
 
 
 if __name__ == "__main__":

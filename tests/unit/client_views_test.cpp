@@ -10,7 +10,6 @@
 #include "core/base/random.h"
 #include "core/explain/log_landmarks.h"
 #include "core/picture/snapshot_builder.h"
-#include "core/scenario/run/former_output.h"
 #include "core/scenario/words/command_text.h"
 #include "unit/clients_run.h"
 
@@ -87,33 +86,11 @@ TEST_F(ClientViews, TheWhatIfCommandAppendsTheRecordsAtRisk) {
   play({"produce t-0 count=16 acks=1"});
   const std::string output = lab_.say("what-if broker 0");
   EXPECT_THAT(output, HasSubstr("broker 0: 23 records at risk, of which 16 exist nowhere else"));
-  const FormerWording former("0.2.0");
-  EXPECT_THAT(lab_.say("what-if broker 0"), testing::AllOf(HasSubstr("t-0 (offline)"), Not(HasSubstr("at risk"))));
 }
 
-TEST_F(ClientViews, AWhatIfThatRelease04RecordedDuringARollingRestartStillMatches) {
-  const auto file = scenario::parse_scenario("recorded", R"(cluster brokers=3
-topic create t replication=3
-advance 2s
-rolling-restart
-advance 1s
-what-if broker 2
-----
-IF IT DIED  UNCLEAN ELECTION  OFFLINE  UNDER MIN ISR  AT MIN ISR  ACKNOWLEDGED AND LOST  PARTITIONS
-broker 2    off or on         0        0              0           0                      -
-)");
-  play({"topic create t replication=3", "advance 2s", "rolling-restart", "advance 1s"});
-  const std::string output = lab_.say("what-if broker 2");
-  ASSERT_NE(output, file.value().steps.back().expected);
-  EXPECT_TRUE(scenario::FormerOutput(file.value()).matches(5, {.output = output}));
-}
-
-TEST_F(ClientViews, ALedgerThatRelease04RecordedStillMatchesWithUndeliveredRecords) {
+TEST_F(ClientViews, TheLedgerNamesUndeliveredRecords) {
   play({"topic create t assignment=0:1:2", "producer start p topic=t acks=0", "advance 2s", "isolate broker 0", "advance 8s"});
-  const std::string output = lab_.say("ledger");
-  ASSERT_THAT(output, HasSubstr("not delivered"));
-  const FormerWording former("0.4.0");
-  EXPECT_EQ(lab_.say("ledger"), output.substr(0, output.find('\n')));
+  EXPECT_THAT(lab_.say("ledger"), HasSubstr("not delivered"));
 }
 
 TEST_F(ClientViews, AHealthyClusterNeverShowsPendingRecordsOrStalledReads) {

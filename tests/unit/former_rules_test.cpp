@@ -101,9 +101,6 @@ TEST(FormerRules, WordingAndCausesAreNotHistory) {
   const std::string rehashed = std::regex_replace(version_1, std::regex(R"("end_state":"[0-9a-f]+")"), R"("end_state":"0")");
   ASSERT_NE(rehashed, version_1);
   EXPECT_EQ(warning_of(read_session("rehashed", rehashed)), "");
-
-  const FormerWording other_wording;
-  EXPECT_EQ(warning_of(read_session("version 2", version_2)), "");
 }
 
 }  // namespace

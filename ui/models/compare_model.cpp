@@ -12,25 +12,7 @@ namespace {
 
 QString shown(double value) { return QString::number(value, 'f', std::abs(value - std::round(value)) < 0.05 ? 0 : 1); }
 
-constexpr std::array kLossAndOutage{&api::Fared::lost, &api::Fared::lost_unconfirmed, &api::Fared::skipped, &api::Fared::no_writes_s,
-                                    &api::Fared::stopped_s};
-static_assert(CompareModel::kFirstSum + kLossAndOutage.size() == CompareModel::kFirstDetail);
-
-/// The place in api::kFaredColumns of what a column shows. The command line keeps its released order.
-std::size_t faredColumnOf(int column) {
-  static const std::vector<std::size_t> kOrder = [] {
-    std::vector<std::size_t> order;
-    const auto add = [&](const auto& wanted) {
-      for (std::size_t i = 0; i < api::kFaredColumns.size(); ++i)
-        if (wanted(api::kFaredColumns[i]) && !is_among(order, i)) order.push_back(i);
-    };
-    for (const auto field : kLossAndOutage) add([field](const api::FaredColumn& c) { return c.field == field; });
-    add([](const api::FaredColumn& c) { return c.harm; });
-    add([](const api::FaredColumn&) { return true; });
-    return order;
-  }();
-  return kOrder.at(static_cast<std::size_t>(column - CompareModel::kFirstSum));
-}
+std::size_t faredColumnOf(int column) { return static_cast<std::size_t>(column - CompareModel::kFirstSum); }
 
 }  // namespace
 

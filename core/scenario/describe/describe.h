@@ -10,7 +10,7 @@
 #include "core/api/future.h"
 #include "core/api/if_died.h"
 #include "core/api/why_step.h"
-#include "core/base/catalog.h"
+#include "core/base/text.h"
 #include "core/base/result.h"
 #include "core/cluster/world/world.h"
 
@@ -22,12 +22,6 @@ struct IfControllerDied;
 }
 
 namespace hw::scenario {
-
-/// Up to release 0.5, the line of a Kafka tool had the answer of Highwater's own command.
-template <class AnyCommand>
-bool answers_as_tool(const AnyCommand& command) {
-  return command.as_tool && has_message("console.tool.needs_controller"_msg);
-}
 
 /// Kafka's admin tools get every answer from a broker, so they time out while none runs.
 Status tool_reaches_broker(const World& world);

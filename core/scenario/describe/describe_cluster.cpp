@@ -328,7 +328,7 @@ std::string show_found(const std::vector<api::FoundRecord>& found) {
   std::vector<std::vector<std::string>> rows{{"PARTITION", "OFFSET", "WRITTEN", "KEY", "VALUE"}};
   for (const api::FoundRecord& r : found)
     rows.push_back({r.name, std::to_string(r.offset.v), format_moment(r.written), r.key.empty() ? "-" : r.key, r.value.empty() ? "-" : r.value});
-  // The column appears only when it warns of something, so that other results keep their released form.
+  // The column appears only when it warns of something.
   const auto is_in_doubt = [](const api::FoundRecord& r) {
     return r.transaction != api::TransactionOutcome::none && r.transaction != api::TransactionOutcome::committed;
   };

@@ -225,7 +225,7 @@ std::vector<std::string> consumer_group_ids(const World& world) {
 
 Result<std::string> describe_groups(const World& world, const cmd::Groups& what) {
   if (what.group) return one_group(world, *what.group, what.view);
-  if (what.view.empty()) return answers_as_tool(what) ? listed_groups(world, what.lists_states) : all_groups(world);
+  if (what.view.empty()) return what.as_tool ? listed_groups(world, what.lists_states) : all_groups(world);
   std::string out;
   for (const std::string& id : group_ids(world)) {
     const Result<std::string> one = one_group(world, id, what.view);

@@ -88,7 +88,7 @@ bool passes(const World& world, const Topic& topic, const PartitionState& state,
 }
 
 void append_header(const World& world, const Topic& topic, bool real_ids, const cmd::Describe& what, std::string& out) {
-  const bool as_tool = answers_as_tool(what);
+  const bool as_tool = what.as_tool;
   const std::size_t factor = replication_factor(world.meta.partition(topic.slots.front()).now());
   if (world.preset.has(Rule::kraft) || (as_tool && tools_have(world.preset, ToolTrait::topic_id_in_heading)))
     out += fmt::format("Topic: {}\tTopicId: {}\tPartitionCount: {}\tReplicationFactor: {}\tConfigs: {}\n", topic.name,
@@ -279,8 +279,7 @@ Result<std::string> describe_configs(const World& world, const cmd::Configs& wha
 }
 
 Status tool_reaches_broker(const World& world) {
-  if (any_of(world.brokers, [](const Broker& each) { return each.working(); }) || !has_message("console.tool.no_broker"_msg))
-    return Done{};
+  if (any_of(world.brokers, [](const Broker& each) { return each.working(); })) return Done{};
   return Error{ErrorCode::REQUEST_TIMED_OUT, english("console.tool.no_broker"_msg)};
 }
 

@@ -3,7 +3,6 @@
 
 #include <fmt/format.h>
 
-#include "core/base/catalog.h"
 #include "core/base/printable.h"
 #include "core/analysis/if_controller_died.h"
 #include "core/analysis/what_if.h"
@@ -43,7 +42,7 @@ std::vector<std::string> row_of(const std::string& who, const char* unclean, con
           std::to_string(died.partitions_at_min_isr), std::to_string(died.acked_records_lost), partitions_of(died)};
 }
 
-/// The failures that the table has no column for. Each message begins a new line, and is empty in the wording of 0.1.0.
+/// The failures that the table has no column for. Each message begins a new line.
 std::string notes_on(const std::string& who, const history::IfDied& died) {
   std::string out;
   if (died.quorum_lost) out += english("console.whatif.quorum_lost"_msg, who);
@@ -94,7 +93,6 @@ std::string effect_on_partitions(const history::IfControllerDied& found) {
 std::string show_why(const std::vector<history::WhyStep>& steps) {
   std::string out;
   for (const history::WhyStep& step : steps) {
-    if (!has_message(step.text)) continue;
     out += fmt::format("{}{:>9}  {:<9}  {}", out.empty() ? "" : "\n", step.role == history::WhyRole::remedy ? "" : format_moment(step.at),
                        label_of(step), render(step.text, step.args));
     if (const std::string because = render(step.because, step.args); !because.empty()) out += "; " + because;

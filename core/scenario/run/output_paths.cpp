@@ -137,11 +137,6 @@ bool has_content(const std::string& path) {
   return !os::names_descriptor(os::follow_symbolic_links(path)) && std::filesystem::file_size(path, error) > 0 && !error;
 }
 
-bool is_scenario_file(const std::string& path) {
-  // Only the first command counts, because a scenario with a mistake is still a scenario.
-  return exists_with_extension(path, ".hw") || parses_as_scenario(first_command_in(beginning_of_output(path)));
-}
-
 Status check_outputs(const std::vector<OutputPath>& outputs, const std::vector<std::string>& inputs) {
   FileNames names;
   std::map<std::filesystem::path, const OutputPath*> taken;

@@ -42,7 +42,4 @@ Status check_outputs(const std::vector<OutputPath>& outputs, const std::vector<s
 /// Whether the path leads to a regular file that has content. A descriptor such as /dev/stdout never does.
 bool has_content(const std::string& path);
 
-/// Whether the path leads to an existing scenario, by its extension or by its content.
-bool is_scenario_file(const std::string& path);
-
 }  // namespace hw::scenario

@@ -17,8 +17,6 @@
 #include "core/base/printable.h"
 #include "core/base/secret_lines.h"
 #include "core/scenario/run/expected_output.h"
-#include "core/scenario/run/former_output.h"
-#include "core/scenario/run/older_rules.h"
 #include "core/scenario/words/command_text.h"
 #include "core/scenario/words/reader.h"
 
@@ -106,21 +104,13 @@ class Player {
       : scenario_(std::move(scenario)), options_(options), out_(out), err_(err), executor_(executor_for(scenario_, options)) {}
 
   int run() {
-    bool names_rules = false;
-    for_each_cluster(scenario_, [&](cmd::CreateCluster& cluster) {
-      cluster.seed = options_.seed.value_or(cluster.seed);
-      if (!options_.rules.empty()) cluster.rules = options_.rules;
-      names_rules = names_rules || !cluster.rules.empty();
-    });
+    for_each_cluster(scenario_, [&](cmd::CreateCluster& cluster) { cluster.seed = options_.seed.value_or(cluster.seed); });
     for (const std::size_t line : scenario_.commented_commands)
       err_ << fmt::format("{}:{}: warning: {}\n", printable(scenario_.name), line, english("console.shell.comment"_msg));
-    FormerOutput former(scenario_);
     for (ScenarioStep& step : scenario_.steps) {
       Answer answer = executor_->execute(step);
       outputs_.push_back(answer.output);
-      const bool matches = !step.expected || options_.record ||
-                           (options_.exact ? output_matches(*step.expected, answer.output)
-                                           : former.matches(outputs_.size() - 1, answer));
+      const bool matches = !step.expected || options_.record || output_matches(*step.expected, answer.output);
       if (!answer.ok) hide_secrets(answer, secret_tail(step.text));
       const bool known_form = step.expected || options_.record;
       // Without a cluster nothing after this means anything.
@@ -147,7 +137,6 @@ class Player {
       for (const std::string& fault : options_.check_exercises(scenario_)) complain(fault + '\n');
       return complaints_.empty() ? kAsExpected : kDiffers;
     }
-    if (code_ != kAsExpected && !names_rules && !options_.always_live && !options_.exact) complain(older_rules_hint(scenario_, code_ == kFaulty));
     return code_;
   }
 

@@ -81,10 +81,8 @@ class Executor {
 
 struct PlayOptions {
   bool record = false;                   // write the output back instead of comparing
-  bool exact = false;                    // Output in the wording of an earlier release does not match.
   bool json = false;                     // one JSON object a command on `out`
   std::optional<std::uint64_t> seed;     // instead of the seed of each `cluster`
-  std::string rules;                     // The release whose rules each `cluster` follows. Empty keeps those of the file.
   /// Makes the executor for files with a `listen`, which need sockets and a clock. Without it `listen` is an error there.
   std::function<std::unique_ptr<Executor>()> live;
   bool always_live = false;              // for all other files too

@@ -30,8 +30,8 @@ Answer answered(const Command& command, Result<std::string> result) {
 
 template <class Question>
 bool asks_brokers(const Question& question) {
-  if constexpr (requires { question.reads_zookeeper; }) return answers_as_tool(question) && !question.reads_zookeeper;
-  else if constexpr (requires { question.as_tool; }) return answers_as_tool(question);
+  if constexpr (requires { question.reads_zookeeper; }) return question.as_tool && !question.reads_zookeeper;
+  else if constexpr (requires { question.as_tool; }) return question.as_tool;
   else return false;
 }
 
@@ -57,7 +57,7 @@ Answer with_controller(const World& world, const Question& question, Answer answ
 /// kafka-topics warns about a name before it sends its request.
 Answer with_name_warning(const Command& command, Answer answer) {
   const auto* create = get_if<cmd::TopicCreate>(&command);
-  if (create != nullptr && answers_as_tool(*create) && create->name.find_first_of("._") != std::string::npos)
+  if (create != nullptr && create->as_tool && create->name.find_first_of("._") != std::string::npos)
     answer.output = english("console.tool.metric_names"_msg) + (answer.output.empty() ? "" : "\n") + answer.output;
   return answer;
 }
@@ -85,7 +85,7 @@ struct Answering {
   Answer operator()(const cmd::Log& c) const { return answered(c, show_log(world, c.partition)); }
   Answer operator()(const cmd::Groups& c) const {
     Answer out = answered(c, describe_groups(world, c));
-    if (answers_as_tool(c) && c.group && out.error.code == ErrorCode::GROUP_ID_NOT_FOUND &&
+    if (c.as_tool && c.group && out.error.code == ErrorCode::GROUP_ID_NOT_FOUND &&
         !tools_have(world.preset, ToolTrait::fourth_generation))
       out.output = fmt::format("Error: Consumer group '{}' does not exist.", printable(*c.group));
     return out;

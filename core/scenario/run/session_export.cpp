@@ -1,7 +1,6 @@
 // Exports a branch of a run as a scenario.
 #include <fmt/format.h>
 
-#include "core/base/catalog.h"
 #include "core/scenario/run/session_file.h"
 #include "core/scenario/words/with_preset.h"
 

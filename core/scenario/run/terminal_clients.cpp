@@ -8,7 +8,6 @@
 #include <set>
 
 #include "core/analysis/stuck.h"
-#include "core/base/catalog.h"
 #include "core/base/java_properties.h"
 #include "core/base/search.h"
 #include "core/base/strings.h"
@@ -71,7 +70,7 @@ bool is_ignored_property(const World& world, std::string_view tool, const std::s
       produces ? read_producer_settings(preset, {{key, value}}).ok() : read_consumer_settings(preset, {{key, value}}).ok();
   throw ParseFault{
       english("console.tool.unknown_property"_msg, tool, key) + ". " +
-      (is_of_client || !has_message("console.tool.known_properties"_msg)
+      (is_of_client
            ? english("console.tool.client_property"_msg, produces ? "producer" : "consumer")
            : english("console.tool.known_properties"_msg, fmt::format("{}", fmt::join(tools::properties_of(tool), ", "))))};
 }
@@ -129,7 +128,7 @@ void check_one_group(const Run& run, const ToolOptions& options) {
   std::set<std::string> ids;
   for (const cmd::Settings& source : sources_of(run, options, {{"group", "group.id"}}))
     if (source.contains("group.id")) ids.insert(source.at("group.id"));
-  if (ids.size() > 1 && has_message("console.tool.group_conflict"_msg))
+  if (ids.size() > 1)
     throw ParseFault{english("console.tool.group_conflict"_msg, fmt::format("{}", fmt::join(ids, "', '")))};
 }
 
@@ -247,11 +246,10 @@ Arguments topics_to_consume(const World& world, const ToolOptions& options) {
 
 void add_reset_policy(Run& run, const ToolOptions& options, cmd::Settings& settings) {
   const std::string policy = settings.contains("auto.offset.reset") ? settings.at("auto.offset.reset") : "";
-  const bool is_checked = !policy.empty() && has_message("console.tool.reset_conflict"_msg);
   if (options.has("from-beginning")) {
-    if (is_checked && policy != "earliest") throw ParseFault{english("console.tool.reset_conflict"_msg, policy)};
+    if (!policy.empty() && policy != "earliest") throw ParseFault{english("console.tool.reset_conflict"_msg, policy)};
     settings["auto.offset.reset"] = "earliest";
-  } else if (is_checked && policy != "latest" && options.has("partition") && !options.has("offset")) {
+  } else if (!policy.empty() && policy != "latest" && options.has("partition") && !options.has("offset")) {
     run.warn(english("console.tool.starts_at_end"_msg));
     settings.erase("auto.offset.reset");
   }
@@ -297,8 +295,10 @@ void run_console_producer(Run& run, const ToolOptions& options) {
   if (tools_have(run.world().preset, ToolTrait::parses_headers) && !options.has("max-partition-memory-bytes") &&
       options.has("batch-size"))
     settings["batch.size"] = options.required("batch-size");
-  if (options.has("sync") && has_message("console.tool.sync_failed"_msg)) settings["tool.sync"] = "true";
-  if (options.has("sync")) settings.insert({{"batch.size", "0"}, {"max.in.flight.requests.per.connection", "1"}});
+  if (options.has("sync")) {
+    settings["tool.sync"] = "true";
+    settings.insert({{"batch.size", "0"}, {"max.in.flight.requests.per.connection", "1"}});
+  }
   settings.insert({{"retries", "3"}, {"request.timeout.ms", "1500"}, {"linger.ms", "1000"}});
   const std::optional<std::string> input = run.take_input();
   std::vector<Command> commands;

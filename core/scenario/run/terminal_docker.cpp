@@ -239,7 +239,7 @@ void control_containers(Run& run, const DockerCall& call) {
   if (call.action == "kill") return signal_containers(run, call, call.signal.value_or(Verb::kill));
   if (call.action.ends_with("pause")) return signal_containers(run, call, call.action == "pause" ? Verb::pause : Verb::resume);
   const Nodes nodes = containers_of(run, call, call.action == "start" ? Verb::start : Verb::stop);
-  // The node still starts, as it did in earlier releases, so that the rest of the lab can be tried.
+  // The node still starts, so that the rest of the lab can be tried.
   const auto is_removed = [&run](const Node& node) {
     return is_down(run, node) && run.state().removed_containers.contains(node.id);
   };

@@ -7,7 +7,6 @@
 #include <map>
 #include <set>
 
-#include "core/base/catalog.h"
 #include "core/base/search.h"
 #include "core/base/strings.h"
 #include "core/cluster/apis/records/data.h"
@@ -166,16 +165,14 @@ void run_consumer_groups(Run& run, const ToolOptions& options) {
     options.action({"list", "describe", "delete", "reset-offsets"},
                    "Command must include exactly one action: --list, --describe, --delete, --reset-offsets");
   if (options.is_given("delete")) return run_groups_deletion(run, options);
-  // Up to release 0.5, a simulation refused the reset.
-  if (options.is_given("reset-offsets") && has_message("console.groups.timed_out"_msg)) return run_offsets_reset(run, options);
+  if (options.is_given("reset-offsets")) return run_offsets_reset(run, options);
   run.print(run_common(run, options));
 }
 
 /// A tool with --zookeeper reads from ZooKeeper, and not from the brokers. A change gets the controller's error.
 void check_zookeeper_runs(const World& world, const ToolOptions& options) {
   const bool reads = options.is_given("list") || options.is_given("describe") || options.is_given("verify");
-  if (reads && options.is_given("zookeeper") && world.zookeeper.exists && !world.zookeeper.runs &&
-      has_message("console.tool.no_zookeeper"_msg))
+  if (reads && options.is_given("zookeeper") && world.zookeeper.exists && !world.zookeeper.runs)
     throw ParseFault{english("console.tool.no_zookeeper"_msg)};
 }
 

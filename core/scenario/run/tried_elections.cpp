@@ -7,7 +7,6 @@
 
 #include "core/analysis/repairs.h"
 #include "core/analysis/why_parts.h"
-#include "core/base/catalog.h"
 #include "core/base/search.h"
 #include "core/base/words.h"
 #include "core/scenario/run/fix_trials.h"
@@ -150,8 +149,7 @@ class LeaderFixes {
 }  // namespace
 
 void try_leader_fixes(const Cluster& cluster, history::WhySteps& steps) {
-  if (!history::has_step(steps, "why.leader.leads"_msg) && has_message("why.leader.fix.first"_msg))
-    LeaderFixes(cluster, steps).complete();
+  if (!history::has_step(steps, "why.leader.leads"_msg)) LeaderFixes(cluster, steps).complete();
 }
 
 void try_offline_fixes(const Cluster& cluster, history::WhySteps& steps) {

@@ -13,7 +13,6 @@
 #include "core/analysis/consumer_causes.h"
 #include "core/analysis/repairs.h"
 #include "core/analysis/why_parts.h"
-#include "core/base/catalog.h"
 #include "core/base/duration_text.h"
 #include "core/base/search.h"
 #include "core/cluster/top/client_waits.h"
@@ -209,7 +208,6 @@ std::optional<std::string> unnamed_commands(const World& world, const WhyStep& f
 
 /// Adds its commands to each fix that names no broker, and removes one that has nothing left to repair.
 void name_brokers(const World& world, history::WhySteps& steps) {
-  if (!has_message("why.fix.commands"_msg)) return;
   history::WhySteps named;
   std::string known;
   for (const WhyStep& step : steps)
