@@ -4,7 +4,7 @@
 #include <string>
 
 #include "core/api/host.h"
-#include "core/scenario/run/compare.h"
+#include "core/scenario/compare/compare.h"
 
 namespace CLI {
 class App;

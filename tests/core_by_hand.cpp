@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "core/scenario/words/command_text.h"
+#include "core/language/command_text.h"
 
 namespace hw::tests {
 

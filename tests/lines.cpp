@@ -2,7 +2,7 @@
 
 #include <stdexcept>
 
-#include "core/scenario/words/command_text.h"
+#include "core/console/lines/parse_line.h"
 
 namespace hw::tests {
 namespace {

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "core/scenario/run/session.h"
+#include "core/scenario/session/session.h"
 
 namespace hw::tests {
 

@@ -6,8 +6,8 @@
 #include <string_view>
 
 #include "core/base/result.h"
-#include "core/scenario/run/session_file.h"
-#include "core/scenario/run/session_writer.h"
+#include "core/scenario/saved/session_file.h"
+#include "core/scenario/saved/session_writer.h"
 
 namespace hw::scenario {
 

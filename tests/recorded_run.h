@@ -7,7 +7,7 @@
 
 #include "core/cluster/apis/gate/frames.h"
 #include "core/protocol/batch_build.h"
-#include "core/scenario/run/session_writer.h"
+#include "core/scenario/saved/session_writer.h"
 #include "lines.h"
 
 namespace hw::tests {

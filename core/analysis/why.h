@@ -32,7 +32,7 @@ Result<WhySteps> why_error(const World& world, const std::string& client);
 /// Why a broker does not lead a partition: what removed it from the ISR, the rule that excludes it, and what would let it lead.
 Result<WhySteps> why_leader(const World& world, const cmd::PartitionName& partition, BrokerId broker);
 
-/// All forms of the command, with the further causes of why_parts.h. core/scenario/run/tried_fixes.h gives the whole answer.
+/// All forms of the command, with the further causes of why_parts.h. core/scenario/fixes/tried_fixes.h gives the whole answer.
 Result<WhySteps> why(const World& world, const cmd::Why& question);
 
 // --- shared by the files of core/history ---------------------------------------------------------------------------------------

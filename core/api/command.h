@@ -1,7 +1,7 @@
 // Everything that can be asked of a cluster, by a click, a console line, a scenario line or a journal entry. Values.
 // This is the table of the language too: the rows of a command are the forms it is typed in and what it does. Reader, writer, help,
 // completion and docs/language.md come from them. A new word is its struct here, its place in Command, and the function that carries it
-// out (core/cluster for an act, core/scenario/run for a question): without one it does not compile. Questions stand in command_questions.h.
+// out (core/cluster for an act, core/scenario/session for a question): without one it does not compile. Questions stand in command_questions.h.
 // Errors of executing are Result/Error with Kafka's texts.
 #pragma once
 

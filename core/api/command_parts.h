@@ -21,11 +21,11 @@ enum class Sort : std::uint8_t {
 struct Row {
   /// The forms that begin with one word, one a line. The first is also the grammar where a command is its words and its fields in their
   /// order: words in small letters stand as they are, the others are the fields, key=... are fields in any order, key=value all other
-  /// settings, [in brackets] what may be left out. The few commands that are more are read and written by hand, in core/scenario/words.
+  /// settings, [in brackets] what may be left out. The few commands that are more are read and written by hand, in core/language.
   std::string_view forms;
   /// One sentence. Empty: it stands with another command that begins with the same word.
   TextId meaning;
-  /// What does the same on a real cluster, {} for each field; where it is more than that, core/scenario/words/tool_line.cpp has it.
+  /// What does the same on a real cluster, {} for each field; where it is more than that, core/console/tools/tool_line.cpp has it.
   std::string_view tool = {};
 };
 

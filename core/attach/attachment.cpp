@@ -15,7 +15,7 @@
 #include "core/base/secret_lines.h"
 #include "core/base/words.h"
 #include "core/remote/coroutines.h"
-#include "core/scenario/words/command_text.h"
+#include "core/language/command_text.h"
 #include "core/system/output_file.h"
 
 namespace hw::attach {

@@ -19,7 +19,7 @@
 #include "core/attach/hands.h"
 #include "core/attach/records.h"
 #include "core/engine/mailbox.h"
-#include "core/scenario/run/session.h"
+#include "core/scenario/session/session.h"
 
 namespace hw::attach {
 

@@ -1,11 +1,12 @@
 #include "core/attach/console_line.h"
 
-#include "core/base/command_input.h"
+#include "core/console/lines/parse_line.h"
+#include "core/console/paste/command_input.h"
 #include "core/base/search.h"
 #include "core/base/secret_lines.h"
 #include "core/base/secrets.h"
 #include "core/base/strings.h"
-#include "core/scenario/words/command_text.h"
+#include "core/language/command_text.h"
 
 namespace hw::attach {
 namespace {

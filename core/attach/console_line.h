@@ -7,8 +7,8 @@
 #include "core/api/command.h"
 #include "core/base/result.h"
 #include "core/remote/address.h"
-#include "core/scenario/run/session.h"
-#include "core/scenario/words/tool_call.h"
+#include "core/scenario/session/session.h"
+#include "core/console/tools/tool_call.h"
 
 namespace hw::attach {
 

@@ -5,7 +5,7 @@
 #include "core/attach/attachment.h"
 #include "core/base/secret_lines.h"
 #include "core/base/words.h"
-#include "core/scenario/words/command_text.h"
+#include "core/language/command_text.h"
 
 namespace hw::attach {
 namespace {

@@ -11,7 +11,7 @@
 #include "core/protocol/generated/inspect.h"
 #include "core/protocol/generated/offsets.h"
 #include "core/remote/connection.h"
-#include "core/scenario/words/offset_target.h"
+#include "core/language/offset_target.h"
 
 namespace hw::attach {
 namespace {

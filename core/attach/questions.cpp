@@ -13,8 +13,8 @@
 #include "core/importer/layout.h"
 #include "core/importer/read_live.h"
 #include "core/importer/session.h"
-#include "core/scenario/words/command_text.h"
-#include "core/scenario/words/with_preset.h"
+#include "core/language/command_text.h"
+#include "core/language/with_preset.h"
 
 namespace hw::attach {
 namespace {

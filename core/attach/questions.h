@@ -3,7 +3,7 @@
 
 #include "core/attach/course.h"
 #include "core/attach/pictures.h"
-#include "core/scenario/run/session.h"
+#include "core/scenario/session/session.h"
 
 namespace hw::attach {
 

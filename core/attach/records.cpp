@@ -6,7 +6,7 @@
 #include "core/cluster/world/batch_bytes.h"
 #include "core/remote/coroutines.h"
 #include "core/remote/reading.h"
-#include "core/scenario/describe/describe.h"
+#include "core/console/describe/describe.h"
 
 namespace hw::attach {
 // Not without a name: what lives across a wait is a part of functions that others know.

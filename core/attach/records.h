@@ -9,7 +9,7 @@
 #include "core/api/records.h"
 #include "core/attach/watcher.h"
 #include "core/remote/reading.h"
-#include "core/scenario/run/session.h"
+#include "core/scenario/session/session.h"
 
 namespace hw::attach {
 

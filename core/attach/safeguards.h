@@ -7,7 +7,7 @@
 #include <boost/asio/awaitable.hpp>
 
 #include "core/attach/admin_reads.h"
-#include "core/scenario/words/tool_call.h"
+#include "core/console/tools/tool_call.h"
 
 namespace hw::attach {
 

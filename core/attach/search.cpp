@@ -16,7 +16,7 @@
 #include "core/cluster/world/batch_bytes.h"
 #include "core/remote/coroutines.h"
 #include "core/remote/survey.h"
-#include "core/scenario/describe/describe.h"
+#include "core/console/describe/describe.h"
 
 namespace hw::attach {
 // The namespace has a name because coroutine frames of functions with external linkage hold these types.

@@ -11,8 +11,8 @@
 
 #include <fmt/format.h>
 
-#include "core/base/command_input.h"
-#include "core/base/command_reader.h"
+#include "core/console/paste/command_input.h"
+#include "core/console/paste/command_reader.h"
 #include "core/base/printable.h"
 #include "core/base/search.h"
 #include "core/base/strings.h"

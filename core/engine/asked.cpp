@@ -5,8 +5,8 @@
 
 #include "core/base/words.h"
 #include "core/engine/engine.h"
-#include "core/scenario/run/compare.h"
-#include "core/scenario/run/session_file.h"
+#include "core/scenario/compare/compare.h"
+#include "core/scenario/saved/session_file.h"
 #include "core/system/output_file.h"
 
 namespace hw::engine {

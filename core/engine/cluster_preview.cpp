@@ -5,7 +5,7 @@
 #include "core/explain/racks.h"
 #include "core/picture/snapshot_builder.h"
 #include "core/planner/replica_planner.h"
-#include "core/scenario/run/session.h"
+#include "core/scenario/session/session.h"
 
 namespace hw::api {
 namespace {

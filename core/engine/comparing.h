@@ -6,7 +6,7 @@
 #include <string>
 
 #include "core/engine/desk.h"
-#include "core/scenario/run/compare.h"
+#include "core/scenario/compare/compare.h"
 
 namespace hw::engine {
 

@@ -9,8 +9,9 @@
 #include "core/base/words.h"
 #include "core/analysis/record_way.h"
 #include "core/cluster/clients/producer.h"
-#include "core/scenario/run/terminal.h"
-#include "core/scenario/words/command_text.h"
+#include "core/console/lines/parse_line.h"
+#include "core/console/terminal/terminal.h"
+#include "core/language/command_text.h"
 
 namespace hw::engine {
 namespace {

@@ -17,7 +17,7 @@
 #include "core/engine/travel.h"
 #include "core/analysis/digest.h"
 #include "core/importer/session.h"
-#include "core/scenario/run/session_file.h"
+#include "core/scenario/saved/session_file.h"
 #include "core/system/memory_guard.h"
 
 namespace hw::scenario::terminal {

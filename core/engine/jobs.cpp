@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "core/base/words.h"
-#include "core/scenario/words/command_text.h"
+#include "core/language/command_text.h"
 
 namespace hw::engine {
 

@@ -9,7 +9,7 @@
 
 #include "core/api/host.h"
 #include "core/engine/travel.h"
-#include "core/scenario/run/wait.h"
+#include "core/console/lines/wait.h"
 
 namespace hw::engine {
 

@@ -5,7 +5,7 @@
 
 #include "core/cluster/top/client_experience.h"
 #include "core/history/user_action.h"
-#include "core/scenario/words/command_text.h"
+#include "core/language/command_text.h"
 
 namespace hw::engine {
 namespace {

@@ -6,7 +6,7 @@
 
 #include "core/engine/desk.h"
 #include "core/history/course.h"
-#include "core/scenario/run/remedies.h"
+#include "core/scenario/fixes/remedies.h"
 
 namespace hw::engine {
 

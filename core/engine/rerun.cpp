@@ -4,7 +4,7 @@
 
 #include "core/base/words.h"
 #include "core/history/user_action.h"
-#include "core/scenario/words/command_text.h"
+#include "core/language/command_text.h"
 
 namespace hw::engine {
 

@@ -7,7 +7,7 @@
 #include "core/api/host.h"
 #include "core/engine/desk.h"
 #include "core/history/course.h"
-#include "core/scenario/run/other_settings.h"
+#include "core/scenario/compare/other_settings.h"
 
 namespace hw::engine {
 

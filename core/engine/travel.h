@@ -16,7 +16,7 @@
 #include "core/engine/undo.h"
 #include "core/history/timeline.h"
 #include "core/history/user_action.h"
-#include "core/scenario/run/session.h"
+#include "core/scenario/session/session.h"
 
 namespace hw::engine {
 

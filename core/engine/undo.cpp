@@ -5,7 +5,7 @@
 
 #include "core/engine/engine.h"
 #include "core/history/user_action.h"
-#include "core/scenario/run/fresh_start.h"
+#include "core/scenario/session/fresh_start.h"
 
 namespace hw::engine {
 namespace {

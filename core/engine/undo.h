@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "core/history/timeline.h"
-#include "core/scenario/run/session.h"
+#include "core/scenario/session/session.h"
 
 namespace hw::engine {
 

@@ -14,7 +14,7 @@
 #include "core/cluster/settings/config.h"
 #include "core/importer/compose_table.h"
 #include "core/importer/pieces.h"
-#include "core/scenario/words/reader.h"
+#include "core/language/reader.h"
 
 namespace hw::importer::compose {
 namespace {

@@ -13,9 +13,9 @@
 
 #include "core/base/search.h"
 #include "core/base/strings.h"
+#include "core/console/lines/parse_line.h"
 #include "core/importer/pieces.h"
-#include "core/scenario/words/command_text.h"
-#include "core/scenario/words/tool_options.h"
+#include "core/console/tools/tool_options.h"
 
 namespace hw::importer::compose {
 namespace {

@@ -8,7 +8,7 @@
 #include "core/cluster/world/world.h"
 #include "core/importer/join_parts.h"
 #include "core/importer/pieces.h"
-#include "core/scenario/words/reader.h"
+#include "core/language/reader.h"
 
 namespace hw::importer {
 namespace {

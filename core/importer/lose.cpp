@@ -10,7 +10,7 @@
 #include "core/cluster/quorum/quorum.h"
 #include "core/cluster/world/controllers.h"
 #include "core/analysis/failure_run.h"
-#include "core/scenario/words/reader.h"
+#include "core/language/reader.h"
 
 namespace hw::importer {
 namespace {

@@ -19,7 +19,7 @@
 #include "core/importer/compose_topics.h"
 #include "core/importer/pieces.h"
 #include "core/importer/yaml_nodes.h"
-#include "core/scenario/words/command_text.h"
+#include "core/language/command_text.h"
 
 namespace hw::importer {
 namespace compose {

@@ -9,7 +9,7 @@
 #include "core/importer/describe_fields.h"
 #include "core/importer/pieces.h"
 #include "core/importer/wrapped.h"
-#include "core/scenario/words/reader.h"
+#include "core/language/reader.h"
 
 namespace hw::importer {
 namespace {

@@ -14,7 +14,7 @@
 #include "core/importer/read_live.h"
 #include "core/importer/reassign_tool.h"
 #include "core/importer/told.h"
-#include "core/scenario/words/command_text.h"
+#include "core/language/command_text.h"
 
 namespace hw::importer {
 namespace {

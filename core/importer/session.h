@@ -3,7 +3,7 @@
 
 #include "core/api/imported.h"
 #include "core/importer/layout.h"
-#include "core/scenario/run/session.h"
+#include "core/scenario/session/session.h"
 
 namespace hw::importer {
 

@@ -11,7 +11,7 @@
 #include "core/cluster/model/partition_change.h"
 #include "core/cluster/world/world.h"
 #include "core/importer/plan.h"
-#include "core/scenario/describe/describe.h"
+#include "core/console/describe/describe.h"
 
 namespace hw::importer {
 namespace {

@@ -17,9 +17,9 @@
 #include "core/importer/same_form.h"
 #include "core/importer/session.h"
 #include "core/importer/told.h"
-#include "core/scenario/run/output_paths.h"
-#include "core/scenario/words/command_text.h"
-#include "core/scenario/words/with_preset.h"
+#include "core/scenario/play/output_paths.h"
+#include "core/language/command_text.h"
+#include "core/language/with_preset.h"
 #include "core/system/output_file.h"
 
 namespace hw::importer {

@@ -10,7 +10,7 @@
 #include "core/base/search.h"
 #include "core/base/words.h"
 #include "core/lab/executor.h"
-#include "core/scenario/words/command_text.h"
+#include "core/language/command_text.h"
 
 namespace hw::lab {
 namespace {

@@ -5,7 +5,7 @@
 #include <iosfwd>
 #include <string>
 
-#include "core/scenario/run/check.h"
+#include "core/scenario/check/check.h"
 
 namespace hw::lab {
 

@@ -8,7 +8,7 @@
 #include <re2/re2.h>
 
 #include "core/base/search.h"
-#include "core/scenario/words/reader.h"
+#include "core/language/reader.h"
 
 namespace hw::lab {
 namespace {

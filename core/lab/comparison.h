@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "core/scenario/run/session.h"
+#include "core/scenario/session/session.h"
 
 namespace hw::lab {
 

@@ -14,7 +14,7 @@
 #include "core/lab/host.h"
 #include "core/lab/shared.h"
 #include "core/lab/tool.h"
-#include "core/scenario/words/command_text.h"
+#include "core/language/command_text.h"
 
 namespace hw::lab {
 namespace {

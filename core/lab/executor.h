@@ -10,7 +10,7 @@
 
 #include "core/attach/host.h"
 #include "core/lab/comparison.h"
-#include "core/scenario/run/play.h"
+#include "core/scenario/play/play.h"
 
 namespace hw::lab {
 

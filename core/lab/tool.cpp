@@ -18,7 +18,7 @@
 #include "core/cluster/settings/rules.h"
 #include "core/lab/allowed_settings.h"
 #include "core/lab/shared.h"
-#include "core/scenario/words/command_text.h"
+#include "core/language/command_text.h"
 #include "core/system/system.h"
 
 namespace hw::lab {

@@ -7,7 +7,7 @@
 #include <string>
 
 #include "core/lab/host.h"
-#include "core/scenario/run/play.h"
+#include "core/scenario/play/play.h"
 
 namespace hw::lab {
 

@@ -14,7 +14,7 @@
 #include "core/picture/message_picture.h"
 #include "core/picture/obstacle_picture.h"
 #include "core/picture/records_picture.h"
-#include "core/scenario/words/command_text.h"
+#include "core/language/command_text.h"
 
 namespace hw::api {
 namespace {

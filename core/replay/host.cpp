@@ -16,8 +16,8 @@
 #include "core/replay/read_incident.h"
 #include "core/replay/replay_file.h"
 #include "core/replay/simulation.h"
-#include "core/scenario/run/host_words.h"
-#include "core/scenario/run/output_paths.h"
+#include "core/console/lines/host_words.h"
+#include "core/scenario/play/output_paths.h"
 #include "core/system/output_file.h"
 
 namespace hw::replay {

@@ -9,7 +9,7 @@
 #include "core/base/search.h"
 #include "core/explain/ancestry.h"
 #include "core/replay/moments.h"
-#include "core/scenario/words/command_text.h"
+#include "core/language/command_text.h"
 
 namespace hw::replay {
 namespace {

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "core/replay/timeline.h"
-#include "core/scenario/run/session.h"
+#include "core/scenario/session/session.h"
 
 namespace hw::replay {
 

@@ -11,7 +11,7 @@
 #include "core/importer/layout.h"
 #include "core/replay/moments.h"
 #include "core/replay/wall_time.h"
-#include "core/scenario/words/with_preset.h"
+#include "core/language/with_preset.h"
 
 namespace hw::replay {
 namespace {

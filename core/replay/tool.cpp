@@ -14,8 +14,8 @@
 #include "core/replay/replay_file.h"
 #include "core/replay/simulation.h"
 #include "core/replay/wall_time.h"
-#include "core/scenario/run/output_paths.h"
-#include "core/scenario/words/command_text.h"
+#include "core/scenario/play/output_paths.h"
+#include "core/language/command_text.h"
 #include "core/system/output_file.h"
 
 namespace hw::replay {

@@ -18,7 +18,7 @@
 #include "core/base/words.h"
 #include "core/engine/engine.h"
 #include "core/engine/mailbox.h"
-#include "core/scenario/words/command_text.h"
+#include "core/language/command_text.h"
 #include "core/server/address.h"
 #include "core/server/listeners.h"
 #include "core/server/session_files.h"

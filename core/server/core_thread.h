@@ -6,7 +6,7 @@
 #include <memory>
 
 #include "core/api/host.h"
-#include "core/scenario/run/session.h"
+#include "core/scenario/session/session.h"
 #include "core/server/listeners.h"
 
 namespace hw::engine {

@@ -8,13 +8,13 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "core/base/command_reader.h"
+#include "core/console/paste/command_reader.h"
 #include "core/base/decode.h"
 #include "core/base/json.h"
 #include "core/base/printable.h"
 #include "core/base/secrets.h"
 #include "core/remote/address.h"
-#include "core/scenario/run/play.h"
+#include "core/scenario/play/play.h"
 #include "core/server/desk.h"
 
 namespace hw::server {

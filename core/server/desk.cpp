@@ -3,7 +3,7 @@
 #include <boost/asio/post.hpp>
 
 #include "core/tool_text/found_text.h"
-#include "core/base/command_input.h"
+#include "core/console/paste/command_input.h"
 #include "core/base/json.h"
 #include "core/base/printable.h"
 #include "core/base/secrets.h"

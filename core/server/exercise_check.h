@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "core/scenario/run/play.h"
+#include "core/scenario/play/play.h"
 
 namespace hw::server {
 

@@ -3,7 +3,7 @@
 
 #include <memory>
 
-#include "core/scenario/run/play.h"
+#include "core/scenario/play/play.h"
 
 namespace hw::server {
 

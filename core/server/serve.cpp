@@ -5,16 +5,16 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "core/base/command_input.h"
+#include "core/console/lines/parse_line.h"
+#include "core/console/paste/command_input.h"
 #include "core/base/search.h"
 #include "core/base/secrets.h"
 #include "core/base/strings.h"
 #include "core/cluster/settings/rules.h"
 #include "core/cluster/settings/setting_views.h"
-#include "core/scenario/words/command_text.h"
-#include "core/scenario/words/lexer.h"
-#include "core/scenario/words/reader.h"
-#include "core/scenario/words/spelling.h"
+#include "core/language/lexer.h"
+#include "core/language/reader.h"
+#include "core/language/spelling.h"
 #include "core/system/memory_limit.h"
 #include "core/system/system.h"
 

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "core/api/host.h"
-#include "core/scenario/run/session.h"
+#include "core/scenario/session/session.h"
 #include "core/server/listeners.h"
 #include "core/server/secure.h"
 

@@ -11,10 +11,10 @@
 
 #include "core/base/json.h"
 #include "core/cluster/settings/ignored_settings.h"
+#include "core/console/lines/parse_line.h"
 #include "core/engine/engine.h"
 #include "core/remote/address.h"
-#include "core/scenario/run/output_paths.h"
-#include "core/scenario/words/command_text.h"
+#include "core/scenario/play/output_paths.h"
 #include "core/server/address.h"
 #include "core/server/control_port.h"
 #include "core/server/core_thread.h"

@@ -11,7 +11,7 @@
 #include <string>
 
 #include "core/api/host.h"
-#include "core/scenario/run/session_file.h"
+#include "core/scenario/saved/session_file.h"
 
 namespace hw::server {
 

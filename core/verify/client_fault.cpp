@@ -4,7 +4,7 @@
 #include <mutex>
 
 #include "core/base/search.h"
-#include "core/scenario/describe/describe.h"
+#include "core/console/describe/describe.h"
 #include "core/server/core_thread.h"
 #include "core/verify/checks.h"
 #include "core/verify/fault_run.h"

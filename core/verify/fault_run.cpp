@@ -5,8 +5,8 @@
 #include <fmt/format.h>
 
 #include "core/cluster/apis/shared/wire.h"
+#include "core/console/lines/parse_line.h"
 #include "core/protocol/generated/data.h"
-#include "core/scenario/words/command_text.h"
 
 namespace hw::verify {
 namespace {

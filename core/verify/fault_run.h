@@ -7,7 +7,7 @@
 #include <string>
 
 #include "core/engine/engine.h"
-#include "core/scenario/run/wait.h"
+#include "core/console/lines/wait.h"
 #include "core/verify/triggers.h"
 
 namespace hw::verify {

@@ -14,7 +14,7 @@
 #include "core/base/search.h"
 #include "core/base/sort.h"
 #include "core/base/strings.h"
-#include "core/scenario/run/junit.h"
+#include "core/scenario/play/junit.h"
 #include "core/system/command_line.h"
 #include "core/verify/fixes.h"
 

@@ -9,7 +9,7 @@
 #include "core/base/secrets.h"
 #include "core/base/strings.h"
 #include "core/base/text_lines.h"
-#include "core/scenario/run/play.h"
+#include "core/scenario/play/play.h"
 #include "core/system/command_line.h"
 #include "core/verify/application.h"
 

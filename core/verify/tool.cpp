@@ -11,7 +11,7 @@
 
 #include "core/base/checks_throw.h"
 #include "core/base/printable.h"
-#include "core/scenario/run/output_paths.h"
+#include "core/scenario/play/output_paths.h"
 #include "core/system/output_file.h"
 #include "core/system/system.h"
 #include "core/verify/outputs.h"

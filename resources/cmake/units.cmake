@@ -42,13 +42,16 @@ hw_unit(analysis HOT
   analysis/failure_run.cpp analysis/foresight.cpp analysis/stalled_producers.cpp analysis/what_if_copy.cpp)
 hw_unit(analysis COLD analysis)
 
+hw_unit(console HOT console/lines/wait.cpp console/lines/wait_for.cpp console/paste)
+hw_unit(console COLD console/terminal console/shell)
+hw_unit(console COLD console/describe console/lines console/tools language)
+
 hw_unit(scenario HOT
-  scenario/run/session.cpp scenario/run/session_stream.cpp scenario/run/wait.cpp scenario/run/wait_for.cpp
+  scenario/session/session.cpp scenario/saved/session_stream.cpp
   importer/describe_fields.cpp importer/large_input.cpp importer/pieces.cpp importer/read.cpp importer/read_describe.cpp
   importer/wrapped.cpp)
-hw_unit(scenario COLD scenario/run/terminal*.cpp scenario/words/shell_*.cpp)
 hw_unit(scenario COLD importer)
-hw_unit(scenario COLD scenario/run scenario/describe scenario/words)
+hw_unit(scenario COLD scenario/*/*.cpp)
 
 hw_unit(engine HOT
   picture

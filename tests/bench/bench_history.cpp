@@ -4,7 +4,7 @@
 #include <chrono>
 
 #include "core/history/timeline.h"
-#include "core/scenario/run/session.h"
+#include "core/scenario/session/session.h"
 #include "lines.h"
 #include "heap.h"
 

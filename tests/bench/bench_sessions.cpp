@@ -6,7 +6,7 @@
 #include <filesystem>
 
 #include "core/base/random.h"
-#include "core/scenario/run/session_file.h"
+#include "core/scenario/saved/session_file.h"
 #include "recorded_run.h"
 
 namespace {

@@ -3,8 +3,8 @@
 
 #include <sstream>
 
-#include "core/scenario/run/check.h"
-#include "core/scenario/run/session.h"
+#include "core/scenario/check/check.h"
+#include "core/scenario/session/session.h"
 #include "heap.h"
 
 namespace {

@@ -2,9 +2,9 @@
 // Aims: at most 4 ms to paint 3 brokers x 6 partitions x RF 3 with packets, at most 16 ms for 100 brokers x 10,000 partitions, and for one
 // partition record by record, however long its log is.
 // Core before Qt, whose keywords (slots, signals) are ordinary names in core.
+#include "core/console/lines/parse_line.h"
 #include "core/picture/snapshot_builder.h"
-#include "core/scenario/run/session.h"
-#include "core/scenario/words/command_text.h"
+#include "core/scenario/session/session.h"
 
 #include <benchmark/benchmark.h>
 

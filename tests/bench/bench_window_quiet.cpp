@@ -2,7 +2,7 @@
 // whole program and how often the picture and everything around it is painted; asserts nothing.
 //   bench_window_quiet [SECONDS]    each state for so long (5)
 // Core before Qt, whose keywords (slots, signals) are ordinary names in core.
-#include "core/scenario/run/session.h"
+#include "core/scenario/session/session.h"
 #include "core/server/core_thread.h"
 
 #include <QApplication>

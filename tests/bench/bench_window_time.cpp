@@ -1,7 +1,7 @@
 // The whole window over 100 brokers x 10,000 partitions while time goes: how long the window stands still at worst between two rounds of
 // its event loop, and how long a person waits for a moment that was asked for. Prints; asserts nothing.
 // Core before Qt, whose keywords (slots, signals) are ordinary names in core.
-#include "core/scenario/run/session.h"
+#include "core/scenario/session/session.h"
 #include "core/server/core_thread.h"
 #include "lines.h"
 

@@ -9,13 +9,14 @@
 #include <variant>
 #include <vector>
 
-#include "core/scenario/run/lesson_file.h"
-#include "core/base/command_input.h"
+#include "core/console/lines/parse_line.h"
+#include "core/scenario/play/lesson_file.h"
+#include "core/console/paste/command_input.h"
 #include "core/base/decode.h"
 #include "core/base/printable.h"
 #include "core/base/text_lines.h"
-#include "core/scenario/run/play.h"
-#include "core/scenario/words/command_text.h"
+#include "core/scenario/play/play.h"
+#include "core/language/command_text.h"
 #include "tests/read_session.h"
 
 namespace hw::fuzz {

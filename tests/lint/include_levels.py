@@ -43,17 +43,28 @@ LEVELS = {
     "core/cluster/top": 15,
     "core/history": 16,
     "core/analysis": 17,
-    "core/scenario/words": 18,
-    "core/scenario/describe": 19,
-    "core/scenario/run": 20,
-    "core/importer": 21,
-    "core/picture": 21,
-    "core/engine": 22,
-    "core/server": 23,
-    "core/attach": 23,
-    "core/lab": 24,
-    "core/replay": 24,
-    "core/verify": 24,
+    "core/language": 18,
+    "core/console/shell": 19,
+    "core/console/paste": 20,
+    "core/console/tools": 21,
+    "core/console/describe": 22,
+    "core/console/lines": 23,
+    "core/console/terminal": 24,
+    "core/scenario/fixes": 25,
+    "core/scenario/session": 26,
+    "core/scenario/play": 27,
+    "core/scenario/check": 28,
+    "core/scenario/compare": 28,
+    "core/scenario/editor": 28,
+    "core/scenario/saved": 28,
+    "core/importer": 29,
+    "core/picture": 29,
+    "core/engine": 30,
+    "core/server": 31,
+    "core/attach": 31,
+    "core/lab": 32,
+    "core/replay": 32,
+    "core/verify": 32,
 
     "ui/theme": 0,
     "ui/language": 1,
@@ -80,9 +91,11 @@ LEVELS = {
 # without a line the file goes.
 OWED = "tests/lint/levels_owed.txt"
 UI_MAY = ("core/api/", "core/base/", "core/explain/", "core/system/", "ui/", "resources/",
-          "core/cluster/settings/setting_views.h", "core/engine/rack_layout.h", "core/scenario/run/host_words.h",
-          "core/scenario/run/lesson_draft.h", "core/scenario/run/lesson_file.h", "core/scenario/run/link.h", "core/scenario/run/next_words.h")
-APP_MAY = ("core/api/", "core/base/", "core/importer/", "core/scenario/", "core/server/", "core/attach/", "core/lab/", "core/replay/", "core/verify/", "ui/", "app/")
+          "core/cluster/settings/setting_views.h", "core/engine/rack_layout.h", "core/console/lines/host_words.h",
+          "core/console/lines/next_words.h", "core/console/paste/command_input.h", "core/scenario/editor/lesson_draft.h",
+          "core/scenario/play/lesson_file.h", "core/scenario/play/link.h")
+APP_MAY = ("core/api/", "core/base/", "core/importer/", "core/language/", "core/console/", "core/scenario/", "core/server/",
+           "core/attach/", "core/lab/", "core/replay/", "core/verify/", "ui/", "app/")
 THREADS = {"thread", "mutex", "shared_mutex", "condition_variable", "future", "semaphore", "latch", "barrier", "stop_token",
            "chrono", "ctime", "time.h", "sys/time.h", "sys/socket.h", "netinet/in.h"}
 

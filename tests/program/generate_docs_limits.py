@@ -27,10 +27,10 @@ TABLES: dict[str, list[tuple[str, ...]]] = {
         ("Controllers", "{core/cluster/top/cluster.cpp kControllersMax count}"),
         ("Partitions", "{core/cluster/controller/controller_admin.cpp kPartitionsMax count}"),
         ("Replicas", "{core/cluster/controller/controller_admin.cpp kReplicasMax count}"),
-        ("Records in one `produce`", "{core/scenario/words/parse_clients.cpp kMostRecords count}"),
-        ("Duration in a command other than `events`", "{core/scenario/words/reader.h kLongestWait hours}"),
+        ("Records in one `produce`", "{core/language/parse_clients.cpp kMostRecords count}"),
+        ("Duration in a command other than `events`", "{core/language/reader.h kLongestWait hours}"),
         ("`lag`, `delay` or `jitter`", "{core/cluster/top/execute.cpp kFaultMax hours}"),
-        ("`delay=` of an `inject` rule", "{core/scenario/words/reader.h kLongestWait hours}"),
+        ("`delay=` of an `inject` rule", "{core/language/reader.h kLongestWait hours}"),
         ("Injection rules", "{core/cluster/apis/gate/injection.cpp kInjectionRulesMax count}"),
         (
             "Event log",
@@ -40,21 +40,21 @@ TABLES: dict[str, list[tuple[str, ...]]] = {
         ("Results of `find`", "The newest {core/analysis/find.h kFoundMax count}"),
         (
             "Runs in one `compare`",
-            "{core/scenario/run/compare.h kComparedRunsMax count}, with {app/program.cpp compare:--seeds count} seeds",
+            "{core/scenario/compare/compare.h kComparedRunsMax count}, with {app/program.cpp compare:--seeds count} seeds",
         ),
     ],
     "console": [
         ("Item", "Maximum"),
         ("Text in the window's input line", "{ui/docks/console_panel.cpp kPasteCharactersMax count} characters"),
-        ("Command, with its here-document", "{core/scenario/words/command_text.cpp kLongest bytes}"),
-        ("Programs that one line runs", "{core/scenario/words/shell_limits.h kCommandsMax count}"),
-        ("Words of one program or loop", "{core/scenario/words/shell_limits.h kWordsMax count}"),
-        ("Word or variable", "{core/scenario/words/shell_limits.h kWordBytesMax bytes}"),
-        ("Levels of loops, groups and substitutions", "{core/scenario/words/shell_limits.h kNestingMax count}"),
-        ("Pipe or file", "{core/scenario/words/shell_limits.h kPipeBytesMax bytes}"),
-        ("All files and variables", "{core/scenario/words/shell_limits.h kStoredBytesMax bytes}"),
-        ("All text that one line makes", "{core/scenario/words/shell_limits.h kLineTextBytesMax bytes}"),
-        ("Line that the console producer reads", "{core/scenario/words/shell_limits.h kRecordBytesMax bytes}"),
+        ("Command, with its here-document", "{core/console/lines/parse_line.cpp kLongest bytes}"),
+        ("Programs that one line runs", "{core/console/shell/shell_limits.h kCommandsMax count}"),
+        ("Words of one program or loop", "{core/console/shell/shell_limits.h kWordsMax count}"),
+        ("Word or variable", "{core/console/shell/shell_limits.h kWordBytesMax bytes}"),
+        ("Levels of loops, groups and substitutions", "{core/console/shell/shell_limits.h kNestingMax count}"),
+        ("Pipe or file", "{core/console/shell/shell_limits.h kPipeBytesMax bytes}"),
+        ("All files and variables", "{core/console/shell/shell_limits.h kStoredBytesMax bytes}"),
+        ("All text that one line makes", "{core/console/shell/shell_limits.h kLineTextBytesMax bytes}"),
+        ("Line that the console producer reads", "{core/console/shell/shell_limits.h kRecordBytesMax bytes}"),
         ("Records of a performance test", "{core/cluster/clients/tools.h kPerfRecordsMax count}"),
     ],
     "clients": [
@@ -128,23 +128,23 @@ TABLES: dict[str, list[tuple[str, ...]]] = {
     ],
     "files": [
         ("Item", "Maximum"),
-        ("Scenario file", "{core/scenario/run/scenario_file.cpp kLargestFile bytes}"),
+        ("Scenario file", "{core/scenario/play/scenario_file.cpp kLargestFile bytes}"),
         (
             "Scenario lines",
-            "{core/scenario/run/expected_output.h kMaxScenarioLines count} lines of "
-            "{core/scenario/words/command_text.cpp kLongest bytes}, or "
-            "{core/scenario/words/command_text.cpp kLongestTopicCreate bytes} for `topic create`",
+            "{core/scenario/play/expected_output.h kMaxScenarioLines count} lines of "
+            "{core/console/lines/parse_line.cpp kLongest bytes}, or "
+            "{core/console/lines/parse_line.cpp kLongestTopicCreate bytes} for `topic create`",
         ),
         (
             "Session, after decompression",
-            "{core/scenario/run/session_stream.h kSessionBytesMax bytes}, {core/scenario/run/session_stream.h kSessionBranchesMax "
-            "count} branches, and {core/scenario/run/session_stream.h kSessionLineBytesMax bytes} per line",
+            "{core/scenario/saved/session_stream.h kSessionBytesMax bytes}, {core/scenario/saved/session_stream.h kSessionBranchesMax "
+            "count} branches, and {core/scenario/saved/session_stream.h kSessionLineBytesMax bytes} per line",
         ),
         ("Lesson file in the window", "{ui/lessons/lesson_library.cpp kLargestLesson bytes}"),
         (
             "Link",
-            "{core/scenario/run/link.h kLinkLengthMax count} characters, "
-            "and {core/scenario/run/link.h kLinkedBytesMax bytes} after decompression",
+            "{core/scenario/play/link.h kLinkLengthMax count} characters, "
+            "and {core/scenario/play/link.h kLinkedBytesMax bytes} after decompression",
         ),
         ("Input of `import`, not counting log messages", "{core/importer/large_input.cpp kKeptBytesMax bytes}"),
         ("Unrecognized text in an input of `import`", "{core/importer/large_input.cpp kUnmarkedBytesMax bytes}"),

@@ -94,7 +94,7 @@ class Simulation(InAFolder):
         controllers = constant("core/cluster/top/cluster.cpp", "kControllersMax")
         partitions = constant("core/cluster/controller/controller_admin.cpp", "kPartitionsMax")
         replicas = constant("core/cluster/controller/controller_admin.cpp", "kReplicasMax")
-        records = constant("core/scenario/words/parse_clients.cpp", "kMostRecords")
+        records = constant("core/language/parse_clients.cpp", "kMostRecords")
         start = "cluster brokers=4\ntopic create t partitions=1 replication=3\n"
         for text, naming in (
             (f"cluster brokers={brokers + 1}", brokers),
@@ -107,23 +107,23 @@ class Simulation(InAFolder):
                 f"{replicas} replicas",
             ),
             (f"{start}produce t count={records + 1}", records),
-            (f"{start}advance {constant('core/scenario/words/reader.h', 'kLongestWait') + 1}s", "24h"),
+            (f"{start}advance {constant('core/language/reader.h', 'kLongestWait') + 1}s", "24h"),
             (f"{start}lag broker 1 {constant('core/cluster/top/execute.cpp', 'kFaultMax') + 1}s", "(1 ?h|one hour)"),
             (f"{start}delay app->1 {constant('core/cluster/top/execute.cpp', 'kFaultMax') + 1}s", "1 hour"),
-            (f"{start}inject Produce delay={constant('core/scenario/words/reader.h', 'kLongestWait') + 1}s", "24h"),
+            (f"{start}inject Produce delay={constant('core/language/reader.h', 'kLongestWait') + 1}s", "24h"),
         ):
             with self.subTest(text[-50:]):
                 self.refuses(naming, "play", self.write(text + "\n"))
 
     def test_an_injection_rule_takes_the_longest_duration(self):
-        seconds = constant("core/scenario/words/reader.h", "kLongestWait")
+        seconds = constant("core/language/reader.h", "kLongestWait")
         status, output = self.run_capped("play", self.write(f"cluster brokers=3\ninject Produce delay={seconds}s\n"))
         self.assertEqual(status, 0, output)
 
     def test_options(self):
         file = self.write("cluster brokers=3\ntopic create t partitions=1 replication=3\nproduce t\n")
         seeds = constant("app/program.cpp", "compare:--seeds")
-        runs = constant("core/scenario/run/compare.h", "kComparedRunsMax")
+        runs = constant("core/scenario/compare/compare.h", "kComparedRunsMax")
         values = ",".join(map(str, range(runs // seeds + 1)))
         self.refuses(f"{runs} runs", "compare", file, "--vary", f"linger.ms={values}", "--seeds", str(seeds))
         self.refuses(seeds, "compare", file, "--vary", "acks=1,all", "--seeds", str(seeds + 1))
@@ -145,22 +145,22 @@ class Export(InAFolder):
 
 class Files(InAFolder):
     def test_scenario_size(self):
-        size = constant("core/scenario/run/scenario_file.cpp", "kLargestFile")
+        size = constant("core/scenario/play/scenario_file.cpp", "kLargestFile")
         os.truncate(self.folder / self.write("cluster brokers=3\n"), size + 1)
         self.refuses(size, "play", "input")
 
     def test_scenario_lines(self):
-        lines = constant("core/scenario/run/expected_output.h", "kMaxScenarioLines")
+        lines = constant("core/scenario/play/expected_output.h", "kMaxScenarioLines")
         self.refuses(f"{lines} lines", "play", self.write("\n" * lines + "cluster brokers=3\n"))
-        length = constant("core/scenario/words/command_text.cpp", "kLongest")
+        length = constant("core/console/lines/parse_line.cpp", "kLongest")
         self.refuses(length, "play", self.write("cluster brokers=3\nfind " + "x" * length + "\n"))
 
     def test_link(self):
         text = "cluster brokers=3\n" + "".join(f"# {os.urandom(30).hex()}\n" for _ in range(400))
-        self.refuses(constant("core/scenario/run/link.h", "kLinkLengthMax"), "link", self.write(text))
+        self.refuses(constant("core/scenario/play/link.h", "kLinkLengthMax"), "link", self.write(text))
 
     def test_a_link_that_decompresses_to_too_much_is_not_called_damaged(self):
-        size = constant("core/scenario/run/link.h", "kLinkedBytesMax")
+        size = constant("core/scenario/play/link.h", "kLinkedBytesMax")
         packed = gzip.compress(b"cluster brokers=3\n".ljust(size + 1, b"\n"))
         self.refuses(f"limit of {size // MIB} MiB", "play", "highwater:1/" + base64.urlsafe_b64encode(packed).decode().rstrip("="))
 

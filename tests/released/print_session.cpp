@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "core/scenario/run/session_file.h"
+#include "core/scenario/saved/session_file.h"
 #include "core/system/system.h"
 #include "lines.h"
 

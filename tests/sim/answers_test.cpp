@@ -15,7 +15,7 @@
 #include "core/analysis/why.h"
 #include "core/base/words.h"
 #include "core/cluster/settings/rules.h"
-#include "core/scenario/words/command_text.h"
+#include "core/console/lines/parse_line.h"
 #include "tests/sim/random_actions.h"
 
 namespace hw::tests::experiment::answers_test {

@@ -7,7 +7,7 @@
 #include <fmt/format.h>
 
 #include "core/history/state_hash.h"
-#include "core/scenario/words/command_text.h"
+#include "core/language/command_text.h"
 #include "tests/core_by_hand.h"
 #include "tests/lines.h"
 #include "tests/seeds.h"

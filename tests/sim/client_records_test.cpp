@@ -8,7 +8,7 @@
 #include <gtest/gtest.h>
 
 #include "core/cluster/top/client_waits.h"
-#include "core/scenario/words/command_text.h"
+#include "core/console/lines/parse_line.h"
 #include "tests/sim/table_actions.h"
 
 namespace hw::tests::experiment::client_records_test {

@@ -6,8 +6,8 @@
 
 #include "core/history/state_hash.h"
 #include "core/history/timeline.h"
-#include "core/scenario/run/play.h"
-#include "core/scenario/run/session.h"
+#include "core/scenario/play/play.h"
+#include "core/scenario/session/session.h"
 #include "lines.h"
 #include "where.h"
 #include "tests/seeds.h"

@@ -8,7 +8,7 @@
 #include <gtest/gtest.h>
 
 #include "core/analysis/foresight.h"
-#include "core/scenario/run/check.h"
+#include "core/scenario/check/check.h"
 #include "tests/seeds.h"
 
 namespace hw::history {

@@ -21,7 +21,7 @@
 #include "core/cluster/apis/gate/frames.h"
 #include "core/engine/engine.h"
 #include "core/picture/snapshot_builder.h"
-#include "core/scenario/words/command_text.h"
+#include "core/language/command_text.h"
 #include "tests/fuzz/plausible.h"
 #include "tests/seeds.h"
 

@@ -5,7 +5,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "core/scenario/words/command_text.h"
+#include "core/console/lines/parse_line.h"
 #include "tests/sim/random_actions.h"
 
 namespace hw::tests::experiment::losses_test {

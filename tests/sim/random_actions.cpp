@@ -9,8 +9,8 @@
 #include <gtest/gtest.h>
 #include <sstream>
 
+#include "core/console/lines/parse_line.h"
 #include "core/picture/snapshot_builder.h"
-#include "core/scenario/words/command_text.h"
 #include "tests/seeds.h"
 
 namespace hw::tests::experiment {

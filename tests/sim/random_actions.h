@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "core/api/snapshot.h"
-#include "core/scenario/run/session.h"
+#include "core/scenario/session/session.h"
 
 namespace hw::tests::experiment {
 

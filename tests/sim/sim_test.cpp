@@ -6,7 +6,7 @@
 #include "core/api/event.h"
 #include "core/base/check.h"
 #include "core/cluster/top/cluster.h"
-#include "core/scenario/run/check.h"
+#include "core/scenario/check/check.h"
 #include "lines.h"
 #include "tests/seeds.h"
 

@@ -7,11 +7,11 @@
 
 #include "core/api/snapshot_lookup.h"
 #include "core/attach/course.h"
+#include "core/console/lines/parse_line.h"
 #include "core/explain/situation.h"
 #include "core/explain/story_lanes.h"
 #include "core/history/story_recorder.h"
 #include "core/picture/snapshot_builder.h"
-#include "core/scenario/words/command_text.h"
 #include "tests/sim/random_actions.h"
 
 namespace hw::tests::experiment::views_test {

@@ -14,7 +14,7 @@
 
 #include "core/attach/host.h"
 #include "core/attach/tool.h"
-#include "core/scenario/run/host_words.h"
+#include "core/console/lines/host_words.h"
 #include "core/server/core_thread.h"
 #include "lines.h"
 #include "unit/attached_console.h"

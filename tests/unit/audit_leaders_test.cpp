@@ -3,8 +3,8 @@
 #include <gtest/gtest.h>
 
 #include "core/cluster/top/cluster.h"
-#include "core/scenario/run/session.h"
-#include "core/scenario/words/command_text.h"
+#include "core/console/lines/parse_line.h"
+#include "core/scenario/session/session.h"
 
 namespace hw::audit_leaders_test {
 

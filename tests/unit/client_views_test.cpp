@@ -8,9 +8,10 @@
 #include "core/base/catalog.h"
 #include "core/base/partitioner.h"
 #include "core/base/random.h"
+#include "core/console/lines/parse_line.h"
 #include "core/explain/log_landmarks.h"
 #include "core/picture/snapshot_builder.h"
-#include "core/scenario/words/command_text.h"
+#include "core/language/command_text.h"
 #include "unit/clients_run.h"
 
 namespace hw::api {

@@ -8,7 +8,7 @@
 #include "core/cluster/clients/consumer.h"
 #include "core/cluster/clients/producer.h"
 #include "core/cluster/top/cluster.h"
-#include "core/scenario/run/session.h"
+#include "core/scenario/session/session.h"
 #include "lines.h"
 
 namespace hw::test {

@@ -1,7 +1,7 @@
 // One scenario under several settings. The accident: followers fall behind, then the leader dies with what only it has.
 #include <gtest/gtest.h>
 
-#include "core/scenario/run/compare.h"
+#include "core/scenario/compare/compare.h"
 
 namespace hw::scenario {
 namespace compare_test {

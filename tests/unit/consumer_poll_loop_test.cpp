@@ -4,7 +4,7 @@
 #include "clients_run.h"
 #include "core/cluster/clients/consumer_parts.h"
 #include "core/picture/client_picture.h"
-#include "core/scenario/run/compare.h"
+#include "core/scenario/compare/compare.h"
 
 namespace hw {
 namespace consumer_poll_loop_test {

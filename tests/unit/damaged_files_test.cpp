@@ -12,9 +12,9 @@
 #include <sstream>
 
 #include "core/base/random.h"
-#include "core/scenario/run/play.h"
-#include "core/scenario/run/session_file.h"
-#include "core/scenario/words/command_text.h"
+#include "core/console/lines/parse_line.h"
+#include "core/scenario/play/play.h"
+#include "core/scenario/saved/session_file.h"
 #include "where.h"
 #include "tests/read_session.h"
 #include "tests/seeds.h"

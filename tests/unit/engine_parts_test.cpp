@@ -2,12 +2,12 @@
 // test turns the clock.
 #include <gmock/gmock.h>
 
+#include "core/console/lines/parse_line.h"
 #include "core/engine/jobs.h"
 #include "core/engine/pace.h"
 #include "core/engine/publisher.h"
 #include "core/engine/travel.h"
 #include "core/history/state_hash.h"
-#include "core/scenario/words/command_text.h"
 #include "lines.h"
 
 namespace hw::engine {

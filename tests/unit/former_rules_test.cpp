@@ -8,10 +8,10 @@
 #include <regex>
 
 #include "core/base/catalog.h"
-#include "core/scenario/run/link.h"
-#include "core/scenario/run/play.h"
-#include "core/scenario/run/session_file.h"
-#include "core/scenario/run/session_outcome.h"
+#include "core/scenario/play/link.h"
+#include "core/scenario/play/play.h"
+#include "core/scenario/saved/session_file.h"
+#include "core/scenario/saved/session_outcome.h"
 #include "lines.h"
 #include "read_session.h"
 #include "where.h"

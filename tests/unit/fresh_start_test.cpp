@@ -1,5 +1,5 @@
 // A fresh start keeps what the user built, and drops the faults and the records.
-#include "core/scenario/run/fresh_start.h"
+#include "core/scenario/session/fresh_start.h"
 
 #include <gmock/gmock.h>
 

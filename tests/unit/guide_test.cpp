@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "core/analysis/record_way.h"
-#include "core/scenario/run/remedies.h"
+#include "core/scenario/fixes/remedies.h"
 #include "core_by_hand.h"
 #include "lines.h"
 

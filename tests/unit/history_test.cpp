@@ -6,8 +6,8 @@
 #include "core/history/course.h"
 #include "core/history/state_hash.h"
 #include "core/picture/notice.h"
-#include "core/scenario/run/session.h"
-#include "core/scenario/words/command_text.h"
+#include "core/scenario/session/session.h"
+#include "core/language/command_text.h"
 #include "lines.h"
 
 namespace hw::history {

@@ -3,7 +3,8 @@
 #include <gtest/gtest.h>
 
 #include "core/analysis/why.h"
-#include "core/scenario/words/command_text.h"
+#include "core/console/lines/parse_line.h"
+#include "core/language/command_text.h"
 #include "unit/clients_run.h"
 
 namespace hw::history {

@@ -11,7 +11,7 @@
 #include <thread>
 
 #include "core/engine/mailbox.h"
-#include "core/scenario/run/host_words.h"
+#include "core/console/lines/host_words.h"
 #include "core/server/core_thread.h"
 #include "lines.h"
 

@@ -5,9 +5,9 @@
 #include <fstream>
 #include <nlohmann/json.hpp>
 
+#include "core/console/lines/parse_line.h"
 #include "core/importer/reassign_tool.h"
-#include "core/scenario/run/session.h"
-#include "core/scenario/words/command_text.h"
+#include "core/scenario/session/session.h"
 #include "core/system/system.h"
 #include "import_run.h"
 

@@ -8,13 +8,14 @@
 #include <tuple>
 
 #include "core/cluster/top/settled.h"
+#include "core/console/lines/parse_line.h"
 #include "core/importer/lose.h"
 #include "core/importer/plan.h"
 #include "core/importer/read.h"
 #include "core/importer/session.h"
 #include "core/importer/tool.h"
 #include "core/importer/worst_losses.h"
-#include "core/scenario/words/command_text.h"
+#include "core/language/command_text.h"
 #include "where.h"
 
 namespace hw::importer {

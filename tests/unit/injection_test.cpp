@@ -2,10 +2,11 @@
 #include <gmock/gmock.h>
 
 #include "core/base/checks_throw.h"
+#include "core/console/lines/parse_line.h"
 #include "core/protocol/error_response.h"
 #include "core/protocol/generated/offsets.h"
-#include "core/scenario/run/session.h"
-#include "core/scenario/words/command_text.h"
+#include "core/scenario/session/session.h"
+#include "core/language/command_text.h"
 #include "lines.h"
 
 namespace hw {

@@ -14,7 +14,7 @@
 #include "core/lab/allowed_settings.h"
 #include "core/lab/executor.h"
 #include "core/lab/tool.h"
-#include "core/scenario/run/link.h"
+#include "core/scenario/play/link.h"
 #include "core/system/system.h"
 #include "lines.h"
 

@@ -15,9 +15,9 @@
 #include <thread>
 
 #include "core/api/source.h"
+#include "core/console/lines/parse_line.h"
 #include "core/lab/cluster.h"
 #include "core/lab/tool.h"
-#include "core/scenario/words/command_text.h"
 #include "descriptors.h"
 
 namespace hw::lab {

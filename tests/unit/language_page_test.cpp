@@ -4,9 +4,9 @@
 
 #include <gmock/gmock.h>
 
-#include "core/scenario/run/next_words.h"
-#include "core/scenario/run/play.h"
-#include "core/scenario/words/command_text.h"
+#include "core/console/lines/next_words.h"
+#include "core/scenario/play/play.h"
+#include "core/language/command_text.h"
 #include "core/system/output_file.h"
 #include "where.h"
 

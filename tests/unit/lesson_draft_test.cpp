@@ -1,5 +1,5 @@
 // Properties of an edited lesson: saving changes no byte, and an edit changes only its own lines.
-#include "core/scenario/run/lesson_draft.h"
+#include "core/scenario/editor/lesson_draft.h"
 
 #include <gmock/gmock.h>
 

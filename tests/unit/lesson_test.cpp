@@ -6,10 +6,10 @@
 
 #include <gmock/gmock.h>
 
-#include "core/scenario/run/lesson_file.h"
-#include "core/scenario/run/lesson_draft.h"
+#include "core/scenario/play/lesson_file.h"
+#include "core/scenario/editor/lesson_draft.h"
 #include "core/explain/lesson_numbers.h"
-#include "core/scenario/run/play.h"
+#include "core/scenario/play/play.h"
 #include "where.h"
 
 namespace hw::scenario {

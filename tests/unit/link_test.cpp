@@ -1,7 +1,7 @@
 // A run as one line, and what becomes of lines on their way.
 #include <gmock/gmock.h>
 
-#include "core/scenario/run/link.h"
+#include "core/scenario/play/link.h"
 #include "core/base/random.h"
 #include "core/protocol/compression.h"
 #include "core/remote/scram.h"

@@ -1,7 +1,7 @@
 // Log directories and throttles in snapshots and suggested fixes.
 #include "clients_run.h"
 #include "core/picture/snapshot_builder.h"
-#include "core/scenario/run/remedies.h"
+#include "core/scenario/fixes/remedies.h"
 
 namespace hw::test {
 namespace log_dirs_picture_test {

@@ -19,7 +19,7 @@
 #include "core/history/state_hash.h"
 #include "core/log/packed_rows.h"
 #include "core/log/partition_log.h"
-#include "core/scenario/run/session_file.h"
+#include "core/scenario/saved/session_file.h"
 #include "core/system/system.h"
 #include "core_by_hand.h"
 #include "heap.h"

@@ -8,7 +8,7 @@
 #include <fmt/format.h>
 
 #include "core/analysis/what_if.h"
-#include "core/scenario/words/command_text.h"
+#include "core/console/lines/parse_line.h"
 #include "core/server/core_thread.h"
 #include "lines.h"
 

@@ -5,7 +5,7 @@
 #include <fmt/format.h>
 
 #include "core/cluster/world/controllers.h"
-#include "core/scenario/run/remedies.h"
+#include "core/scenario/fixes/remedies.h"
 #include "lines.h"
 
 namespace hw {

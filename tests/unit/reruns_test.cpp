@@ -3,7 +3,7 @@
 
 #include <gmock/gmock.h>
 
-#include "core/scenario/run/compare.h"
+#include "core/scenario/compare/compare.h"
 #include "tests/unit/explained_run.h"
 
 namespace hw::explain::reruns_test {

@@ -6,8 +6,8 @@
 #include <gmock/gmock.h>
 #include <nlohmann/json.hpp>
 
-#include "core/scenario/run/play.h"
-#include "core/scenario/words/command_text.h"
+#include "core/console/lines/parse_line.h"
+#include "core/scenario/play/play.h"
 #include "lines.h"
 
 namespace hw::scenario {

@@ -6,9 +6,10 @@
 #include <gmock/gmock.h>
 
 #include "core/base/random.h"
-#include "core/scenario/words/command_text.h"
-#include "core/scenario/words/lexer.h"
-#include "core/scenario/words/plain.h"
+#include "core/console/lines/parse_line.h"
+#include "core/language/command_text.h"
+#include "core/language/lexer.h"
+#include "core/language/plain.h"
 
 namespace hw::scenario {
 namespace scenario_text_test {

@@ -1,9 +1,10 @@
 // The command lines of Kafka's own tools, both ways.
 #include <gmock/gmock.h>
 
-#include "core/scenario/words/command_text.h"
-#include "core/scenario/words/offset_target.h"
-#include "core/scenario/words/tool_call.h"
+#include "core/console/lines/parse_line.h"
+#include "core/language/command_text.h"
+#include "core/language/offset_target.h"
+#include "core/console/tools/tool_call.h"
 
 namespace hw::scenario {
 namespace scenario_tools_test {

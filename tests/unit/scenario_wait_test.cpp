@@ -2,7 +2,7 @@
 #include <gmock/gmock.h>
 
 #include "core/history/state_hash.h"
-#include "core/scenario/words/command_text.h"
+#include "core/language/command_text.h"
 #include "core_by_hand.h"
 #include "lines.h"
 

@@ -10,7 +10,7 @@
 #include "core/protocol/generated/configs.h"
 #include "core/remote/client.h"
 #include "core/remote/properties.h"
-#include "core/scenario/run/play.h"
+#include "core/scenario/play/play.h"
 #include "core/server/ctl.h"
 #include "core/server/serve.h"
 #include "core/system/system.h"

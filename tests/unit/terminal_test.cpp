@@ -4,12 +4,13 @@
 #include <random>
 
 #include "core/attach/console_line.h"
-#include "core/base/command_input.h"
+#include "core/console/lines/parse_line.h"
+#include "core/console/paste/command_input.h"
 #include "core/base/strings.h"
 #include "core/history/state_hash.h"
-#include "core/scenario/run/session.h"
-#include "core/scenario/words/command_text.h"
-#include "core/scenario/words/tool_options.h"
+#include "core/scenario/session/session.h"
+#include "core/language/command_text.h"
+#include "core/console/tools/tool_options.h"
 
 namespace hw::scenario::terminal_test {
 

@@ -4,9 +4,10 @@
 #include <gmock/gmock.h>
 
 #include "core/base/iso_duration.h"
-#include "core/scenario/describe/describe.h"
-#include "core/scenario/run/session.h"
-#include "core/scenario/words/command_text.h"
+#include "core/console/describe/describe.h"
+#include "core/console/lines/parse_line.h"
+#include "core/console/tools/tool_call.h"
+#include "core/scenario/session/session.h"
 #include "lines.h"
 
 namespace hw {

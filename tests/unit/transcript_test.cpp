@@ -6,7 +6,7 @@
 #include "core/analysis/find.h"
 #include "core/protocol/generated/cluster.h"
 #include "core/protocol/generated/data.h"
-#include "core/scenario/describe/describe.h"
+#include "core/console/describe/describe.h"
 #include "lines.h"
 #include "tests/unit/wire_run.h"
 

@@ -4,7 +4,7 @@
 
 #include "core/picture/client_picture.h"
 #include "core/protocol/generated/data.h"
-#include "core/scenario/describe/describe.h"
+#include "core/console/describe/describe.h"
 #include "wire_group_classic.h"
 
 namespace hw::test::wire_group_report_test {

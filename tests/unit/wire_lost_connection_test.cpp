@@ -8,7 +8,7 @@
 #include "core/protocol/generated/cluster.h"
 #include "core/protocol/generated/data.h"
 #include "core/protocol/generated/groups.h"
-#include "core/scenario/describe/describe.h"
+#include "core/console/describe/describe.h"
 #include "tests/unit/wire_run.h"
 
 namespace hw::test {

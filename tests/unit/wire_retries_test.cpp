@@ -6,7 +6,7 @@
 #include <map>
 
 #include "core/protocol/generated/data.h"
-#include "core/scenario/describe/describe.h"
+#include "core/console/describe/describe.h"
 #include "tests/unit/wire_run.h"
 
 namespace hw::test::wire_retries_test {

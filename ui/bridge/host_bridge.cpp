@@ -6,7 +6,7 @@
 #include "core/base/secret_lines.h"
 #include "core/base/words.h"
 #include "core/explain/outlook.h"
-#include "core/scenario/run/host_words.h"
+#include "core/console/lines/host_words.h"
 
 namespace hw::ui {
 

@@ -4,7 +4,7 @@
 #include <QObject>
 #include <vector>
 
-#include "core/scenario/run/lesson_file.h"
+#include "core/scenario/play/lesson_file.h"
 #include "ui/bridge/host_bridge.h"
 
 namespace hw::ui {

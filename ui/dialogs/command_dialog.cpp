@@ -4,7 +4,7 @@
 #include <QPushButton>
 #include <QScreen>
 
-#include "core/scenario/run/host_words.h"
+#include "core/console/lines/host_words.h"
 #include "ui/dialogs/dialogs.h"
 #include "ui/language/core_text.h"
 #include "ui/language/language.h"

@@ -7,11 +7,11 @@
 #include <QScrollBar>
 #include <QTextBlock>
 
-#include "core/base/command_input.h"
+#include "core/console/paste/command_input.h"
 #include "core/base/printable.h"
 #include "core/base/search.h"
 #include "core/base/secret_lines.h"
-#include "core/scenario/run/next_words.h"
+#include "core/console/lines/next_words.h"
 #include "ui/language/language.h"
 #include "ui/shared/text.h"
 #include "ui/widgets/builders.h"

@@ -7,7 +7,7 @@
 #include <functional>
 #include <optional>
 
-#include "core/scenario/run/lesson_file.h"
+#include "core/scenario/play/lesson_file.h"
 #include "ui/bridge/host_bridge.h"
 #include "ui/export/film_scene.h"
 #include "ui/lessons/lesson_player.h"

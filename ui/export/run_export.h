@@ -6,7 +6,7 @@
 #include <string>
 
 #include "core/api/host.h"
-#include "core/scenario/run/lesson_file.h"
+#include "core/scenario/play/lesson_file.h"
 
 namespace hw::ui {
 

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "core/scenario/run/lesson_draft.h"
+#include "core/scenario/editor/lesson_draft.h"
 
 namespace hw::ui {
 

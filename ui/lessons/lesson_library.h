@@ -4,7 +4,7 @@
 #include <QString>
 #include <vector>
 
-#include "core/scenario/run/lesson_file.h"
+#include "core/scenario/play/lesson_file.h"
 
 namespace hw::ui {
 

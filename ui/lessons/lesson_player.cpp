@@ -7,7 +7,7 @@
 #include <variant>
 
 #include "core/base/search.h"
-#include "core/scenario/run/host_words.h"
+#include "core/console/lines/host_words.h"
 #include "ui/bridge/key_moments.h"
 #include "ui/lessons/step_setup.h"
 

@@ -8,7 +8,7 @@
 #include <optional>
 #include <vector>
 
-#include "core/scenario/run/lesson_file.h"
+#include "core/scenario/play/lesson_file.h"
 #include "core/api/source.h"
 #include "core/explain/goals.h"
 #include "ui/bridge/host_bridge.h"

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "core/api/snapshot.h"
-#include "core/scenario/run/lesson_file.h"
+#include "core/scenario/play/lesson_file.h"
 #include "ui/shared/selection.h"
 
 namespace hw::ui {

@@ -3,7 +3,7 @@
 
 #include <QStringList>
 
-#include "core/scenario/run/lesson_file.h"
+#include "core/scenario/play/lesson_file.h"
 #include "core/api/snapshot.h"
 
 namespace hw::ui {

@@ -5,7 +5,7 @@
 #include <optional>
 #include <vector>
 
-#include "core/scenario/run/lesson_file.h"
+#include "core/scenario/play/lesson_file.h"
 
 class QLineEdit;
 class QCheckBox;

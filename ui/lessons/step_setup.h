@@ -3,7 +3,7 @@
 
 #include <cstddef>
 
-#include "core/scenario/run/lesson_file.h"
+#include "core/scenario/play/lesson_file.h"
 
 namespace hw::ui {
 

@@ -12,7 +12,7 @@
 #include <QUrl>
 #include <algorithm>
 
-#include "core/scenario/run/link.h"
+#include "core/scenario/play/link.h"
 #include "core/system/system.h"
 #include "ui/bridge/host_bridge.h"
 #include "ui/bridge/scenario_runner.h"

@@ -19,7 +19,7 @@
 
 #include "core/api/source.h"
 #include "core/explain/client_cost.h"
-#include "core/scenario/run/host_words.h"
+#include "core/console/lines/host_words.h"
 #include "ui/caption/cause_words.h"
 #include "ui/demos/demos.h"
 #include "ui/dialogs/dialogs.h"

@@ -5,7 +5,7 @@
 #include <QTextEdit>
 
 #include "core/api/source.h"
-#include "core/scenario/run/host_words.h"
+#include "core/console/lines/host_words.h"
 #include "ui/language/core_text.h"
 #include "ui/shared/text.h"
 #include "ui/shell/main_window.h"

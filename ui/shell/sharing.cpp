@@ -6,8 +6,8 @@
 #include <QMimeData>
 #include <QUrl>
 
-#include "core/scenario/run/lesson_file.h"
-#include "core/scenario/run/link.h"
+#include "core/scenario/play/lesson_file.h"
+#include "core/scenario/play/link.h"
 #include "ui/bridge/host_bridge.h"
 #include "ui/language/core_text.h"
 #include "ui/language/sentences.h"

@@ -1,5 +1,5 @@
 // A tutorial's lines in the window's console.
-#include "core/scenario/run/host_words.h"
+#include "core/console/lines/host_words.h"
 #include "tests/ui/hand_window.h"
 
 #include <QCheckBox>

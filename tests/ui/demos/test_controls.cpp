@@ -9,8 +9,8 @@
 #include <QTemporaryDir>
 #include <QToolTip>
 
-#include "core/scenario/run/play.h"
-#include "core/scenario/words/command_text.h"
+#include "core/console/lines/parse_line.h"
+#include "core/scenario/play/play.h"
 #include "tests/ui/window_program.h"
 #include "ui/caption/caption_strip.h"
 #include "ui/dialogs/dialogs.h"

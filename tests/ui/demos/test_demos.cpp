@@ -6,7 +6,7 @@
 #include <random>
 
 #include "core/base/strings.h"
-#include "core/scenario/run/session_file.h"
+#include "core/scenario/saved/session_file.h"
 #include "painted_texts.h"
 #include "tests/seeds.h"
 #include "tests/ui/window_program.h"

@@ -1,7 +1,7 @@
 // What is exported from runs of the real core: animations are read back with giflib, reports with an XML reader.
 // Before Qt, whose keywords (slots, signals) are ordinary names in core.
 #include "core/explain/client_cost.h"
-#include "core/scenario/run/play.h"
+#include "core/scenario/play/play.h"
 #include "core/server/core_thread.h"
 #include "core_by_hand.h"
 

@@ -3,7 +3,7 @@
 
 #include "core/base/catalog.h"
 #include "core/analysis/why.h"
-#include "core/scenario/run/play.h"
+#include "core/scenario/play/play.h"
 
 #include <QAbstractButton>
 #include <QComboBox>

@@ -8,7 +8,7 @@
 #include <map>
 #include <random>
 
-#include "core/scenario/words/command_text.h"
+#include "core/console/lines/parse_line.h"
 #include "painted_texts.h"
 #include "tests/seeds.h"
 #include "tests/ui/window_program.h"

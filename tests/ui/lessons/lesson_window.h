@@ -1,7 +1,7 @@
 // A window with a lesson in it, on the real core, whose clock the test turns.
 #pragma once
 
-#include "core/scenario/run/play.h"
+#include "core/scenario/play/play.h"
 #include "tests/ui/hand_window.h"
 
 #include <QDockWidget>

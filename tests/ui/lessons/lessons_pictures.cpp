@@ -1,5 +1,5 @@
 // Paints the window at every step of a lesson, before and after the reveal, or at the pauses of all lessons. Says which texts are cut or covered. Not a test: for eyes.
-#include "core/scenario/run/session.h"
+#include "core/scenario/session/session.h"
 #include "core/server/core_thread.h"
 
 #include <QApplication>

@@ -1,5 +1,5 @@
 // The docks: console, describe, events, why, ledger, inspector.
-#include "core/scenario/run/next_words.h"
+#include "core/console/lines/next_words.h"
 #include "tests/ui/hand_window.h"
 
 #include <QClipboard>

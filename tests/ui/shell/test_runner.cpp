@@ -4,7 +4,7 @@
 #include <QTemporaryDir>
 #include <QtTest/QtTest>
 
-#include "core/scenario/run/play.h"
+#include "core/scenario/play/play.h"
 #include "tests/ui/window_program.h"
 #include "ui/bridge/host_bridge.h"
 #include "ui/bridge/scenario_runner.h"

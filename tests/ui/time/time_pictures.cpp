@@ -1,5 +1,5 @@
 // Paints the window with two branches side by side, and with many branches, to be looked at: time_pictures FOLDER [NAME]
-#include "core/scenario/run/session.h"
+#include "core/scenario/session/session.h"
 #include "core/server/core_thread.h"
 #include "lines.h"
 

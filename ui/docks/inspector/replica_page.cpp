@@ -1,6 +1,6 @@
 #include "core/api/source.h"
 #include "core/base/search.h"
-#include "core/scenario/run/host_words.h"
+#include "core/console/lines/host_words.h"
 #include "ui/docks/inspector/page.h"
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"

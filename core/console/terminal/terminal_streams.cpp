@@ -1,0 +1,198 @@
+// The input, output, files and variables of a terminal's programs.
+#include <algorithm>
+#include <utility>
+
+#include "core/base/search.h"
+#include "core/base/strings.h"
+#include "core/console/terminal/terminal.h"
+#include "core/console/shell/shell_expansion.h"
+#include "core/console/shell/shell_limits.h"
+
+namespace hw::scenario::terminal {
+namespace {
+
+/// What an entry costs besides its name and text. It bounds the number of empty ones.
+constexpr std::size_t kEntryBytes = 128;
+
+using Entries = std::map<std::string, std::string>;
+
+void erase_entry(TerminalState& state, Entries& entries, const std::string& name) {
+  if (const auto entry = entries.extract(name)) state.stored_bytes -= kEntryBytes + name.size() + entry.mapped().size();
+}
+
+void append_to_entry(TerminalState& state, Entries& entries, const std::string& name, const std::string& text) {
+  const std::size_t bytes = state.stored_bytes + text.size() + (entries.contains(name) ? 0 : kEntryBytes + name.size());
+  shell::check_bytes(bytes, shell::kStoredBytesMax, "console.limit.stored"_msg);
+  entries[name] += text;
+  state.stored_bytes = bytes;
+}
+
+std::string base_name(const std::string& path) { return path.substr(path.find_last_of("/\\") + 1); }
+
+/// Tutorials change folders and copy files into containers, so a name is enough unless several files have it.
+std::string file_key(const TerminalState& state, const std::string& path) {
+  return state.files.contains(path) ? path : base_name(path);
+}
+
+bool is_null_device(const std::string& path) { return path == "/dev/null" || to_lower(path) == "nul"; }
+
+}  // namespace
+
+std::optional<std::string> Run::variable(const std::string& name) const {
+  const auto exports = [&name](const Streams& streams) { return streams.exported.contains(name); };
+  bool is_hidden = false;
+  for (std::size_t i = streams_.size(); i-- > 0;) {
+    if (const auto found = streams_[i].variables.find(name); found != streams_[i].variables.end())
+      return is_hidden ? std::nullopt : found->second;
+    is_hidden = is_hidden || (streams_[i].is_new_shell && !state().exported.contains(name) && none_of(streams_, exports));
+  }
+  const auto found = state().variables.find(name);
+  return is_hidden || found == state().variables.end() ? std::nullopt : std::optional(found->second);
+}
+
+Run::Streams* Run::innermost_subshell() {
+  const auto found = std::find_if(streams_.rbegin(), streams_.rend(), [](const Streams& each) { return each.is_subshell; });
+  return found == streams_.rend() ? nullptr : &*found;
+}
+
+void Run::set_variable(const std::string& name, const std::optional<std::string>& value) {
+  // These change how bash reads a line, or have values of their own.
+  if (name == "IFS" || name == "RANDOM" || name == "SECONDS" || name == "_") shell::refuse_argument("variable", name);
+  count_text(value ? value->size() : 0);
+  if (Streams* subshell = innermost_subshell()) {
+    subshell->variables[name] = value;
+    return;
+  }
+  const std::size_t growth = value ? kEntryBytes + name.size() + value->size() : 0;
+  shell::check_bytes(state().stored_bytes + growth, shell::kStoredBytesMax, "console.limit.stored"_msg);
+  erase_entry(state(), state().variables, name);
+  if (value) return append_to_entry(state(), state().variables, name, *value);
+  state().exported.erase(name);
+}
+
+void Run::set_for_program(const std::string& name, const std::string& value) {
+  if (name == "IFS") shell::refuse_argument("variable", name);
+  streams_.back().variables[name] = value;
+  streams_.back().exported.insert(name);
+}
+
+void Run::export_variable(const std::string& name) {
+  Streams* subshell = innermost_subshell();
+  (subshell != nullptr ? subshell->exported : state().exported).insert(name);
+}
+
+void Run::begin_shell() { streams_.back().is_subshell = streams_.back().is_new_shell = true; }
+
+const std::string& Run::file(const std::string& path) const {
+  static const std::string kEmpty;
+  if (is_null_device(path)) return kEmpty;
+  const auto found = state().files.find(file_key(state(), path));
+  if (found == state().files.end()) throw NotSimulated{{english("console.shell.no_file"_msg, path)}};
+  const auto writes = [&found](const Streams& each) { return each.out.file == found->first || each.errors.file == found->first; };
+  if (any_of(streams_, writes)) shell::refuse(english("console.shell.same_file"_msg, path));
+  return found->second;
+}
+
+bool Run::remove_file(const std::string& path) const {
+  const std::string key = file_key(state(), path);
+  if (!state().files.contains(key)) return false;
+  erase_entry(state(), state().files, key);
+  erase_entry(state(), state().file_paths, key);
+  return true;
+}
+
+std::string Run::write_file(const std::string& path, const std::string& text) const {
+  const std::string name = base_name(path);
+  const auto former = state().file_paths.find(name);
+  const bool has_folder = name != path && path != "./" + name;
+  if (former != state().file_paths.end() && has_folder && former->second != path && !state().files.contains(path)) {
+    // The file of the same name in another folder is now known by its path.
+    append_to_entry(state(), state().files, former->second, state().files.at(name));
+  }
+  const std::string key = file_key(state(), path);
+  remove_file(path);
+  append_to_entry(state(), state().files, key, text);
+  if (has_folder && key == name) append_to_entry(state(), state().file_paths, name, path);
+  return key;
+}
+
+void Run::redirect(const std::string& sign, const std::string& word) {
+  Streams& streams = streams_.back();
+  if (sign.starts_with('<')) {
+    shell::require_known(sign == "<" ? base_name(word) : word);
+    streams.input = sign == "<" ? file(shell::without_marks(word)) : word + (sign == "<<<" ? "\n" : "");
+    return;
+  }
+  shell::require_known(base_name(word));
+  const std::string path = shell::without_marks(word);
+  Sink& sink = sign.starts_with('2') ? streams.errors : streams.out;
+  if (sign.ends_with('&') || path == "/dev/stdout" || path == "/dev/stderr") {
+    sink = Sink(path == "1" || path == "/dev/stdout" ? streams.out : streams.errors);
+  } else if (is_null_device(path) || sign == "2>") {
+    // A tool's real errors are mostly log lines that we do not print, so a file of them would mislead.
+    remove_file(path);
+    sink = {Sink::Kind::nowhere};
+  } else if (base_name(path).empty() || path.starts_with("/dev/")) {
+    shell::refuse_argument(sign, path);
+  } else if (sign == ">>" && state().files.contains(file_key(state(), path))) {
+    const auto written = state().file_paths.find(file_key(state(), path));
+    const bool is_elsewhere = written != state().file_paths.end() && written->second != path && base_name(path) != path;
+    sink = {Sink::Kind::file, is_elsewhere ? write_file(path, "") : file_key(state(), path)};
+  } else {
+    sink = {Sink::Kind::file, streams.new_files.emplace_back(write_file(path, ""))};
+  }
+}
+
+void Run::discard_new_files() {
+  for (const std::string& name : std::exchange(streams_.back().new_files, {})) remove_file(name);
+}
+
+bool Run::has_input() const {
+  return any_of(streams_, [](const Streams& each) { return each.input.has_value(); });
+}
+
+std::optional<std::string> Run::take_input() {
+  for (std::size_t i = streams_.size(); i-- > 0;) {
+    if (!streams_[i].input) continue;
+    // What the first reader leaves depends on its buffer.
+    if (std::exchange(streams_[i].was_read, true)) shell::refuse(english("console.shell.input_twice"_msg));
+    return std::exchange(streams_[i].input, "");
+  }
+  return std::nullopt;
+}
+
+void Run::count_text(std::size_t bytes) {
+  shell::check_bytes(text_bytes_ += bytes, shell::kLineTextBytesMax, "console.limit.line_text"_msg);
+}
+
+std::pair<const Run::Sink*, std::size_t> Run::destination(bool is_error) const {
+  for (std::size_t i = streams_.size(); i-- > 0;) {
+    const Sink& sink = is_error ? streams_[i].errors : streams_[i].out;
+    is_error = sink.kind == Sink::Kind::errors;
+    if (!is_error && (sink.kind != Sink::Kind::output || streams_[i].captures)) return {&sink, i};
+  }
+  return {nullptr, 0};
+}
+
+void Run::print(const std::string& text, bool is_error) {
+  count_text(text.size());
+  const auto [sink, level] = destination(is_error);
+  if (sink != nullptr && sink->kind == Sink::Kind::nowhere) return;
+  if (sink != nullptr && sink->kind == Sink::Kind::file) return append_to_entry(state(), state().files, sink->file, text);
+  std::string& output = sink != nullptr ? streams_[level].output : output_;
+  shell::check_bytes(output.size() + text.size(), shell::kPipeBytesMax, "console.limit.pipe"_msg);
+  output += text;
+}
+
+bool Run::is_redirected() const { return destination(false).first != nullptr; }
+
+bool Run::is_piped() const {
+  return any_of(streams_, [](const Streams& each) { return each.captures; });
+}
+
+bool Run::hides_errors() const {
+  const Sink* sink = destination(true).first;
+  return sink != nullptr && sink->kind == Sink::Kind::nowhere;
+}
+
+}  // namespace hw::scenario::terminal

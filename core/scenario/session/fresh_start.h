@@ -1,0 +1,12 @@
+// Builds a cluster again, without its faults and records. Any thread.
+#pragma once
+
+#include "core/scenario/session/session.h"
+
+namespace hw::scenario {
+
+/// A healthy cluster at time 0, with the nodes, distances, replica assignments, settings and simulated clients of `world`. That is
+/// a moment of the timeline's current branch, and `made_by` created the timeline's first cluster.
+Result<Session> fresh_start(const World& world, const history::Timeline& timeline, const cmd::CreateCluster& made_by);
+
+}  // namespace hw::scenario
