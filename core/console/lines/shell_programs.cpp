@@ -8,6 +8,7 @@
 #include "core/console/paste/command_input.h"
 #include "core/base/search.h"
 #include "core/base/strings.h"
+#include "core/console/shell/quote_scanner.h"
 #include "core/console/shell/shell_windows.h"
 #include "core/console/tools/tool_options.h"
 
@@ -82,13 +83,19 @@ bool is_shell_line(const std::string& line) {
 }
 
 bool tool_line_needs_shell(const std::string& line) {
-  static const RE2 kQuotedOrPlaceholder(R"re('[^']*'|"(?:[^"\\]|\\.)*"|<[^<>]*>)re");
+  static const RE2 kPlaceholder("<[^<>]*>");
   static const RE2 kSyntax(R"re([|;&>]|%[A-Za-z_]\w*%)re");
   static const RE2 kQuotedVariable(R"re("%[A-Za-z_]\w*%")re");
-  std::string bare(without_comment(line));
-  if (!has_substring(bare.substr(0, bare.find(' ')), "kafka-") || is_continued(line) || line.size() > kLineBytesMax) return false;
-  if (RE2::PartialMatch(bare, kQuotedVariable)) return true;
-  RE2::GlobalReplace(&bare, kQuotedOrPlaceholder, "");
+  const std::string command(without_comment(line));
+  if (!has_substring(command.substr(0, command.find(' ')), "kafka-") || is_continued(line) || line.size() > kLineBytesMax)
+    return false;
+  if (RE2::PartialMatch(command, kQuotedVariable)) return true;
+  std::string bare;
+  for (std::size_t at = 0, end = 0; at < command.size(); at = end) {
+    end = shell::end_of_quotes(command, at);
+    if (end == at + 1) bare += command[at];
+  }
+  RE2::GlobalReplace(&bare, kPlaceholder, "");
   return RE2::PartialMatch(bare, kSyntax);
 }
 

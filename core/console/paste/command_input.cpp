@@ -8,10 +8,13 @@
 #include "core/base/search.h"
 #include "core/base/strings.h"
 #include "core/base/text_lines.h"
+#include "core/console/shell/quote_scanner.h"
 #include "core/language/replaced_characters.h"
 
 namespace hw {
 namespace {
+
+using scenario::shell::end_of_quotes;
 
 constexpr std::uint32_t kEmDash = 0x2014;
 
@@ -20,7 +23,7 @@ std::string_view without_outer_blanks(std::string_view text) {
   return text.substr(0, text.find_last_not_of(" \t\r") + 1);
 }
 
-/// Replaces characters with ASCII. It follows quotes and comments by the rules of core/language/lexer.h.
+/// Replaces characters with ASCII. Quoted text and comments stay as they are.
 class CommandNormalizer {
  public:
   explicit CommandNormalizer(std::string_view text, bool may_be_shell = true) : rest_(text), may_be_shell_(may_be_shell) {}
@@ -108,10 +111,7 @@ class CommandNormalizer {
   }
 
   void copy_quoted() {
-    const char quote = rest_.front();
-    std::size_t end = 1;
-    while (end < rest_.size() && rest_[end] != quote) end += rest_[end] == '\\' && quote == '"' ? 2 : 1;
-    std::string quoted(rest_.substr(0, end + 1));
+    std::string quoted(rest_.substr(0, end_of_quotes(rest_, 0)));
     rest_.remove_prefix(quoted.size());
     // In the Windows path of a tool or of its properties file, a backslash starts no escape.
     const std::string_view before = std::string_view(out_).substr(0, out_.find_last_not_of(" \t") + 1);
@@ -251,19 +251,9 @@ std::string_view without_second_prompt(std::string_view line) {
 }  // namespace
 
 std::string_view without_comment(std::string_view command) {
-  char quote = '\0';
-  for (std::size_t i = 0; i < command.size(); ++i) {
-    const char c = command[i];
-    if (quote == '"' && c == '\\') {
-      ++i;
-    } else if (quote != '\0') {
-      if (c == quote) quote = '\0';
-    } else if (c == '"' || c == '\'') {
-      quote = c;
-    } else if (c == '#' && (i == 0 || command[i - 1] == ' ' || command[i - 1] == '\t')) {
-      return command.substr(0, i);
-    }
-  }
+  if (!has_substring(command, "#")) return command;
+  for (std::size_t at = 0; at < command.size(); at = end_of_quotes(command, at))
+    if (command[at] == '#' && (at == 0 || command[at - 1] == ' ' || command[at - 1] == '\t')) return command.substr(0, at);
   return command;
 }
 

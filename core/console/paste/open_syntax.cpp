@@ -9,15 +9,11 @@
 
 namespace hw {
 
-std::size_t OpenSyntax::read_quoted(std::string_view rest) {
-  if (rest[0] == closers_.back().back()) {
-    closers_.pop_back();
-  } else if (awaits("\"") && rest.starts_with("$(")) {
-    closers_.emplace_back(")");
-    is_at_command_ = true;
-    return 2;
-  }
-  return 1;
+std::size_t OpenSyntax::scan(std::string_view rest) {
+  const std::size_t depth = scanner_.depth();
+  const std::size_t size = scanner_.read(rest);
+  is_at_command_ = is_at_command_ || (scanner_.depth() > depth && awaits(")"));
+  return size;
 }
 
 std::size_t OpenSyntax::read_keyword(std::string_view rest) {
@@ -32,10 +28,10 @@ std::size_t OpenSyntax::read_keyword(std::string_view rest) {
   std::string choice;
   std::string word;
   if (!RE2::Consume(&after, kKeyword, &counted, &repeated, &condition, &choice, &word)) return 0;
-  if (word.empty()) closers_.emplace_back(!condition.empty() ? "fi" : !choice.empty() ? "esac" : "done");
-  if (word == "{") closers_.emplace_back("}");
-  if (word == "then" && !awaits("fi")) closers_.emplace_back("fi");
-  if (awaits(word)) closers_.pop_back();
+  if (word.empty()) scanner_.open(!condition.empty() ? "fi" : !choice.empty() ? "esac" : "done");
+  if (word == "{") scanner_.open("}");
+  if (word == "then" && !awaits("fi")) scanner_.open("fi");
+  if (awaits(word)) scanner_.close();
   is_at_command_ = word == "do" || word == "then" || word == "else" || word == "{";
   return (counted + repeated + condition + choice + word).size();
 }
@@ -59,17 +55,13 @@ std::size_t OpenSyntax::read_unquoted(std::string_view rest, bool is_word_start)
 
 std::size_t OpenSyntax::read_bracket(std::string_view rest, bool is_word_start, bool was_at_command) {
   const char c = rest[0];
-  if (c == '\'' || c == '"') closers_.emplace_back(c == '"' ? "\"" : "'");
-  if (c == ')' && awaits(")")) closers_.pop_back();
   // A function's body and a block of PowerShell or cmd.exe begin at the end of a line.
   const bool is_last = trim(rest).size() == 1 && is_word_start && !is_plain_text_;
-  const bool substitutes = rest.starts_with("$(") || rest.starts_with("<(");
-  if (substitutes || (c == '(' && (was_at_command || is_last)) || (c == '{' && is_last)) {
-    closers_.emplace_back(c == '{' ? "}" : ")");
-    is_at_command_ = true;
-  }
-  if (rest.starts_with("$'")) closers_.emplace_back("$'");
-  return substitutes || rest.starts_with("$'") ? 2 : 1;
+  const bool opens_block = (c == '(' && (was_at_command || is_last)) || (c == '{' && is_last);
+  if (!opens_block) return scan(rest);
+  scanner_.open(c == '{' ? "}" : ")");
+  is_at_command_ = true;
+  return 1;
 }
 
 void OpenSyntax::add_line(std::string_view line) {
@@ -82,13 +74,13 @@ void OpenSyntax::add_line(std::string_view line) {
   is_plain_text_ = trim(line).starts_with("echo ");
   ends_with_backslash_ = false;
   for (std::size_t at = 0; at < line.size();) {
-    if (line[at] == '\\' && !awaits("'")) {
+    if (scanner_.starts_escape(line.substr(at))) {
       ends_with_backslash_ = at + 1 == line.size();
       is_at_command_ = is_at_command_ && ends_with_backslash_;
       ends_with_operator_ = ends_with_operator_ && ends_with_backslash_;
       at += 2;
     } else if (is_in_quotes()) {
-      at += read_quoted(line.substr(at));
+      at += scan(line.substr(at));
     } else {
       at += read_unquoted(line.substr(at), at == 0 || has_substring(" \t;|&()", line.substr(at - 1, 1)));
     }
@@ -98,7 +90,7 @@ void OpenSyntax::add_line(std::string_view line) {
 
 std::string OpenSyntax::awaited() const {
   if (is_in_document_) return english("console.input.awaits_tag"_msg, tags_.front());
-  if (!closers_.empty()) return english("console.input.awaits_closing"_msg, std::string(awaits("$'") ? "'" : closers_.back()));
+  if (scanner_.depth() > 0) return english("console.input.awaits_closing"_msg, std::string(scanner_.awaited()));
   return is_open() ? english("console.input.awaits_command"_msg) : "";
 }
 

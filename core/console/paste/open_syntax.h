@@ -5,7 +5,8 @@
 #include <deque>
 #include <string>
 #include <string_view>
-#include <vector>
+
+#include "core/console/shell/quote_scanner.h"
 
 namespace hw {
 
@@ -13,23 +14,22 @@ class OpenSyntax {
  public:
   void add_line(std::string_view line);
 
-  bool is_open() const { return is_in_document_ || !closers_.empty() || ends_with_backslash_ || ends_with_operator_; }
+  bool is_open() const { return is_in_document_ || scanner_.depth() > 0 || ends_with_backslash_ || ends_with_operator_; }
   /// A sentence that says what the lines still lack. It is empty once they are complete.
   std::string awaited() const;
   /// The word that ends the here-document to which the next line belongs, or null.
   const std::string* here_tag() const { return is_in_document_ ? &tags_.front() : nullptr; }
-  bool is_in_quotes() const { return awaits("'") || awaits("$'") || awaits("\""); }
+  bool is_in_quotes() const { return scanner_.is_in_quotes(); }
 
  private:
-  bool awaits(std::string_view closer) const { return !closers_.empty() && closers_.back() == closer; }
+  bool awaits(std::string_view closer) const { return scanner_.depth() > 0 && scanner_.awaited() == closer; }
   /// Each returns the number of bytes that it has read.
-  std::size_t read_quoted(std::string_view rest);
+  std::size_t scan(std::string_view rest);
   std::size_t read_unquoted(std::string_view rest, bool is_word_start);
   std::size_t read_bracket(std::string_view rest, bool is_word_start, bool was_at_command);
   std::size_t read_keyword(std::string_view rest);
 
-  /// What closes each open quote, bracket and block, the innermost last.
-  std::vector<std::string_view> closers_;
+  scenario::shell::QuoteScanner scanner_{scenario::shell::QuoteScanner::Dialect::paste};
   std::deque<std::string> tags_;
   bool is_in_document_ = false;
   bool is_at_command_ = true;

@@ -22,41 +22,11 @@ constexpr auto kOperators =
   refuse(english("console.input.awaits_closing"_msg, std::string(closer)));
 }
 
-/// `depth` counts the parts around this one.
-std::size_t end_of_nested_part(std::string_view text, std::size_t at, bool is_quoted, std::size_t depth);
-
-std::size_t after_closer(std::string_view text, std::size_t at, char closer, std::size_t depth) {
-  check_count(depth, kNestingMax, "console.limit.nesting"_msg);
-  while (at < text.size() && text[at] != closer) {
-    const bool is_comment = closer == ')' && text[at] == '#' && has_substring(" \t\n(;|&", text.substr(at - 1, 1));
-    at = is_comment ? text.find('\n', at) : end_of_nested_part(text, at, closer == '"', depth + 1);
-  }
-  if (at >= text.size()) refuse_unclosed({&closer, 1});
-  return at + 1;
-}
-
-/// For quotes in which nothing else nests.
-std::size_t after_quote(std::string_view text, std::size_t at, char closer, bool has_escapes) {
-  while (at < text.size() && text[at] != closer) at += has_escapes && text[at] == '\\' ? 2 : 1;
-  if (at >= text.size()) refuse_unclosed({&closer, 1});
-  return at + 1;
-}
-
-std::size_t end_of_nested_part(std::string_view text, std::size_t at, bool is_quoted, std::size_t depth) {
+/// The size of the placeholder, such as <topic>, that `rest` starts with, or 0.
+std::size_t placeholder_size(std::string_view rest) {
   static const RE2 kPlaceholder(R"(<[\pL_][\pL\pN_:.-]*>)");
-  const std::string_view rest = text.substr(at);
-  if (rest.starts_with('\\') || rest.starts_with("$$")) return std::min(at + 2, text.size());
-  if (rest.starts_with('`') || rest.starts_with(kUnknownMark)) return after_quote(text, at + 1, rest[0], rest[0] == '`');
-  if (rest.starts_with("${")) return after_closer(text, at + 2, '}', depth);
-  if (rest.starts_with("$(")) return after_closer(text, at + 2, ')', depth);
-  if (is_quoted) return at + 1;
-  if (rest.starts_with('\'')) return after_quote(text, at + 1, '\'', false);
-  if (rest.starts_with("$'")) return after_quote(text, at + 2, '\'', true);
-  if (rest.starts_with('"')) return after_closer(text, at + 1, '"', depth);
-  if (rest.starts_with("<(")) return after_closer(text, at + 2, ')', depth);
-  if (rest.starts_with('(') && depth > 0) return after_closer(text, at + 1, ')', depth);
   re2::StringPiece after(rest.data(), rest.size());
-  return rest.starts_with('<') && RE2::Consume(&after, kPlaceholder) ? text.size() - after.size() : at + 1;
+  return rest.starts_with('<') && RE2::Consume(&after, kPlaceholder) ? rest.size() - after.size() : 0;
 }
 
 /// The word in double quotes that expands as the here-document does.
@@ -259,7 +229,22 @@ class ScriptParser {
 Script parse(std::string text) { return ScriptParser(std::move(text)).script("", 0); }
 
 std::size_t end_of_part(std::string_view text, std::size_t at, bool is_quoted) {
-  return end_of_nested_part(text, at, is_quoted, 0);
+  if (const std::size_t size = is_quoted ? 0 : placeholder_size(text.substr(at))) return at + size;
+  QuoteScanner scanner(QuoteScanner::Dialect::bash, is_quoted);
+  at += scanner.read(text.substr(at));
+  while (scanner.depth() > 0) {
+    check_count(scanner.depth() - 1, kNestingMax, "console.limit.nesting"_msg);
+    if (at >= text.size()) refuse_unclosed(scanner.awaited());
+    if (scanner.awaited() == ")" && text[at] == '#' && has_substring(" \t\n(;|&", text.substr(at - 1, 1))) {
+      at = text.find('\n', at);
+    } else if (text[at] == '(' && !scanner.is_in_quotes()) {
+      scanner.open(")");
+      ++at;
+    } else {
+      at += scanner.read(text.substr(at));
+    }
+  }
+  return at;
 }
 
 }  // namespace hw::scenario::shell

@@ -7,11 +7,9 @@
 #include <string_view>
 #include <vector>
 
-namespace hw::scenario::shell {
+#include "core/console/shell/quote_scanner.h"
 
-/// Text between two of these marks stands for a value that only the tutorial's own computer has, such as $KAFKA_HOME. It may be
-/// passed along, and is refused where the value matters.
-inline constexpr char kUnknownMark = '\x1f';
+namespace hw::scenario::shell {
 
 struct Pipeline;
 using Script = std::vector<Pipeline>;
