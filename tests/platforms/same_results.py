@@ -24,10 +24,6 @@ def cases():
     scenarios = files("*.hw", "tests/scenarios", "resources/accidents", "resources/demos", "resources/lessons")
     for start in range(0, len(scenarios), FILES_PER_RUN):
         yield "highwater-cli", "play", "--json", *scenarios[start : start + FILES_PER_RUN]
-    for release in sorted(path.name for path in (ROOT / "tests/released").glob("*/") if path.name[0].isdigit()):
-        frozen = files("*.hw", *(f"tests/released/{release}/{kind}" for kind in ("scenarios", "lessons", "demos", "rules")))
-        for start in range(0, len(frozen), FILES_PER_RUN):
-            yield "highwater-cli", "play", "--json", "--rules", release[:-2], *frozen[start : start + FILES_PER_RUN]
     for session in files("*.hwsession", "tests/released", "tests/data/sessions"):
         yield "print_session", session, *QUESTIONS
 

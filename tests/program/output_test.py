@@ -41,7 +41,7 @@ EARLIER = {
     ".svg": [b'<?xml version="1.0" encoding="UTF-8" standalone="no"?>\n<svg width="1mm"/>\n'],
     "ready": [b"bootstrap.servers=127.0.0.1:9092\ncontrol=127.0.0.1:9089\n", b'{"bootstrap_servers":"127.0.0.1:9092"}\n'],
 }
-INCIDENT = pathlib.Path(__file__).resolve().parents[1] / "released/0.2.0/inputs/logs"
+INCIDENT = pathlib.Path(__file__).resolve().parents[1] / "released/manual/inputs/logs"
 IMPORT = "import describe.txt"
 PLAN = f"{IMPORT} --goal rf=3"
 SERVE = "serve --port 0 --exec true"

@@ -1,23 +1,22 @@
 """What the tests of released versions share."""
 
-import functools
 import json
 import os
 import pathlib
+import re
 import shutil
 import subprocess
 import tempfile
 import unittest
 
 HERE = pathlib.Path(__file__).resolve().parent
-# The folder of each release, oldest first. It holds only what that release added or changed.
-RELEASES = sorted((path for path in HERE.glob("[0-9]*") if path.is_dir()), key=lambda path: [*map(int, path.name.split("."))])
+MANUAL = HERE / "manual"
 PROGRAM = pathlib.Path(os.environ["HIGHWATER_PROGRAM"]).resolve()
 TIMEOUT_S = 120
 
 
 def lines_of(file):
-    """The lines of a frozen file, without comments and empty lines."""
+    """The lines of a file, without comments and empty lines."""
     return [line for line in file.read_text(encoding="utf-8").splitlines() if line and not line.startswith("#")]
 
 
@@ -25,28 +24,27 @@ def json_of(file):
     return json.loads(file.read_text(encoding="utf-8"))
 
 
-def releases_with(pattern):
-    """The releases that have a matching file. There must be one, so that a wrong pattern cannot disable a test."""
-    found = [release for release in RELEASES if any(release.glob(pattern))]
+def frozen(pattern):
+    """The matching files of all releases. There must be one, so that a wrong pattern cannot disable a test."""
+    found = sorted(HERE.glob(f"[0-9]*/{pattern}"))
     if not found:
         raise FileNotFoundError(f"no release has {pattern}")
     return found
 
 
-def for_each_release(pattern):
-    """Runs `test(self, release)` in a new working folder for each release that has a matching file."""
+def scenarios():
+    """The frozen scenarios and lessons, except those of the former rules."""
+    return [file for file in frozen("**/*.hw") if file.parent.name not in ("faults", "rules")]
 
-    def decorate(test):
-        @functools.wraps(test)
-        def run(self):
-            for release in releases_with(pattern):
-                with self.subTest(release=release.name):
-                    self.enter_folder(release)
-                    test(self, release)
 
-        return run
+def name_of(file):
+    return file.relative_to(HERE).as_posix()
 
-    return decorate
+
+def interface():
+    """The lines of each section of interface.txt."""
+    _, *parts = re.split(r"(?m)^\[(.*)\]$", "\n".join(lines_of(MANUAL / "interface.txt")))
+    return {name: text.strip().splitlines() for name, text in zip(parts[::2], parts[1::2], strict=True)}
 
 
 def shape(value, path="$"):
@@ -68,14 +66,13 @@ class ReleasedTest(unittest.TestCase):
     def setUp(self):
         self.enter_folder()
 
-    def enter_folder(self, release=None):
-        """Starts in a new folder. For a release, it holds the inputs and data of that release on top of those of earlier ones."""
+    def enter_folder(self):
+        """Starts in a new folder, which holds a copy of manual/inputs and of each release's folder."""
         self.folder = pathlib.Path(tempfile.mkdtemp())
         self.addCleanup(shutil.rmtree, self.folder, ignore_errors=True)
-        for layer in RELEASES[: RELEASES.index(release) + 1] if release else []:
-            for source in (layer / "inputs", layer / "data"):
-                if source.is_dir():
-                    shutil.copytree(source, self.folder, dirs_exist_ok=True)
+        shutil.copytree(MANUAL / "inputs", self.folder, dirs_exist_ok=True)
+        for release in HERE.glob("[0-9]*"):
+            shutil.copytree(release, self.folder / release.name, ignore=shutil.ignore_patterns("rules"))
         self.folder.chmod(0o700)
         self.environment = {
             **{key: value for key, value in os.environ.items() if not key.startswith(("HIGHWATER_", "QT_", "XDG_"))},
@@ -108,13 +105,7 @@ class ReleasedTest(unittest.TestCase):
         process = self.start("highwater", "serve", "--port", "0", "--json", *options)
         return process, json.loads(process.stdout.readline())
 
-    def assert_still_offered(self, frozen, offered):
-        """A later version may add to what was released, and may take nothing away."""
-        self.assertTrue(frozen, "the frozen list is empty")
-        self.assertEqual(sorted(set(frozen) - set(offered)), [], "released, and now missing or changed")
-
-    def assert_lists_still_offered(self, name, offered):
-        """Checks the list with this file name in every release."""
-        for release in releases_with(name):
-            with self.subTest(name, release=release.name):
-                self.assert_still_offered(lines_of(release / name), offered)
+    def assert_includes(self, listed, found):
+        """A later version may add to what is listed."""
+        self.assertTrue(listed, "the list is empty")
+        self.assertEqual(sorted(set(listed) - set(found)), [], "listed, and now missing or changed")

@@ -1,4 +1,4 @@
-"""The released subcommands, flags, exit statuses and JSON outputs, as a user's script calls them."""
+"""The subcommands, options, exit statuses and JSON outputs of the last release's manual, as a user's script calls them."""
 
 import json
 import re
@@ -8,7 +8,7 @@ import time
 import unittest
 from xml.etree import ElementTree
 
-from released import TIMEOUT_S, ReleasedTest, for_each_release, json_of, lines_of, releases_with, shape
+from released import MANUAL, TIMEOUT_S, ReleasedTest, interface, json_of, lines_of, shape
 
 NEEDS_WINDOW = re.compile(r"shot|report|export|compare --html|- --(?!help|version)")
 
@@ -25,10 +25,6 @@ def options_in(manual):
             found += [f"{command} {name} accepts {choice}" for choice in value.split("|") if "|" in value]
             found += [f"{command} {name} defaults to {default}" for default in re.findall(r"\(default: (.*)\)$", about)]
     return found
-
-
-def all_lines_of(name):
-    return [line for release in releases_with(name) for line in lines_of(release / name)]
 
 
 def verdicts_in(report):
@@ -64,52 +60,52 @@ class Commands(ReleasedTest):
         return found
 
     def test_options_with_their_choices_and_defaults(self):
-        self.assert_lists_still_offered("options.txt", options_in(self.output("highwater", "manual", "man")))
+        self.assert_includes(interface()["options"], options_in(self.output("highwater", "manual", "man")))
 
     def test_options_of_the_program_without_a_window(self):
-        frozen = [line for line in all_lines_of("options.txt") if not NEEDS_WINDOW.match(line)]
-        self.assert_still_offered(frozen, options_in(self.output("highwater-cli", "manual", "man")))
+        listed = [line for line in interface()["options"] if not NEEDS_WINDOW.match(line)]
+        self.assert_includes(listed, options_in(self.output("highwater-cli", "manual", "man")))
 
-    @for_each_release("commands.txt")
-    def test_exit_statuses(self, release):
-        for case in lines_of(release / "commands.txt"):
+    def test_exit_statuses(self):
+        for case in lines_of(MANUAL / "commands.txt"):
             status, line = case.split(maxsplit=1)
             with self.subTest(line):
                 done = self.shell(line)
                 self.assertEqual(done.returncode, int(status), done.stdout + done.stderr)
 
-    def test_each_option_is_used_by_a_frozen_command(self):
-        cases = all_lines_of("commands.txt") + [f"highwater - {line} " for line in all_lines_of("window.txt")]
-        for command, option in (line.split()[:2] for line in all_lines_of("options.txt") if " " in line):
+    def test_each_option_is_used_by_a_command(self):
+        cases = lines_of(MANUAL / "commands.txt") + [f"highwater - {line} " for line in lines_of(MANUAL / "window.txt")]
+        for command, option in (line.split()[:2] for line in interface()["options"] if " " in line):
             used = re.compile(rf"highwater {command} (.* )?{option}\b(?!-)")
             self.assertTrue(option in ("--help", "--version") or any(map(used.search, cases)), f"{command} {option}")
 
-    @for_each_release("json.json")
-    def test_json_keys_and_types(self, release):
-        for line, frozen in json_of(release / "json.json").items():
-            with self.subTest(line):
-                self.assert_still_offered(frozen, self.json_shape(line))
+    def test_json_keys_and_types(self):
+        sections = {name: lines for name, lines in interface().items() if name.startswith("json ")}
+        self.assertTrue(sections)
+        for name, lines in sections.items():
+            with self.subTest(name):
+                found = [key for line in lines if not line.startswith("$") for key in self.json_shape(line)]
+                self.assert_includes([line for line in lines if line.startswith("$")], found)
 
     @unittest.skipUnless(shutil.which("kcat"), "kcat is not installed")
-    @for_each_release("verify.json")
-    def test_verify_judges_a_real_client(self, release):
-        for name, case in json_of(release / "verify.json").items():
+    def test_verify_judges_a_real_client(self):
+        keys = set()
+        for name, case in json_of(MANUAL / "verify.json").items():
             with self.subTest(name):
-                self.enter_folder(release)
+                self.enter_folder()
                 done = self.shell(case["line"])
                 self.assertEqual(done.returncode, case["status"], done.stdout + done.stderr)
                 report = json.loads(done.stdout)
-                self.assert_still_offered(case["results"], verdicts_in(report))
-                if "keys" in case:
-                    self.assert_still_offered(case["keys"], shape(report))
+                keys |= shape(report)
+                self.assert_includes(case["results"], verdicts_in(report))
                 if "junit" in case:
-                    self.assert_still_offered(case["junit"], cases_in(self.folder / "verify.xml"))
+                    self.assert_includes(case["junit"], cases_in(self.folder / "verify.xml"))
                 for file in [report["report"], *(run["session"] for run in report["runs"] if run["session"])]:
                     self.assertTrue((self.folder / file).is_file(), file)
+        self.assert_includes(interface()["verify with a client"], keys)
 
-    @for_each_release("window.txt")
-    def test_the_window_starts_with_its_options(self, release):
-        for line in lines_of(release / "window.txt"):
+    def test_the_window_starts_with_its_options(self):
+        for line in lines_of(MANUAL / "window.txt"):
             with self.subTest(line), socket.socket() as probe:
                 probe.bind(("127.0.0.1", 0))
                 port = probe.getsockname()[1]

@@ -1,4 +1,4 @@
-"""The released ready file, control protocol and metrics of `highwater serve`."""
+"""The ready file, control protocol and metrics of `highwater serve`, as the last release's manual shows them."""
 
 import json
 import re
@@ -6,7 +6,7 @@ import socket
 import unittest
 import urllib.request
 
-from released import TIMEOUT_S, ReleasedTest, for_each_release, json_of
+from released import MANUAL, TIMEOUT_S, ReleasedTest, interface, json_of
 
 ADDRESS = r"127\.0\.0\.1:\d+"
 
@@ -27,20 +27,20 @@ class Control(ReleasedTest):
         self.addCleanup(stream.close)
         return stream
 
-    def converse(self, release, requests, responses):
-        for exchange in json_of(release / "control.json"):
+    def converse(self, requests, responses):
+        for exchange in json_of(MANUAL / "control.json"):
             requests.write(exchange["send"])
             requests.flush()
             response = json.loads(responses.readline())
             self.assertIs(response["ok"], exchange["ok"], exchange)
-            self.assertRegex(response["output"], exchange["output"])
-            self.assertRegex(response["error"], exchange["error"])
+            self.assertRegex(response["output"], exchange.get("output", "^"))
+            self.assertRegex(response["error"], exchange.get("error", "^$"))
             if "warning" in exchange:
                 self.assertRegex(response.get("warning", ""), exchange["warning"])
             if "records" in exchange:
                 self.assertEqual(len(response.get("records", [])), len(exchange["records"]), response)
-                for record, frozen in zip(response.get("records", []), exchange["records"], strict=True):
-                    self.assertEqual({key: record[key] for key in frozen}, frozen)
+                for record, listed in zip(response.get("records", []), exchange["records"], strict=True):
+                    self.assertEqual({key: record[key] for key in listed}, listed)
 
     def test_the_ready_file_as_properties(self):
         process = self.start("highwater", "serve", "--port", "0", "--metrics", "0", "--ready-file", "ready")
@@ -58,19 +58,17 @@ class Control(ReleasedTest):
         self.assertEqual(([broker["id"] for broker in ready["brokers"]], ready["pid"]), ([1, 2, 3], process.pid))
         self.assertRegex(ready["control"], ADDRESS)
 
-    @for_each_release("control.json")
-    def test_the_control_port(self, release):
+    def test_the_control_port(self):
         process, ready = self.serve("--control", "0")
         stream = self.connect(ready)
-        self.converse(release, stream, stream)
+        self.converse(stream, stream)
         print("quit", file=stream, flush=True)
         self.assertIs(json.loads(stream.readline())["ok"], True)
         self.assertEqual(process.wait(TIMEOUT_S), 0)
 
-    @for_each_release("control.json")
-    def test_the_same_protocol_on_standard_input(self, release):
+    def test_the_same_protocol_on_standard_input(self):
         process, _ = self.serve("--end-with-stdin")
-        self.converse(release, process.stdin, process.stdout)
+        self.converse(process.stdin, process.stdout)
         process.stdin.close()
         self.assertEqual(process.wait(TIMEOUT_S), 2, "a line was refused")
 
@@ -90,7 +88,7 @@ class Control(ReleasedTest):
         return metrics_in(text)
 
     def test_metric_names_types_and_labels(self):
-        self.assert_lists_still_offered("metrics.txt", self.metrics())
+        self.assert_includes(interface()["metrics"], self.metrics())
 
 
 if __name__ == "__main__":

@@ -1,4 +1,4 @@
-"""The released public API of the pytest, Go and JUnit helpers. It is read from their sources, so no toolchain is needed.
+"""The listed public API of the pytest, Go and JUnit helpers. It is read from their sources, so no toolchain is needed.
 
 `./test clients helpers` compiles and runs them.
 """
@@ -7,7 +7,7 @@ import ast
 import re
 import unittest
 
-from released import HERE, ReleasedTest
+from released import HERE, ReleasedTest, interface
 
 CLIENTS = HERE.parents[1] / "clients"
 
@@ -74,7 +74,8 @@ APIS = {"pytest": python_api, "go": go_api, "junit": junit_api}
 class Helpers(ReleasedTest):
     def test_public_api(self):
         for name, api in APIS.items():
-            self.assert_lists_still_offered(f"api-{name}.txt", list(api()))
+            with self.subTest(name):
+                self.assert_includes(interface()[name], api())
 
 
 if __name__ == "__main__":

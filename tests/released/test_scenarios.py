@@ -1,44 +1,43 @@
-"""Users keep scenario files and lessons as their own tests, so the released ones pass unedited under their release's rules."""
+"""Stored scenarios and lessons keep their commands, and `play --record` brings their expected output up to date."""
 
-import pathlib
-import tempfile
+import json
+import re
 import unittest
 
-from released import HERE, ReleasedTest, releases_with
+from released import ReleasedTest, frozen, name_of, scenarios
+
+# A block ends at a blank line, unless two `----` lines enclose it.
+EXPECTED_OUTPUT = re.compile(r"^----\n----\n(?:.*\n)*?----\n----\n|^----\n(?:.+\n)*", re.MULTILINE)
 
 
-def frozen_scenarios():
-    """Each file, with the value of `--rules` for its release."""
-    for folder in ("scenarios", "lessons", "demos", "accidents", "examples", "rules", "data/lessons"):
-        for release in releases_with(f"{folder}/*.hw"):
-            yield from ((file, release.name.rpartition(".")[0]) for file in sorted(release.glob(f"{folder}/*.hw")))
+def without_output(text):
+    return EXPECTED_OUTPUT.sub("----\n", text)
 
 
 class Scenarios(ReleasedTest):
-    def test_each_file_plays_as_it_was_recorded_under_the_rules_of_its_release(self):
-        for file, rules in frozen_scenarios():
-            with self.subTest(file.relative_to(HERE).as_posix()):
-                self.assertIn("\n----\n", file.read_text(encoding="utf-8"), "the file expects nothing")
-                self.output("highwater", "play", "--rules", rules, file)
+    def record(self, text):
+        """Records a copy of the text, and returns the result of each command when that copy is played."""
+        self.assertIn("\n----\n", text, "the file expects nothing")
+        copy = self.folder / "copy.hw"
+        copy.write_bytes(text.encode())
+        self.output("highwater", "play", "--record", copy)
+        self.assertEqual(without_output(copy.read_bytes().decode()), without_output(text))
+        return [json.loads(line) for line in self.output("highwater", "play", "--json", copy).splitlines()]
 
-    def test_each_file_passes_today_or_names_a_corrected_rule(self):
-        for file, _ in frozen_scenarios():
-            with self.subTest(file.relative_to(HERE).as_posix()):
-                done = self.call("highwater", "play", file)
-                if done.returncode != 0:
-                    self.assertRegex(done.stderr, r"passes under the rules of Highwater 0\.\d.*\n  Before Highwater 0\.\d: ")
+    def test_each_command_is_accepted_and_recording_changes_only_output(self):
+        for file in scenarios():
+            with self.subTest(name_of(file)):
+                results = self.record(file.read_text(encoding="utf-8"))
+                self.assertTrue(results)
+                self.assertEqual([result for result in results if not result["ok"]], [])
 
-    def test_recording_is_suggested_only_where_it_repairs_the_file(self):
-        with tempfile.TemporaryDirectory() as folder:
-            file = pathlib.Path(folder) / "restart.hw"
-            restart = "cluster brokers=3\nstop broker 2\nadvance 1s\nstart broker 2\nadvance 3s\n"
-            file.write_text(restart + "health\n", encoding="utf-8")
-            self.assertIn("or edit the rejected command", self.call("highwater", "play", file).stderr)
-            file.write_text(restart + "health\n----\n", encoding="utf-8")
-            self.output("highwater", "play", "--record", "--rules", "0.3.0", file)
-            self.assertIn("`play --record`", self.call("highwater", "play", file).stderr)
-            self.output("highwater", "play", "--record", file)
-            self.output("highwater", "play", file)
+    def test_the_scenario_of_each_former_rule_plays_under_its_release(self):
+        """unit.FormerRules checks the results, with the session that each of these files gave."""
+        for file in frozen("rules/*.hw"):
+            with self.subTest(name_of(file)):
+                rules = file.parents[1].name.removesuffix(".0")
+                text, clusters = re.subn(r"(?m)^cluster ", f"cluster rules={rules} ", file.read_text(encoding="utf-8"))
+                self.assertTrue(clusters and self.record(text))
 
 
 if __name__ == "__main__":

@@ -111,7 +111,7 @@ class TestShots : public QObject {
   }
 
   void aLessonBecomesOneSmallPage() {
-    QCOMPARE(shot(QStringLiteral("'%1/released/0.5.0/lessons/07-broker-2-stops.hw' --out l.html").arg(hw::tests::folder().c_str()),
+    QCOMPARE(shot(QStringLiteral("'%1/released/0.4.0/lessons/01-copies.hw' --out l.html").arg(hw::tests::folder().c_str()),
                   "export"),
              0);
     const QByteArray page = contents("l.html");
