@@ -23,12 +23,6 @@ std::string beginning_of_output(const std::string& path) {
   return has_content(path) ? first_bytes_of(path, kInspectedOutputBytes) : std::string();
 }
 
-bool exists_with_extension(const std::string& path, const char* extension) {
-  std::error_code ignored;
-  return std::filesystem::is_regular_file(path, ignored) &&
-         (path.ends_with(extension) || os::follow_symbolic_links(path).extension() == extension);
-}
-
 std::string first_command_in(std::string_view bytes) {
   const Result<std::string> text = decode_text(bytes);
   std::istringstream lines(text ? text.value() : "");
