@@ -1,11 +1,11 @@
 #include "core/attach/console_line.h"
 
-#include "core/console/lines/parse_line.h"
-#include "core/console/paste/command_input.h"
 #include "core/base/search.h"
 #include "core/base/secret_lines.h"
 #include "core/base/secrets.h"
 #include "core/base/strings.h"
+#include "core/console/lines/parse_line.h"
+#include "core/console/paste/command_input.h"
 #include "core/language/command_text.h"
 
 namespace hw::attach {

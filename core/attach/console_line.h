@@ -6,9 +6,9 @@
 
 #include "core/api/command.h"
 #include "core/base/result.h"
+#include "core/console/tools/tool_call.h"
 #include "core/remote/address.h"
 #include "core/scenario/session/session.h"
-#include "core/console/tools/tool_call.h"
 
 namespace hw::attach {
 

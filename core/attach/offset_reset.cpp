@@ -6,12 +6,12 @@
 
 #include "core/attach/watcher.h"
 #include "core/base/search.h"
+#include "core/language/offset_target.h"
 #include "core/protocol/generated/consumer_groups.h"
 #include "core/protocol/generated/groups.h"
 #include "core/protocol/generated/inspect.h"
 #include "core/protocol/generated/offsets.h"
 #include "core/remote/connection.h"
-#include "core/language/offset_target.h"
 
 namespace hw::attach {
 namespace {

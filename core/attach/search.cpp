@@ -14,9 +14,9 @@
 #include "core/attach/log_scan.h"
 #include "core/attach/records.h"
 #include "core/cluster/world/batch_bytes.h"
+#include "core/console/describe/describe.h"
 #include "core/remote/coroutines.h"
 #include "core/remote/survey.h"
-#include "core/console/describe/describe.h"
 
 namespace hw::attach {
 // The namespace has a name because coroutine frames of functions with external linkage hold these types.

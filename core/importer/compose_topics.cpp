@@ -14,8 +14,8 @@
 #include "core/base/search.h"
 #include "core/base/strings.h"
 #include "core/console/lines/parse_line.h"
-#include "core/importer/pieces.h"
 #include "core/console/tools/tool_options.h"
+#include "core/importer/pieces.h"
 
 namespace hw::importer::compose {
 namespace {

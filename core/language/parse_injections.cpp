@@ -6,9 +6,9 @@
 #include <fmt/format.h>
 
 #include "core/base/strings.h"
-#include "core/protocol/api_table.h"
 #include "core/language/grammar.h"
 #include "core/language/plain.h"
+#include "core/protocol/api_table.h"
 
 namespace hw::scenario {
 namespace {

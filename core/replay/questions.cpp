@@ -8,8 +8,8 @@
 #include "core/attach/questions.h"
 #include "core/base/search.h"
 #include "core/explain/ancestry.h"
-#include "core/replay/moments.h"
 #include "core/language/command_text.h"
+#include "core/replay/moments.h"
 
 namespace hw::replay {
 namespace {

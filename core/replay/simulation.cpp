@@ -9,9 +9,9 @@
 #include "core/base/sort.h"
 #include "core/cluster/settings/rules.h"
 #include "core/importer/layout.h"
+#include "core/language/with_preset.h"
 #include "core/replay/moments.h"
 #include "core/replay/wall_time.h"
-#include "core/language/with_preset.h"
 
 namespace hw::replay {
 namespace {

@@ -9,13 +9,13 @@
 
 #include "core/base/checks_throw.h"
 #include "core/base/printable.h"
+#include "core/language/command_text.h"
 #include "core/replay/outputs.h"
 #include "core/replay/read_incident.h"
 #include "core/replay/replay_file.h"
 #include "core/replay/simulation.h"
 #include "core/replay/wall_time.h"
 #include "core/scenario/play/output_paths.h"
-#include "core/language/command_text.h"
 #include "core/system/output_file.h"
 
 namespace hw::replay {

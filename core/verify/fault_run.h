@@ -6,8 +6,8 @@
 #include <optional>
 #include <string>
 
-#include "core/engine/engine.h"
 #include "core/console/lines/wait.h"
+#include "core/engine/engine.h"
 #include "core/verify/triggers.h"
 
 namespace hw::verify {

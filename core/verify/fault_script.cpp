@@ -10,15 +10,15 @@
 #include <sstream>
 #include <utility>
 
-#include "core/console/lines/parse_line.h"
-#include "core/console/paste/command_input.h"
 #include "core/base/embedded.h"
 #include "core/base/printable.h"
 #include "core/base/search.h"
 #include "core/base/strings.h"
 #include "core/base/text_lines.h"
-#include "core/scenario/play/play.h"
+#include "core/console/lines/parse_line.h"
+#include "core/console/paste/command_input.h"
 #include "core/language/command_text.h"
+#include "core/scenario/play/play.h"
 #include "core/verify/traffic.h"
 
 namespace hw::verify {

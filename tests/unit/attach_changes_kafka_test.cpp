@@ -7,8 +7,8 @@
 
 #include "core/attach/host.h"
 #include "core/attach/tool.h"
-#include "core/lab/host.h"
 #include "core/console/lines/host_words.h"
+#include "core/lab/host.h"
 #include "unit/attached_console.h"
 
 namespace hw::attach {

@@ -10,8 +10,8 @@
 #include "core/base/random.h"
 #include "core/console/lines/parse_line.h"
 #include "core/explain/log_landmarks.h"
-#include "core/picture/snapshot_builder.h"
 #include "core/language/command_text.h"
+#include "core/picture/snapshot_builder.h"
 #include "unit/clients_run.h"
 
 namespace hw::api {

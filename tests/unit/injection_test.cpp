@@ -3,10 +3,10 @@
 
 #include "core/base/checks_throw.h"
 #include "core/console/lines/parse_line.h"
+#include "core/language/command_text.h"
 #include "core/protocol/error_response.h"
 #include "core/protocol/generated/offsets.h"
 #include "core/scenario/session/session.h"
-#include "core/language/command_text.h"
 #include "lines.h"
 
 namespace hw {

@@ -4,13 +4,13 @@
 #include <array>
 #include <tuple>
 
-#include "core/console/lines/parse_line.h"
-#include "core/console/paste/command_input.h"
 #include "core/base/printable.h"
 #include "core/base/random.h"
 #include "core/base/text_lines.h"
-#include "core/scenario/play/play.h"
+#include "core/console/lines/parse_line.h"
+#include "core/console/paste/command_input.h"
 #include "core/language/command_text.h"
+#include "core/scenario/play/play.h"
 
 namespace hw::scenario {
 namespace name_round_trip_test {

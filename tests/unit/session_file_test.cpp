@@ -1,6 +1,6 @@
 // Session files of version 2: whatever is saved opens as it was, and a file or a replay that is not the saved run says so.
-#include "core/console/lines/parse_line.h"
 #include "core/scenario/saved/session_file.h"
+#include "core/console/lines/parse_line.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -11,9 +11,9 @@
 
 #include "core/base/random.h"
 #include "core/history/state_hash.h"
+#include "core/language/command_text.h"
 #include "core/scenario/play/link.h"
 #include "core/scenario/play/play.h"
-#include "core/language/command_text.h"
 #include "read_session.h"
 #include "recorded_run.h"
 #include "where.h"

@@ -6,8 +6,8 @@
 #include <cstdint>
 
 #include "core/cluster/shares/shares.h"
-#include "core/protocol/generated/share_state.h"
 #include "core/console/describe/describe.h"
+#include "core/protocol/generated/share_state.h"
 #include "tests/unit/wire_run.h"
 
 namespace hw::test::share_state_values_test {

@@ -4,13 +4,13 @@
 #include <random>
 
 #include "core/attach/console_line.h"
+#include "core/base/strings.h"
 #include "core/console/lines/parse_line.h"
 #include "core/console/paste/command_input.h"
-#include "core/base/strings.h"
-#include "core/history/state_hash.h"
-#include "core/scenario/session/session.h"
-#include "core/language/command_text.h"
 #include "core/console/tools/tool_options.h"
+#include "core/history/state_hash.h"
+#include "core/language/command_text.h"
+#include "core/scenario/session/session.h"
 
 namespace hw::scenario::terminal_test {
 

@@ -2,9 +2,9 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "core/console/describe/describe.h"
 #include "core/picture/client_picture.h"
 #include "core/protocol/generated/data.h"
-#include "core/console/describe/describe.h"
 #include "wire_group_classic.h"
 
 namespace hw::test::wire_group_report_test {

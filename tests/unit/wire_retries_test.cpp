@@ -5,8 +5,8 @@
 #include <deque>
 #include <map>
 
-#include "core/protocol/generated/data.h"
 #include "core/console/describe/describe.h"
+#include "core/protocol/generated/data.h"
 #include "tests/unit/wire_run.h"
 
 namespace hw::test::wire_retries_test {

@@ -115,7 +115,8 @@ inline constexpr auto kFormerRules = std::to_array<FormerRuleRow>({
     {FormerRule::lag_outlasts_fault, "lag-outlasts-fault", "0.4"},
     // With KRaft, a restarted broker does not replicate while it waits for its previous session to end.
     {FormerRule::no_fetch_before_registration, "no-fetch-before-registration", "0.4"},
-    // A controller that refuses a vote restarts its election timer, and timers never drift, so candidates can prevent every election.
+    // A controller that refuses a vote restarts its election timer, and timers never drift, so candidates can prevent every
+    // election.
     {FormerRule::refused_vote_resets_timer, "refused-vote-resets-timer", "0.4"},
     // A simulated consumer that repeats its first JoinGroup request becomes a second member.
     {FormerRule::retried_join_adds_member, "retried-join-adds-member", "0.4"},

@@ -21,11 +21,11 @@ struct Answer {
   bool ok = true;
   std::string output;  // no trailing newline; of a failed command, the line that the tool would begin its error with
   Error error;
-  std::vector<history::WhyStep> why;  // of a `why`: the same as values
-  std::vector<api::FoundRecord> found;  // and of a `find`
+  std::vector<history::WhyStep> why;              // of a `why`: the same as values
+  std::vector<api::FoundRecord> found;            // and of a `find`
   std::shared_ptr<const api::Imported> imported;  // and of texts about a real cluster
-  Text remark{};  // `output` as a message, where it is one
-  Text warning{};  // For standard error: the command succeeded, but a part of it has no effect.
+  Text remark{};                                  // `output` as a message, where it is one
+  Text warning{};                                 // For standard error: the command succeeded, but a part of it has no effect.
 };
 
 /// The answer to a command that was refused.

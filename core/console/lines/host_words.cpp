@@ -1,7 +1,7 @@
 #include "core/console/lines/host_words.h"
 
-#include "core/language/command_text.h"
 #include "core/console/tools/tool_call.h"
+#include "core/language/command_text.h"
 
 namespace hw::scenario {
 

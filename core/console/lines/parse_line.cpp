@@ -34,9 +34,12 @@ Result<std::vector<Command>> parse_exact_line(std::string_view line, PastedOptio
     const Syntax* syntax = first.quoted ? nullptr : find_syntax(first.text);
     if (syntax == nullptr) {
       std::string text = fmt::format("unknown command '{}'", first.text.substr(0, 80));
-      if (first.text == "----") text += wording_of("console.error.expected_output_pasted"_msg);
-      else if (has_substring(line, " kafka-") || has_substring(line, "/kafka-")) text += wording_of("console.error.text_before_tool"_msg);
-      else text += suggestion(to_lower(first.text), command_words(), " (`help` lists the commands)");
+      if (first.text == "----")
+        text += wording_of("console.error.expected_output_pasted"_msg);
+      else if (has_substring(line, " kafka-") || has_substring(line, "/kafka-"))
+        text += wording_of("console.error.text_before_tool"_msg);
+      else
+        text += suggestion(to_lower(first.text), command_words(), " (`help` lists the commands)");
       return Error{ErrorCode::INVALID_REQUEST, std::move(text)};
     }
     reader.next("a command");
@@ -61,7 +64,8 @@ Result<ToolCall> parse_tool_call(std::string_view line) {
   PastedOptions options;
   Result<Commands> commands = parse_clean_line(command, options);
   // The error for `docker exec` says how to run the tool itself.
-  if (commands.ok() ? holds_alternative<cmd::Terminal>(commands.value().front()) : is_shell_line(command) && !has_substring(command, " exec "))
+  if (commands.ok() ? holds_alternative<cmd::Terminal>(commands.value().front())
+                    : is_shell_line(command) && !has_substring(command, " exec "))
     return Error{ErrorCode::INVALID_REQUEST, english("console.error.shell_needs_simulation"_msg)};
   if (!commands.ok()) return commands.error();
   return ToolCall{std::move(commands.value()), std::move(options)};
@@ -83,8 +87,7 @@ Result<Command> parse_command(std::string_view line) {
   if (!commands.ok() || options.needs_terminal) commands = parse_line(line);
   if (!commands.ok()) return commands.error();
   if (commands.value().size() != 1)
-    return Error{ErrorCode::INVALID_REQUEST, english("console.error.several_commands"_msg,
-                                                         commands.value().size())};
+    return Error{ErrorCode::INVALID_REQUEST, english("console.error.several_commands"_msg, commands.value().size())};
   return std::move(commands.value().front());
 }
 

@@ -5,9 +5,9 @@
 #include <array>
 #include <cstdint>
 
-#include "core/console/paste/command_input.h"
 #include "core/base/search.h"
 #include "core/base/strings.h"
+#include "core/console/paste/command_input.h"
 #include "core/console/shell/quote_scanner.h"
 #include "core/console/shell/shell_windows.h"
 #include "core/console/tools/tool_options.h"

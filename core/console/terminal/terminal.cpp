@@ -4,10 +4,10 @@
 
 #include <algorithm>
 
-#include "core/console/lines/parse_line.h"
-#include "core/console/paste/command_input.h"
 #include "core/base/search.h"
 #include "core/console/describe/describe.h"
+#include "core/console/lines/parse_line.h"
+#include "core/console/paste/command_input.h"
 #include "core/console/shell/shell_limits.h"
 #include "core/console/shell/shell_windows.h"
 

@@ -16,8 +16,8 @@
 #include "core/cluster/settings/client_settings.h"
 #include "core/cluster/settings/tool_versions.h"
 #include "core/cluster/top/client_waits.h"
-#include "core/console/terminal/terminal.h"
 #include "core/console/shell/shell_limits.h"
+#include "core/console/terminal/terminal.h"
 
 namespace hw::scenario::terminal {
 namespace {
@@ -68,11 +68,10 @@ bool is_ignored_property(const World& world, std::string_view tool, const std::s
   const bool produces = tool == tools::kConsoleProducer;
   const bool is_of_client =
       produces ? read_producer_settings(preset, {{key, value}}).ok() : read_consumer_settings(preset, {{key, value}}).ok();
-  throw ParseFault{
-      english("console.tool.unknown_property"_msg, tool, key) + ". " +
-      (is_of_client
-           ? english("console.tool.client_property"_msg, produces ? "producer" : "consumer")
-           : english("console.tool.known_properties"_msg, fmt::format("{}", fmt::join(tools::properties_of(tool), ", "))))};
+  throw ParseFault{english("console.tool.unknown_property"_msg, tool, key) + ". " +
+                   (is_of_client ? english("console.tool.client_property"_msg, produces ? "producer" : "consumer")
+                                 : english("console.tool.known_properties"_msg,
+                                           fmt::format("{}", fmt::join(tools::properties_of(tool), ", "))))};
 }
 
 void add_tool_properties(Run& run, const ToolOptions& options, cmd::Settings& settings) {
@@ -128,8 +127,7 @@ void check_one_group(const Run& run, const ToolOptions& options) {
   std::set<std::string> ids;
   for (const cmd::Settings& source : sources_of(run, options, {{"group", "group.id"}}))
     if (source.contains("group.id")) ids.insert(source.at("group.id"));
-  if (ids.size() > 1)
-    throw ParseFault{english("console.tool.group_conflict"_msg, fmt::format("{}", fmt::join(ids, "', '")))};
+  if (ids.size() > 1) throw ParseFault{english("console.tool.group_conflict"_msg, fmt::format("{}", fmt::join(ids, "', '")))};
 }
 
 /// Only `timeout` makes this an expected end. Without it, Kafka's tool would have gone on.

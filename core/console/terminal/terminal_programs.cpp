@@ -9,11 +9,11 @@
 #include "core/base/search.h"
 #include "core/base/strings.h"
 #include "core/console/lines/parse_line.h"
+#include "core/console/lines/shell_programs.h"
+#include "core/console/shell/shell_limits.h"
+#include "core/console/shell/shell_windows.h"
 #include "core/console/terminal/terminal.h"
 #include "core/language/command_text.h"
-#include "core/console/shell/shell_limits.h"
-#include "core/console/lines/shell_programs.h"
-#include "core/console/shell/shell_windows.h"
 
 namespace hw::scenario::terminal {
 namespace {

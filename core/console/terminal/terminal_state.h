@@ -14,7 +14,7 @@ namespace hw::scenario {
 /// What the lines of a terminal share. Like a shell, it is outside the cluster, so it is neither rewound nor saved.
 struct TerminalState {
   std::map<std::string, std::string> variables;
-  std::map<std::string, std::string> files;  // By name, without a folder.
+  std::map<std::string, std::string> files;       // By name, without a folder.
   std::map<std::string, std::string> file_paths;  // Where a file was written, if the line named a folder.
   std::set<std::string> exported;
   std::set<std::string> windows_variables;  // Those that cmd.exe's `set` has assigned.
@@ -23,9 +23,9 @@ struct TerminalState {
   std::uint32_t random = 1;
   std::string advice;  // The notes and refusals of the last line that was not a record.
   std::int64_t interrupts = 0;
-  std::int64_t next_text = 0;  // The first PrintedText that no answer has included.
-  std::set<std::int64_t> redirected_tools;  // They run in the background, and their output does not belong on the console.
-  std::set<std::string> stopped_zookeepers;  // Services. The cluster has one ZooKeeper, which runs while most of them do.
+  std::int64_t next_text = 0;                   // The first PrintedText that no answer has included.
+  std::set<std::int64_t> redirected_tools;      // They run in the background, and their output does not belong on the console.
+  std::set<std::string> stopped_zookeepers;     // Services. The cluster has one ZooKeeper, which runs while most of them do.
   std::map<BrokerId, bool> removed_containers;  // With true, the broker starts without its logs.
 };
 

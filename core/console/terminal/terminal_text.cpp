@@ -11,11 +11,11 @@
 
 #include "core/base/parse_double.h"
 #include "core/base/strings.h"
-#include "core/console/terminal/terminal.h"
+#include "core/console/lines/shell_programs.h"
 #include "core/console/shell/shell_awk.h"
 #include "core/console/shell/shell_limits.h"
-#include "core/console/lines/shell_programs.h"
 #include "core/console/shell/shell_text.h"
+#include "core/console/terminal/terminal.h"
 
 namespace hw::scenario::terminal {
 namespace {

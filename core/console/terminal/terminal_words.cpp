@@ -7,10 +7,10 @@
 
 #include "core/base/search.h"
 #include "core/base/strings.h"
-#include "core/console/terminal/terminal.h"
 #include "core/console/shell/shell_expansion.h"
 #include "core/console/shell/shell_limits.h"
 #include "core/console/shell/shell_windows.h"
+#include "core/console/terminal/terminal.h"
 
 namespace hw::scenario::terminal {
 namespace {

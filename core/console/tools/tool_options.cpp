@@ -8,9 +8,9 @@
 
 #include "core/base/search.h"
 #include "core/base/strings.h"
+#include "core/console/tools/topic_pattern.h"
 #include "core/language/command_text.h"
 #include "core/language/spelling.h"
-#include "core/console/tools/topic_pattern.h"
 
 namespace hw::scenario {
 namespace {

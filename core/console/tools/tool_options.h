@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "core/language/reader.h"
 #include "core/console/tools/tool_call.h"
+#include "core/language/reader.h"
 
 namespace hw::scenario {
 

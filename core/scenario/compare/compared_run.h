@@ -7,9 +7,9 @@
 #include <string>
 
 #include "core/api/compare.h"
+#include "core/console/lines/wait.h"
 #include "core/scenario/compare/other_settings.h"
 #include "core/scenario/play/play.h"
-#include "core/console/lines/wait.h"
 
 namespace hw::scenario {
 

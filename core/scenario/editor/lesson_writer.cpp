@@ -5,12 +5,12 @@
 #include <algorithm>
 #include <map>
 
-#include "core/console/paste/command_input.h"
 #include "core/base/strings.h"
 #include "core/base/text_lines.h"
+#include "core/console/paste/command_input.h"
+#include "core/language/reader.h"
 #include "core/scenario/editor/lesson_draft.h"
 #include "core/scenario/play/play.h"
-#include "core/language/reader.h"
 
 namespace hw::api {
 namespace {

@@ -19,8 +19,8 @@
 #include "core/cluster/top/obstacles.h"
 #include "core/cluster/world/causes.h"
 #include "core/cluster/world/client_records.h"
-#include "core/scenario/fixes/fix_trials.h"
 #include "core/language/lexer.h"
+#include "core/scenario/fixes/fix_trials.h"
 
 namespace hw::scenario {
 namespace {

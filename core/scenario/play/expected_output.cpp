@@ -2,13 +2,13 @@
 
 #include <cstddef>
 
-#include "core/console/paste/command_input.h"
 #include "core/base/printable.h"
 #include "core/base/search.h"
 #include "core/base/strings.h"
 #include "core/base/text_lines.h"
-#include "core/scenario/play/play.h"
+#include "core/console/paste/command_input.h"
 #include "core/language/reader.h"
+#include "core/scenario/play/play.h"
 #include "core/system/output_file.h"
 
 namespace hw::scenario {

@@ -1,8 +1,8 @@
 // Exports a branch of a run as a scenario.
 #include <fmt/format.h>
 
-#include "core/scenario/saved/session_file.h"
 #include "core/language/with_preset.h"
+#include "core/scenario/saved/session_file.h"
 
 namespace hw::scenario {
 

@@ -5,9 +5,9 @@
 
 #include "core/base/json.h"
 #include "core/cluster/apis/gate/frames.h"
+#include "core/language/with_preset.h"
 #include "core/scenario/saved/session_outcome.h"
 #include "core/scenario/saved/session_stream.h"
-#include "core/language/with_preset.h"
 #include "core/system/output_file.h"
 
 namespace hw::scenario {

@@ -111,9 +111,9 @@ class TestShots : public QObject {
   }
 
   void aLessonBecomesOneSmallPage() {
-    QCOMPARE(shot(QStringLiteral("'%1/released/0.4.0/lessons/01-copies.hw' --out l.html").arg(hw::tests::folder().c_str()),
-                  "export"),
-             0);
+    QCOMPARE(
+        shot(QStringLiteral("'%1/released/0.4.0/lessons/01-copies.hw' --out l.html").arg(hw::tests::folder().c_str()), "export"),
+        0);
     const QByteArray page = contents("l.html");
     // The letters alone can occur in the Base64 data.
     QVERIFY(page.size() < 1'000'000 && !page.contains("http:") && !page.contains("https:"));
