@@ -20,6 +20,7 @@ dependencies:
   - fmt
   - fast_float
   - nlohmann_json
+  - icu
   - isa-l
   - lz4-c
   - zstd

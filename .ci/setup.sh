@@ -23,6 +23,7 @@ libcli11-dev                   CLI11
 libfmt-dev                     fmt 9 or newer
 libfast-float-dev              fast_float
 nlohmann-json3-dev             nlohmann-json 3.11 or newer
+libicu-dev                     ICU (text encodings)
 libisal-dev                    Intel ISA-L (CRC32C)
 liblz4-dev                     LZ4
 libzstd-dev                    Zstandard

@@ -22,6 +22,7 @@ LIBRARY_HEADERS = (
     "fmt",
     "nlohmann",
     "re2",
+    "unicode",
     "yaml-cpp",
     "openssl",
     "CLI",

@@ -9,7 +9,7 @@ add_custom_command(OUTPUT embedded_messages.cpp
           ${HW_FAULTS} VERBATIM)
 
 hw_component(base FOLDERS base system SOURCES ${CMAKE_CURRENT_BINARY_DIR}/embedded_messages.cpp
-             LIBRARIES highwater_common lib::fast_float lib::re2 OpenSSL::SSL)
+             LIBRARIES highwater_common lib::fast_float lib::icuuc lib::re2 OpenSSL::SSL)
 hw_component(protocol DEPENDS base FOLDERS protocol remote LIBRARIES lib::isal lib::lz4 lib::snappy lib::zstd ZLIB::ZLIB)
 hw_component(api DEPENDS base FOLDERS api)
 hw_component(explain DEPENDS api FOLDERS explain)

@@ -1,107 +1,106 @@
 #include "core/base/decode.h"
 
-#include <algorithm>
+#include <unicode/ucnv.h>
+#include <unicode/ucnv_cb.h>
+#include <unicode/utf8.h>
 
-#include "core/base/encoding.h"
-#include "core/base/printable.h"
+#include <algorithm>
+#include <array>
+#include <utility>
+
+#include "core/base/text_lines.h"
 
 namespace hw {
-
-TextEncoding encoding_of(std::string_view bytes) {
-  if (bytes.starts_with("\xFF\xFE")) return TextEncoding::utf16_little_endian;
-  if (bytes.starts_with("\xFE\xFF")) return TextEncoding::utf16_big_endian;
-  const std::size_t units = std::min<std::size_t>(bytes.size() / 2, 64);
-  std::size_t even_zeros = 0;
-  std::size_t odd_zeros = 0;
-  for (std::size_t i = 0; i < units; ++i) {
-    if (bytes[2 * i] == '\0') ++even_zeros;
-    if (bytes[2 * i + 1] == '\0') ++odd_zeros;
-  }
-  // Some characters, such as U+4E00, have their zero in the other byte.
-  if (odd_zeros * 2 > units && even_zeros * 8 < odd_zeros) return TextEncoding::utf16_little_endian;
-  if (even_zeros * 2 > units && odd_zeros * 8 < even_zeros) return TextEncoding::utf16_big_endian;
-  return TextEncoding::utf8;
-}
-
-Result<std::string> from_utf16(std::string_view bytes, bool little_endian) {
-  const Error damaged{ErrorCode::INVALID_REQUEST, "input.error.damaged_utf16"_msg};
-  if (bytes.size() % 2 != 0) return damaged;
-  const auto unit_at = [&](std::size_t at) {
-    const std::uint32_t first = static_cast<unsigned char>(bytes[at]);
-    const std::uint32_t second = static_cast<unsigned char>(bytes[at + 1]);
-    return little_endian ? second << 8U | first : first << 8U | second;
-  };
-  std::string out;
-  for (std::size_t at = 0; at < bytes.size(); at += 2) {
-    std::uint32_t code_point = unit_at(at);
-    if (code_point >= 0xD800 && code_point < 0xE000) {
-      at += 2;
-      if (code_point >= 0xDC00 || at == bytes.size() || (unit_at(at) & 0xFC00U) != 0xDC00) return damaged;
-      code_point = 0x10000 + ((code_point - 0xD800) << 10U) + (unit_at(at) - 0xDC00);
-    }
-    append_utf8(out, code_point);
-  }
-  return out;
-}
-
-std::size_t escape_length(std::string_view text) {
-  if (text.size() < 2 || text[1] < ' ') return 1;
-  if (text[1] == ']') {
-    const std::size_t end = std::min(text.find_first_of("\a\x1B\n", 2), text.size());
-    return end < text.size() && text[end] == '\a' ? end + 1 : end;
-  }
-  const bool control_sequence = text[1] == '[';
-  std::size_t at = control_sequence ? 2 : 1;
-  while (at < text.size() && text[at] >= ' ' && text[at] <= (control_sequence ? '?' : '/')) ++at;
-  return at < text.size() && text[at] >= '0' ? at + 1 : at;
-}
-
 namespace {
 
-Result<std::string> clean_utf8(std::string_view text) {
-  std::string out;
-  out.reserve(text.size());
-  while (!text.empty()) {
-    std::size_t length = 1;
-    if (text.front() == '\0') return Error{ErrorCode::INVALID_REQUEST, "input.error.binary"_msg};
-    if (text.front() == '\x1B') {
-      length = escape_length(text);
-    } else if (text.front() == '\r') {
-      // A terminal session that was recorded through a second terminal ends its lines with CR CR LF.
-      const std::size_t next = text.substr(0, 3).find_first_not_of('\r');
-      if (next != std::string_view::npos && text[next] == '\n') length = next + 1;
-      out += '\n';
-    } else if (text.starts_with("\xEF\xBB\xBF")) {
-      length = 3;
-    } else if (const std::size_t valid = utf8_length(text); valid > 0) {
-      length = valid;
-      out.append(text.substr(0, length));
-    } else {
-      append_utf8(out, static_cast<unsigned char>(text.front()));
-    }
-    text.remove_prefix(length);
-  }
-  return out;
+constexpr std::size_t kMarkBytesMax = 4;
+
+void write_nul_for_invalid(const void* /*context*/, UConverterToUnicodeArgs* arguments, const char* /*bytes*/,
+                           std::int32_t /*length*/, UConverterCallbackReason reason, UErrorCode* status) {
+  // The higher reasons only tell that the converter is reset or closed.
+  if (reason > UCNV_IRREGULAR) return;
+  *status = U_ZERO_ERROR;
+  ucnv_cbToUWriteUChars(arguments, u"", 1, 0, status);
 }
 
 }  // namespace
 
-void append_utf8(std::string& out, std::uint32_t code_point) {
-  if (code_point < 0x80) {
-    out += static_cast<char>(code_point);
-    return;
+void TextDecoder::decode(std::string_view bytes, bool is_last, std::string& out) {
+  if (!from_) {
+    const std::string_view taken = bytes.substr(0, kMarkBytesMax - head_.size());
+    head_ += taken;
+    bytes.remove_prefix(taken.size());
+    // No mark contains a line end, and a short line from a terminal must not wait for more.
+    if (!is_last && head_.size() < kMarkBytesMax && head_.find_first_of("\r\n") == std::string::npos) return;
+    open();
+    convert(std::string_view(head_).substr(encoding_.mark.size()), false, out);
   }
-  const unsigned following = code_point < 0x800 ? 1 : code_point < 0x10000 ? 2 : 3;
-  const std::uint32_t lead = following == 1 ? 0xC0 : following == 2 ? 0xE0 : 0xF0;
-  out += static_cast<char>(lead | code_point >> (6 * following));
-  for (unsigned i = following; i-- > 0;) out += static_cast<char>(0x80U | (code_point >> (6 * i) & 0x3FU));
+  convert(bytes, is_last, out);
 }
 
-Result<std::string> decode_text(std::string_view bytes) {
-  const TextEncoding encoding = encoding_of(bytes);
-  if (encoding == TextEncoding::utf8) return clean_utf8(bytes);
-  const Result<std::string> text = from_utf16(bytes, encoding == TextEncoding::utf16_little_endian);
-  return text.ok() ? clean_utf8(text.value()) : text;
+void TextDecoder::open() {
+  UErrorCode status = U_ZERO_ERROR;
+  std::int32_t length = 0;
+  const char* const marked = ucnv_detectUnicodeSignature(head_.data(), static_cast<std::int32_t>(head_.size()), &length, &status);
+  // ICU also knows obsolete encodings, such as UTF-7, whose mark is ordinary text.
+  const std::string_view name = marked == nullptr ? "" : marked;
+  if (name == "UTF-8" || name.ends_with("LE") || name.ends_with("BE")) {
+    encoding_ = {marked, head_.substr(0, static_cast<std::size_t>(length))};
+  } else if (format_ == TextFormat::java_properties) {
+    encoding_.name = "ISO-8859-1";
+  }
+  from_ = {ucnv_open(encoding_.name, &status), ucnv_close};
+  to_ = {ucnv_open("UTF-8", &status), ucnv_close};
+  if (format_ != TextFormat::log) ucnv_setToUCallBack(from_.get(), write_nul_for_invalid, nullptr, nullptr, nullptr, &status);
+  HW_CHECK(U_SUCCESS(status) != 0, "ICU has its built-in converters");
+}
+
+void TextDecoder::convert(std::string_view bytes, bool is_last, std::string& out) {
+  // ICU empties the pivot before it returns without an overflow, so the pivot need not outlast this call.
+  std::array<UChar, 1024> pivot;  // NOLINT(cppcoreguidelines-pro-type-member-init): ICU writes before it reads.
+  UChar* pivot_source = pivot.data();
+  UChar* pivot_target = pivot.data();
+  const char* source = bytes.empty() ? "" : bytes.data();
+  const char* const end = source + bytes.size();
+  UErrorCode status = U_BUFFER_OVERFLOW_ERROR;
+  while (status == U_BUFFER_OVERFLOW_ERROR) {
+    status = U_ZERO_ERROR;
+    const std::size_t written = out.size();
+    out.resize(written + static_cast<std::size_t>(end - source) + kMarkBytesMax);
+    char* target = out.data() + written;
+    ucnv_convertEx(to_.get(), from_.get(), &target, out.data() + out.size(), &source, end, pivot.data(), &pivot_source,
+                   &pivot_target, pivot.data() + pivot.size(), 0, static_cast<UBool>(is_last), &status);
+    out.resize(static_cast<std::size_t>(target - out.data()));
+  }
+  HW_CHECK(U_SUCCESS(status) != 0, "a converter replaces invalid input");
+}
+
+std::string encode_text(std::string_view text, const FileEncoding& encoding) {
+  std::string bytes(text.size() * sizeof(UChar32) + 1, '\0');
+  UErrorCode status = U_ZERO_ERROR;
+  const std::int32_t length = ucnv_convert(encoding.name, "UTF-8", bytes.data(), static_cast<std::int32_t>(bytes.size()),
+                                           text.empty() ? "" : text.data(), static_cast<std::int32_t>(text.size()), &status);
+  HW_CHECK(U_SUCCESS(status) != 0, "no encoding needs more than four bytes for a character");
+  return encoding.mark + bytes.substr(0, static_cast<std::size_t>(length));
+}
+
+Result<std::string> decode_text(std::string_view bytes, TextFormat format) {
+  std::string text;
+  TextDecoder(format).decode(bytes, true, text);
+  const std::size_t invalid = format == TextFormat::log ? std::string::npos : text.find('\0');
+  if (invalid == std::string::npos) return with_plain_lines(std::move(text));
+  return invalid_text_at(std::ranges::count(with_plain_lines(text.substr(0, invalid)), '\n') + 1);
+}
+
+Error invalid_text_at(std::int64_t line) {
+  return {ErrorCode::INVALID_REQUEST, Text::of("input.error.at_line"_msg, line, "input.error.not_utf8"_msg)};
+}
+
+void append_utf8(std::string& out, std::uint32_t code_point) {
+  std::array<char, U8_MAX_LENGTH> bytes{};
+  std::size_t length = 0;
+  U8_APPEND_UNSAFE(bytes, length, code_point);
+  out.append(bytes.data(), length);
 }
 
 }  // namespace hw

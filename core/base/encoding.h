@@ -1,24 +1,27 @@
-// The steps of decode_text(), for readers that keep the layout of a file or read a stream. Defined in decode.cpp. Any thread.
+// Adapts TextDecoder to CommandStream, which splits its bytes into lines before it decodes them. Any thread.
 #pragma once
 
-#include <cstddef>
 #include <cstdint>
 #include <string>
 #include <string_view>
 
-#include "core/base/result.h"
+#include "core/base/decode.h"
 
 namespace hw {
 
 enum class TextEncoding : std::uint8_t { utf8, utf16_little_endian, utf16_big_endian };
 
-/// Without a byte order mark, UTF-16 shows as a zero in every other byte of ASCII text.
-TextEncoding encoding_of(std::string_view bytes);
+inline TextEncoding encoding_of(std::string_view bytes) {
+  TextDecoder decoder;
+  std::string ignored;
+  decoder.decode(bytes, true, ignored);
+  const std::string_view name = decoder.encoding().name;
+  if (name == "UTF-16LE") return TextEncoding::utf16_little_endian;
+  return name == "UTF-16BE" ? TextEncoding::utf16_big_endian : TextEncoding::utf8;
+}
 
-/// A byte order mark stays in the text. Fails for a lone surrogate and for half a code unit.
-Result<std::string> from_utf16(std::string_view bytes, bool little_endian);
-
-/// The length of the escape sequence that `text` starts with (ECMA-48). It never includes a line end.
-std::size_t escape_length(std::string_view text);
+inline Result<std::string> from_utf16(std::string_view bytes, bool little_endian) {
+  return decode_text(encode_text("\uFEFF", {little_endian ? "UTF-16LE" : "UTF-16BE", {}}).append(bytes));
+}
 
 }  // namespace hw

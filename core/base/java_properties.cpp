@@ -1,6 +1,7 @@
 #include "core/base/java_properties.h"
 
 #include <fmt/format.h>
+#include <unicode/utf16.h>
 
 #include <algorithm>
 #include <charconv>
@@ -31,9 +32,9 @@ std::string unescape_property(std::string_view text) {
     std::size_t length = 1;
     if (const std::optional<std::uint32_t> unit = unicode_escape(text)) {
       const std::uint32_t low = unicode_escape(text.substr(6)).value_or(0);
-      const bool pair = (*unit & 0xFC00U) == 0xD800 && (low & 0xFC00U) == 0xDC00;
-      const bool lone_surrogate = !pair && (*unit & 0xF800U) == 0xD800;
-      append_utf8(out, pair ? 0x10000 + ((*unit - 0xD800) << 10U) + (low - 0xDC00) : lone_surrogate ? 0xFFFD : *unit);
+      const bool pair = U16_IS_LEAD(*unit) && U16_IS_TRAIL(low);
+      const std::uint32_t code_point = pair ? U16_GET_SUPPLEMENTARY(*unit, low) : *unit;
+      append_utf8(out, U_IS_SURROGATE(code_point) ? 0xFFFD : code_point);
       length = pair ? 12 : 6;
     } else if (text.front() == '\\' && text.size() > 1) {
       const std::size_t known = std::string_view("ntrf").find(text[1]);
@@ -91,7 +92,7 @@ std::string java_property_line(std::string_view key, std::string_view value) {
     if (code == '\n' || code == '\\') {
       out += code == '\n' ? "\\n" : "\\\\";
     } else if (code >= 0x10000) {
-      out += fmt::format("\\u{:04x}\\u{:04x}", 0xD800 + ((code - 0x10000) >> 10), 0xDC00 + (code & 0x3FF));
+      out += fmt::format("\\u{:04x}\\u{:04x}", std::uint16_t{U16_LEAD(code)}, std::uint16_t{U16_TRAIL(code)});
     } else if (code < 0x20 || code > 0x7E) {
       out += fmt::format("\\u{:04x}", code);
     } else {

@@ -1,5 +1,7 @@
 #include "core/base/partitioner.h"
 
+#include <unicode/utf16.h>
+
 #include <cstddef>
 
 #include "core/base/text_lines.h"
@@ -32,8 +34,8 @@ std::uint32_t java_hash_code(std::string_view utf8) {
   while (!utf8.empty()) {
     const auto [code_point, length] = first_character(utf8);
     const bool is_surrogate_pair = code_point > 0xffff;
-    if (is_surrogate_pair) hash = hash * 31 + 0xd800 + ((code_point - 0x10000) >> 10);
-    hash = hash * 31 + (is_surrogate_pair ? 0xdc00 + (code_point & 0x3ff) : code_point);
+    if (is_surrogate_pair) hash = hash * 31 + U16_LEAD(code_point);
+    hash = hash * 31 + (is_surrogate_pair ? U16_TRAIL(code_point) : code_point);
     utf8.remove_prefix(length);
   }
   return hash;

@@ -7,7 +7,7 @@
 
 namespace hw {
 
-/// The length of the UTF-8 sequence that `text` starts with, or 0 if it is not valid (RFC 3629).
+/// The length of the UTF-8 sequence that `text` starts with, or 0 if it is not valid (RFC 3629). `text` is not empty.
 std::size_t utf8_length(std::string_view text);
 
 /// Writes each byte of a control character or of invalid UTF-8 as \xNN. All other text stays as it is.

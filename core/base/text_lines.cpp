@@ -1,80 +1,53 @@
 #include "core/base/text_lines.h"
 
-#include <fmt/format.h>
 #include <re2/re2.h>
+#include <unicode/utf8.h>
 
 #include <algorithm>
 
-#include "core/base/printable.h"
 #include "core/base/strings.h"
 
 namespace hw {
 namespace {
 
-constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF";
-
 Error error_at_line(const std::string& name, std::size_t line, const Text& cause) {
   return Error{ErrorCode::INVALID_REQUEST, Text::of("{0}:{1}: {2}"_msg, name, line, cause)};
 }
 
-/// `text` starts with CR or LF, or is empty. CR CR LF is one line end, as in decode_text().
+/// `text` starts with CR or LF, or is empty. A session that was recorded through a second terminal ends its lines with CR CR LF.
 std::string_view leading_line_end(std::string_view text) {
   const std::size_t next = text.substr(0, 3).find_first_not_of('\r');
   return text.substr(0, next != std::string_view::npos && text[next] == '\n' ? next + 1 : 1);
 }
 
-Status check_utf8_line(std::string_view line) {
-  for (std::size_t at = 0; at < line.size();) {
-    if (line[at] == '\0') return Error{ErrorCode::INVALID_REQUEST, "input.error.binary"_msg};
-    const std::size_t length = static_cast<unsigned char>(line[at]) < 0x80 ? 1 : utf8_length(line.substr(at));
-    if (length == 0) {
-      const std::string byte = fmt::format("0x{:02x}", static_cast<unsigned char>(line[at]));
-      return Error{ErrorCode::INVALID_REQUEST, Text::of("input.error.legacy_encoding"_msg, at + 1, byte)};
-    }
-    at += length;
+/// The length of the escape sequence that `text` starts with (ECMA-48). It never includes a line end.
+std::size_t escape_length(std::string_view text) {
+  if (text.size() < 2 || text[1] < ' ') return 1;
+  if (text[1] == ']') {
+    const std::size_t end = std::min(text.find_first_of("\a\x1B\n", 2), text.size());
+    return end < text.size() && text[end] == '\a' ? end + 1 : end;
   }
-  return Done{};
-}
-
-std::string to_utf16(std::string_view text, bool little_endian) {
-  std::string out;
-  const auto append_unit = [&](std::uint32_t unit) {
-    out += static_cast<char>(little_endian ? unit & 0xFFU : unit >> 8U);
-    out += static_cast<char>(little_endian ? unit >> 8U : unit & 0xFFU);
-  };
-  while (!text.empty()) {
-    const auto [code_point, length] = first_character(text);
-    if (code_point < 0x10000) {
-      append_unit(code_point);
-    } else {
-      append_unit(0xD800 + ((code_point - 0x10000) >> 10U));
-      append_unit(0xDC00 + (code_point & 0x3FFU));
-    }
-    text.remove_prefix(length);
-  }
-  return out;
+  const bool control_sequence = text[1] == '[';
+  std::size_t at = control_sequence ? 2 : 1;
+  while (at < text.size() && text[at] >= ' ' && text[at] <= (control_sequence ? '?' : '/')) ++at;
+  return at < text.size() && text[at] >= '0' ? at + 1 : at;
 }
 
 }  // namespace
 
 Result<TextLines> read_text_lines(const std::string& name, std::string_view bytes, std::size_t max_lines) {
   TextLines file;
-  file.encoding = encoding_of(bytes);
-  std::string converted;
-  if (file.encoding != TextEncoding::utf8) {
-    Result<std::string> text = from_utf16(bytes, file.encoding == TextEncoding::utf16_little_endian);
-    if (!text.ok()) return Error{ErrorCode::INVALID_REQUEST, Text::of("scenario.file.utf16"_msg, name)};
-    converted = std::move(text.value());
-    bytes = converted;
-  }
-  file.byte_order_mark = bytes.starts_with(kByteOrderMark);
-  if (file.byte_order_mark) bytes.remove_prefix(kByteOrderMark.size());
+  TextDecoder decoder;
+  std::string decoded;
+  decoder.decode(bytes, true, decoded);
+  file.encoding = decoder.encoding();
+  bytes = decoded;
   while (!bytes.empty()) {
     if (file.lines.size() == max_lines) {
       return Error{ErrorCode::INVALID_REQUEST, Text::of("scenario.file.too_many_lines"_msg, name, max_lines, max_lines)};
     }
     const std::string_view text = bytes.substr(0, bytes.find_first_of("\r\n"));
-    if (const Status valid = check_utf8_line(text); !valid) return error_at_line(name, file.lines.size() + 1, valid.error().text);
+    if (text.find('\0') != std::string_view::npos) return error_at_line(name, file.lines.size() + 1, "input.error.not_utf8"_msg);
     const std::string_view end = leading_line_end(bytes.substr(text.size()));
     file.lines.push_back({std::string(text), std::string(end)});
     bytes.remove_prefix(text.size() + end.size());
@@ -83,19 +56,16 @@ Result<TextLines> read_text_lines(const std::string& name, std::string_view byte
 }
 
 std::string encode_text_lines(const TextLines& file) {
-  std::string text(file.byte_order_mark ? kByteOrderMark : "");
+  std::string text;
   for (const TextLine& line : file.lines) text.append(line.text).append(line.end);
-  if (file.encoding == TextEncoding::utf8) return text;
-  return to_utf16(text, file.encoding == TextEncoding::utf16_little_endian);
+  return encode_text(text, file.encoding);
 }
 
 Character first_character(std::string_view text) {
-  const std::size_t length = utf8_length(text);
-  if (length == 0) return {0xFFFD, 1};
-  std::uint32_t code_point = static_cast<unsigned char>(text.front());
-  if (length > 1) code_point &= 0x7FU >> length;
-  for (const char byte : text.substr(1, length - 1)) code_point = code_point << 6U | (static_cast<unsigned char>(byte) & 0x3FU);
-  return {code_point, length};
+  std::size_t length = 0;
+  UChar32 code_point = 0;
+  U8_NEXT(text, length, text.size(), code_point);
+  return code_point < 0 ? Character{0xFFFD, 1} : Character{static_cast<std::uint32_t>(code_point), length};
 }
 
 bool is_unicode_space(std::uint32_t code_point) {
@@ -107,6 +77,23 @@ bool is_invisible(std::uint32_t code_point) {
   // The zero-width joiners are missing on purpose: they are part of emoji and of some scripts.
   return code_point == 0xAD || code_point == 0x200B || code_point == 0x200E || code_point == 0x200F ||
          (code_point >= 0x202A && code_point <= 0x202E) || code_point == 0x2060 || code_point == 0xFEFF;
+}
+
+std::string with_plain_lines(std::string text) {
+  // Most text needs no change, and these searches are much faster than copying it.
+  if (text.find('\r') != std::string::npos) {
+    std::string out;
+    out.reserve(text.size());
+    std::string_view rest = text;
+    for (std::size_t at = rest.find('\r'); at != std::string_view::npos; at = rest.find('\r')) {
+      out.append(rest.substr(0, at)) += '\n';
+      rest.remove_prefix(at + leading_line_end(rest.substr(at)).size());
+    }
+    text = std::move(out.append(rest));
+  }
+  if (text.find('\x1B') != std::string::npos) text = without_ansi_escapes(text);
+  if (has_substring(text, "\uFEFF")) RE2::GlobalReplace(&text, "\uFEFF", "");
+  return text;
 }
 
 std::string without_ansi_escapes(std::string_view line) {

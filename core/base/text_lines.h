@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "core/base/encoding.h"
+#include "core/base/decode.h"
 #include "core/base/result.h"
 
 namespace hw {
@@ -18,13 +18,11 @@ struct TextLine {
 };
 
 struct TextLines {
-  TextEncoding encoding = TextEncoding::utf8;
-  bool byte_order_mark = false;
+  FileEncoding encoding;
   std::vector<TextLine> lines;
 };
 
-/// Accepts the encodings and line ends of decode_text(), but refuses invalid UTF-8, because a legacy encoding cannot be guessed.
-/// An error starts with `name` and the line.
+/// Accepts the encodings and line ends of decode_text(). An error starts with `name` and the line.
 Result<TextLines> read_text_lines(const std::string& name, std::string_view bytes, std::size_t max_lines);
 
 /// The reverse of read_text_lines().
@@ -42,6 +40,9 @@ bool is_unicode_space(std::uint32_t code_point);
 /// A character without width that editors and web pages leave in copied text.
 bool is_invisible(std::uint32_t code_point);
 
+/// Turns CRLF and CR into LF. Removes ANSI escapes, and the byte order marks of files that were concatenated. Line numbers stay as
+/// an editor shows them.
+std::string with_plain_lines(std::string text);
 std::string without_ansi_escapes(std::string_view line);
 /// Removes ANSI escapes, invisible characters and trailing blanks, and turns each Unicode space into an ASCII space.
 std::string with_plain_spaces(std::string_view line);

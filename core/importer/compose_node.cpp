@@ -132,7 +132,7 @@ class NodeReader {
         const std::string path = mounted_configuration(volume);
         if (path.empty()) continue;
         settings.emplace();
-        const std::optional<std::string> text = read_given_file(service_.folder, path, found_);
+        const std::optional<std::string> text = read_given_file(service_.folder, path, found_, TextFormat::java_properties);
         if (!text) report_missing(path);
         for (const JavaProperty& property : parse_java_properties(text.value_or(""))) {
           note(property.key, use_of_setting(property.key));

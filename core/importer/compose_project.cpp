@@ -99,14 +99,14 @@ Variables parse_env_file(const std::string& text, Variables outer) {
   return variables;
 }
 
-std::optional<std::string> read_small_file(const fs::path& path) {
+/// Returns nothing if the file cannot be read, and an error if it is not text.
+std::optional<Result<std::string>> read_small_file(const fs::path& path, TextFormat format) {
   std::error_code ignored;
   if (!fs::is_regular_file(path, ignored) || fs::file_size(path, ignored) > kFileBytesMax) return std::nullopt;
   std::ifstream in(path, std::ios::binary);
   std::ostringstream bytes;
   bytes << in.rdbuf();
-  Result<std::string> text = decode_text(bytes.str());
-  return in.is_open() && text ? std::optional(std::move(text.value())) : std::nullopt;
+  return in.is_open() ? std::optional(decode_text(bytes.str(), format)) : std::nullopt;
 }
 
 /// Empty if the user has not given that file.
@@ -183,11 +183,13 @@ class Loader {
   std::optional<Document> open(const Document& from, const YAML::Node& path_node) {
     const fs::path path = path_to_follow(from.folder, interpolate(text_of(path_node), from.variables).text);
     if (!files_.contains(path.string())) {
-      const std::optional<std::string> text = files_.size() < kFilesMax ? read_small_file(path) : std::nullopt;
-      if (!text) return std::nullopt;
+      const auto text = files_.size() < kFilesMax ? read_small_file(path, TextFormat::strict) : std::nullopt;
+      if (text && !text->ok() && reported_.insert(path.string()).second)
+        add_damage(found_, line_, hw::Text::of("{0}: {1}"_msg, path.string(), text->error().text));
+      if (!text || !text->ok()) return std::nullopt;
       try {
-        const YAML::Node root = YAML::Load(*text);
-        if (!check_document(root, *text, alias_allowance_).ok() || !root.IsMap()) return std::nullopt;
+        const YAML::Node root = YAML::Load(text->value());
+        if (!check_document(root, text->value(), alias_allowance_).ok() || !root.IsMap()) return std::nullopt;
         files_.emplace(path.string(), root);
       } catch (const YAML::Exception&) {
         return std::nullopt;
@@ -330,11 +332,13 @@ std::vector<std::string> Service::command() const {
 
 Project load_project(const YAML::Node& document, const Line& line, Found& found) { return Loader(line, found).load(document); }
 
-std::optional<std::string> read_given_file(const std::string& folder, const std::string& path, Found& found) {
+std::optional<std::string> read_given_file(const std::string& folder, const std::string& path, Found& found, TextFormat format) {
   const std::string given = given_path(folder, path, found);
-  std::optional<std::string> text = read_small_file(given);
-  if (text) found.included_files.insert(given);
-  return text;
+  const auto text = read_small_file(given, format);
+  // A file that is not included stays an input of its own, which reports its encoding.
+  if (!text || !text->ok()) return std::nullopt;
+  found.included_files.insert(given);
+  return text->value();
 }
 
 }  // namespace hw::importer::compose

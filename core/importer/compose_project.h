@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "core/base/decode.h"
 #include "core/importer/account.h"
 
 namespace hw::importer::compose {
@@ -53,6 +54,7 @@ struct Project {
 /// Variables come from a .env file that the user has given, and never from this process.
 Project load_project(const YAML::Node& document, const Line& line, Found& found);
 /// Files with settings are read only if the user has given them.
-std::optional<std::string> read_given_file(const std::string& folder, const std::string& path, Found& found);
+std::optional<std::string> read_given_file(const std::string& folder, const std::string& path, Found& found,
+                                           TextFormat format = TextFormat::strict);
 
 }  // namespace hw::importer::compose

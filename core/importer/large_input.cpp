@@ -4,10 +4,10 @@
 
 #include <algorithm>
 #include <climits>
-#include <cstring>
+#include <utility>
 
-#include "core/base/decode.h"
-#include "core/base/encoding.h"
+#include "core/base/strings.h"
+#include "core/base/text_lines.h"
 
 namespace hw::importer {
 namespace {
@@ -19,32 +19,6 @@ constexpr std::size_t kLongLineBytes = std::size_t{16} << 20;
 constexpr std::size_t kLinesAfterMark = 100;
 // What the readers need for a line beside its characters. Without it, empty lines could fill the memory.
 constexpr std::size_t kBytesPerKeptLine = 32;
-
-constexpr std::string_view kUtf8Mark = "\xEF\xBB\xBF";
-constexpr std::string_view kLittleEndianMark = "\xFF\xFE";
-constexpr std::string_view kBigEndianMark = "\xFE\xFF";
-
-/// Every block is decoded behind the same mark, so that none is mistaken for another encoding.
-std::string_view byte_order_mark_for(std::string_view head) {
-  const TextEncoding encoding = encoding_of(head);
-  if (encoding == TextEncoding::utf8) return kUtf8Mark;
-  return encoding == TextEncoding::utf16_little_endian ? kLittleEndianMark : kBigEndianMark;
-}
-
-/// Most logs are ASCII that decoding would not change, and this test is many times faster than decoding.
-bool needs_no_decoding(std::string_view block) {
-  if (block.find('\0') != std::string_view::npos || block.find('\r') != std::string_view::npos ||
-      block.find('\x1B') != std::string_view::npos)
-    return false;
-  std::uint64_t bits = 0;
-  for (; block.size() >= sizeof bits; block.remove_prefix(sizeof bits)) {
-    std::uint64_t word = 0;
-    std::memcpy(&word, block.data(), sizeof word);
-    bits |= word;
-  }
-  for (const char c : block) bits |= static_cast<unsigned char>(c);
-  return (bits & 0x8080808080808080U) == 0;
-}
 
 /// Includes everything for which a reader takes or reports a line that looks like a log message.
 bool has_format_mark(std::string_view line) {
@@ -68,51 +42,41 @@ int clamped_line_number(std::int64_t number) { return static_cast<int>(std::min<
 }  // namespace
 
 Status LargeInput::add(std::string_view bytes) {
-  if (!byte_order_mark_) byte_order_mark_ = byte_order_mark_for(bytes);
   const std::size_t searched = pending_.size();
   if (searched + bytes.size() > kKeptBytesMax) return kept_too_much();
-  pending_ += bytes;
+  decoder_.decode(bytes, false, pending_);
   const std::size_t end = end_of_last_line(searched);
   if (end == 0) {
     // Growing step by step would copy an endless line several times before it reaches the limit.
     if (pending_.size() > kLongLineBytes) pending_.reserve(kKeptBytesMax);
     return Done{};
   }
-  Status taken = take_block(std::string_view(pending_).substr(0, end));
-  pending_.erase(0, end);
-  return taken;
+  std::string block = std::exchange(pending_, pending_.substr(end));
+  block.resize(end);
+  return take_block(std::move(block));
 }
 
 Status LargeInput::finish() {
-  Status taken = take_block(pending_);
-  std::string().swap(pending_);
-  return taken;
+  decoder_.decode({}, true, pending_);
+  return take_block(std::exchange(pending_, {}));
 }
 
 /// The position after the last line end at or after `from`, or 0. A CR counts only if what follows shows that no LF belongs to it.
 std::size_t LargeInput::end_of_last_line(std::size_t from) const {
   const std::string_view fresh = std::string_view(pending_).substr(from);
   if (fresh.find('\n') == std::string_view::npos && fresh.find('\r') == std::string_view::npos) return 0;
-  const std::size_t width = byte_order_mark_ == kUtf8Mark ? 1 : 2;
-  const std::size_t low = byte_order_mark_ == kBigEndianMark ? 1 : 0;
   bool before_text = false;
-  for (std::size_t end = pending_.size() / width * width; end > from; end -= width) {
-    const std::size_t at = end - width;
-    const char c = width == 2 && pending_[at + 1 - low] != '\0' ? 'x' : pending_[at + low];
+  for (std::size_t end = pending_.size(); end > from; --end) {
+    const char c = pending_[end - 1];
     if (c == '\n' || (c == '\r' && before_text)) return end;
     before_text = c != '\r';
   }
   return 0;
 }
 
-Status LargeInput::take_block(std::string_view block) {
-  Result<std::string> decoded = std::string();
-  if (byte_order_mark_ != kUtf8Mark || !needs_no_decoding(block)) {
-    decoded = decode_text(std::string(byte_order_mark_.value_or(kUtf8Mark)).append(block));
-    if (!decoded.ok()) return decoded.error();
-    block = decoded.value();
-  }
-  while (!block.empty()) {
+Status LargeInput::take_block(std::string decoded) {
+  decoded = with_plain_lines(std::move(decoded));
+  for (std::string_view block = decoded; !block.empty();) {
     const std::size_t end = std::min(block.find('\n'), block.size());
     const std::string_view line = block.substr(0, end + 1);
     block.remove_prefix(line.size());
@@ -125,6 +89,8 @@ Status LargeInput::take_block(std::string_view block) {
     }
     skipping_ = !needed;
     if (!needed) continue;
+    // Only a log message may lose characters. Elsewhere, two names could become one.
+    if (!in_log_ && (line.find('\0') != std::string_view::npos || has_substring(line, "\uFFFD"))) return invalid_text_at(line_);
     if (text_.size() + line.size() + ++lines_kept_ * kBytesPerKeptLine > kKeptBytesMax) return kept_too_much();
     text_ += line;
   }

@@ -3,11 +3,11 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "core/base/decode.h"
 #include "core/base/result.h"
 #include "core/importer/pieces.h"
 
@@ -30,11 +30,11 @@ class LargeInput {
 
  private:
   std::size_t end_of_last_line(std::size_t from) const;
-  Status take_block(std::string_view block);
+  Status take_block(std::string decoded);
   bool is_needed(std::string_view line);
 
-  std::string pending_;  // Bytes after the last line end.
-  std::optional<std::string_view> byte_order_mark_;
+  TextDecoder decoder_{TextFormat::log};
+  std::string pending_;  // The text after the last line end.
   std::string text_;
   std::vector<LineJump> jumps_;
   std::int64_t line_ = 0;

@@ -160,7 +160,8 @@ std::string_view take_input_block(std::string_view& rest) {
 
 void read_text(std::string_view raw, const std::string& file, Found& found) {
   if (raw.size() > kWholeInputBytesMax) return read_large([&] { return take_input_block(raw); }, file, found);
-  const Result<std::string> decoded = decode_text(raw);
+  const Result<std::string> decoded =
+      decode_text(raw, file.ends_with(".properties") ? TextFormat::java_properties : TextFormat::strict);
   if (!decoded.ok() || decoded.value().find_first_not_of(" \t\f\v\n") == std::string::npos) {
     return add_input_error(found, file, decoded.ok() ? hw::Text("import.error.empty"_msg) : decoded.error().text);
   }

@@ -1,5 +1,6 @@
 // Sorts the lines that no reader took into those that matter to a verdict and those that do not.
 #include <re2/re2.h>
+#include <unicode/utf8.h>
 
 #include "core/base/secrets.h"
 #include "core/base/strings.h"
@@ -56,7 +57,7 @@ class SecretFilter {
     indent_ = indent;
     std::string out = redact_secrets(text);
     std::size_t end = std::min(out.size(), kUnreadLineLength);
-    while (end < out.size() && (static_cast<unsigned char>(out[end]) & 0xC0U) == 0x80) --end;
+    while (end < out.size() && U8_IS_TRAIL(out[end])) --end;
     out.resize(end);
     return out;
   }

@@ -130,8 +130,9 @@ Result<KeyStore> load_key_store(const ClientSetting& location, const std::string
   // These are the magic numbers of JKS and JCEKS.
   if (bytes.starts_with("\xFE\xED\xFE\xED") || bytes.starts_with("\xCE\xCE\xCE\xCE"))
     return invalid_config(Text::of("attach.config.jks_unsupported"_msg, location.key));
-  const Result<std::string> text = decode_text(bytes);
-  if (text.ok() && has_substring(text.value(), kPemBegin)) return read_pem({location.key, text.value()});
+  // The blocks of PEM are ASCII, and any bytes may surround them (RFC 7468, section 2).
+  const std::string text = decode_text(bytes, TextFormat::log).value();
+  if (has_substring(text, kPemBegin)) return read_pem({location.key, text});
   Result<KeyStore> store = read_pkcs12(location.key, bytes, password);
   if (!store.ok()) {
     const LegacyAlgorithms legacy;

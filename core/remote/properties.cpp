@@ -51,20 +51,28 @@ Result<std::string> read_security_protocol(ClientConfig& config, const std::stri
   return protocol;
 }
 
-/// librdkafka's tools know no escapes, so a backslash in one of their settings is doubled before Java's rules apply. PEM values keep
-/// Java's rules, because they need its line breaks.
-std::string with_literal_backslashes(const std::string& text) {
+bool has_librdkafka_setting(const std::string& text) {
   static const RE2 kLibrdkafkaOnly(
       R"((?im)^[ \t]*(?:sasl\.(?:username|password|mechanisms|oauthbearer\.(?:client\.id|client\.secret|method|config))|)"
       R"((?:ssl|https)\.ca\.location|ssl\.(?:key|certificate)\.location|metadata\.broker\.list|enable\.ssl\.[a-z.]+)[ \t]*=)");
+  return RE2::PartialMatch(text, kLibrdkafkaOnly);
+}
+
+bool is_for_librdkafka(const std::string& text) {
   static const RE2 kJavaOnly(R"((?im)^[ \t]*(?:sasl\.jaas\.config|ssl\.truststore\.|ssl\.keystore\.(?:type|key|certificate)))");
+  return has_librdkafka_setting(text) && !RE2::PartialMatch(text, kJavaOnly);
+}
+
+/// librdkafka's tools know no escapes, so a backslash in one of their settings is doubled before Java's rules apply. PEM values keep
+/// Java's rules, because they need its line breaks.
+std::string with_literal_backslashes(const std::string& text) {
   static const RE2 kInBoth(R"((?i)^[ \t]*ssl\.(?:key\.password|keystore\.password|keystore\.location)[ \t]*=)");
-  const bool is_librdkafka_file = RE2::PartialMatch(text, kLibrdkafkaOnly) && !RE2::PartialMatch(text, kJavaOnly);
+  const bool is_librdkafka_file = is_for_librdkafka(text);
   std::string out;
   for (std::size_t at = 0; at < text.size();) {
     std::string line = text.substr(at, std::min(text.find('\n', at), text.size() - 1) + 1 - at);
     at += line.size();
-    if (RE2::PartialMatch(line, kLibrdkafkaOnly) || (is_librdkafka_file && RE2::PartialMatch(line, kInBoth)))
+    if (has_librdkafka_setting(line) || (is_librdkafka_file && RE2::PartialMatch(line, kInBoth)))
       RE2::GlobalReplace(&line, R"(\\)", R"(\\\\)");
     out += line;
   }
@@ -117,7 +125,9 @@ Result<ClientProperties> load_client_properties(const std::string& path, const s
   if (path.empty()) return token_command.empty() ? ClientProperties{} : client_properties({}, token_command);
   const Result<std::string> bytes = read_setting_file({"--config", path});
   if (!bytes.ok()) return bytes.error();
-  const Result<std::string> text = decode_text(bytes.value());
+  Result<std::string> text = decode_text(bytes.value(), TextFormat::java_properties);
+  // The files of librdkafka's tools only look like Java properties. They are ordinary text.
+  if (text.ok() && is_for_librdkafka(text.value())) text = decode_text(bytes.value());
   if (!text.ok()) return invalid_config(Text::of("attach.config.file_unreadable"_msg, "--config", path, text.error().text));
   return client_properties(read_properties(text.value()), token_command);
 }

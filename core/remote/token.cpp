@@ -1,5 +1,7 @@
 #include "core/remote/token.h"
 
+#include <unicode/utf8.h>
+
 #include <algorithm>
 #include <charconv>
 #include <cstdint>
@@ -69,7 +71,9 @@ Result<BearerToken> read_token_file(const ClientSetting& location) {
   const Result<std::string> bytes = read_setting_file(location);
   if (!bytes.ok()) return token_error(bytes.error().text);
   const Result<std::string> text = decode_text(bytes.value());
-  const std::optional<BearerToken> token = text.ok() ? parse_bearer_token(text.value()) : std::nullopt;
+  if (!text.ok())
+    return token_error(Text::of("attach.config.file_unreadable"_msg, location.key, location.value, text.error().text));
+  const std::optional<BearerToken> token = parse_bearer_token(text.value());
   if (!token || !jwt_claims(token->value).is_object())
     return token_error(Text::of("sasl.token.file_not_jwt"_msg, location.key, location.value));
   return *token;
@@ -84,7 +88,7 @@ std::string sanitize_diagnostic(std::string_view text) {
     const std::size_t run = std::min(rest.find_first_not_of(kTokenCharacters), rest.size());
     if (run == 0) {
       // The rest of a UTF-8 sequence must follow its first byte.
-      if (out.size() >= kMaxLength && (static_cast<unsigned char>(rest.front()) & 0xC0U) != 0x80U) return out + "...";
+      if (out.size() >= kMaxLength && !U8_IS_TRAIL(rest.front())) return out + "...";
       out += static_cast<unsigned char>(rest.front()) < ' ' ? ' ' : rest.front();
     } else {
       out += run >= kShortestToken ? kHiddenValue : rest.substr(0, run);

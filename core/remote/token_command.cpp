@@ -24,8 +24,7 @@ bool exceeds_output_limit(const std::string& path) {
 std::string read_command_output(const std::string& path) {
   const Result<std::string> bytes = read_setting_file({"--token-command", path});
   if (!bytes.ok()) return {};
-  const Result<std::string> text = decode_text(bytes.value());
-  return text.ok() ? std::string(trim(text.value())) : std::string();
+  return std::string(trim(decode_text(bytes.value(), TextFormat::log).value()));
 }
 
 /// Programs usually print the cause of a failure last.

@@ -8,7 +8,9 @@
 #include <boost/asio/ssl.hpp>
 #include <boost/beast/http/parser.hpp>
 #include <boost/beast/http/string_body.hpp>
+#include <boost/beast/http/write.hpp>
 #include <memory>
+#include <sstream>
 #include <string_view>
 
 #include "core/base/json.h"
@@ -39,16 +41,26 @@ std::string basic_credentials(const TokenEndpoint& endpoint) {
   return to_base64(endpoint.client_id + ":" + endpoint.client_secret);
 }
 
+/// Beast throws if a field exceeds 64 KiB.
 std::string format_token_request(const TokenEndpoint& endpoint) {
   std::string body = "grant_type=client_credentials";
   // By default Kafka sends the scope as it is written, so it may be encoded already.
   if (!endpoint.scope.empty()) body += "&scope=" + form_encode(endpoint.scope, endpoint.urlencode ? "" : "%+");
   std::string host = shown(endpoint.address);
   if (endpoint.address.port == (endpoint.tls ? 443 : 80)) host.erase(host.rfind(':'));
-  return fmt::format(
-      "POST {} HTTP/1.1\r\nHost: {}\r\nAuthorization: Basic {}\r\nAccept: application/json\r\nUser-Agent: highwater\r\n"
-      "Content-Type: application/x-www-form-urlencoded\r\nContent-Length: {}\r\nConnection: close\r\n\r\n{}",
-      endpoint.target, host, basic_credentials(endpoint), body.size(), body);
+  namespace http = boost::beast::http;
+  constexpr unsigned kHttp11 = 11;
+  http::request<http::string_body> request(http::verb::post, endpoint.target, kHttp11, std::move(body));
+  request.set(http::field::host, host);
+  request.set(http::field::authorization, "Basic " + basic_credentials(endpoint));
+  request.set(http::field::accept, "application/json");
+  request.set(http::field::user_agent, "highwater");
+  request.set(http::field::content_type, "application/x-www-form-urlencoded");
+  request.prepare_payload();
+  request.keep_alive(false);
+  std::ostringstream bytes;
+  bytes << request;
+  return bytes.str();
 }
 
 /// The fields of an error response (RFC 6749, section 5.2). The rest of a body is never shown, because it may repeat the request.
@@ -62,7 +74,7 @@ std::string oauth_error_of(const TokenEndpoint& endpoint, const std::string& bod
   return sanitize_diagnostic(text);
 }
 
-/// One HTTP exchange. It uses only Beast's parser, because Beast's stream algorithms take long to compile.
+/// One HTTP exchange. It uses only Beast's serializer and parser, because Beast's stream algorithms take long to compile.
 class TokenRequest {
  public:
   explicit TokenRequest(const TokenEndpoint& endpoint) : endpoint_(endpoint) { begin_response(); }
@@ -125,7 +137,12 @@ class TokenRequest {
   }
 
   boost::asio::awaitable<Status> send() {
-    const std::string request = format_token_request(endpoint_);
+    std::string request;
+    try {
+      request = format_token_request(endpoint_);
+    } catch (const std::exception& too_long) {
+      co_return token_error(too_long.what());
+    }
     auto [error, count] = co_await stream_.write(request);
     if (error) co_return token_error(error.message());
     co_return Done{};

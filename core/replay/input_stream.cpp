@@ -7,7 +7,6 @@
 #include <memory>
 #include <utility>
 
-#include "core/base/decode.h"
 #include "core/base/strings.h"
 #include "core/replay/text_scan.h"
 
@@ -16,8 +15,6 @@ namespace {
 
 constexpr std::size_t kPieceBytes = std::size_t{256} << 10;
 constexpr std::size_t kLineBytesMax = std::size_t{1} << 20;
-// UTF-16 comes from a PowerShell redirection, and is decoded as a whole.
-constexpr std::size_t kUtf16BytesMax = std::size_t{128} << 20;
 
 }  // namespace
 
@@ -70,11 +67,15 @@ bool InputStream::read_more() {
   buffer_.erase(0, consumed_);
   consumed_ = 0;
   const std::size_t before = buffer_.size();
-  buffer_.resize(before + kPieceBytes);
-  const std::size_t count = reader_(buffer_.data() + before, kPieceBytes, failure_);
-  buffer_.resize(before + count);
-  if (count == 0) reader_ = nullptr;
-  return count > 0;
+  piece_.resize(kPieceBytes);
+  const std::string_view piece(piece_.data(), reader_(piece_.data(), piece_.size(), failure_));
+  if (decoder_) {
+    decoder_->decode(piece, piece.empty(), buffer_);
+  } else {
+    buffer_ += piece;
+  }
+  if (piece.empty()) reader_ = nullptr;
+  return !piece.empty() || buffer_.size() > before;
 }
 
 std::string_view InputStream::peek(std::size_t count) {
@@ -88,20 +89,11 @@ void InputStream::skip(std::size_t count) {
   position_ += static_cast<std::int64_t>(count);
 }
 
-void InputStream::detect_text_encoding() {
+void InputStream::begin_text() {
+  const std::string bytes = std::exchange(buffer_, {});
+  decoder_.emplace(TextFormat::log).decode(std::string_view(bytes).substr(std::exchange(consumed_, 0)), !reader_, buffer_);
   const std::string_view head = peek(kPieceBytes);
-  const bool has_utf16_mark = head.starts_with("\xFF\xFE") || head.starts_with("\xFE\xFF");
-  if (!has_utf16_mark) {
-    if (!has_substring(head, "\n") && has_substring(head, "\r")) line_end_ = '\r';
-    return;
-  }
-  const std::string_view all = peek(kUtf16BytesMax);
-  if (reader_) failure_ = "UTF-16 is read only up to 128 MiB";
-  const Result<std::string> decoded = decode_text(all.substr(0, all.size() / 2 * 2));
-  if (!decoded) failure_ = decoded.error().text;
-  buffer_ = decoded ? decoded.value() : std::string();
-  consumed_ = 0;
-  reader_ = nullptr;
+  if (!has_substring(head, "\n") && has_substring(head, "\r")) line_end_ = '\r';
 }
 
 std::optional<std::string_view> InputStream::next_line() {

@@ -8,6 +8,7 @@
 #include <string>
 #include <string_view>
 
+#include "core/base/decode.h"
 #include "core/base/result.h"
 
 namespace hw::replay {
@@ -45,8 +46,8 @@ class InputStream {
   /// The number of bytes that were consumed.
   std::int64_t position() const { return position_; }
 
-  /// Prepares next_line() for UTF-16 and for files whose lines end with CR alone.
-  void detect_text_encoding();
+  /// Decodes the rest as a log, and prepares next_line() for lines that end with CR alone. position() then counts UTF-8.
+  void begin_text();
   /// The next line without its end. A line of more than a megabyte comes in pieces, which share a line number.
   std::optional<std::string_view> next_line();
   /// The same as plain text.
@@ -62,6 +63,8 @@ class InputStream {
   bool read_more();
 
   ByteReader reader_;
+  std::optional<TextDecoder> decoder_;
+  std::string piece_;
   std::string buffer_;
   std::string plain_line_;
   std::size_t consumed_ = 0;

@@ -227,7 +227,6 @@ bool LogExport::take_part_of_document(std::string_view& line) {
 
 bool LogExport::read_first_line(std::string_view& line) {
   has_begun_ = true;
-  skip_prefix(line, "\xEF\xBB\xBF");
   is_indented_ = trim(line) == "{" || trim(line) == "[";
   if (is_indented_ || line.find('{') != std::string_view::npos || read_log_line(line)) return false;
   for (const char separator : {',', ';', '\t'}) {

@@ -186,7 +186,7 @@ class IncidentReader {
       return true;
     }
     skip_leading_zeros(in);
-    in.detect_text_encoding();
+    in.begin_text();
     const std::string_view head = in.peek(kHeadBytes);
     // A segment that was just rolled, and a log that was just rotated, are empty.
     if (head.empty()) return in.position() == 0;

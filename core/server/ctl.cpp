@@ -27,8 +27,9 @@ Result<remote::Address> control_address(const CtlOptions& options) {
   if (options.ready_file.empty())
     return remote::read_address(options.control.find_first_not_of("0123456789") == std::string::npos ? "127.0.0.1:" + options.control : options.control);
   Result<std::string> text = scenario::read_text_file(options.ready_file);
-  if (text) text = decode_text(text.value());
   if (!text) return text.error();
+  text = decode_text(text.value());
+  if (!text) return Error{ErrorCode::INVALID_REQUEST, Text::of("{0}: {1}"_msg, options.ready_file, text.error().text)};
   auto ready = parse_ordered_json(text.value());
   if (ready.is_object() && ready["control"].is_string()) return remote::read_address(ready["control"].get<std::string>());
   constexpr std::string_view kName = "control=";

@@ -9,6 +9,7 @@
 
 #include <fmt/format.h>
 
+#include "core/base/decode.h"
 #include "core/base/java_properties.h"
 #include "core/base/search.h"
 #include "core/server/address.h"
@@ -27,7 +28,8 @@ Result<std::string> text_of(const std::string& option, const std::string& path) 
   std::ostringstream text;
   if (file) text << file.rdbuf();
   if (!file || text.str().empty()) return faulty(option, fmt::format("{} cannot be read: {}", path, errno != 0 ? std::strerror(errno) : "it is empty"));
-  return text.str();
+  // The blocks of PEM are ASCII, and any bytes may surround them.
+  return decode_text(text.str(), TextFormat::log);
 }
 
 constexpr auto property = java_property_line;

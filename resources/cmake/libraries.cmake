@@ -1,7 +1,9 @@
 # The libraries of docs/dependencies.md, as imported targets.
 if(APPLE)
-  # Homebrew keeps libarchive out of its common folders, because macOS has the library without its headers.
-  list(APPEND CMAKE_PREFIX_PATH $ENV{HOMEBREW_PREFIX}/opt/libarchive /opt/homebrew/opt/libarchive /usr/local/opt/libarchive)
+  # Homebrew keeps these out of its common folders, because macOS has the libraries without their headers.
+  foreach(keg icu4c libarchive)
+    list(APPEND CMAKE_PREFIX_PATH $ENV{HOMEBREW_PREFIX}/opt/${keg} /opt/homebrew/opt/${keg} /usr/local/opt/${keg})
+  endforeach()
 endif()
 find_package(Boost 1.81 REQUIRED)
 find_package(CLI11 REQUIRED)
@@ -38,6 +40,7 @@ function(hw_import name header)
 endfunction()
 
 hw_import(fast_float fast_float/fast_float.h HEADER_ONLY)
+hw_import(icuuc unicode/ucnv.h)
 hw_import(isal isa-l/crc.h)
 hw_import(lz4 lz4frame.h)
 hw_import(re2 re2/re2.h)
@@ -63,7 +66,7 @@ if(MINGW AND CMAKE_CROSSCOMPILING)
   find_package(re2 REQUIRED)
   find_package(BZip2 REQUIRED)
   find_package(LibLZMA REQUIRED)
-  add_compile_definitions(LIBARCHIVE_STATIC YAML_CPP_STATIC_DEFINE)
+  add_compile_definitions(LIBARCHIVE_STATIC U_STATIC_IMPLEMENTATION YAML_CPP_STATIC_DEFINE)
   target_link_libraries(lib::re2 INTERFACE $<LINK_ONLY:re2::re2> dbghelp)
   target_link_libraries(LibArchive::LibArchive INTERFACE BZip2::BZip2 LibLZMA::LibLZMA lib::lz4 lib::zstd ZLIB::ZLIB bcrypt)
   target_link_libraries(OpenSSL::Crypto INTERFACE crypt32 ws2_32)

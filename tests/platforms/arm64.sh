@@ -18,7 +18,7 @@ if [ ! -d "$work/root" ]; then
   : >"$work/status"
   apt_of_arm64 update && apt_of_arm64 install --download-only --no-install-recommends libstdc++-12-dev libboost1.81-dev \
     libcli11-dev libfmt-dev libfast-float-dev nlohmann-json3-dev libisal-dev liblz4-dev libzstd-dev libsnappy-dev zlib1g-dev \
-    libre2-dev libyaml-cpp-dev libarchive-dev libssl-dev libgmock-dev || exit 77
+    libicu-dev libre2-dev libyaml-cpp-dev libarchive-dev libssl-dev libgmock-dev || exit 77
   for package in "$work"/archives/*.deb; do dpkg-deb --extract "$package" "$work/unpacked" || exit 1; done
   # An absolute link would lead to this machine's library.
   find "$work/unpacked" -type l -lname '/*' -exec sh -c 'ln -sfnr "$0$(readlink "$1")" "$1"' "$work/unpacked" {} \;

@@ -162,9 +162,8 @@ TABLES: dict[str, list[tuple[str, ...]]] = {
         (
             "Input of `replay`",
             "{core/replay/incident.h kPartitionsMax count} partitions, "
-            "{core/replay/read_incident.cpp kFilesMax count} files in a folder or bundle, "
-            "{core/replay/read_incident.cpp kBundleDepthMax count} levels of bundles and compression, and "
-            "{core/replay/input_stream.cpp kUtf16BytesMax bytes} for a file in UTF-16",
+            "{core/replay/read_incident.cpp kFilesMax count} files in a folder or bundle, and "
+            "{core/replay/read_incident.cpp kBundleDepthMax count} levels of bundles and compression",
         ),
         ("Failures and recoveries that `replay --simulate` repeats", "{core/replay/simulation.cpp kActionsMax count}"),
         ("File for `verify --fault`", "{core/verify/fault_script.cpp kFaultLinesMax count} lines"),

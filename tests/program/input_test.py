@@ -25,7 +25,6 @@ FORMS = {
     "bom": lambda text: text.encode("utf-8-sig"),
     "utf16le": lambda text: ("\ufeff" + text.replace("\n", "\r\n")).encode("utf-16-le"),
     "utf16be": lambda text: ("\ufeff" + text).encode("utf-16-be"),
-    "utf16 without bom": lambda text: text.encode("utf-16-le"),
     "crlf": lambda text: text.replace("\n", "\r\n").encode(),
     "cr": lambda text: text.replace("\n", "\r").encode(),
     "nbsp": lambda text: text.replace(" ", "\u00a0").encode(),
@@ -73,6 +72,15 @@ class Files(InAFolder):
     def test_a_legacy_encoding_is_refused_with_advice(self):
         self.assert_refused(run("play", INPUTS / "scenario.gbk.hw"), "scenario.gbk.hw:1:", "Save it as UTF-8")
         self.assert_refused(self.play(b"cluster brokers=1\rbroker add 2 rack=z\xfcrich\r"), "a.hw:2:", "Save it as UTF-8")
+
+    def test_utf16_without_a_mark_is_refused_with_advice(self):
+        for encoding in ("utf-16-le", "utf-16-be"):
+            self.assert_refused(self.play(CLEAN.encode(encoding)), "a.hw:1:", "Save it as UTF-8")
+
+    def test_record_keeps_utf32(self):
+        text = "\ufeff# 訂單\n" + SETUP + "topics\n----\n{}\n"
+        self.assertEqual(self.play(text.format("old").encode("utf-32-le"), "--record")[0], 0)
+        self.assertEqual(self.file.read_bytes(), text.format("t").encode("utf-32-le"))
 
     def test_each_form_of_a_scenario_equals_the_clean_one_and_can_fail(self):
         clean = self.play(CLEAN, "--json")
@@ -226,7 +234,7 @@ class Racks(InAFolder):
         cases = {INPUTS / "rack.comma.properties": "a,b", INPUTS / "rack.latin1.properties": "zürich"}
         for i, name in enumerate(('a "b"', "it's", "a\\", "a，b", "“x”", "a,b\\,c")):
             path = pathlib.Path(f"{i}.properties")
-            path.write_text("broker.id=103\nbroker.rack=" + name.replace("\\", "\\\\") + "\n")
+            path.write_text("broker.id=103\nbroker.rack=" + name.replace("\\", "\\\\") + "\n", encoding="utf-8-sig")
             cases[path] = name
         for path, name in cases.items():
             with self.subTest(name):
@@ -235,6 +243,33 @@ class Racks(InAFolder):
                 code, out, _ = self.play(pathlib.Path("o.hw").read_text() + "brokers\n")
                 self.assertEqual(code, 0)
                 self.assertIn(f" {name} ", next(line for line in out.splitlines() if line.startswith("103")) + " ")
+
+    def import_racks(self, name, content):
+        pathlib.Path(name).write_bytes(content)
+        return run("import", INPUTS / "describe.clean.txt", name, "--json")
+
+    def test_a_table_is_read_by_its_mark_or_refused(self):
+        table = "id,rack\r\n101,a\r\n102,北京\r\n103,上海\r\n"
+        clean = self.import_racks("racks.csv", table.encode())
+        self.assertIn("北京", clean[1])
+        for encoding in ("utf-8-sig", "utf-16", "utf-32"):
+            self.assertEqual(self.import_racks("racks.csv", table.encode(encoding)), clean, encoding)
+        for encoding, line in (("gbk", 3), ("utf-16-le", 1), ("utf-16-be", 1)):
+            self.assert_refused(self.import_racks("racks.csv", table.encode(encoding)), f"racks.csv: line {line}:", "Save it as UTF-8")
+
+    def test_properties_are_latin1_unless_they_have_a_mark(self):
+        for encoding, rack in (("latin-1", "zürich"), ("utf-8", "zÃ¼rich"), ("utf-8-sig", "zürich"), ("utf-16", "zürich")):
+            result = self.import_racks("server.properties", "broker.id=103\nbroker.rack=zürich\n".encode(encoding))
+            self.assertIn(f'"{rack}"', result[1], encoding)
+
+    def test_the_files_of_a_compose_project_are_refused_by_name(self):
+        broker = "services:\n  kafka:\n    image: apache/kafka:4.1.0\n    env_file: kafka.env\n"
+        pathlib.Path("compose.yaml").write_text(broker)
+        pathlib.Path("kafka.env").write_bytes("KAFKA_BROKER_RACK=北京\n".encode("gbk"))
+        self.assert_refused(run("import", "compose.yaml", "kafka.env"), "kafka.env: line 1:", "Save it as UTF-8")
+        pathlib.Path("compose.yaml").write_text("include: [other.yaml]\n" + broker.replace("    env_file: kafka.env\n", ""))
+        pathlib.Path("other.yaml").write_bytes("# 北京\nservices: {}\n".encode("gbk"))
+        self.assert_refused(run("import", "compose.yaml"), "other.yaml: line 1:", "Save it as UTF-8")
 
 
 class Streams(InAFolder):

@@ -214,21 +214,24 @@ class Import(InAFolder):
         self.assertRegex(output, r"Offline +1 +orders-1")
 
     def test_a_large_log_in_other_encodings(self):
-        for encoding, line_end in (("utf-16", "\r\n"), ("utf-16-be", "\r")):
+        for encoding, line_end in (("utf-16-le", "\r\n"), ("utf-16-be", "\r")):
             with self.subTest(encoding):
                 # The bytes of these characters include those of LF and CR.
                 line = LOG_LINE.replace("t-0", "\u0a0d\u0d0a\U0001f600")
                 lines = self.WHOLE // len(line) // 2 + 1
-                status, output = self.import_log(self.write((line * lines + DESCRIBE).replace("\n", line_end).encode(encoding)))
+                text = "\ufeff" + line * lines + DESCRIBE
+                status, output = self.import_log(self.write(text.replace("\n", line_end).encode(encoding)))
                 self.assertEqual(status, 1)
                 self.assertIn(f"input:{lines + 1}: kafka-topics --describe", output)
 
-    def test_the_first_character_does_not_decide_the_byte_order(self):
-        # The zero byte of U+4E00 is where ASCII has it in the other byte order.
-        text = "\u4e00\n" + LOG_LINE * (self.WHOLE // len(LOG_LINE) // 2 + 1) + DESCRIBE
-        status, output = self.import_log(self.write(text.encode("utf-16-le")))
+    def test_only_the_log_messages_of_a_large_input_may_have_invalid_bytes(self):
+        lines = self.WHOLE // len(LOG_LINE) + 1
+        log = LOG_LINE.replace("t-0", "t-\xe9").encode("latin-1") * lines
+        status, output = self.import_log(self.write(log + DESCRIBE.encode()))
         self.assertEqual(status, 1)
         self.assertRegex(output, r"Offline +1 +orders-1")
+        self.refuses(f"line {lines + 2}: the file is not UTF-8", "import", self.write(log + "id,rack\n101,北京\n".encode("gbk")))
+        self.refuses("line 1: the file is not UTF-8", "import", self.write((LOG_LINE * lines).encode("utf-16-le")))
 
     def test_damage_inside_a_large_log_names_its_line(self):
         lines = self.WHOLE // len(LOG_LINE) + 1

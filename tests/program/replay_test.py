@@ -294,6 +294,15 @@ class BrokerLogs(ReplayCase):
         piped = json.loads(run("replay", "--json", "-", stdin="".join(logs_of(ZOOKEEPER).values()).encode("utf-16"))[1])
         self.assertEqual((history(piped), texts(piped, "truncations")), (history(whole), texts(whole, "truncations")))
 
+    def test_a_log_with_invalid_bytes_is_read_and_utf16_needs_its_mark(self):
+        text = "".join(logs_of(ZOOKEEPER).values())
+        stray = "[2026-12-26 19:00:00,000] INFO 北京 (kafka.Other)\n".encode("gbk")
+        status, out, _ = run("replay", "--json", "-", stdin=text.encode() + stray)
+        self.assertEqual((status, history(json.loads(out))), (0, history(self.replay(ZOOKEEPER))))
+        status, out, err = run("replay", "--text", "-", stdin=text.encode("utf-16-le"))
+        self.assertEqual(status, 2)
+        self.assertIn("save it as UTF-8", out + err)
+
     def test_a_skewed_clock_is_reported_and_changes_no_order(self):
         def shifted(text, seconds):
             move = datetime.timedelta(seconds=seconds)

@@ -76,7 +76,7 @@ std::string with_log_lines(const std::string& text, Random& random) {
 std::string encoded(const std::string& text, Random& random) {
   const std::string line_end = std::array{"\n", "\r\n", "\r"}[below(random, 3)];
   const std::size_t encoding = below(random, 3);
-  std::string out = random.chance(0.3) ? "" : std::array{"\xEF\xBB\xBF", "\xFF\xFE", "\xFE\xFF"}[encoding];
+  std::string out = random.chance(0.3) && encoding == 0 ? "" : std::array{"\xEF\xBB\xBF", "\xFF\xFE", "\xFE\xFF"}[encoding];
   for (const std::string& line : lines_of(text)) {
     for (const char c : line + line_end)
       out += encoding == 0 ? std::string{c} : encoding == 1 ? std::string{c, '\0'} : std::string{'\0', c};

@@ -75,8 +75,7 @@ TEST(NameRoundTrip, SessionsOfTheFirstReleaseKeepNamesWithoutQuotes) {
 
 TEST(CommandStream, TheResultDoesNotDependOnHowTheBytesArrive) {
   // The code units of U+0A0D and U+0D0A contain the bytes of CR and LF.
-  const TextLines file{
-      TextEncoding::utf16_little_endian, true, {{"$ groups \\", "\r\n"}, {" \u0a0d\u0d0a", "\r\n"}, {"topics", ""}}};
+  const TextLines file{{"UTF-16LE", "\xFF\xFE"}, {{"$ groups \\", "\r\n"}, {" \u0a0d\u0d0a", "\r\n"}, {"topics", ""}}};
   const std::string bytes = encode_text_lines(file);
   for (std::size_t cut = 0; cut <= bytes.size(); ++cut) {
     CommandStream stream;

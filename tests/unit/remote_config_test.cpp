@@ -57,6 +57,15 @@ TEST(RemoteConfig, EveryFormOfOneLoginGivesTheSameCredentials) {
   EXPECT_EQ(load("metadata.broker.list=a:1,b:2").value().bootstrap, "a:1,b:2");
 }
 
+TEST(RemoteConfig, AFileOfJavaIsLatin1AndOneOfLibrdkafkaIsUtf8) {
+  const auto password = [](const std::string& text) { return security_of(text).login->password; };
+  EXPECT_EQ(password(kPlain + kJaas + "username=a password='\xFC';"), "\u00FC");
+  EXPECT_EQ(password(kPlain + kJaas + "username=a password='\u00FC';"), "\u00C3\u00BC");
+  EXPECT_EQ(password("\uFEFF" + kPlain + kJaas + "username=a password='\u00FC';"), "\u00FC");
+  EXPECT_EQ(password(kPlain + "sasl.username=a\nsasl.password=\u00FC"), "\u00FC");
+  EXPECT_THAT(error_of(load(kPlain + "sasl.username=a\nsasl.password=\xFC")), HasSubstr("line 4: the file is not UTF-8"));
+}
+
 TEST(RemoteConfig, ABackslashIsLiteralInTheSettingsOfLibrdkafka) {
   for (const char* password : {R"(ab\cd)", R"(a\\b\n\u0041)", R"(ends\)"}) {
     const Security security = security_of(kPlain + "sasl.password=" + password + "\nsasl.username=CORP\\tom\n");

@@ -126,9 +126,9 @@ TEST_F(Play, UnreadableFiles) {
   EXPECT_EQ(run({folder_.string()}), 2);
   EXPECT_THAT(err_, HasSubstr("this is a directory"));
   EXPECT_EQ(run_text(std::string("describe\n\0x\n", 12)), 2);
-  EXPECT_THAT(err_, HasSubstr("a.hw:2: this is not a text file"));
+  EXPECT_THAT(err_, HasSubstr("a.hw:2: the file is not UTF-8"));
   EXPECT_EQ(run_text("describe \xff\n"), 2);
-  EXPECT_THAT(err_, HasSubstr("a.hw:1: the file is not UTF-8: byte 10 of this line is 0xff"));
+  EXPECT_THAT(err_, HasSubstr("a.hw:1: the file is not UTF-8"));
   EXPECT_EQ(run_text("\xff\xfe" "d"), 2);
   EXPECT_THAT(err_, HasSubstr("UTF-16"));
   EXPECT_EQ(run_text("describe " + std::string(3 << 20, 'x')), 2);

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "core/base/words.h"
+#include "core/base/decode.h"
 #include "core/protocol/compression.h"
 #include "core/remote/scram.h"
 
@@ -22,9 +23,7 @@ Error bad_link(Text text) { return {ErrorCode::INVALID_REQUEST, std::move(text)}
 bool is_link(std::string_view text) { return text.substr(std::min(text.find_first_not_of(kAroundLinks), text.size())).starts_with(kScheme); }
 
 bool holds_session(std::string_view text) {
-  // A byte order mark may come first, and big-endian UTF-16 starts with a zero.
-  const std::size_t first = text.find_first_not_of(std::string_view("\xEF\xBB\xBF\xFE\xFF\0", 6));
-  return first < kSessionPeekBytes && first < text.size() && text[first] == '{';
+  return decode_text(text.substr(0, kSessionPeekBytes), TextFormat::log).value().starts_with('{');
 }
 
 Result<std::string> make_link(std::string_view file_text) {

@@ -25,6 +25,6 @@ Result<std::string> read_link(std::string_view link);
 /// The text is that of a session file, and not of a scenario.
 bool holds_session(std::string_view text);
 /// holds_session needs only this many bytes of a file.
-inline constexpr std::size_t kSessionPeekBytes = 4;
+inline constexpr std::size_t kSessionPeekBytes = 8;
 
 }  // namespace hw::api

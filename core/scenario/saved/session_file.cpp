@@ -436,7 +436,7 @@ Result<std::shared_ptr<std::istream>> open_session_stream(const std::string& pat
   Result<std::string> text = read_text_file(path);
   if (!text) return text.error();
   if (!text.value().starts_with("{\"")) text = decode_text(text.value());
-  if (!text) return bad_session(Text::of("{0}:{1}: {2}"_msg, path, 1, "session.file.missing_header"_msg));
+  if (!text) return bad_session(Text::of("{0}: {1}"_msg, path, text.error().text));
   return Stream(std::make_shared<std::istringstream>(std::move(text.value())));
 }
 

@@ -105,6 +105,17 @@ recipe() {
       sed -i 's/;*-Wl,--push-state[^"]*--pop-state//' "$prefix/lib/cmake/absl/abslTargets.cmake"
       ;;
     re2) with_cmake . ;;
+    icu)
+      # ICU's own build needs a native build first, for its data. The converters that Highwater uses are algorithms without data.
+      cd source
+      set -- -DU_STATIC_IMPLEMENTATION -DU_COMMON_IMPLEMENTATION
+      for unused in BREAK_ITERATION COLLATION FILE_IO IDNA LEGACY_CONVERSION SERVICE; do set -- "$@" "-DUCONFIG_NO_$unused=1"; done
+      printf '%s\n' common/*.cpp stubdata/stubdata.cpp |
+        xargs -P "$jobs" -n 10 x86_64-w64-mingw32-g++-posix -std=c++17 -O2 -Icommon "$@" -c
+      x86_64-w64-mingw32-ar rcs "$prefix/lib/libicuuc.a" ./*.o
+      cp -R common/unicode "$prefix/include"
+      cd ..
+      ;;
     googletest)
       cp "$here/../../../tests/platforms/regex.h" "$prefix/include"
       with_cmake . -DCMAKE_CXX_FLAGS=-DGTEST_HAS_POSIX_RE=1 -DCMAKE_CXX_STANDARD_INCLUDE_DIRECTORIES="$prefix/include"
@@ -131,7 +142,7 @@ cmake -E copy_if_different "$work/fs_path.h" "$prefix/include/bits"
 # Qt has a zlib of its own, so it comes before ours.
 shift
 [ $# -gt 0 ] || set -- qt6-base qt6-svg zlib bzip2 giflib libisal xxhash lz4 libzstd snappy xz-utils libarchive fmtlib yaml-cpp \
-  abseil re2 openssl googletest
+  abseil re2 icu openssl googletest
 for package in "$@"; do
   [ ! -f "$prefix/licences/$package.txt" ] || continue
   echo "Building $package for Windows. Its log is $package.log." >&2
