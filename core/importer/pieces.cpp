@@ -120,6 +120,8 @@ bool decides_verdict(std::string_view key) {
 }
 
 bool is_log_line(std::string_view line) {
+  // Most lines of a large input have this layout and level, and comparing is faster than matching.
+  if (line.starts_with('[') && line.substr(std::min(line.find(']'), line.size())).starts_with("] INFO ")) return true;
   // Log4j's layouts with a time, a thread or nothing in front of the level, and librdkafka's.
   static const RE2 kLogLine(R"(^\s*(?:(?:\[[^\]]*\]|[\d:.,TZ+-]+)\s+){0,4}\[?(?:TRACE|DEBUG|INFO|WARN|ERROR|FATAL)\b|^%\d\|)");
   return RE2::PartialMatch(re2::StringPiece(line.data(), line.size()), kLogLine);

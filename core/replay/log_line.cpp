@@ -18,7 +18,8 @@ constexpr auto kLevels = std::to_array<std::string_view>({"INFO", "DEBUG", "TRAC
 constexpr std::size_t kFirstWarningLevel = 3;
 
 void skip_any_of(std::string_view& text, std::string_view characters) {
-  while (!text.empty() && characters.find(text.front()) != std::string_view::npos) text.remove_prefix(1);
+  // For so few characters, a loop is faster than the call that find() makes.
+  while (!text.empty() && is_among(characters, text.front())) text.remove_prefix(1);
 }
 
 std::string_view first_word(std::string_view text) { return text.substr(0, text.find(' ')); }
@@ -30,13 +31,14 @@ void skip_word(std::string_view& text) {
 
 std::string_view without_brackets(std::string_view word) {
   skip_any_of(word, "[(");
-  while (!word.empty() && std::string_view("]):").find(word.back()) != std::string_view::npos) word.remove_suffix(1);
+  while (!word.empty() && is_among(std::string_view("]):"), word.back())) word.remove_suffix(1);
   return word;
 }
 
 bool is_logger(std::string_view name) {
+  if (name.empty() || name[0] < 'a' || name[0] > 'z') return false;
   return name.starts_with("kafka.") || name.starts_with("org.") || name.starts_with("state.change") || name.starts_with("io.") ||
-         (name.size() > 4 && name[1] == '.' && name[0] >= 'a' && name[0] <= 'z');
+         (name.size() > 4 && name[1] == '.');
 }
 
 /// Takes a level from the first words of `text`, and the logger if it comes before it.
