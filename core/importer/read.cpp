@@ -12,6 +12,7 @@
 #include <re2/re2.h>
 
 #include "core/base/decode.h"
+#include "core/base/strings.h"
 #include "core/importer/large_input.h"
 #include "core/importer/pieces.h"
 
@@ -161,7 +162,7 @@ std::string_view take_input_block(std::string_view& rest) {
 void read_text(std::string_view raw, const std::string& file, Found& found) {
   if (raw.size() > kWholeInputBytesMax) return read_large([&] { return take_input_block(raw); }, file, found);
   const Result<std::string> decoded =
-      decode_text(raw, file.ends_with(".properties") ? TextFormat::java_properties : TextFormat::strict);
+      decode_text(raw, to_lower(file).ends_with(".properties") ? TextFormat::java_properties : TextFormat::strict);
   if (!decoded.ok() || decoded.value().find_first_not_of(" \t\f\v\n") == std::string::npos) {
     return add_input_error(found, file, decoded.ok() ? hw::Text("import.error.empty"_msg) : decoded.error().text);
   }

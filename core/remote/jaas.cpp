@@ -82,8 +82,9 @@ class JaasParser {
     if (accept('"')) return quoted('"');
     if (accept('\'')) return quoted('\'');
     // Word processors and chat programs replace quotes with U+2018 and U+201C, which would become part of the password.
-    if (text_.substr(at_).starts_with("\xE2\x80\x98") || text_.substr(at_).starts_with("\xE2\x80\x9C"))
-      return error("attach.jaas.curly_quote"_msg);
+    // The other forms are their bytes in UTF-8 and in Windows-1252, as a properties file in ISO 8859-1 yields them.
+    for (const char* quote : {"\u2018", "\u201C", "\u00E2\u0080\u0098", "\u00E2\u0080\u009C", "\u0091", "\u0093"})
+      if (text_.substr(at_).starts_with(quote)) return error("attach.jaas.curly_quote"_msg);
     while (at_ < text_.size() && !ends_word(text_[at_])) ++at_;
     if (at_ == token_) return error(expected);
     return std::string(text_.substr(token_, at_ - token_));

@@ -255,7 +255,8 @@ class Racks(InAFolder):
         for encoding in ("utf-8-sig", "utf-16", "utf-32"):
             self.assertEqual(self.import_racks("racks.csv", table.encode(encoding)), clean, encoding)
         for encoding, line in (("gbk", 3), ("utf-16-le", 1), ("utf-16-be", 1)):
-            self.assert_refused(self.import_racks("racks.csv", table.encode(encoding)), f"racks.csv: line {line}:", "Save it as UTF-8")
+            result = self.import_racks("racks.csv", table.encode(encoding))
+            self.assert_refused(result, f"racks.csv: error: line {line}:", "Save it as UTF-8")
 
     def test_properties_are_latin1_unless_they_have_a_mark(self):
         for encoding, rack in (("latin-1", "zürich"), ("utf-8", "zÃ¼rich"), ("utf-8-sig", "zürich"), ("utf-16", "zürich")):

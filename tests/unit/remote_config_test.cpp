@@ -118,6 +118,8 @@ TEST(RemoteConfig, AnErrorNamesItsCauseAndNoSecret) {
       {kPlain + kJaas + "username='alice' password='MARKER;", "the closing quote is missing"},
       {kPlain + kJaas + "username=alice password=a MARKER;", "expected name=\"value\""},
       {kPlain + kJaas + "username=alice password=\xE2\x80\x9CMARKER\xE2\x80\x9D;", "curly quotes"},
+      {kPlain + kJaas + "username=alice password=\x93MARKER\x94;", "curly quotes"},
+      {"\uFEFF" + kPlain + kJaas + "username=alice password=\u201CMARKER\u201D;", "curly quotes"},
       {kPlain + kJaas + "\nusername=alice\npassword=MARKER;", "backslash"},
       {kPlain + kJaas + "username=alice; password=MARKER;", "after the semicolon"},
       {kPlain + kJaas + "username=alice pasword=MARKER;", "password is missing"},

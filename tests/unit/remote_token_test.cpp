@@ -137,7 +137,14 @@ TEST(RemoteToken, EveryFormOfClientCredentialsSendsTheSameRequest) {
   ASSERT_EQ(server.log().size(), forms.size());
   EXPECT_THAT(server.log(), testing::Each(AllOf(StartsWith("POST /oauth/token?tenant=1 HTTP/1.1\r\n"),
                                                 HasSubstr("Authorization: Basic " + to_base64("app:MARKER") + "\r\n"),
+                                                HasSubstr("Host: 127.0.0.1:"), HasSubstr("Connection: close\r\n"),
                                                 EndsWith("\r\n\r\ngrant_type=client_credentials&scope=a%20b%26c"))));
+}
+
+TEST(RemoteToken, ASecretThatIsTooLongForAHeaderIsAnError) {
+  Server server(token_endpoint(success));
+  const std::string secret = "sasl.oauthbearer.client.secret=" + std::string(70000, 'x');
+  EXPECT_THAT(token_of(url_of(server) + kCredentials + secret), HasSubstr("too large"));
 }
 
 TEST(RemoteToken, AnHttpsEndpointMustBeTrusted) {
