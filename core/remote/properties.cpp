@@ -63,8 +63,8 @@ bool is_for_librdkafka(const std::string& text) {
   return has_librdkafka_setting(text) && !RE2::PartialMatch(text, kJavaOnly);
 }
 
-/// librdkafka's tools know no escapes, so a backslash in one of their settings is doubled before Java's rules apply. PEM values keep
-/// Java's rules, because they need its line breaks.
+/// librdkafka's tools know no escapes, so a backslash in one of their settings is doubled before Java's rules apply. PEM values
+/// keep Java's rules, because they need its line breaks.
 std::string with_literal_backslashes(const std::string& text) {
   static const RE2 kInBoth(R"((?i)^[ \t]*ssl\.(?:key\.password|keystore\.password|keystore\.location)[ \t]*=)");
   const bool is_librdkafka_file = is_for_librdkafka(text);
