@@ -97,6 +97,8 @@ bool LogExport::join_parts(std::string& text, bool is_part) {
 
 bool LogExport::join_runtime_parts(std::string_view& line) {
   // The log files of containerd and CRI-O have a time, the stream, and P for a part or F for the last one.
+  // The first search starts with a rare letter, so it is many times faster than the second.
+  if (parts_.empty() && !has_substring(line, "P ")) return true;
   const std::size_t at = line.substr(0, kJsonPrefixMax).find(" std");
   const std::string_view tag = at == std::string_view::npos ? "" : line.substr(at, std::string_view(" stdout P ").size());
   const bool is_part = tag == " stdout P " || tag == " stderr P ";

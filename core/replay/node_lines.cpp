@@ -262,6 +262,8 @@ std::optional<LogMark::Kind> start_in(const PlacedLine& line) {
 
 std::optional<LogMark::Kind> fatal_error_in(const PlacedLine& line) {
   const std::string_view message = line.message;
+  // Every line comes here, and few get past their first letter.
+  if (!message.starts_with('F') && !message.starts_with('E')) return std::nullopt;
   if (message.starts_with("Fatal error during ") && has_substring(message, " startup")) {
     const bool of_broker =
         line.component == "KafkaServer" || line.component == "BrokerServer" || has_substring(message, "KafkaServer ");
