@@ -306,6 +306,14 @@ class Streams(InAFolder):
         self.assertNotIn("hunter2", run(*ctl, "set topic t ssl.key.password＝hunter2 x")[2])
         self.assertIn("UTF-8", run(*ctl, given=b"describe z\xfcrich\n")[2])
 
+    def test_ctl_refuses_invalid_text_even_in_quotes(self):
+        ctl = ("ctl", "--control", self.serve()["control"])
+        for given in ('broker add 7 rack="北京"\n'.encode("gbk"), "topics\n".encode("utf-16-le")):
+            code, _, err = run(*ctl, given=given)
+            self.assertEqual(code, 1)
+            self.assertIn("Save or send it as UTF-8", err)
+        self.assertEqual(run(*ctl, given="topics\r\n".encode("utf-32")), (0, "t\n", ""))
+
     def test_attach_checks_the_bootstrap_server_of_each_form(self):
         own, other = self.serve()["bootstrap_servers"], self.serve()["bootstrap_servers"]
         delete = "kafka-topics.sh --delete --topic t"

@@ -374,47 +374,33 @@ std::optional<std::string> CommandJoiner::finish() {
   return clean_command(std::exchange(pending_, {}));
 }
 
-std::vector<std::string> CommandStream::feed(std::string_view bytes) {
+std::vector<std::string> CommandStream::feed(std::string_view bytes) { return split(bytes, false); }
+
+std::vector<std::string> CommandStream::finish() { return split({}, true); }
+
+std::vector<std::string> CommandStream::split(std::string_view bytes, bool is_last) {
+  // The parser refuses this byte and advises UTF-8. It stands for the whole command, because quotes would protect it.
+  constexpr char kInvalid = '\xFF';
   std::vector<std::string> commands;
-  for (const char byte : bytes) {
-    line_ += byte;
-    if (!encoding_ && line_.size() == 2) encoding_ = encoding_of(line_);
-    const bool is_utf16 = encoding_.value_or(TextEncoding::utf8) != TextEncoding::utf8;
-    if (is_utf16 && line_.size() % 2 != 0) continue;
-    char last = byte;
-    if (is_utf16) {
-      char high = line_[line_.size() - 2];
-      if (encoding_ == TextEncoding::utf16_little_endian) std::swap(last, high);
-      if (high != '\0') last = '\0';
+  const auto add = [&commands](std::optional<std::string> command) {
+    if (!command || command->empty()) return;
+    commands.push_back(command->find(kInvalid) == std::string::npos ? std::move(*command) : std::string{kInvalid});
+  };
+  std::string text;
+  decoder_.decode(bytes, is_last, text);
+  for (const char c : text) {
+    if (std::exchange(after_carriage_return_, c == '\r') && c == '\n') continue;
+    if (c == '\r' || c == '\n') {
+      add(joiner_.add(std::exchange(line_, {})));
+    } else {
+      line_ += c == '\0' ? kInvalid : c;
     }
-    const bool completes_crlf = std::exchange(after_carriage_return_, last == '\r') && last == '\n';
-    if (last != '\r' && last != '\n') continue;
-    // UTF-16 without a byte order mark can start with a line end. Its second byte decides.
-    if (!encoding_) continue;
-    line_.resize(line_.size() - (is_utf16 ? 2 : 1));
-    if (!completes_crlf) end_line(commands);
-    line_.clear();
+  }
+  if (is_last) {
+    add(joiner_.add(std::exchange(line_, {})));
+    add(joiner_.finish());
   }
   return commands;
-}
-
-std::vector<std::string> CommandStream::finish() {
-  std::vector<std::string> commands;
-  end_line(commands);
-  if (std::optional<std::string> half = joiner_.finish()) commands.push_back(std::move(*half));
-  return commands;
-}
-
-void CommandStream::end_line(std::vector<std::string>& commands) {
-  std::string line = std::exchange(line_, {});
-  if (encoding_.value_or(TextEncoding::utf8) != TextEncoding::utf8) {
-    const Result<std::string> text = from_utf16(line, encoding_ == TextEncoding::utf16_little_endian);
-    // The parser refuses an invalid byte and advises UTF-8.
-    line = text.ok() ? text.value() : "\xFF";
-  }
-  // Only the first line can start with a line end.
-  line.erase(0, line.find_first_not_of("\r\n"));
-  if (std::optional<std::string> command = joiner_.add(line); command && !command->empty()) commands.push_back(std::move(*command));
 }
 
 }  // namespace hw

@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "core/base/encoding.h"
+#include "core/base/decode.h"
 #include "core/console/paste/open_syntax.h"
 
 namespace hw {
@@ -63,7 +63,7 @@ class CommandJoiner {
   bool is_tool_ = false;
 };
 
-/// Splits a stream of UTF-8 or UTF-16 with any line ends into cleaned commands, and skips empty ones.
+/// Splits a stream of text with any line ends into cleaned commands, and skips empty ones.
 class CommandStream {
  public:
   explicit CommandStream(bool at_prompt = false) : joiner_(at_prompt) {}
@@ -73,10 +73,10 @@ class CommandStream {
   std::vector<std::string> finish();
 
  private:
-  void end_line(std::vector<std::string>& commands);
+  std::vector<std::string> split(std::string_view bytes, bool is_last);
 
-  std::optional<TextEncoding> encoding_;
-  std::string line_;  // Not decoded yet.
+  TextDecoder decoder_;
+  std::string line_;
   bool after_carriage_return_ = false;
   CommandJoiner joiner_;
 };
