@@ -79,8 +79,9 @@ class Tools(unittest.TestCase):
             ]
         )
         table = run("compare", self.scenario, "--vary", "acks=1,all").stdout
-        self.assertRegex(table, r"(?m)^1 +7 +7 +0 +0 ")
-        self.assertRegex(table, r"(?m)^all +7 +0 +0 +7 ")
+        heading, *rows = (re.split(" {2,}", line) for line in table.splitlines())
+        columns = [heading.index(name) for name in ("acks", "sent", "acknowledged", "acknowledged, lost", "refused")]
+        self.assertEqual([" ".join(row[at] for at in columns) for row in rows], ["1 7 7 0 0", "all 7 0 0 7"])
 
     def imported(self, image, environments):
         compose = self.scenario.with_name("compose.yml")
