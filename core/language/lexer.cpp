@@ -53,7 +53,7 @@ class Lexer {
                                  static_cast<unsigned char>(c)));
       if (c == '=' && word.equals == std::string::npos) word.equals = word.text.size();
       const std::size_t length = utf8_length(line_.substr(at_));
-      if (length == 0) return bad_line(english("console.error.not_utf8"_msg, at_ + 1));
+      if (length == 0) return bad_line(english("console.error.not_utf8"_msg));
       word.text += line_.substr(at_, length);
       at_ += length;
     }

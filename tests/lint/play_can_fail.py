@@ -45,7 +45,13 @@ def main():
         expect("as recorded", play("recorded.hw"), 0)
 
         (path / "differs.hw").write_text(recorded.replace("Isr: 1,0", "Isr: 0,1"))
-        expect("a differing line", play("differs.hw"), 1, "differs.hw:", "Isr: 0,1", "Isr: 1,0")
+        expect("a differing line", play("differs.hw"), 1, "differs.hw:", "Isr: 0,1", "Isr: 1,0", "play --record")
+
+        rejected = RIGHT.replace("advance", "start broker 1\nadvance") + "----\nkept\n"
+        (path / "rejected.hw").write_text(rejected)
+        expect("recording after a rejected command", play("rejected.hw", "--record"), 2, "rejected.hw:4", "nothing was recorded")
+        if (path / "rejected.hw").read_text() != rejected:
+            problems.append("--record changed a file with a rejected command")
 
         (path / "missing.hw").write_text(RIGHT + "----\n\n")
         expect("output where none is expected", play("missing.hw"), 1, "missing.hw:")

@@ -112,9 +112,8 @@ class Player {
       outputs_.push_back(answer.output);
       const bool matches = !step.expected || options_.record || output_matches(*step.expected, answer.output);
       if (!answer.ok) hide_secrets(answer, secret_tail(step.text));
-      const bool known_form = step.expected || options_.record;
       // Without a cluster nothing after this means anything.
-      if (!answer.ok && !known_form &&
+      if (!answer.ok && !step.expected &&
           (!executor_->has_cluster() || holds_alternative<cmd::CreateCluster>(step.commands.front()))) {
         complain(fmt::format("{}:{}: {}\n", scenario_.name, step.line, answer.error.text));
         return kFaulty;
@@ -122,7 +121,7 @@ class Player {
       if (options_.json) print_json(step, answer, matches);
       else if (!step.expected && !answer.output.empty()) out_ << printable_lines(answer.output) << '\n';
       if (!answer.warning.empty()) err_ << fmt::format("{}:{}: warning: {}\n", printable(scenario_.name), step.line, answer.warning.english());
-      if (!answer.ok && !known_form) refuse(step, answer);
+      if (!answer.ok && !step.expected) refuse(step, answer);
       out_.flush();  // whoever waits for the ports of a `listen` reads them from a pipe
       if (!matches) {
         code_ = std::max<int>(code_, kDiffers);
@@ -140,6 +139,7 @@ class Player {
     return code_;
   }
 
+  bool output_differs() const { return code_ == kDiffers; }
   /// All that was said on `err`.
   const std::string& complaints() const { return complaints_; }
 
@@ -171,6 +171,11 @@ class Player {
   }
 
   int record() {
+    // The output after a rejected command is not what the file's author meant.
+    if (code_ == kFaulty) {
+      complain(english("console.play.error.rejected"_msg, scenario_.name) + '\n');
+      return kFaulty;
+    }
     const Status written = record_outputs(scenario_, outputs_);
     if (!written) complain(written.error().text + "\n");
     return written ? kAsExpected : kFaulty;
@@ -232,6 +237,7 @@ int play(const std::vector<std::string>& paths, const PlayOptions& options, std:
       Player player(std::move(scenario.value()), options, out, err);
       code = player.run();
       why = player.complaints();
+      if (player.output_differs() && !api::is_link(path)) err << printable_lines(english("console.play.differs"_msg, path)) << '\n';
     } else {
       why = scenario.error().text;
       err << printable_lines(why) << '\n';
