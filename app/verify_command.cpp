@@ -36,12 +36,17 @@ void add_verify_options(CLI::App& command, verify::ToolOptions& options) {
   repeatable("--set", options.settings, "Setting for all brokers, as key=value. Repeatable");
   command.add_flag("--list", options.list, "Lists the faults and exits");
   command
-      .add_option("--jobs", options.jobs,
-                  "Number of runs at a time (default: twice the cores and at least 6, or 1 with --before or --drive)")
+      .add_option(
+          "--jobs", options.jobs,
+          "Number of runs at a time (default: twice the cores and at least 6, plus long-outage, or 1 with --before or --drive)")
       ->check(CLI::Range(1, 64));
   command
       .add_option("--timeout", options.timeout_s,
                   "Seconds that the application may take to start, and to make progress (at least 8 with --feed)")
+      ->check(CLI::Range(1, 3600))
+      ->capture_default_str();
+  command
+      .add_option("--outage", options.outage_s, "Seconds that long-outage lasts. Set it above the application's longest timeout")
       ->check(CLI::Range(1, 3600))
       ->capture_default_str();
   command.add_option("--out", options.folder, "Directory for the HTML report, the sessions and the application's output")

@@ -21,7 +21,7 @@ constexpr Duration kClientTrafficWait = secs(15);
 class ClientFaultState {
  public:
   ClientFaultState(const FaultScript& script, const std::string& client)
-      : subject_{client}, fault_(script, subject_, kClientTrafficWait) {
+      : subject_{client}, fault_(script, subject_, kClientTrafficWait, secs(kOutageSeconds)) {
     result_.fault = script.name;
   }
 

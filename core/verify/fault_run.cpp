@@ -106,7 +106,8 @@ bool FaultRun::await(const FaultStep& step, engine::Engine& engine, bool applica
 void FaultRun::find_variables(const engine::Engine& engine) {
   const World& world = engine.live_cluster()->world();
   const std::shared_ptr<const wire::Request> held = filter_ ? engine.held_request() : nullptr;
-  const std::optional<Target> target = held ? target_of(world, subject_, *held) : latest_target(world, subject_);
+  std::optional<Target> target = held ? target_of(world, subject_, *held) : std::nullopt;
+  if (!target) target = latest_target(world, subject_);
   for (const Need need : script_.needs) {
     if (target && !variables_.contains("partition") && !partition_meets(world, target->tp, need)) unmet_need_ = need;
   }
@@ -159,6 +160,16 @@ bool FaultRun::run_command(const FaultStep& step, engine::Engine& engine, bool a
   return true;
 }
 
+bool FaultRun::wait_out(engine::Engine& engine, bool application_ended) {
+  const Time now = engine.live_cluster()->now();
+  if (!holds_on_) release(engine);
+  if (!outage_began_) outage_began_ = now;
+  // A command that has ended has no timeout left to reach.
+  if (!application_ended && now - *outage_began_ < outage_) return false;
+  outage_began_.reset();
+  return true;
+}
+
 void FaultRun::recover(engine::Engine& engine) {
   if (!wait_) {
     const scenario::Answer restored = engine.perform(cmd::BringBack{});
@@ -177,6 +188,8 @@ bool FaultRun::run_step(const FaultStep& step, engine::Engine& engine, bool appl
       return run_command(step, engine, application_ended);
     case FaultStep::Kind::await:
       return await(step, engine, application_ended);
+    case FaultStep::Kind::outage:
+      return wait_out(engine, application_ended);
     case FaultStep::Kind::release:
       release(engine);
       break;

@@ -16,9 +16,9 @@ class FaultRun {
  public:
   enum class State : std::uint8_t { injecting, wants_burst, wants_restart, recovering, over };
 
-  /// `timeout` applies to each `@await` that names none.
-  FaultRun(FaultScript script, Subject subject, Duration timeout)
-      : script_(std::move(script)), subject_(std::move(subject)), timeout_(timeout) {}
+  /// `timeout` applies to each `@await` that names none. `outage` is the length of `@outage`.
+  FaultRun(FaultScript script, Subject subject, Duration timeout, Duration outage)
+      : script_(std::move(script)), subject_(std::move(subject)), timeout_(timeout), outage_(outage) {}
 
   /// Holds a request for the first step, from before the application starts.
   void hold_first(engine::Engine& engine, engine::RequestFilter filter);
@@ -51,6 +51,7 @@ class FaultRun {
   /// Each returns whether the step is finished.
   bool await(const FaultStep& step, engine::Engine& engine, bool application_ended);
   bool run_command(const FaultStep& step, engine::Engine& engine, bool application_ended);
+  bool wait_out(engine::Engine& engine, bool application_ended);
   bool run_step(const FaultStep& step, engine::Engine& engine, bool application_ended);
 
   engine::RequestFilter write_to_hold(const FaultStep& step, const World& world) const;
@@ -63,7 +64,7 @@ class FaultRun {
 
   FaultScript script_;
   Subject subject_;
-  Duration timeout_;
+  Duration timeout_, outage_;
   std::int16_t known_acks_ = -1;
   State state_ = State::injecting;
   std::size_t next_step_ = 0;
@@ -77,7 +78,7 @@ class FaultRun {
   /// The number of commits before a held one was delivered for a killed process.
   std::optional<std::int64_t> commits_at_kill_;
   std::optional<scenario::Wait> wait_;
-  std::optional<Time> began_;
+  std::optional<Time> began_, outage_began_;
   Traffic at_begin_;
   std::optional<Need> unmet_need_;
   std::string missed_, error_;

@@ -52,6 +52,8 @@ Status read_await_option(const std::string& word, FaultStep& step) {
     step.optional = true;
   } else if (word == "weakest") {
     step.weakest = true;
+  } else if (word == "writes") {
+    step.writes = true;
   } else if (word == "hold") {
     step.hold = true;
   } else if (word.starts_with("timeout=")) {
@@ -64,7 +66,7 @@ Status read_await_option(const std::string& word, FaultStep& step) {
       return invalid_fault("count= takes a whole number of at least 1");
   } else {
     return invalid_fault(
-        fmt::format("unknown option '{}' (expected: count=N, timeout=10s, optional, hold, weakest)", printable(word)));
+        fmt::format("unknown option '{}' (expected: count=N, timeout=10s, optional, hold, weakest, writes)", printable(word)));
   }
   return Done{};
 }
@@ -78,6 +80,7 @@ Status read_await(std::string word, std::istringstream& words, FaultStep step, F
     if (Status read = read_await_option(word, step); !read) return read;
   }
   if (step.weakest && (step.count > 1 || step.trigger != Trigger::produce)) return invalid_fault("weakest applies to one produce");
+  if (step.writes && (step.count > 1 || step.trigger != Trigger::traffic)) return invalid_fault("writes applies to one traffic");
   if (step.hold && (step.count > 1 || step.trigger == Trigger::failure || step.trigger == Trigger::join))
     return invalid_fault("hold applies to one produce, fetch, traffic or commit");
   script.steps.push_back(step);
@@ -107,9 +110,12 @@ Status read_directive(const std::string& line, FaultStep step, FaultScript& scri
   } else if (directive == "@release" || directive == "@burst") {
     step.kind = directive == "@release" ? FaultStep::Kind::release : FaultStep::Kind::burst;
     script.steps.push_back(step);
+  } else if (directive == "@outage") {
+    step.kind = FaultStep::Kind::outage;
+    script.steps.push_back(step);
   } else {
-    return invalid_fault(fmt::format("unknown directive '{}' (expected: @needs, @await, @release, @burst, @restart, @may-stop)",
-                                     printable(directive)));
+    return invalid_fault(fmt::format(
+        "unknown directive '{}' (expected: @needs, @await, @release, @burst, @restart, @outage, @may-stop)", printable(directive)));
   }
   return word.empty() ? Status(Done{}) : invalid_fault(directive + " takes no arguments");
 }
@@ -139,6 +145,10 @@ std::string fault_name(const std::string& path) {
 
 bool FaultScript::restarts_application() const {
   return any_of(steps, [](const FaultStep& step) { return step.kind == FaultStep::Kind::restart; });
+}
+
+bool FaultScript::has_outage() const {
+  return any_of(steps, [](const FaultStep& step) { return step.kind == FaultStep::Kind::outage; });
 }
 
 Result<std::string> substitute(const std::string& line, const Variables& variables) {

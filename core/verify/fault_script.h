@@ -16,6 +16,8 @@
 namespace hw::verify {
 
 inline constexpr std::string_view kBaseline = "baseline";
+/// The default length of `@outage`. It exceeds 30 s, the usual request.timeout.ms and a common deadline in applications.
+inline constexpr std::int32_t kOutageSeconds = 35;
 
 /// What an application must do for a fault to concern it.
 enum class Need : std::uint8_t { produce, group, transactions, acks, commits, followers, min_isr, members };
@@ -23,7 +25,7 @@ enum class Need : std::uint8_t { produce, group, transactions, acks, commits, fo
 enum class Trigger : std::uint8_t { traffic, produce, fetch, commit, failure, join };
 
 struct FaultStep {
-  enum class Kind : std::uint8_t { command, await, release, burst, restart };
+  enum class Kind : std::uint8_t { command, await, release, burst, restart, outage };
 
   Kind kind = Kind::command;
   std::size_t line = 0;
@@ -39,6 +41,8 @@ struct FaultStep {
   bool hold = false;
   /// The awaited write is one of the producer with the weakest acks.
   bool weakest = false;
+  /// The awaited traffic is a write if the baseline had one, or else a commit.
+  bool writes = false;
   /// The held request of the killed process reaches no broker.
   bool drop = false;
 };
@@ -55,6 +59,7 @@ struct FaultScript {
   bool may_stop = false;
 
   bool restarts_application() const;
+  bool has_outage() const;
 };
 
 using Variables = std::map<std::string, std::string>;

@@ -49,6 +49,15 @@ bool Report::has_passed_a_fault() const {
   return count_if(runs, passed) >= (runs.size() > 1 ? 2 : 1);
 }
 
+const RunResult* Report::longest_outage() const {
+  const RunResult* longest = nullptr;
+  for (const RunResult& run : runs) {
+    const bool is_judged = run.verdict == RunResult::Verdict::passed || run.verdict == RunResult::Verdict::failed;
+    if (is_judged && run.outage_seconds > (longest == nullptr ? 0 : longest->outage_seconds)) longest = &run;
+  }
+  return longest;
+}
+
 RunResult::Verdict Report::verdict() const {
   using Verdict = RunResult::Verdict;
   if (std::ranges::count(runs, Verdict::failed, &RunResult::verdict) > 0) return Verdict::failed;

@@ -78,6 +78,8 @@ struct RunResult {
   std::optional<RunCounts> counts;
   std::string repeat_command, session, log_stem;
   double seconds = 0;
+  /// Its longest outage, as OutageMeter defines it. It is 0 without a fault.
+  double outage_seconds = 0;
 
   /// For a run without a failure: it passes unless a gap concerns the guarantee.
   void pass_if_checked(Guarantee guarantee);
@@ -101,6 +103,8 @@ struct Report {
   bool has_passed_a_fault() const;
   /// Verdict::passed needs such a fault, and a verdict for every run unless `allows_unjudged` is set.
   RunResult::Verdict verdict() const;
+  /// The judged run with the longest outage, or null if none had one.
+  const RunResult* longest_outage() const;
 };
 
 }  // namespace hw::verify

@@ -95,6 +95,19 @@ std::string totals_text(const Report& report) {
                      name_of(report.guarantee), report.seconds, report.verdict() == RunVerdict::not_judged ? why_unjudged : "");
 }
 
+std::string outage_text(const Report& report) {
+  const RunResult* run = report.longest_outage();
+  if (run == nullptr) return "No outage was measured in a judged run, so the application's timeouts may be untested.";
+  return fmt::format("The longest outage in a judged run lasted {:.1f} s ({}). Longer timeouts were not tested; see --outage.",
+                     run->outage_seconds, printable(run->fault));
+}
+
+OrderedJson outage_json(const Report& report) {
+  const RunResult* run = report.longest_outage();
+  if (run == nullptr) return {};
+  return {{"fault", run->fault}, {"seconds", std::round(run->outage_seconds * 100) / 100}};
+}
+
 OrderedJson json_or_null(const std::optional<std::int64_t>& count) { return count ? OrderedJson(*count) : OrderedJson(); }
 OrderedJson json_or_null(const std::string& text) { return text.empty() ? OrderedJson() : OrderedJson(text); }
 
@@ -195,7 +208,7 @@ std::string summary_text(const Report& report) {
   if (has_unknown_library(report)) text += "Limit: The client library was not recognized, so the settings have Kafka's names.\n";
   for (const std::string& sentence : not_checked_in(report)) text += fmt::format("Limit: {}\n", sentence);
   text += fmt::format("The brokers' timeouts were shortened: {}\n", fmt::join(report.shortened, ", "));
-  return text + fmt::format("Report: {}\n{}\n", report.page, totals_text(report));
+  return text + fmt::format("{}\nReport: {}\n{}\n", outage_text(report), report.page, totals_text(report));
 }
 
 std::string report_json(const Report& report) {
@@ -205,6 +218,7 @@ std::string report_json(const Report& report) {
                         {"command", report.command},
                         {"expect", name_of(report.guarantee)},
                         {"shortened", report.shortened},
+                        {"longest_outage", outage_json(report)},
                         {"warnings", report.warnings},
                         {"runs", runs},
                         {"report", report.page},
@@ -232,11 +246,12 @@ std::string report_html(const Report& report) {
   const std::string_view verdict = report.verdict() == RunVerdict::not_judged ? "not judged" : verdict_name(report.verdict());
   std::string rows;
   for (const RunResult& run : report.runs) rows += run_html(run, report.guarantee);
-  const std::string body = fmt::format(
-      "<main><h1 class={}>Highwater verify: {}</h1>\n<p><code>{}</code></p>\n<p>{}</p>\n{}{}{}{}</main>\n", color_class(label),
-      verdict, html_text(report.command), totals_text(report), html_table({"Result", "Fault", "Details"}, rows),
-      sentences_html("Warnings", report.warnings), sentences_html("Limits of this run", not_checked_in(report)),
-      sentences_html("Shortened broker timeouts", std::array{fmt::format("{}", fmt::join(report.shortened, ", "))}));
+  const std::string body =
+      fmt::format("<main><h1 class={}>Highwater verify: {}</h1>\n<p><code>{}</code></p>\n<p>{}</p>\n<p>{}</p>\n{}{}{}{}</main>\n",
+                  color_class(label), verdict, html_text(report.command), totals_text(report), html_text(outage_text(report)),
+                  html_table({"Result", "Fault", "Details"}, rows), sentences_html("Warnings", report.warnings),
+                  sentences_html("Limits of this run", not_checked_in(report)),
+                  sentences_html("Shortened broker timeouts", std::array{fmt::format("{}", fmt::join(report.shortened, ", "))}));
   return printable_lines(html_page("Highwater verify", body));
 }
 

@@ -142,6 +142,7 @@ Result<RunPlan> plan_of(const ToolOptions& options) {
                .drive = options.drive,
                .feed_first = options.feed_first,
                .timeout = secs(options.timeout_s),
+               .outage = secs(options.outage_s),
                .folder = options.folder};
   for (const Guarantee guarantee : {Guarantee::at_most_once, Guarantee::exactly_once}) {
     if (options.expect == name_of(guarantee)) plan.guarantee = guarantee;
@@ -195,6 +196,7 @@ std::string repeat_command(const ToolOptions& options, const FaultScript& fault)
   for (const std::string& setting : options.settings) add("--set", setting, "");
   add("--records", std::to_string(options.records), std::to_string(defaults.records));
   add("--timeout", std::to_string(options.timeout_s), std::to_string(defaults.timeout_s));
+  add("--outage", std::to_string(options.outage_s), std::to_string(defaults.outage_s));
   return shell_line_of(words) + " -- " + shell_line_of(options.command);
 }
 

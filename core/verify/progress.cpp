@@ -45,6 +45,13 @@ bool has_consumed_all(const BedStatus& status, bool all_handled, Duration quiet)
   return quiet >= kAutoCommitWait && (all_handled || (status.unfetched == 0 && commits_no_more));
 }
 
+/// Whether its reports or its output show that work is missing, which a retry after a backoff may still do.
+bool may_catch_up(const BedStatus& status, const ApplicationReports& reports, const RunPlan& plan, const Baseline* baseline) {
+  if (baseline == nullptr || status.backoff_left() == Duration{}) return false;
+  return status.traffic.written() < baseline->traffic.written() ||
+         (reports.processed_total > 0 && reports.processed_distinct() < std::ssize(plan.feed));
+}
+
 bool has_handled_all(const BedStatus& status, const ApplicationReports& reports, const RunPlan& plan, const Baseline* baseline) {
   const std::int64_t usual_output = baseline == nullptr ? 0 : baseline->traffic.written();
   if (status.traffic.written() < usual_output) return false;
@@ -67,7 +74,8 @@ bool awaits_confirmed(const World& world, const IdCounts& confirmed) {
 IdCounts await_confirmed_records(TestBed& bed) {
   IdCounts confirmed = bed.application().reports().confirmed;
   const auto ended = [&bed] { return !bed.application().is_running(); };
-  for (const Time began = bed.status().now; !confirmed.empty() && !ended() && bed.status().now - began < kBufferedRecordsWait;) {
+  const Time deadline = bed.status().now + bed.status().backoff_left() + kBufferedRecordsWait;
+  while (!confirmed.empty() && !ended() && bed.status().now < deadline) {
     std::optional<Cluster> copy;
     bed.on_core([&copy](engine::Engine& engine) { copy = *engine.live_cluster(); });
     if (!copy || !bed.problem().empty() || !awaits_confirmed(copy->world(), confirmed)) break;
@@ -89,7 +97,9 @@ ProgressOutcome await_consumer(TestBed& bed, const RunPlan& plan, const Baseline
   bed.wait_until([&] {
     const Duration quiet = activity.update(
         status.now, {reports.processed_total, status.traffic.fetched, status.traffic.commits, status.traffic.written()});
-    if (!bed.application().is_running() || has_consumed_all(status, has_handled_all(status, reports, plan, baseline), quiet))
+    if (!bed.application().is_running()) return true;
+    if (has_consumed_all(status, has_handled_all(status, reports, plan, baseline), quiet) &&
+        !may_catch_up(status, reports, plan, baseline))
       return true;
     if (status.traffic.commits > at_last_commit.commits) at_last_commit = status.traffic;
     if (status.feed_complete) least_unfetched = std::min(least_unfetched, status.unfetched);
@@ -105,7 +115,7 @@ ProgressOutcome await_consumer(TestBed& bed, const RunPlan& plan, const Baseline
     } else if (stalled >= plan.timeout && status.traffic.joins == 0 && status.fetched_partitions < status.feed_partitions) {
       outcome.doubt = fmt::format("the consumer reads {0} of the {1} partitions of {2}. Add --topic {2}:{0}",
                                   status.fetched_partitions, status.feed_partitions, plan.feed_topic);
-    } else if (stalled >= std::max(plan.timeout, kAutoCommitWait + secs(1))) {
+    } else if (std::min(stalled, status.now - status.outages.backoff_end()) >= std::max(plan.timeout, kAutoCommitWait + secs(1))) {
       outcome.stall = fmt::format("no progress for {} on a healthy cluster, with {}", shown(secs(stalled.ms() / 1000)), left);
     }
     return !outcome.stall.empty() || !outcome.doubt.empty();
@@ -118,9 +128,10 @@ ProgressOutcome await_producer(TestBed& bed, const RunPlan& plan, const Baseline
   const Time recovered = status.now;
   const auto ended = [&] { return !bed.application().is_running(); };
   const auto resumed = [&] { return status.last_written > recovered; };
+  const auto patience = [&] { return plan.timeout + status.backoff_left(); };
   // A job that was started again has sent its usual number of records already, and is only about to repeat them.
   if (baseline.ends_by_itself) {
-    bed.wait_until(ended, plan.timeout);
+    bed.wait_until(ended, patience());
   } else if (status.restarted && !baseline.writes_steadily) {
     bed.wait_until([&] { return ended() || resumed(); }, plan.timeout);
   }
@@ -129,22 +140,26 @@ ProgressOutcome await_producer(TestBed& bed, const RunPlan& plan, const Baseline
   const auto finished = [&] { return !baseline.writes_steadily && sent_all(); };
   const bool ended_well = status.last_written > std::max(fault_began + kFinalReportWait, status.last_failure.value_or(fault_began));
   const bool moves =
-      bed.wait_until([&] { return ended() || resumed() || finished(); }, sent_all() && ended_well ? kRetryWait : plan.timeout);
+      bed.wait_until([&] { return ended() || resumed() || finished(); }, sent_all() && ended_well ? kRetryWait : patience());
   if (!moves && !sent_all()) {
     return {.stall = fmt::format("no record written for {} after the cluster had recovered, with {} so far and {} in the baseline",
-                                 shown(plan.timeout), status.traffic.written(), baseline.traffic.written())};
+                                 shown(secs((status.now - recovered).ms() / 1000)), status.traffic.written(),
+                                 baseline.traffic.written())};
   }
   if (!moves && !ended_well)
-    return {.doubt = "the application wrote nothing after the recovery, and it is unknown whether it had finished or was stuck"};
+    return {.doubt = "the application wrote nothing after the recovery, and it is unknown whether it had finished or was stuck",
+            .may_be_stuck = true};
   QuietTimer failures;
   bed.wait_until(
       [&] {
         const std::int64_t failed = status.traffic.records.failed;
         // An application that confirms its records is judged by them, so its retries need not be awaited.
         const bool may_retry = failed > 0 && (bed.application().reports().confirmed.empty() || !resumed());
-        return ended() || failures.update(status.now, {failed}) >= (may_retry ? kRetryWait : millis(500));
+        const Duration quiet = failures.update(status.now, {failed});
+        return ended() ||
+               (may_retry ? std::min(quiet, status.now - status.outages.backoff_end()) >= kRetryWait : quiet >= millis(500));
       },
-      plan.timeout);
+      patience());
   return {};
 }
 

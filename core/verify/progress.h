@@ -14,6 +14,8 @@ struct ProgressOutcome {
   std::string stall;
   /// Why it cannot be told whether it is stuck.
   std::string doubt;
+  /// The doubt is whether a silent application has finished.
+  bool may_be_stuck = false;
 };
 
 /// `baseline` is null for the baseline itself.

@@ -32,6 +32,19 @@ engine::RequestFilter first_request_of(const RunPlan& plan, const FaultScript& s
                                                          : engine::RequestFilter();
 }
 
+/// Decides what `@await traffic writes` waits for.
+FaultScript fitted_to(FaultScript script, const Baseline* baseline) {
+  for (FaultStep& step : script.steps) {
+    if (!step.writes || baseline == nullptr) continue;
+    if (baseline->traffic.records.sent > 0) {
+      step.trigger = Trigger::produce;
+    } else if (baseline->traffic.commits > 0) {
+      step.trigger = Trigger::commit;
+    }
+  }
+  return script;
+}
+
 class Run {
  public:
   Run(const RunPlan& plan, const FaultScript& script, const Baseline* baseline, TestBed& bed, RunOutcome& outcome)
@@ -43,7 +56,7 @@ class Run {
         bed_(bed),
         status_(bed.status()),
         outcome_(outcome),
-        fault_(script, {}, plan.timeout) {}
+        fault_(script, {}, plan.timeout, plan.outage) {}
 
   void run() {
     bed_.prepare(plan_);
@@ -115,9 +128,11 @@ class Run {
 
   void take(const ProgressOutcome& progress) {
     doubt_ = progress.doubt;
-    if (progress.stall.empty()) return;
+    if (progress.stall.empty() && !progress.may_be_stuck) return;
     bed_.on_core([&](engine::Engine& engine) {
       const World& world = engine.live_cluster()->world();
+      const std::string last_requests = status_.last_requests.text(world, fault_.began().value_or(Time{}));
+      if (progress.may_be_stuck) return outcome_.result.notes.push_back(last_requests);
       if (waits_for_transaction(world)) {
         doubt_ =
             "the consumer waits for an open transaction to time out (UNSTABLE_OFFSET_COMMIT). Raise --timeout above "
@@ -125,7 +140,7 @@ class Run {
         return;
       }
       process_.stall = progress.stall;
-      process_.last_exchange = last_exchange_text(world, fault_.began().value_or(Time{}));
+      process_.last_exchange = last_requests;
     });
   }
 
@@ -297,6 +312,7 @@ class Run {
     behaviour.traffic = observe(world, {});
     behaviour.weakest_acks = weakest_acks(world, {});
     behaviour.warnings = traffic_warnings(world, {});
+    if (fault_.began()) result.outage_seconds = status_.outages.longest().seconds();
     choose_verdict();
     if (result.findings.empty() || is_second_baseline_) return;
     contents->caption = opening_caption(result, plan_.guarantee);
@@ -334,7 +350,7 @@ RunOutcome run_fault(const RunPlan& plan, const FaultScript& script, const Basel
   outcome.result.log_stem = (std::filesystem::path(plan.folder) / script.name).string();
   Result<std::unique_ptr<TestBed>> bed = TestBed::open(plan, outcome.result.log_stem);
   if (bed) {
-    Run(plan, script, baseline, *bed.value(), outcome).run();
+    Run(plan, fitted_to(script, baseline), baseline, *bed.value(), outcome).run();
   } else {
     outcome.result.reason = bed.error().text;
   }

@@ -26,6 +26,8 @@ struct RunPlan {
   Guarantee guarantee = Guarantee::at_least_once;
   /// How long the application may take to start, and to make progress.
   Duration timeout;
+  /// The length of `@outage`.
+  Duration outage;
   std::string folder;
 };
 

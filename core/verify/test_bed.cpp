@@ -53,6 +53,8 @@ void TestBed::on_core(const std::function<void(engine::Engine&)>& work) {
 void TestBed::note_traffic(const World& world) {
   const Traffic before = std::exchange(status_.traffic, observe(world, {}));
   status_.now = world.now();
+  status_.outages.update(world);
+  status_.last_requests.update(world);
   if (status_.traffic.written() > before.written()) status_.last_written = status_.now;
   if (!status_.first_written) status_.first_written = status_.last_written;
   if (status_.traffic.failed_attempts > before.failed_attempts) status_.last_failure = status_.now;
@@ -150,6 +152,7 @@ void TestBed::restart_application() {
   dead_members_.mark_all();
   restarted_at_ = status_.now;
   status_.restarted = true;
+  status_.last_requests = LastRequests(status_.now);
   if (const Status started = application_->start(); !started) problem_ = started.error().text;
 }
 

@@ -9,6 +9,8 @@
 #include "core/server/core_thread.h"
 #include "core/verify/application.h"
 #include "core/verify/feed_pace.h"
+#include "core/verify/last_requests.h"
+#include "core/verify/outage_meter.h"
 #include "core/verify/own_requests.h"
 #include "core/verify/run.h"
 
@@ -28,6 +30,11 @@ struct BedStatus {
   bool has_dead_members = false;
   bool holds_request = false;
   bool restarted = false;
+  OutageMeter outages;
+  LastRequests last_requests;
+
+  /// How much longer the application may sleep in a retry backoff, and so be silent without being stuck.
+  Duration backoff_left() const { return outages.backoff_left(now); }
 };
 
 class TestBed {

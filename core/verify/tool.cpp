@@ -6,11 +6,13 @@
 #include <atomic>
 #include <filesystem>
 #include <mutex>
+#include <numeric>
 #include <ostream>
 #include <thread>
 
 #include "core/base/checks_throw.h"
 #include "core/base/printable.h"
+#include "core/base/search.h"
 #include "core/scenario/play/output_paths.h"
 #include "core/system/output_file.h"
 #include "core/system/system.h"
@@ -146,11 +148,17 @@ class Verification {
     const bool has_helper = !plan_.before.empty() || !plan_.drive.empty();
     const std::size_t usual = has_helper ? 1 : std::max(6U, 2 * std::thread::hardware_concurrency());
     const std::size_t jobs = options_.jobs > 0 ? static_cast<std::size_t>(options_.jobs) : usual;
-    std::atomic<std::size_t> next = 1;
+    std::vector<std::size_t> order(faults_.size() - 1);
+    std::iota(order.begin(), order.end(), 1);
+    // A long outage starts first, and by default on a worker of its own, so that the other faults run meanwhile.
+    const auto is_long = [this](std::size_t index) { return faults_[index].has_outage(); };
+    if (jobs > 1) std::ranges::stable_partition(order, is_long);
+    const std::size_t extra = jobs > 1 && options_.jobs == 0 && any_of(order, is_long) ? 1 : 0;
+    std::atomic<std::size_t> next = 0;
     std::vector<std::thread> workers;
-    for (std::size_t i = 0; i < std::min(jobs, faults_.size() - 1); ++i) {
+    for (std::size_t i = 0; i < std::min(jobs + extra, order.size()); ++i) {
       workers.emplace_back([&] {
-        for (std::size_t index = next++; index < faults_.size(); index = next++) run_one(index, jobs == 1);
+        for (std::size_t place = next++; place < order.size(); place = next++) run_one(order[place], jobs == 1);
       });
     }
     for (std::thread& worker : workers) worker.join();

@@ -6,6 +6,8 @@
 #include <string>
 #include <vector>
 
+#include "core/verify/fault_script.h"
+
 namespace hw::verify {
 
 /// They are named after the plain lines that they replace.
@@ -33,6 +35,7 @@ struct ToolOptions {
   /// 0 chooses by the number of cores.
   std::int32_t jobs = 0;
   std::int32_t timeout_s = 20;
+  std::int32_t outage_s = kOutageSeconds;
   std::string folder = "verify-out";
   std::string junit;
   bool json = false, list = false, allow_unjudged = false;

@@ -2,7 +2,6 @@
 
 #include <fmt/format.h>
 
-#include <array>
 #include <optional>
 
 #include "core/base/search.h"
@@ -113,15 +112,6 @@ const Exchange* last_offset_fetch(const World& world) {
   });
 }
 
-std::string exchange_text(const World& world, const Exchange& exchange) {
-  const std::array<std::string, 4> ends{
-      "has no response yet",
-      exchange.error == 0 ? "succeeded" : fmt::format("returned {}", error_name(static_cast<ErrorCode>(exchange.error))),
-      "expects no response", "ended with a closed connection"};
-  return fmt::format("{} to broker {}, {} earlier, which {}", protocol::api_name(exchange.api), exchange.broker.v,
-                     shown(millis((world.now() - exchange.asked).ms())), ends.at(static_cast<std::size_t>(exchange.end)));
-}
-
 }  // namespace
 
 const Broker* Subject::broker_asked(const World& world, const wire::Request& request) const {
@@ -225,18 +215,6 @@ std::optional<Time> last_request_time(const World& world, std::optional<protocol
   const Exchange* last =
       newest_exchange(world, [api](const Exchange& exchange) { return !api || exchange.api == static_cast<std::int16_t>(*api); });
   return last == nullptr ? std::nullopt : std::optional(last->asked);
-}
-
-std::string last_exchange_text(const World& world, Time errors_since) {
-  // A client's background thread sends heartbeats whatever the application does.
-  const Exchange* last =
-      newest_exchange(world, [](const Exchange& exchange) { return !protocol::api_name(exchange.api).ends_with("Heartbeat"); });
-  const Exchange* failed = newest_exchange(
-      world, [errors_since](const Exchange& exchange) { return exchange.error != 0 && exchange.asked >= errors_since; });
-  if (last == nullptr) return {};
-  const std::string text = fmt::format("The client's last request was {}.", exchange_text(world, *last));
-  return failed == nullptr || failed == last ? text
-                                             : fmt::format("{} Its last failed one was {}.", text, exchange_text(world, *failed));
 }
 
 bool waits_for_transaction(const World& world) {

@@ -110,8 +110,6 @@ Variables variables_of(const World& world, const Subject& subject, const std::op
 
 /// When the application last sent a request, or one of this API.
 std::optional<Time> last_request_time(const World& world, std::optional<protocol::ApiKey> api);
-/// Sentences on the application's last request and its response, or nothing if it has sent none.
-std::string last_exchange_text(const World& world, Time errors_since);
 /// Whether its consumer is kept from its offsets by a transaction that is still open.
 bool waits_for_transaction(const World& world);
 

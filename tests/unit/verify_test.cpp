@@ -24,7 +24,7 @@ std::string error_of(std::string_view text) {
 }
 
 TEST(VerifyFaults, EveryBuiltInFaultHasADescriptionAndWaitsForTraffic) {
-  ASSERT_EQ(built_in_faults().size(), 15U);
+  ASSERT_EQ(built_in_faults().size(), 16U);
   EXPECT_EQ(built_in_faults().front().name, kBaseline);
   for (const FaultScript& fault : built_in_faults()) {
     EXPECT_FALSE(fault.description.empty()) << fault.name;
@@ -37,6 +37,8 @@ TEST(VerifyFaults, AnErrorNamesItsLine) {
   EXPECT_THAT(error_of("@await lunch\n"), HasSubstr("f.hw:1: expected one of traffic,"));
   EXPECT_THAT(error_of("@await produce count=0\n"), HasSubstr("at least 1"));
   EXPECT_THAT(error_of("@await join hold\n"), HasSubstr("hold applies to"));
+  EXPECT_THAT(error_of("@await commit writes\n"), HasSubstr("writes applies to"));
+  EXPECT_THAT(error_of("@outage 5s\n"), HasSubstr("takes no arguments"));
   EXPECT_THAT(error_of("@restart drop it\n"), HasSubstr("only the word drop"));
   EXPECT_THAT(error_of("@pause\n"), HasSubstr("unknown directive"));
   EXPECT_THAT(error_of("cluster brokers=3\n"), HasSubstr("Remove this line"));
@@ -59,7 +61,7 @@ TEST(VerifyFaults, TheWindowIsOfferedOnlyFaultsThatFitTheClient) {
   server::CoreThread core{scenario::Session()};
   const ClientFaults faults(core);
   EXPECT_THAT(faults.names(false), ElementsAre("controlled-shutdown", "leader-killed", "under-min-isr", "group-coordinator-killed",
-                                               "rolling-restart", "rebalance"));
+                                               "rolling-restart", "rebalance", "long-outage"));
   EXPECT_THAT(faults.names(true), testing::Contains("lost-response"));
 }
 

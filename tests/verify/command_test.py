@@ -57,6 +57,7 @@ class Command(VerifyTest):
         self.assertRegex(text, r"SKIP +rebalance +not exercised: the application uses no consumer group")
         self.assertIn("Print `confirmed ID`", text)
         self.assertIn("timeouts were shortened", text)
+        self.assertIn("No outage was measured", text)
         self.assertIn("3 extra copies of 1 record", (self.folder / "verify-out/report.html").read_text())
         page = (self.folder / "verify-out/report.html").read_text()
         self.assertIn("Highwater verify: failed</h1>", page)
@@ -73,6 +74,23 @@ class Command(VerifyTest):
         self.assertEqual(link.stderr, "")
         repeat = shlex.split(text.partition("Repeat: ")[2].partition("\n")[0])
         self.assertIn("3 extra copies of 1 record", self.run_program(*repeat[1:], status=1))
+
+    def test_the_longest_outage_is_in_each_summary(self):
+        script = f"echo a | {PRODUCE} && echo confirmed a"
+        text = self.verify("--only long-outage --outage 2", script, status=0)
+        for summary in (text, (self.folder / "verify-out/report.html").read_text()):
+            self.assertRegex(summary, r"The longest outage in a judged run lasted [\d.]+ s \(long-outage\)")
+        report = json.loads(self.verify("--json --only long-outage --outage 2", script, status=0))
+        self.assertEqual(report["longest_outage"]["fault"], "long-outage")
+        self.assertTrue(1.9 < report["longest_outage"]["seconds"] < report["runs"][1]["seconds"], report)
+        self.assertIn("--outage 2", report["runs"][1]["repeat"])
+
+    def test_the_long_outage_starts_first_and_ends_with_the_command(self):
+        options = "--json --only leader-killed,lost-response,long-outage --outage 3600 --jobs 2"
+        words = [PROGRAM, "verify", *options.split(), "--", "sh", "-c", f"echo a | {PRODUCE} -X acks=1"]
+        done = subprocess.run(words, cwd=self.folder, capture_output=True, text=True, timeout=120, check=False)
+        self.assertEqual(json.loads(done.stdout)["runs"][-1]["result"], "passed")
+        self.assertLess(done.stderr.index("running long-outage"), done.stderr.index("running lost-response"))
 
     def test_the_guarantee_decides_what_fails(self):
         twice = self.runs("--only lost-response", f"echo a | {PRODUCE}", status=0)["lost-response"]
@@ -188,6 +206,7 @@ class Command(VerifyTest):
             ("--topic orders:1:9 -- true", "orders"),
             ("--out mine -- true", "has files that `verify` did not write"),
             ("--junit typo.hw -- true", "--junit"),
+            ("--outage 0 -- true", "--outage"),
             ("--preset 9 -- true", "available presets"),
             ("--confirmed ( -- true", "--confirmed: Regular expression"),
             ("--confirmed sent -- true", "exactly one group"),
