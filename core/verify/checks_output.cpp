@@ -232,7 +232,20 @@ class OutputCheck {
                       world_.meta.topic(record.tp.topic).name));
     }
     if (!outputs_ && evidence_.shape && evidence_.shape->unique_ids) extra_ = extra;
-    report_missing(ids_missing(evidence_.process.confirmed_before_stop.value_or(confirmed()), *ids));
+    const std::vector<std::string> missing = ids_missing(evidence_.process.confirmed_before_stop.value_or(confirmed()), *ids);
+    if (!may_be_cut_off(missing, *ids)) report_missing(missing);
+    return true;
+  }
+
+  /// Adds a gap if the missing ids can all be in the parts of large values that were not searched.
+  bool may_be_cut_off(const std::vector<std::string>& missing, const std::vector<std::string>& ids) {
+    std::size_t cut = 0;
+    for (std::size_t i = 0; i < ids.size(); ++i)
+      cut += stored_[i].value.size() == kValueBytesSearched && !confirmed().contains(ids[i]) ? 1U : 0U;
+    if (missing.empty() || missing.size() > cut) return false;
+    result_.gaps.push_back(
+        {.reason = fmt::format("the first {} bytes of the values lack {}{}. Put the id into the key or a header",
+                               kValueBytesSearched, counted(missing.size(), "confirmed id"), ids_text(missing))});
     return true;
   }
 

@@ -18,8 +18,6 @@ namespace hw::verify {
 namespace {
 
 constexpr std::size_t kStoredRecordsMax = 2'000'000;
-/// An id is looked for only at the start of a large value.
-constexpr std::size_t kValueBytesSearched = 2048;
 constexpr std::size_t kRecordsSampled = 2000;
 constexpr int kJsonDepthSearched = 8;
 constexpr std::size_t kInputIdsTried = 8;

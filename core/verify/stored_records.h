@@ -13,6 +13,9 @@
 
 namespace hw::verify {
 
+/// An id is looked for only at the start of a large value.
+inline constexpr std::size_t kValueBytesSearched = 2048;
+
 struct StoredRecord {
   TopicPartition tp;
   Offset offset;

@@ -92,6 +92,12 @@ class Command(VerifyTest):
         self.assertEqual(json.loads(done.stdout)["runs"][-1]["result"], "passed")
         self.assertLess(done.stderr.index("running long-outage"), done.stderr.index("running lost-response"))
 
+    def test_an_id_beyond_the_searched_bytes_is_not_called_dropped(self):
+        values = [{"text": "x" * (3000 if number == 3 else number), "id": f"o{number}"} for number in range(1, 6)]
+        (self.folder / "values").write_text("".join(json.dumps(value) + "\n" for value in values))
+        text = self.verify("--only baseline", f"{PRODUCE} < values && seq -f 'confirmed o%g' 5", status=2)
+        self.assertIn("the first 2048 bytes of the values lack 1 confirmed id (id o3)", text)
+
     def test_the_guarantee_decides_what_fails(self):
         twice = self.runs("--only lost-response", f"echo a | {PRODUCE}", status=0)["lost-response"]
         self.assertEqual([(each["check"], each["severity"]) for each in twice["findings"]], [("duplicated", "warn")])
