@@ -26,8 +26,8 @@ std::optional<BrokerStatus> next_status(BrokerStatus now, const BrokerChange& li
   return line.status;
 }
 
-/// Within the metadata log, a line can only add the cause of a change.
-void add_cause(std::vector<BrokerChange*>& recorded, const BrokerChange& line) {
+/// Within the metadata log, a line can only add the cause of a change. Returns whether it has that change.
+bool add_cause(std::vector<BrokerChange*>& recorded, const BrokerChange& line) {
   const auto from = std::partition_point(recorded.begin(), recorded.end(),
                                          [&](const BrokerChange* change) { return change->ms < line.ms - kSameChangeMs; });
   // The controller notices a halt when the session ends.
@@ -37,10 +37,13 @@ void add_cause(std::vector<BrokerChange*>& recorded, const BrokerChange& line) {
   const std::int64_t within = line.happening == BrokerHappening::unclean_restart ? kRecoveryMs
                               : is_halt                                          ? kShutdownMs
                                                                                  : kSameChangeMs;
-  if (same == recorded.end() || (*same)->ms > line.ms + within || (*same)->happening != BrokerHappening::status_change) return;
+  if (same == recorded.end() || (*same)->ms > line.ms + within) return false;
+  // A halt says more than the session timeout that follows it.
+  if ((*same)->happening != BrokerHappening::status_change && !is_halt) return true;
   (*same)->happening = line.happening;
   (*same)->source = line.source;
   (*same)->cause = line.cause;
+  return true;
 }
 
 /// A broker's own lines about its replicas show that it is one. A dedicated controller logs its start too.
@@ -67,7 +70,11 @@ void add_brokers(Collected& collected) {
 class BrokerJoiner {
  public:
   BrokerJoiner(Collected& collected, const MetadataCoverage& metadata)
-      : incident_(collected.incident), metadata_(metadata), coverage_(incident_), records_(std::move(incident_.broker_changes)) {
+      : collected_(collected),
+        incident_(collected.incident),
+        metadata_(metadata),
+        coverage_(incident_),
+        records_(std::move(incident_.broker_changes)) {
     incident_.broker_changes.clear();
     for (BrokerChange& change : records_)
       if (change.sets_status()) recorded_[change.node].push_back(&change);
@@ -82,12 +89,15 @@ class BrokerJoiner {
     BrokerChange change = line.change;
     if (line.all_except != kUnknownList) return take_absences(line);
     if (change.happening == BrokerHappening::unclean_restart && change.node < 0) change.node = only_starting_broker();
-    if (line.only_for_clocks || change.node < 0) return;
+    if (line.only_for_clocks) return;
     if (change.happening == BrokerHappening::became_controller) {
-      if (!metadata_.covers(change.ms)) add(change);
+      if (change.node >= 0 && !metadata_.covers(change.ms)) add(change);
       return;
     }
-    if (!incident_.brokers.contains(change.node)) return;
+    if (!incident_.brokers.contains(change.node)) return note_unplaced(change, line.has_logs);
+    if (const Track& track = tracks_[change.node];
+        change.happening == BrokerHappening::halted && change.ms - track.log_dir_failed_ms < kHaltMs)
+      incident_.share_cause(incident_.broker_changes[track.log_dir_failure].source, change.source);
     if (line.is_sign_of_life) return take_sign_of_life(change);
     if (change.happening == BrokerHappening::unclean_restart && is_first_start(change, line.has_logs)) return;
     if (change.happening == BrokerHappening::failed_start) return take_failed_start(change);
@@ -109,8 +119,20 @@ class BrokerJoiner {
     bool is_from_line = false;
     bool has_run = false;
     UnixMs log_dir_failed_ms = -kLatestTime;
+    /// That failure, as an index into Incident::broker_changes.
+    std::size_t log_dir_failure = 0;
     UnixMs fenced_ms = -kLatestTime;
   };
+
+  /// The line has no node id, or its node may be a dedicated controller.
+  void note_unplaced(const BrokerChange& change, bool has_logs) {
+    const auto note = [&](TextId failure) { collected_.add_unplaced_failure(failure, change.ms, change.source, change.node); };
+    const bool is_exit = change.happening == BrokerHappening::halted || change.happening == BrokerHappening::failed_start;
+    if (is_exit) note(change.node < 0 ? "replay.input.anonymous_halt"_msg : "replay.input.node_failure"_msg);
+    if (change.happening == BrokerHappening::log_dir_failure) note("replay.input.anonymous_log_dir"_msg);
+    if (change.happening == BrokerHappening::session_timeout) note("replay.input.anonymous_expiry"_msg);
+    if (change.happening == BrokerHappening::unclean_restart && has_logs) note("replay.input.anonymous_recovery"_msg);
+  }
 
   BrokerChange* last_change(std::int32_t broker) {
     const std::optional<std::size_t> last = tracks_[broker].last;
@@ -134,9 +156,11 @@ class BrokerJoiner {
       last_change(change.node)->status = BrokerStatus::unknown;
     Track& track = tracks_[change.node];
     // Two lines and a record can tell of the same log directory.
-    if (change.happening == BrokerHappening::log_dir_failure &&
-        change.ms - std::exchange(track.log_dir_failed_ms, change.ms) < kSameChangeMs)
-      return;
+    if (change.happening == BrokerHappening::log_dir_failure) {
+      if (change.ms - std::exchange(track.log_dir_failed_ms, change.ms) < kSameChangeMs)
+        return incident_.share_cause(change.source, incident_.broker_changes[track.log_dir_failure].source);
+      track.log_dir_failure = incident_.broker_changes.size();
+    }
     if (change.sets_status()) {
       track.last = incident_.broker_changes.size();
       track.is_from_line = is_from_line;
@@ -165,8 +189,11 @@ class BrokerJoiner {
     if (line.happening == BrokerHappening::status_change) return add_unrecorded_shutdown(line);
     if (line.happening == BrokerHappening::initial) return;
     BrokerChange* last = last_change(line.node);
-    if (last == nullptr || last->status != line.status || line.ms - last->ms > kSameChangeMs)
-      return add_cause(recorded_[line.node], line);
+    if (last == nullptr || last->status != line.status || line.ms - last->ms > kSameChangeMs) {
+      // The metadata log can end before the controller has noticed a halt.
+      if (!add_cause(recorded_[line.node], line) && line.happening == BrokerHappening::halted) change_status(line);
+      return;
+    }
     last->happening = line.happening;
     last->source = line.source;
     last->cause = line.cause;
@@ -283,6 +310,7 @@ class BrokerJoiner {
     return !tracks_[line.node].has_run;
   }
 
+  Collected& collected_;
   Incident& incident_;
   const MetadataCoverage& metadata_;
   const Coverage coverage_;

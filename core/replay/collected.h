@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "core/replay/incident.h"
+#include "core/replay/wall_time.h"
 
 namespace hw::replay {
 
@@ -130,7 +131,7 @@ struct Observation {
 
   PartitionState state;
   /// The writer's log end offset and high watermark, or -1. For the kinds from `truncation` to `high_watermark_drop`, `log_end` is
-  /// the new offset, and for `rejected_write` it is the min ISR.
+  /// the new offset, and for `rejected_write` it is the min ISR. `isr_shrink_proposal` has its earlier ISR in `state.replicas`.
   std::int64_t log_end = -1;
   std::int64_t high_watermark = -1;
   Writer writer = -1;
@@ -336,6 +337,12 @@ struct Collected {
 
   void add_note(Text text) { incident.notes.push_back({false, std::move(text)}); }
   void add_clock_doubt(Text text) { incident.notes.push_back({false, std::move(text), true}); }
+  /// Notes the first failure of each kind that belongs to no known broker. The message takes its time, its place and its node.
+  void add_unplaced_failure(TextId failure, UnixMs ms, const Source& source, std::int32_t node) {
+    if (!unplaced_failures.emplace(Text(failure).english(), node).second) return;
+    const Text text = Text::of(failure, wall_time_text(ms), incident.place_of(source), node);
+    incident.notes.push_back({.text = incident.with_cause(text, source), .is_failure = true});
+  }
   void add_damage(Text text) { incident.notes.push_back({true, std::move(text)}); }
   /// Reports the first problems of a file in full, and then says that there are more. The message takes the file's name, and then
   /// `details`.
@@ -360,6 +367,7 @@ struct Collected {
     return true;
   }
 
+  std::set<std::pair<std::string, std::int32_t>> unplaced_failures;
   std::int64_t partition_count = 0;
   bool has_too_many_partitions = false;
 };

@@ -13,6 +13,8 @@ namespace hw::replay {
 
 /// The logs of a cluster are not copied in the same instant, and its clocks differ. A shorter gap in them does not count.
 inline constexpr std::int64_t kCoverageSlackMs = 2000;
+/// A broker halts right after its last log directory has failed.
+inline constexpr std::int64_t kHaltMs = 30000;
 
 /// In order of time, and with those that are at most `gap_ms` apart joined.
 std::vector<Period> merged(std::vector<Period> periods, std::int64_t gap_ms = 0);

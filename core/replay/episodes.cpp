@@ -8,10 +8,11 @@ namespace {
 
 using Condition = Episode::Condition;
 
-std::optional<Condition> condition_of(const PartitionState& state, std::int32_t min_isr, bool caps_min_isr,
+std::optional<Condition> condition_of(const PartitionState& state, std::int32_t min_isr, bool caps_min_isr, bool is_logged_under,
                                       const BrokerLists& lists) {
   if (state.leader == kNoLeader) return Condition::offline;
   if (state.leader == kUnknownLeader || state.isr == kUnknownList) return Condition::unknown;
+  if (is_logged_under) return Condition::under_min_isr;
   const auto in_sync = static_cast<std::int32_t>(lists[state.isr].size());
   const auto replicas = static_cast<std::int32_t>(std::ssize(lists[state.replicas]) - std::ssize(lists[state.adding]));
   // Of a partial assignment, the replication factor is unknown.
@@ -47,7 +48,8 @@ class EpisodeFinder {
     const auto look_at = [&](const PartitionState& state, UnixMs ms) {
       const std::int32_t min_isr = incident_.setting_at(topic, Setting::min_isr, ms);
       const std::optional<Condition> condition =
-          condition_of(state, min_isr, incident_.static_setting_at(Setting::caps_min_isr, ms) != 0, incident_.lists);
+          condition_of(state, min_isr, incident_.static_setting_at(Setting::caps_min_isr, ms) != 0,
+                       incident_.is_logged_under_min_isr(topic, state, ms), incident_.lists);
       const bool is_new_state = ms == state.ms;
       const bool has_exact_time =
           !is_new_state || (!state.seen_late && !state.after_gap && (&state != &states.front() || state.initial));

@@ -94,7 +94,8 @@ void word_truncation(Event& event, const Truncation& truncation, bool as_loss) {
 void word_symptom(Event& event, const Symptom& symptom) {
   // In the order of Symptom::Kind.
   constexpr std::array kTitles{"replay.symptom.rejected_write"_msg, "replay.symptom.replica_offline"_msg,
-                               "replay.symptom.fetcher_failed"_msg, "replay.symptom.high_watermark_drop"_msg};
+                               "replay.symptom.fetcher_failed"_msg, "replay.symptom.high_watermark_drop"_msg,
+                               "replay.symptom.isr_shrink"_msg};
   event.title = kTitles.at(static_cast<std::size_t>(symptom.kind));
   event.broker = BrokerId{symptom.broker};
   event.args.insert(event.args.end(), {number_or_unknown(symptom.broker), number_or_unknown(symptom.value),
@@ -167,6 +168,12 @@ Event Timeline::event(std::size_t index) const {
     case Step::Kind::loss:
       word_truncation(event, truncation(step), step.kind == Step::Kind::loss);
       break;
+  }
+  if (step.kind != Step::Kind::broker && step.kind != Step::Kind::symptom) return event;
+  if (const std::string cause = incident_.cause_of(source_of(step)); !cause.empty()) {
+    event.args[1] = cause;
+    if (!event.because.empty()) event.args[2] = Text(event.because);
+    event.because = event.because.empty() ? "replay.cause.quoted"_msg : "replay.cause.known_and_quoted"_msg;
   }
   return event;
 }

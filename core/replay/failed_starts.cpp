@@ -122,6 +122,7 @@ class FailedStarts {
       FailedStart& last = lines.failures.back();
       last.period.to = std::max(last.period.to, error.ms);
       last.has_ended = last.has_ended || ends_process;
+      collected_.incident.share_cause(error.source, last.error->source);
     } else if (!from && error.kind == MarkKind::fatal_fault) {
       add_change(error, BrokerHappening::halted, ExitCause::fatal_fault);
     } else {
@@ -193,9 +194,10 @@ class FailedStarts {
       if (failure->is_second) first = &*failure;
       count += failure->is_second ? 1 : 0;
     }
-    if (first != nullptr)
-      collected_.add_note(
-          Text::of("replay.input.second_process"_msg, count, node, collected_.incident.place_of(first->error->source)));
+    if (first == nullptr) return;
+    const Incident& incident = collected_.incident;
+    const Text text = Text::of("replay.input.second_process"_msg, count, node, incident.place_of(first->error->source));
+    collected_.add_note(incident.with_cause(text, first->error->source));
   }
 
   static ExitCause cause_of(const ProcessLines& lines, const FailedStart& failure) {
@@ -216,8 +218,7 @@ class FailedStarts {
     };
     const std::vector<const LogMark*>& marks = nodes_[-1].marks;
     if (const auto mark = std::ranges::find_if(marks, is_unexplained); mark != marks.end())
-      collected_.add_note(Text::of("replay.input.anonymous_failure"_msg, wall_time_text((*mark)->ms),
-                                   collected_.incident.place_of((*mark)->source)));
+      collected_.add_unplaced_failure("replay.input.anonymous_failure"_msg, (*mark)->ms, (*mark)->source, -1);
   }
 
   void drop_lines() {

@@ -77,6 +77,11 @@ std::int32_t Incident::setting_at(const TopicHistory& topic, Setting setting, Un
 
 std::int32_t Incident::static_setting_at(Setting setting, UnixMs ms) const { return latest_value(static_settings, setting, ms); }
 
+bool Incident::is_logged_under_min_isr(const TopicHistory& topic, const PartitionState& state, UnixMs ms) const {
+  return state.under_min_isr && state.leader >= 0 &&
+         setting_at(topic, Setting::min_isr, ms) == setting_at(topic, Setting::min_isr, state.ms);
+}
+
 bool Incident::has_room_for_quote(bool rare) const { return quoted_bytes < (rare ? kRareQuoteBytesMax : kCommonQuoteBytesMax); }
 
 std::int32_t Incident::add_quote(std::string_view text, bool rare) {
@@ -87,6 +92,20 @@ std::int32_t Incident::add_quote(std::string_view text, bool rare) {
 
 std::string Incident::quote_of(const Source& source) const {
   return source.quote < 0 ? std::string() : printable(redact_secrets(quotes[static_cast<std::size_t>(source.quote)]));
+}
+
+std::string Incident::cause_of(const Source& source) const {
+  const auto found = causes.find(source.quote);
+  return found == causes.end() ? std::string() : found->second;
+}
+
+Text Incident::with_cause(const Text& sentence, const Source& source) const {
+  const std::string cause = cause_of(source);
+  return cause.empty() ? sentence : Text::of("replay.summary.with_cause"_msg, sentence, cause);
+}
+
+void Incident::share_cause(const Source& from, const Source& to) {
+  if (to.quote >= 0 && causes.contains(from.quote)) causes.try_emplace(to.quote, cause_of(from));
 }
 
 std::string Incident::place_of(const Source& source) const {

@@ -93,6 +93,8 @@ struct PartitionState {
   bool unclean = false;
   /// The leader removed followers that had fallen behind.
   bool lagging = false;
+  /// The leader's line says "(under-min-isr)".
+  bool under_min_isr = false;
   /// `replicas` holds only the brokers that were seen with a replica, by id.
   bool partial_replicas = false;
   /// States before this one are missing from the inputs.
@@ -162,7 +164,7 @@ enum class BrokerHappening : std::uint8_t {
   no_controller,
 };
 
-/// Why a process ended itself. Exceptions are recognized and not quoted, because their messages can hold secrets.
+/// Why a process ended itself. Only these causes are put into words. Incident::causes quotes any.
 enum class ExitCause : std::uint8_t {
   unknown,
   fatal_fault,
@@ -223,7 +225,7 @@ struct Truncation {
 
 /// A broker's complaint about one partition.
 struct Symptom {
-  enum class Kind : std::uint8_t { rejected_write, replica_offline, fetcher_failed, high_watermark_drop };
+  enum class Kind : std::uint8_t { rejected_write, replica_offline, fetcher_failed, high_watermark_drop, isr_shrink };
 
   UnixMs ms = 0;
   Source source;
@@ -232,7 +234,7 @@ struct Symptom {
   /// -1 if it is unknown.
   std::int32_t broker = -1;
   Kind kind = Kind::rejected_write;
-  /// The min ISR of a rejected write, or the new high watermark.
+  /// The min ISR of a rejected write, the new high watermark, or the size of the ISR that a leader proposed.
   std::int64_t value = -1;
   std::int64_t earlier_value = -1;
 };
@@ -264,13 +266,19 @@ struct Note {
   Text text;
   /// Times from different logs may not fit together, so durations may be wrong.
   bool is_about_clocks = false;
+  /// It tells of a failure that belongs to no known broker, and so is in no list of changes.
+  bool is_failure = false;
 };
 
 struct Incident {
   std::vector<InputFile> files;
   std::vector<std::string> quotes;
+  /// What was logged as the cause of a failure, by the index of the failure's quote. Each is safe to print.
+  std::map<std::int32_t, std::string> causes;
   BrokerLists lists;
   std::string cluster_id;
+  /// The metadata log lacks its beginning, and no snapshot replaces that.
+  bool lacks_snapshot = false;
   /// The simulation preset that is nearest to the cluster's Kafka version. It is empty if that is unknown.
   std::string preset;
   /// The rack of every broker, which is empty if it is unknown.
@@ -298,11 +306,19 @@ struct Incident {
   /// The value that applies to the topic at that time, or -1 if it is unknown.
   std::int32_t setting_at(const TopicHistory& topic, Setting setting, UnixMs ms) const;
   std::int32_t static_setting_at(Setting setting, UnixMs ms) const;
+  /// Whether the leader logged that the state is under min ISR, and the setting has not changed between then and `ms`.
+  bool is_logged_under_min_isr(const TopicHistory& topic, const PartitionState& state, UnixMs ms) const;
   /// Keeps the text of a line or record and returns its index, or -1 when too many are kept. `rare` ones have more room.
   std::int32_t add_quote(std::string_view text, bool rare);
   bool has_room_for_quote(bool rare) const;
   /// The quoted text, safe to print and without secrets.
   std::string quote_of(const Source& source) const;
+  /// The logged cause of the failure in that line. It is empty if there is none.
+  std::string cause_of(const Source& source) const;
+  /// Adds the logged cause of the failure in that line to a sentence about it.
+  Text with_cause(const Text& sentence, const Source& source) const;
+  /// Gives a failure without a cause that of another line about it.
+  void share_cause(const Source& from, const Source& to);
   /// "server.log:120", or "00000000000000000000.log, offset 41".
   std::string place_of(const Source& source) const;
 

@@ -226,7 +226,7 @@ class StateInference {
     if (inference == Inference::as_logged) {
       state = state_;
       state.ms = ms;
-      state.unclean = state.lagging = state.after_gap = state.initial = state.seen_late = false;
+      state.unclean = state.lagging = state.under_min_isr = state.after_gap = state.initial = state.seen_late = false;
       for (const auto& [start_ms, source] : logged_.leader_starts)
         if (start_ms == ms) state.source = source;
     }

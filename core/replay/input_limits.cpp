@@ -149,6 +149,43 @@ void InputLimits::add_partitions(Period period, Texts& limits) const {
   }
 }
 
+/// Only a whole metadata log, a listing or the start of every broker names all partitions.
+void InputLimits::add_unseen_partitions(Texts& limits) const {
+  const auto logs_its_start = [this](const auto& broker) {
+    const auto is_start = [](const BrokerChange& change) { return change.status == BrokerStatus::starting; };
+    return !coverage_.periods(LogKind::server_log, broker.first).empty() &&
+           any_of(coverage_.changes(broker.first, {-1, kLatestTime}), is_start);
+  };
+  const bool is_recorded = !coverage_.periods(LogKind::metadata_log, -1).empty() && !incident_.lacks_snapshot;
+  const bool is_listed = std::ranges::count(incident_.files, InputKind::describe, &InputFile::kind) > 0;
+  if (!is_recorded && !is_listed && (incident_.brokers.empty() || !all_of(incident_.brokers, logs_its_start)))
+    limits.emplace_back("replay.limit.unseen_partitions"_msg);
+}
+
+/// A replica that no line names truncates on a broker whose log may be missing. The first ISR of a partition has all replicas.
+void InputLimits::add_unseen_replicas(Period period, Texts& limits) const {
+  std::size_t count = 0;
+  for (const TopicHistory& topic : incident_.topics) {
+    if (topic.deleted.value_or(kLatestTime) < period.from || topic.created.value_or(0) > period.to) continue;
+    count += static_cast<std::size_t>(count_if(topic.partitions, [](const std::vector<PartitionState>& states) {
+      return states.empty() || (states.back().partial_replicas && (!states.front().initial || states.front().isr == kUnknownList));
+    }));
+  }
+  if (count > 0) limits.push_back(Text::of("replay.limit.unseen_replicas"_msg, count));
+}
+
+/// A broker that runs on without one of its log directories does not log who leads those partitions then.
+void InputLimits::add_failed_log_dirs(Period period, Texts& limits) const {
+  const auto is_unrecorded = [this](const Step& step) {
+    const bool is_symptom = step.kind == Step::Kind::symptom && timeline_.symptom(step).kind == Symptom::Kind::replica_offline;
+    if (!is_symptom && step.event_kind != EventKind::log_dir) return false;
+    const std::int32_t broker = is_symptom ? timeline_.symptom(step).broker : timeline_.broker_change(step).node;
+    const UnixMs later = step.ms + kCoverageSlackMs;
+    return !coverage_.covers(LogKind::metadata_log, -1, later) && !is_down(coverage_.status_at(broker, later));
+  };
+  if (any_of(timeline_.steps_in(period), is_unrecorded)) limits.emplace_back("replay.limit.failed_log_dir"_msg);
+}
+
 void InputLimits::add_min_isr(Period period, Texts& limits) const {
   std::size_t without_setting = 0;
   std::size_t without_version = 0;
@@ -210,6 +247,9 @@ Texts InputLimits::of(Knowledge knowledge, Period period) const {
     }
   }
   if (knowledge == Knowledge::order && incident_.has_uncertain_times()) limits.emplace_back("replay.limit.clocks"_msg);
+  if (limits.empty() && knowledge == Knowledge::truncations) add_unseen_replicas(period, limits);
+  if (limits.empty() && (knowledge == Knowledge::states || knowledge == Knowledge::min_isr)) add_failed_log_dirs(period, limits);
+  if (limits.empty()) add_unseen_partitions(limits);
   if (incident_.is_damaged()) limits.emplace_back("replay.limit.damaged"_msg);
   return limits;
 }

@@ -64,6 +64,8 @@ std::optional<UnixMs> add_gaps(Collected& collected, std::vector<Period>& silenc
   stable_sort(ranges, [](const auto& a, const auto& b) { return std::tie(a.first, a.end) < std::tie(b.first, b.end); });
   if (ranges.front().first > 0 && ranges.front().first != ranges.front().end)
     collected.add_note(Text::of("replay.input.starts_late"_msg, ranges.front().first));
+  collected.incident.lacks_snapshot =
+      none_of(ranges, [](const OffsetRange& range) { return range.first == 0 || range.first == range.end; });
   OffsetRange covered = ranges.front();
   int gaps = 0;
   for (const OffsetRange& range : ranges) {

@@ -194,7 +194,13 @@ std::shared_ptr<api::Snapshot> SnapshotPainter::paint(const Timeline& timeline, 
     const bool min_isr_known = incident.setting_at(history, Setting::min_isr, ms) > 0;
     for (std::size_t p = 0; p < topic->partitions.size(); ++p) {
       auto partition = std::make_shared<api::PartitionView>(*topic->partitions[p]);
-      mark_unknown(*partition, state_at(history.partitions[p], ms), min_isr_known);
+      const PartitionState* state = state_at(history.partitions[p], ms);
+      mark_unknown(*partition, state, min_isr_known);
+      if (state != nullptr && incident.is_logged_under_min_isr(history, *state, ms)) {
+        partition->under_min_isr = true;
+        partition->at_min_isr = false;
+        partition->trouble = api::PartitionTrouble::under_min_isr;
+      }
       if (p == 0 && partition->preferred == api::kUnknownBroker) topic->replication_factor = -1;
       topic->partitions[p] = std::move(partition);
     }

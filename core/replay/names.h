@@ -19,7 +19,7 @@ inline constexpr auto kExitCauseNames = std::to_array<std::string_view>(
 inline constexpr auto kEvidenceNames =
     std::to_array<std::string_view>({"high_watermark", "sole_isr_member", "clean_elections", "leader_restarted"});
 inline constexpr auto kSymptomNames =
-    std::to_array<std::string_view>({"rejected_write", "replica_offline", "fetcher_failed", "high_watermark_drop"});
+    std::to_array<std::string_view>({"rejected_write", "replica_offline", "fetcher_failed", "high_watermark_drop", "isr_shrink"});
 inline constexpr auto kLogKindNames =
     std::to_array<std::string_view>({"metadata_log", "active_controller", "any_level", "server_log", "state_change_log"});
 inline constexpr auto kConditionNames =

@@ -15,8 +15,6 @@ constexpr std::size_t kFailuresTold = 8;
 constexpr std::size_t kGroupsTold = 3;
 // Changes that are closer than this share a sentence and its time.
 constexpr std::int64_t kOneMomentMs = 1000;
-// A broker halts right after its last log directory has failed.
-constexpr std::int64_t kHaltMs = 30000;
 
 class Narrator {
  public:
@@ -150,8 +148,8 @@ class Narrator {
       const Text text = step.kind == Step::Kind::broker ? failure_text(step) : Text();
       if (text.empty()) continue;
       failed_.emplace(timeline_.broker_change(step).node, step.ms);
-      if (++count <= kFailuresTold)
-        out_.set_time(out_.add_about(kStory, EventTone::trouble, sentence(text), step), timeline_.onset_of(step));
+      const Text told = incident_.with_cause(sentence(text), timeline_.source_of(step));
+      if (++count <= kFailuresTold) out_.set_time(out_.add_about(kStory, EventTone::trouble, told, step), timeline_.onset_of(step));
       if (count == kFailuresTold + 1) more_ = &step;
     }
     if (more_ != nullptr)
@@ -231,10 +229,11 @@ class Narrator {
       if (step.kind == Step::Kind::symptom) groups[{timeline_.symptom(step).kind, timeline_.symptom(step).broker}].push_back(&step);
     // In the order of Symptom::Kind.
     constexpr std::array kWordings{"replay.story.rejected_write"_msg, "replay.story.replica_offline"_msg,
-                                   "replay.story.fetcher_failed"_msg, "replay.story.high_watermark_drop"_msg};
+                                   "replay.story.fetcher_failed"_msg, "replay.story.high_watermark_drop"_msg,
+                                   "replay.story.isr_shrink"_msg};
     std::size_t told = 0;
     for (const auto& [key, steps] : groups) {
-      // Fetchers and high watermarks do this whenever a leader fails.
+      // Fetchers, high watermarks and ISRs do this whenever a broker fails.
       if ((key.first > Symptom::Kind::replica_offline && !failed_.empty()) || ++told > kFailuresTold) continue;
       const Symptom& first = timeline_.symptom(*steps.front());
       const Text broker = key.second < 0 ? Text("replay.story.some_broker"_msg) : Text::of("replay.story.broker"_msg, key.second);
@@ -244,11 +243,10 @@ class Narrator {
           state_at(timeline_.topic(first.topic).partitions[static_cast<std::size_t>(first.partition)], first.ms);
       const bool has_too_few_replicas = key.first == Symptom::Kind::rejected_write && steps.size() == 1 && state != nullptr &&
                                         !state->partial_replicas && std::ssize(incident_.lists[state->replicas]) < first.value;
-      out_.add_about(
-          kStory, steps.front()->tone,
+      const Text text =
           Text::of(has_too_few_replicas ? "replay.story.too_few_replicas"_msg : kWordings.at(static_cast<std::size_t>(key.first)),
-                   broker, is_drop ? Text(name) : names_of(steps), first.value, first.earlier_value),
-          *steps.front());
+                   broker, is_drop ? Text(name) : names_of(steps), first.value, first.earlier_value);
+      out_.add_about(kStory, steps.front()->tone, incident_.with_cause(text, first.source), *steps.front());
     }
   }
 

@@ -210,8 +210,7 @@ class NodeLineReader {
       return;
     }
     // A broker whose disk is full may not be able to log what follows.
-    if (line_.is_warning && line_.logger.ends_with("LogDirFailureChannel"))
-      add_change(line_.writer, BrokerStatus::unknown, BrokerHappening::log_dir_failure);
+    if (is_log_dir_error(line_)) add_change(line_.writer, BrokerStatus::unknown, BrokerHappening::log_dir_failure);
     if (skip_prefix(rest, "Cluster ID = ")) return add_cluster_id(rest);
     if (skip_prefix(rest, "Kafka version: ") || skip_prefix(rest, "Kafka version : ")) {
       collected_.file(line_.file).kafka_version = leading_name(rest);
@@ -273,6 +272,8 @@ std::optional<LogMark::Kind> fatal_error_in(const PlacedLine& line) {
   if (message.starts_with("Encountered fatal fault")) return LogMark::Kind::fatal_fault;
   return std::nullopt;
 }
+
+bool is_log_dir_error(const PlacedLine& line) { return line.is_warning && line.logger.ends_with("LogDirFailureChannel"); }
 
 ExitCause exit_cause_in(std::string_view exception) {
   using enum ExitCause;

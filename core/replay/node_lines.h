@@ -20,7 +20,7 @@ struct PlacedLine : LogLine {
   /// The time at which its process started, if that was shortly before. Otherwise its own time.
   UnixMs start_ms = 0;
 
-  /// Keeps the text of the line. Some layouts append an exception, whose message is left out because it can repeat a secret.
+  /// Keeps the text of the line. Some layouts append an exception, whose message only quotable_cause() makes safe.
   Source quote(Collected& collected, bool rare) const {
     constexpr std::string_view kException = "Exception";
     ++collected.file(file).facts;
@@ -35,6 +35,8 @@ std::optional<LogMark::Kind> start_in(const PlacedLine& line);
 
 /// Whether it is one of the errors with which a process ends itself.
 std::optional<LogMark::Kind> fatal_error_in(const PlacedLine& line);
+/// Whether it is the error that takes a log directory offline.
+bool is_log_dir_error(const PlacedLine& line);
 /// What the first line of an exception says, if it follows such an error.
 ExitCause exit_cause_in(std::string_view exception);
 

@@ -110,9 +110,14 @@ class JsonWriter {
          {"source", place(timeline_.source_of(step))}});
   }
 
+  json unclean_or_null(const std::vector<PartitionState>& states, std::int32_t index) const {
+    const std::optional<bool> is_unclean = timeline_.begins_uncleanly(states, static_cast<std::size_t>(index));
+    return is_unclean ? json(*is_unclean) : json();
+  }
+
   void put_states(const TopicHistory& topic) {
     for (std::int32_t partition = 0; partition < std::ssize(topic.partitions); ++partition)
-      for (const PartitionState& state : topic.partitions[static_cast<std::size_t>(partition)])
+      for (std::int32_t index = 0; const PartitionState& state : topic.partitions[static_cast<std::size_t>(partition)])
         put({{"partition", partition_name(topic, partition)},
              {"ms", std::max(state.ms, timeline_.begin())},
              {"leader", state.leader == kUnknownLeader ? json() : json(state.leader)},
@@ -120,7 +125,7 @@ class JsonWriter {
              {"partition_epoch", known_or_null(state.partition_epoch)},
              {"isr", brokers(state.isr)},
              {"replicas", brokers(state.partial_replicas ? kUnknownList : state.replicas)},
-             {"unclean", state.unclean},
+             {"unclean", unclean_or_null(topic.partitions[static_cast<std::size_t>(partition)], index++)},
              {"inferred", state.inferred},
              {"source", place(state.source)}});
   }

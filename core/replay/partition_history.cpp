@@ -20,11 +20,21 @@ constexpr std::int64_t kLogDeletionMs = 5000;
 std::vector<std::vector<Observation>> split_incarnations(const std::vector<Observation>& lines) {
   std::vector<std::vector<Observation>> parts(1);
   bool was_deleted = false;
+  const Observation* last_state = nullptr;
   for (const Observation& line : lines) {
+    // A ZooKeeper controller that creates a partition again took the old one offline to delete it.
+    const bool of_controller = line.kind == Observation::Kind::assignment || line.kind == Observation::Kind::zookeeper_state;
+    if (of_controller && line.is_creation() && !was_deleted && last_state != nullptr && last_state->state.leader == kNoLeader) {
+      parts.back().push_back(
+          {.state = {.ms = last_state->state.ms, .source = last_state->state.source}, .kind = Observation::Kind::log_deleted});
+      was_deleted = true;
+    }
+    if (line.is_state()) last_state = &line;
     // A line with a topic id is in the right topic already, and a controller that starts repeats it.
     if (was_deleted && line.is_creation() && line.topic_id < 0 && line.kind != Observation::Kind::follower_start) {
       parts.emplace_back();
       was_deleted = false;
+      last_state = line.is_state() ? &line : nullptr;
     }
     was_deleted = was_deleted || line.kind == Observation::Kind::log_deleted;
     parts.back().push_back(line);
@@ -46,6 +56,7 @@ std::vector<LoggedState> extend_recorded(const std::vector<PartitionState>& reco
     const auto same = by_epoch.find(state.partition_epoch);
     if (same == by_epoch.end()) continue;
     each.state.start_offset = same->second->state.start_offset;
+    each.state.under_min_isr = same->second->state.under_min_isr && same->second->state.ms - state.ms <= kCoverageSlackMs;
     each.last_ms = std::max(each.last_ms, same->second->last_ms);
   }
   std::vector<LoggedState> before;
@@ -75,6 +86,36 @@ void mark_lagging(std::vector<LoggedState>& states, const Observation& proposal,
     each->state.lagging = true;
     return;
   }
+}
+
+/// A proposal to shrink the ISR has the ISR before it, which the history may lack. Returns whether the history shows its result.
+bool place_proposal(std::vector<PartitionState>& states, const Observation& proposal, const Coverage& coverage,
+                    BrokerLists& lists) {
+  const UnixMs ms = proposal.state.ms;
+  auto shrunk = std::ranges::partition_point(states, [ms](const PartitionState& s) { return s.ms < ms - kProposalLateMs; });
+  for (; shrunk != states.end() && shrunk->ms < ms + kProposalMs; ++shrunk) {
+    if (!shrunk->lagging || !lists.same_members(shrunk->isr, proposal.state.isr)) continue;
+    const PartitionState earlier = shrunk == states.begin() ? PartitionState() : *(shrunk - 1);
+    if (earlier.isr != kUnknownList && (!shrunk->after_gap || lists.same_members(earlier.isr, proposal.state.replicas)))
+      return true;
+    PartitionState before{.ms = std::max(earlier.ms, std::min(ms, shrunk->ms)),
+                          .source = proposal.state.source,
+                          .leader = shrunk->leader,
+                          .leader_epoch = shrunk->leader_epoch,
+                          .replicas = shrunk->replicas,
+                          .isr = proposal.state.replicas,
+                          .partial_replicas = shrunk->partial_replicas,
+                          .seen_late = true,
+                          .inferred = true};
+    if (before.partial_replicas) add_seen_replicas(before, lists);
+    shrunk->replicas = before.replicas;
+    states.insert(shrunk, before);
+    return true;
+  }
+  // The controller has rejected it if the state went on as it was.
+  const PartitionState* known = state_at(states, ms + kProposalLateMs);
+  return known != nullptr && known->isr != kUnknownList &&
+         (known != &states.back() || known->ms > ms || coverage.covers(LogKind::metadata_log, -1, ms + kProposalLateMs));
 }
 
 /// If the last thing known of a partition is that its leader deleted its log, it may have been deleted or moved.
@@ -118,16 +159,21 @@ class PartitionJoiner {
         if (each.is_recorded || each.state.ms < topic.deleted.value_or(INT64_MAX)) states.push_back(std::move(each));
       }
     }
+    for (const Observation& line : all_lines)
+      if (line.kind == Observation::Kind::isr_shrink_proposal) mark_lagging(states, line, incident_.lists);
+    history = with_inferred_states(std::move(states), topic.deleted.value_or(coverage_.end()), coverage_, incident_);
     std::vector<Observation> about_replicas;
     for (const Observation& line : all_lines) {
-      if (line.kind == Observation::Kind::isr_shrink_proposal) mark_lagging(states, line, incident_.lists);
-      if (line.log_end >= 0 || line.kind == Observation::Kind::log_loaded || line.kind > Observation::Kind::log_deleted)
+      const bool is_open_proposal =
+          line.kind == Observation::Kind::isr_shrink_proposal && !place_proposal(history, line, coverage_, incident_.lists);
+      if (is_open_proposal || line.log_end >= 0 || line.kind == Observation::Kind::log_loaded ||
+          line.kind > Observation::Kind::log_deleted)
         about_replicas.push_back(line);
     }
-    history = with_inferred_states(std::move(states), topic.deleted.value_or(coverage_.end()), coverage_, incident_);
     joined_.emplace(index, number);
     const auto is_trouble = [](const Observation& line) {
-      return line.kind >= Observation::Kind::truncation && line.kind != Observation::Kind::fetcher_truncation;
+      return line.kind == Observation::Kind::isr_shrink_proposal ||
+             (line.kind >= Observation::Kind::truncation && line.kind != Observation::Kind::fetcher_truncation);
     };
     if (any_of(about_replicas, is_trouble)) troubled_.push_back({index, number, std::move(about_replicas)});
   }

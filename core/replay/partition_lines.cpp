@@ -10,6 +10,8 @@ namespace {
 
 using LineKind = Observation::Kind;
 
+constexpr std::string_view kUnderMinIsr = "(under-min-isr)";
+
 /// Reads the values of one message, and remembers whether a required one was missing.
 class LineFields {
  public:
@@ -90,6 +92,7 @@ PartitionLine read_epoch_start(std::string_view rest, LineKind kind, BrokerLists
   }
   seen.state.start_offset = seen.log_end;
   seen.state.isr = fields.list(" ISR ");
+  seen.state.under_min_isr = fields.has(kUnderMinIsr);
   seen.state.adding = fields.list_if_present(fields.has("addingReplicas ") ? "addingReplicas " : "adding replicas ", kEmptyList);
   seen.state.removing =
       fields.list_if_present(fields.has("removingReplicas ") ? "removingReplicas " : "removing replicas ", kEmptyList);
@@ -122,7 +125,7 @@ PartitionLine read_unclean_change(std::string_view rest, BrokerLists& lists) {
   state.leader = fields.changed_number(" leader: ");
   // The controller also says UNCLEAN if the new leader joins the ISR as its reassignment ends (KAFKA-19212), or comes from the ELR.
   const bool was_eligible = fields.has(" elr: ") && lists.has(fields.list(" elr: "), state.leader);
-  state.unclean = fields.has("-> RECOVERING") || (!fields.has(" replicas: ") && !was_eligible);
+  state.unclean = state.leader >= 0 && (fields.has("-> RECOVERING") || (!fields.has(" replicas: ") && !was_eligible));
   state.replicas = fields.changed_list(" replicas: ", kUnknownList);
   state.leader_epoch = fields.changed_number(" leaderEpoch: ");
   state.partition_epoch = fields.changed_number(" partitionEpoch: ");
@@ -177,7 +180,7 @@ std::optional<PartitionLine> read_controller_line(std::string_view rest, BrokerL
     return line;
   }
   // Kafka 4 repeats this line for every change while the leader is recovering.
-  if (skip_prefix(rest, "UNCLEAN partition change for ") && has_substring(rest, " leader: ") && !has_substring(rest, "-> -1"))
+  if (skip_prefix(rest, "UNCLEAN partition change for ") && has_substring(rest, " leader: "))
     return read_unclean_change(rest, lists);
   if (skip_prefix(rest, "Partition ") && has_substring(rest, " state changed to (Leader:"))
     return read_replica_removal(rest, lists);
@@ -209,6 +212,8 @@ std::optional<PartitionLine> read_isr_line(const LogLine& line, BrokerLists& lis
                     lists);
   PartitionState& state = fields.line.observation.state;
   state.isr = fields.list(" to ");
+  state.under_min_isr = fields.has(kUnderMinIsr);
+  if (!is_update) state.replicas = fields.list(" from ");
   if (is_update)
     state.partition_epoch = fields.number(fields.has("ersion updated to [") ? "ersion updated to [" : "ersion updated to ");
   return fields.line;

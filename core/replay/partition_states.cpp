@@ -75,6 +75,8 @@ void merge_into(PartitionState& state, const Observation& line) {
   if (!state.unclean && (more.unclean || says_more)) state.source = more.source;
   state.ms = std::min(state.ms, more.ms);
   state.unclean = state.unclean || more.unclean;
+  // A leader that restarts in the same epoch can have another min ISR.
+  if (more.under_min_isr && more.ms - state.ms <= kCoverageSlackMs) state.under_min_isr = true;
   if (more.leader != kUnknownLeader) state.leader = more.leader;
   state.leader_epoch = std::max(state.leader_epoch, more.leader_epoch);
   state.partition_epoch = std::max(state.partition_epoch, more.partition_epoch);
@@ -153,7 +155,13 @@ void fill_replicas(std::vector<PartitionState>& states, const std::vector<Observ
       add_seen_replicas(known, lists, line.writer);
   }
   known.partial_replicas = true;
+  auto next_line = lines.begin();
   for (PartitionState& state : states) {
+    for (; next_line != lines.end() && next_line->state.ms <= state.ms; ++next_line) {
+      if (next_line->kind != SeenKind::isr_shrink_proposal || !known.partial_replicas) continue;
+      known.isr = next_line->state.replicas;
+      add_seen_replicas(known, lists);
+    }
     if (state.replicas == kUnknownList) {
       state.replicas = replicas_after(known, state, lists);
       state.partial_replicas = known.partial_replicas;

@@ -4,6 +4,7 @@
 
 #include "core/base/search.h"
 #include "core/base/strings.h"
+#include "core/replay/exception_line.h"
 #include "core/replay/line_tracker.h"
 #include "core/replay/log_export.h"
 #include "core/replay/node_lines.h"
@@ -16,6 +17,8 @@ namespace hw::replay {
 namespace {
 
 constexpr std::int64_t kStartupMs = 10 * kMinuteMs;
+// A fetcher gives up a partition right after its error.
+constexpr std::int64_t kFetcherErrorMs = 2000;
 constexpr std::size_t kHeldLinesMax = 64;
 // Observation::topic_id has 24 bits.
 constexpr std::int32_t kTopicIdsMax = 1 << 23;
@@ -70,20 +73,32 @@ class BrokerLogReader {
  private:
   /// What is left of a line with a time, for the lines without one that belong to it.
   struct Header {
-    enum class Kind : std::uint8_t { other, settings, append_error, fatal_error };
+    enum class Kind : std::uint8_t { other, settings, append_error, fatal_error, fetcher_error, other_failure };
     UnixMs ms = -1;
     Writer writer = -1;
     Kind kind = Kind::other;
+    /// The quotes of the line's failures, as indexes into Incident::quotes. The end is exclusive.
+    std::int32_t first_quote = 0;
+    std::int32_t quotes_end = 0;
+
+    bool is_failure() const { return kind >= Kind::fatal_error; }
   };
   struct HeldLine {
     std::string text;
     std::int64_t number = 0;
-    /// The text is empty if this is known.
-    ExitCause cause = ExitCause::unknown;
+    /// That of an ExceptionLine, or -1 for other lines.
+    int rank = -1;
+  };
+  struct FetcherError {
+    UnixMs ms = -1;
+    std::string message;
+    std::string cause;
   };
   struct Log {
     Header previous;
     UnixMs start_ms = -1;
+    bool is_newest_first = false;
+    FetcherError fetcher_error;
     /// Settings and exceptions wait for the next line with a time, which is theirs if the log is in reverse.
     std::vector<HeldLine> held;
   };
@@ -120,31 +135,95 @@ class BrokerLogReader {
     if (starts_process && (!is_starting || *start == LogMark::Kind::process_start)) log.start_ms = line.ms;
     line.start_ms = is_starting ? std::min(log.start_ms, line.ms) : line.ms;
 
-    Header header{line.ms, line.writer};
-    if (line.message.starts_with("KafkaConfig values:")) header.kind = Header::Kind::settings;
-    if (line.message.starts_with("Error processing append operation")) header.kind = Header::Kind::append_error;
-    if (line.is_warning && fatal_error_in(line)) header.kind = Header::Kind::fatal_error;
+    read_message(line, log);
+  }
+
+  static Header::Kind kind_of(const PlacedLine& line) {
+    if (line.message.starts_with("KafkaConfig values:")) return Header::Kind::settings;
+    if (line.message.starts_with("Error processing append operation")) return Header::Kind::append_error;
+    if (line.is_warning && fatal_error_in(line)) return Header::Kind::fatal_error;
+    const bool is_error = line.message.starts_with("Unexpected error ") || line.message.starts_with("Error while processing data ");
+    if (is_error && line.component == "ReplicaFetcher") return Header::Kind::fetcher_error;
+    const bool is_halt = line.is_warning && line.message.starts_with("Shutdown broker because ");
+    return is_halt || is_log_dir_error(line) ? Header::Kind::other_failure : Header::Kind::other;
+  }
+
+  std::int32_t quote_count() const { return static_cast<std::int32_t>(collected_.incident.quotes.size()); }
+
+  void read_message(const PlacedLine& line, Log& log) {
+    Header header{line.ms, line.writer, kind_of(line)};
+    if (log.previous.ms >= 0 && log.previous.ms != line.ms) log.is_newest_first = line.ms < log.previous.ms;
+    // If each line is reversed, a stack trace ends just before its message, whose quote does not exist yet.
+    std::vector<HeldLine> own_exceptions;
+    if (header.is_failure() && !log.held.empty() && log.is_newest_first && !log.previous.is_failure() &&
+        log.held.back().number + 1 == line.number && log.held.back().rank >= 0)
+      own_exceptions = std::exchange(log.held, {});
     if (!log.held.empty()) release_held(log, header);
-    log.previous = header;
     // Some patterns put the exception on the line of its message.
     if (header.kind == Header::Kind::append_error) add_rejection(line.message, line.number, header);
-    if (header.kind == Header::Kind::fatal_error) add_exception(exit_cause_in(line.message), line.number, header);
 
+    header.first_quote = quote_count();
     std::vector<PartitionLine>& found = scratch_;
     found.clear();
     read_partition_lines(line.component, line, collected_.incident.lists, found);
     for (PartitionLine& each : found) add(each, line);
     if (found.empty() || line.component == "ReplicaManager") read_node_line(line, collected_);
+    header.quotes_end = quote_count();
+
+    if (!found.empty() && found.front().observation.kind == Observation::Kind::replica_offline)
+      header.kind = Header::Kind::other_failure;
+    if (!found.empty() && found.front().observation.kind == Observation::Kind::fetcher_failed)
+      add_fetcher_cause(log.fetcher_error, found.front().partition, header);
+    if (header.is_failure()) add_own_cause(line, log, header);
+    add_exceptions(own_exceptions, log, header);
+    log.previous = header;
+  }
+
+  void set_cause(const std::string& cause, const Header& header) {
+    for (std::int32_t quote = header.first_quote; quote < header.quotes_end; ++quote) {
+      collected_.incident.causes[quote] = cause;
+      collected_.incident.quoted_bytes += cause.size();
+    }
+  }
+
+  void add_fetcher_cause(const FetcherError& error, std::string_view partition, const Header& header) {
+    if (std::abs(header.ms - error.ms) < kFetcherErrorMs && has_substring(error.message, " " + std::string(partition) + " "))
+      set_cause(error.cause, header);
+  }
+
+  /// The message of a failure stands for its cause until an exception follows.
+  void add_own_cause(const PlacedLine& line, Log& log, const Header& header) {
+    const std::optional<ExceptionLine> exception = find_exception(line.message);
+    const bool is_cause = is_log_dir_error(line) || header.kind == Header::Kind::fetcher_error;
+    const std::string_view text = exception  ? exception->text
+                                  : is_cause ? line.message
+                                             : text_after(line.message, "Encountered fatal fault: ");
+    if (header.kind == Header::Kind::fatal_error) add_exit_cause(line.message, line.number, header);
+    if (header.kind == Header::Kind::fetcher_error)
+      log.fetcher_error = {line.ms, std::string(line.message) + " ", quotable_cause(text)};
+    if (!text.empty()) set_cause(quotable_cause(text), header);
+  }
+
+  void add_exceptions(const std::vector<HeldLine>& lines, Log& log, const Header& header) {
+    if (!header.is_failure()) return;
+    const HeldLine* best = nullptr;
+    for (const HeldLine& line : lines) {
+      if (line.rank < 0) continue;
+      if (header.kind == Header::Kind::fatal_error) add_exit_cause(line.text, line.number, header);
+      if (best == nullptr || line.rank >= best->rank) best = &line;
+    }
+    if (best == nullptr) return;
+    const std::string cause = quotable_cause(best->text);
+    if (header.kind == Header::Kind::fetcher_error) log.fetcher_error.cause = cause;
+    set_cause(cause, header);
   }
 
   void read_untimed(const ExportedLine& line) {
     const std::string_view text = line.text;
     if (has_kafka_tag(text)) return count_unread(line.number);
-    if (const std::size_t name = text.find("Exception: "); name != std::string_view::npos) {
-      if (const ExitCause cause = exit_cause_in(text); cause != ExitCause::unknown)
-        return hold(line, std::min(text.find("Caused by: "), text.find_last_of(" \t", name) + 1), {"", line.number, cause});
-    }
     std::size_t begin = std::min(text.find("The size of the current ISR "), text.find("Number of insync replicas for partition "));
+    if (const std::optional<ExceptionLine> exception = begin == std::string_view::npos ? find_exception(text) : std::nullopt)
+      return hold(line, exception->prefix.size(), {std::string(exception->text), line.number, exception->rank});
     std::size_t prefix_end = std::min(begin, text.find("org.apache.kafka."));
     if (const std::size_t equals = text.find(" = "); begin == std::string_view::npos && equals != std::string_view::npos) {
       prefix_end = begin = text.substr(0, equals).find_last_of(" \t") + 1;
@@ -160,8 +239,8 @@ class BrokerLogReader {
     if (log.held.size() < kHeldLinesMax) log.held.push_back(std::move(held));
   }
 
-  void add_exception(ExitCause cause, std::int64_t number, const Header& header) {
-    if (cause != ExitCause::unknown && header.kind == Header::Kind::fatal_error)
+  void add_exit_cause(std::string_view text, std::int64_t number, const Header& header) {
+    if (const ExitCause cause = exit_cause_in(text); cause != ExitCause::unknown)
       collected_.marks.push_back({.ms = header.ms,
                                   .source = {file_, -1, number},
                                   .writer = header.writer,
@@ -171,12 +250,12 @@ class BrokerLogReader {
 
   void release_held(Log& log, const Header& next) {
     const auto header_of = [&](Header::Kind kind) { return log.previous.kind == kind || next.kind != kind ? log.previous : next; };
+    add_exceptions(log.held, log, log.previous);
     std::vector<HeldLine> settings;
     for (HeldLine& line : log.held) {
+      if (line.rank >= 0) continue;
       const Header header = header_of(Header::Kind::append_error);
-      if (line.cause != ExitCause::unknown)
-        add_exception(line.cause, line.number, header_of(Header::Kind::fatal_error));
-      else if (has_substring(line.text, " = "))
+      if (has_substring(line.text, " = "))
         settings.push_back(std::move(line));
       else if (header.ms >= 0)
         add_rejection(line.text, line.number, header);

@@ -31,6 +31,7 @@ constexpr auto kStoredLists = std::to_array<StoredList>({{"replicas", &Partition
 constexpr auto kStoredFlags =
     std::to_array<std::pair<const char*, bool PartitionState::*>>({{"unclean", &PartitionState::unclean},
                                                                    {"lagging", &PartitionState::lagging},
+                                                                   {"under_min_isr", &PartitionState::under_min_isr},
                                                                    {"partial_replicas", &PartitionState::partial_replicas},
                                                                    {"after_gap", &PartitionState::after_gap},
                                                                    {"initial", &PartitionState::initial},
@@ -43,11 +44,18 @@ class ReplayFileWriter {
 
   void write() {
     put({{"format", kFormatName}, {"version", kReplayFileVersion}});
-    put({{"type", "cluster"}, {"id", incident_.cluster_id}, {"preset", incident_.preset}});
+    put({{"type", "cluster"},
+         {"id", incident_.cluster_id},
+         {"preset", incident_.preset},
+         {"lacks_snapshot", incident_.lacks_snapshot}});
     for (const InputFile& file : incident_.files)
       put({{"type", "file"}, {"name", file.name}, {"kind", name_in(kInputKindNames, file.kind)}});
     for (const Note& note : incident_.notes)
-      put({{"type", "note"}, {"damage", note.is_damage}, {"clocks", note.is_about_clocks}, {"text", note.text.english()}});
+      put({{"type", "note"},
+           {"damage", note.is_damage},
+           {"clocks", note.is_about_clocks},
+           {"failure", note.is_failure},
+           {"text", note.text.english()}});
     for (const auto& [id, rack] : incident_.brokers) put({{"type", "broker"}, {"id", id}, {"rack", rack}});
     for (const auto& [log, node, period] : incident_.coverage)
       put({{"type", "coverage"}, {"log", name_in(kLogKindNames, log)}, {"node", node}, {"from", period.from}, {"to", period.to}});
@@ -65,7 +73,10 @@ class ReplayFileWriter {
   void put(const json& line) { (void)file_.write(json_text(line) + '\n'); }
 
   json source(const Source& source) const {
-    return source.file < 0 ? json() : json::array({source.file, source.position, incident_.quote_of(source)});
+    if (source.file < 0) return {};
+    json fields = json::array({source.file, source.position, incident_.quote_of(source)});
+    if (const std::string cause = incident_.cause_of(source); !cause.empty()) fields.push_back(cause);
+    return fields;
   }
 
   void put_setting(const char* scope, const SettingChange& change) {
@@ -159,7 +170,8 @@ class ReplayFileReader {
     if (type == "state") take_state(line);
     if (type == "cluster") take_cluster(line);
     if (type == "file") incident.files.push_back({text(line, "name"), named<InputKind>(kInputKindNames, line, "kind")});
-    if (type == "note") incident.notes.push_back({line.at("damage"), text(line, "text"), line.value("clocks", false)});
+    if (type == "note")
+      incident.notes.push_back({line.at("damage"), text(line, "text"), line.value("clocks", false), line.value("failure", false)});
     if (type == "broker") incident.brokers.emplace(small(line.at("id"), 0), text(line, "rack"));
     if (type == "setting") take_setting(line);
     if (type == "broker_change") take_broker_change(line);
@@ -223,6 +235,7 @@ class ReplayFileReader {
     if (const std::string quote = value.at(2); !quote.empty()) {
       read.quote = static_cast<std::int32_t>(incident.quotes.size());
       incident.quotes.push_back(quote);
+      if (value.size() > 3) incident.causes[read.quote] = printable(value.at(3).get_ref<const std::string&>());
     }
     return read;
   }
@@ -241,6 +254,7 @@ class ReplayFileReader {
   void take_cluster(const json& line) {
     incident.cluster_id = text(line, "id");
     incident.preset = text(line, "preset");
+    incident.lacks_snapshot = line.value("lacks_snapshot", false);
     for (const json& id : line.value("server_logs", json::array())) server_logs_.push_back(small(id, 0));
   }
 
@@ -341,7 +355,7 @@ Incident read_replay_file(InputStream& in, const std::string& name) {
   json version;
   try {
     version = parse_json_or_throw(in.next_line().value_or("")).at("version");
-    if (version != 1 && version != 2 && version != kReplayFileVersion)
+    if (!version.is_number_integer() || version < 1 || version > kReplayFileVersion)
       problem = Text::of("replay.file.other_version"_msg, name, printable(json_text(version)));
     while (problem.empty()) {
       const std::optional<std::string_view> line = in.next_line();

@@ -10,7 +10,7 @@
 
 namespace hw::replay {
 
-inline constexpr std::int32_t kReplayFileVersion = 3;
+inline constexpr std::int32_t kReplayFileVersion = 4;
 
 bool is_replay_file(std::string_view head);
 /// What comes before a damaged line is kept, and a note says where the damage is.

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <numeric>
+#include <set>
 
 #include "core/base/search.h"
 #include "core/base/sort.h"
@@ -37,6 +38,8 @@ class SummaryWriter {
       add_story();
       if (number_ == 0) add_incidents();
       add_first_failure();
+      for (const Note& note : incident_.notes)
+        if (tells_as_failure(note)) out_.add(Section::first_failure, EventTone::trouble, note.text);
       add_controller_gaps();
       add_episodes(Episode::Condition::offline);
       add_episodes(Episode::Condition::under_min_isr);
@@ -47,11 +50,13 @@ class SummaryWriter {
       add_coverage();
     }
     for (const Note& note : incident_.notes)
-      if (!note.is_damage) out_.add(Section::inputs, EventTone::notice, note.text);
+      if (!note.is_damage && !tells_as_failure(note)) out_.add(Section::inputs, EventTone::notice, note.text);
     return std::move(out_.list);
   }
 
  private:
+  bool tells_as_failure(const Note& note) const { return note.is_failure && number_ == 0 && !incident_.is_empty(); }
+
   Texts limits_of(Knowledge knowledge) {
     const auto [place, is_new] = known_limits_.try_emplace(knowledge);
     if (is_new) place->second = out_.limits.of(knowledge, period_);
@@ -59,14 +64,13 @@ class SummaryWriter {
   }
 
   /// Finding nothing is an all-clear only for the period of the inputs, and only if they cover all of it.
-  void add_none(Section section, TextId finding, Knowledge knowledge) {
-    const Texts limits = limits_of(knowledge);
-    if (!limits.empty())
-      return out_.add_limited(section, limits, "replay.summary.none_found"_msg, "replay.summary.none_found_again"_msg, finding);
-    const bool is_unrecorded = section == Section::availability && has_controller_gap_;
-    out_.add(section, is_unrecorded ? EventTone::notice : EventTone::good,
-             Text::of(is_unrecorded ? "replay.summary.none_recorded"_msg : "replay.summary.none"_msg, finding,
-                      timeline_.clock_text(period_.from), timeline_.clock_text(period_.to)));
+  void add_none(Section section, TextId none, TextId unknown, Knowledge knowledge) {
+    Texts limits = limits_of(knowledge);
+    if (limits.empty() && section == Section::availability && has_controller_gap_)
+      limits.emplace_back("replay.limit.no_controller"_msg);
+    if (!limits.empty()) return add_more_possible(section, unknown, limits);
+    out_.add(section, EventTone::good,
+             Text::of("replay.summary.none"_msg, none, timeline_.clock_text(period_.from), timeline_.clock_text(period_.to)));
   }
 
   void add_more_possible(Section section, TextId finding, const Texts& limits) {
@@ -122,7 +126,10 @@ class SummaryWriter {
 
   void add_first_failure() {
     const Step* failure = first_failure(timeline_, period_);
-    if (failure == nullptr) return add_none(Section::first_failure, "replay.summary.no_failure"_msg, Knowledge::states);
+    if (failure == nullptr && any_of(incident_.notes, [this](const Note& note) { return tells_as_failure(note); })) return;
+    if (failure == nullptr)
+      return add_none(Section::first_failure, "replay.summary.no_failure"_msg, "replay.summary.failure_unknown"_msg,
+                      Knowledge::states);
     out_.add_about(Section::first_failure, EventTone::trouble, event_text(*failure), *failure);
     add_more_possible(Section::first_failure, "replay.summary.earlier_failure_possible"_msg,
                       out_.limits.of(Knowledge::order, {period_.from, failure->ms}));
@@ -161,13 +168,31 @@ class SummaryWriter {
     add_omitted(Section::availability, steps.size(), kEpisodesListed);
   }
 
+  /// A rejected write shows that a partition was under min ISR, even if no state does. Returns whether there is such a partition.
+  bool add_rejections_outside(const std::vector<EpisodeGroup>& groups) {
+    std::set<TopicPartition> listed;
+    for (const EpisodeGroup& group : groups)
+      for (const Episode* episode : group.episodes) listed.insert(episode->tp());
+    const std::vector<const Step*> steps = steps_of(Step::Kind::symptom, [&](const Step& step) {
+      return timeline_.symptom(step).kind == Symptom::Kind::rejected_write && listed.insert(step.tp()).second;
+    });
+    if (steps.empty()) return false;
+    std::vector<TopicPartition> partitions(steps.size());
+    std::ranges::transform(steps, partitions.begin(), &Step::tp);
+    const Text finding =
+        Text::of("replay.summary.under_min_isr"_msg, out_.names_of(partitions), "replay.summary.unknown_span"_msg, steps.size());
+    out_.add_about(Section::availability, EventTone::trouble, Text::of("replay.summary.sentence"_msg, finding), *steps.front());
+    return true;
+  }
+
   void add_episodes(Episode::Condition condition) {
     const bool offline = condition == Episode::Condition::offline;
     const Knowledge knowledge = offline ? Knowledge::states : Knowledge::min_isr;
     std::vector<EpisodeGroup> groups = out_.groups_of(condition, period_, false);
-    if (groups.empty())
+    const bool has_rejections = !offline && add_rejections_outside(groups);
+    if (groups.empty() && !has_rejections)
       return add_none(Section::availability, offline ? "replay.summary.none_offline"_msg : "replay.summary.none_under_min_isr"_msg,
-                      knowledge);
+                      offline ? "replay.summary.offline_unknown"_msg : "replay.summary.under_min_isr_unknown"_msg, knowledge);
     if (groups.size() > kExactEpisodesListed) groups = out_.groups_of(condition, period_, true);
     const std::size_t count = groups.size();
     out_.sort_by_harm(groups);
@@ -217,7 +242,9 @@ class SummaryWriter {
     const std::vector<const Step*> steps =
         steps_of(Step::Kind::leader, [this](const Step& step) { return timeline_.state_of(step).unclean; });
     unclean_elections_ = steps.size();
-    if (steps.empty()) return add_none(Section::unclean_elections, "replay.summary.no_unclean_election"_msg, Knowledge::states);
+    if (steps.empty())
+      return add_none(Section::unclean_elections, "replay.summary.no_unclean_election"_msg, "replay.summary.unclean_unknown"_msg,
+                      Knowledge::states);
     for (const Step* step : std::span(steps).first(std::min(steps.size(), kEntriesListed))) {
       const PartitionState& state = timeline_.state_of(*step);
       const TextId wording =
@@ -258,7 +285,9 @@ class SummaryWriter {
     if (!steps.empty())
       return add_more_possible(Section::truncations, "replay.summary.more_truncations_possible"_msg,
                                limits_of(Knowledge::truncations));
-    if (unclean_elections_ == 0) return add_none(Section::truncations, "replay.summary.no_truncation"_msg, Knowledge::truncations);
+    if (unclean_elections_ == 0)
+      return add_none(Section::truncations, "replay.summary.no_truncation"_msg, "replay.summary.truncations_unknown"_msg,
+                      Knowledge::truncations);
     add_more_possible(Section::truncations, "replay.summary.truncations_unknown"_msg, limits_of(Knowledge::truncations));
     out_.add(Section::truncations, EventTone::trouble, "replay.summary.loss_possible"_msg);
   }

@@ -22,6 +22,8 @@ std::optional<Symptom::Kind> symptom_kind_of(const Observation& line) {
       return Symptom::Kind::fetcher_failed;
     case Observation::Kind::high_watermark_drop:
       return Symptom::Kind::high_watermark_drop;
+    case Observation::Kind::isr_shrink_proposal:
+      return Symptom::Kind::isr_shrink;
     default:
       return std::nullopt;
   }
@@ -37,6 +39,25 @@ bool is_routine(const Observation& line, const std::vector<Observation>& lines) 
   return false;
 }
 
+/// Adds the ISR that a leader's lines name until `last_ms`, unless one is known for that time.
+void add_seen_state(const Observation& first, ListId isr, UnixMs last_ms, std::vector<PartitionState>& states, Incident& incident) {
+  const UnixMs ms = first.state.ms;
+  const PartitionState* known = state_at(states, ms);
+  if (first.writer < 0 || isr == kUnknownList || (known != nullptr && known->isr != kUnknownList)) return;
+
+  PartitionState after = known == nullptr ? PartitionState{.partial_replicas = true} : *known;
+  PartitionState state{.ms = ms, .source = first.state.source, .leader = first.writer, .replicas = after.replicas, .isr = isr};
+  state.partial_replicas = after.partial_replicas;
+  if (state.partial_replicas) add_seen_replicas(state, incident.lists);
+  state.seen_late = state.inferred = true;
+  auto place = states.insert(std::ranges::partition_point(states, [ms](const PartitionState& s) { return s.ms <= ms; }), state) + 1;
+  after = {.ms = last_ms + 1, .replicas = state.replicas, .partial_replicas = state.partial_replicas, .inferred = true};
+  const auto covered_end =
+      std::ranges::max_element(incident.coverage, {}, [](const CoveredPeriod& each) { return each.period.to; });
+  const bool is_last_line = covered_end == incident.coverage.end() || covered_end->period.to <= last_ms;
+  if (place == states.end() ? !is_last_line : place->ms > after.ms) states.insert(place, after);
+}
+
 /// A series of rejections proves the leader, the ISR and the min ISR for as long as it lasts.
 void apply_rejections(const Observation& first, UnixMs last_ms, TopicHistory& topic, std::vector<PartitionState>& states,
                       Incident& incident) {
@@ -50,20 +71,7 @@ void apply_rejections(const Observation& first, UnixMs last_ms, TopicHistory& to
   if (known != nullptr && !known->partial_replicas && std::ssize(incident.lists[known->replicas]) < min_isr &&
       incident.static_setting_at(Setting::caps_min_isr, ms) < 0)
     incident.static_settings.insert(incident.static_settings.begin(), {0, Setting::caps_min_isr, 0});
-  if (first.writer < 0 || first.state.isr == kUnknownList || (known != nullptr && known->isr != kUnknownList)) return;
-
-  PartitionState after = known == nullptr ? PartitionState{.partial_replicas = true} : *known;
-  PartitionState state{
-      .ms = ms, .source = first.state.source, .leader = first.writer, .replicas = after.replicas, .isr = first.state.isr};
-  state.partial_replicas = after.partial_replicas;
-  if (state.partial_replicas) add_seen_replicas(state, incident.lists);
-  state.seen_late = state.inferred = true;
-  auto place = states.insert(std::ranges::partition_point(states, [ms](const PartitionState& s) { return s.ms <= ms; }), state) + 1;
-  after = {.ms = last_ms + 1, .replicas = state.replicas, .partial_replicas = state.partial_replicas, .inferred = true};
-  const auto covered_end =
-      std::ranges::max_element(incident.coverage, {}, [](const CoveredPeriod& each) { return each.period.to; });
-  const bool is_last_line = covered_end == incident.coverage.end() || covered_end->period.to <= last_ms;
-  if (place == states.end() ? !is_last_line : place->ms > after.ms) states.insert(place, after);
+  add_seen_state(first, first.state.isr, last_ms, states, incident);
 }
 
 }  // namespace
@@ -88,8 +96,13 @@ void add_symptoms(const std::vector<Observation>& lines, std::int32_t topic_inde
     all[place->second].last_ms = line.state.ms;
   }
   for (const auto& [line, last_ms] : all) {
-    const Symptom symptom{line->state.ms, line->state.source,      topic_index,   partition,
-                          line->writer,   *symptom_kind_of(*line), line->log_end, line->high_watermark};
+    Symptom symptom{line->state.ms, line->state.source,      topic_index,   partition,
+                    line->writer,   *symptom_kind_of(*line), line->log_end, line->high_watermark};
+    if (symptom.kind == Symptom::Kind::isr_shrink) {
+      symptom.value = std::ssize(incident.lists[line->state.isr]);
+      symptom.earlier_value = std::ssize(incident.lists[line->state.replicas]);
+      add_seen_state(*line, line->state.replicas, symptom.ms, topic.partitions[static_cast<std::size_t>(partition)], incident);
+    }
     const auto explains = [&symptom](const Truncation& truncation) {
       return truncation.topic == symptom.topic && truncation.partition == symptom.partition &&
              std::abs(truncation.ms - symptom.ms) < kWithTruncationMs;

@@ -103,8 +103,9 @@ void Timeline::add_replica_steps() {
     ++i;
   }
   for (std::int32_t i = 0; const Symptom& each : incident_.symptoms) {
-    // The other two also happen in a healthy cluster, when a leader changes.
-    const EventTone tone = each.kind <= Symptom::Kind::replica_offline ? EventTone::trouble : EventTone::notice;
+    // These two also happen in a healthy cluster, when a leader changes.
+    const bool may_be_routine = each.kind == Symptom::Kind::fetcher_failed || each.kind == Symptom::Kind::high_watermark_drop;
+    const EventTone tone = may_be_routine ? EventTone::notice : EventTone::trouble;
     steps_.push_back({each.ms, i++, each.topic, each.partition, -1, Step::Kind::symptom, EventKind::warning, tone});
   }
 }
@@ -172,6 +173,22 @@ const PartitionState& Timeline::state_before(const Step& step) const {
   static constexpr PartitionState kNothingKnown;
   if (step.index == 0) return kNothingKnown;
   return topic(step.topic).partitions[static_cast<std::size_t>(step.partition)][static_cast<std::size_t>(step.index) - 1];
+}
+
+std::optional<bool> Timeline::begins_uncleanly(const std::vector<PartitionState>& states, std::size_t index) const {
+  const PartitionState& state = states[index];
+  if (state.unclean) return true;
+  if (state.leader == kNoLeader || (state.initial && state.leader_epoch == 0)) return false;
+  if (state.leader == kUnknownLeader || state.after_gap) return std::nullopt;
+  // An inferred state continues the one that was logged before it.
+  if (state.inferred) return state.seen_late ? std::nullopt : std::optional(false);
+  const auto before = std::find_if(states.rend() - static_cast<std::ptrdiff_t>(index), states.rend(),
+                                   [](const PartitionState& each) { return !each.inferred || each.isr != kUnknownList; });
+  if (before == states.rend()) return std::nullopt;
+  const bool was_eligible = before->leader == state.leader || incident_.lists.has(before->isr, state.leader) ||
+                            incident_.lists.has(before->elr, state.leader);
+  const bool is_recorded = !state.initial && coverage_.covers(LogKind::metadata_log, -1, state.ms);
+  return was_eligible || is_recorded ? std::optional(false) : std::nullopt;
 }
 
 bool Timeline::elects_last_known_leader(const Step& step) const {

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <optional>
 #include <span>
 #include <vector>
 
@@ -70,6 +71,8 @@ class Timeline {
   /// These apply to the steps of a partition. Nothing is known of the state before the first.
   const PartitionState& state_of(const Step& step) const;
   const PartitionState& state_before(const Step& step) const;
+  /// Whether one of a partition's states began with an unclean election, if the inputs show that.
+  std::optional<bool> begins_uncleanly(const std::vector<PartitionState>& states, std::size_t index) const;
   /// With eligible leader replicas, Kafka falls back to the last leader by itself.
   bool elects_last_known_leader(const Step& step) const;
   const BrokerChange& broker_change(const Step& step) const {

@@ -117,17 +117,18 @@ void attribute_truncations(std::deque<Observation>& lines) {
   }
 }
 
-/// A broker halts just after it has named its failed log directory.
+/// A broker names its failed log directory just after the error, and just before it halts.
 void attribute_halts(std::vector<BrokerObservation>& lines) {
   std::multimap<UnixMs, std::int32_t> failures;
   for (const BrokerObservation& line : lines)
     if (line.change.happening == BrokerHappening::log_dir_failure && line.change.node >= 0)
       failures.emplace(line.change.ms, line.change.node);
   for (BrokerObservation& line : lines) {
-    if (line.change.happening != BrokerHappening::halted || line.writer >= 0) continue;
+    const bool is_halt = line.change.happening == BrokerHappening::halted;
+    if ((!is_halt && line.change.happening != BrokerHappening::log_dir_failure) || line.writer >= 0) continue;
     std::set<std::int32_t> brokers;
-    for (auto it = failures.lower_bound(line.change.ms - kTogetherMs); it != failures.upper_bound(line.change.ms); ++it)
-      brokers.insert(it->second);
+    const UnixMs from = line.change.ms - (is_halt ? kTogetherMs : 0);
+    for (auto it = failures.lower_bound(from); it != failures.upper_bound(from + kTogetherMs); ++it) brokers.insert(it->second);
     if (brokers.size() == 1) line.writer = line.change.node = *brokers.begin();
   }
 }

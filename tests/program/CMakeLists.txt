@@ -11,6 +11,7 @@ hw_python_split(program.commands program commands_test.py FULL Files.test_junit_
 hw_python_split(program.import_inputs program import_inputs_test.py FULL PastedText)
 hw_python_split(program.link_faults program link_faults_test.py FULL LinkFaults.test_random_faults)
 hw_python_split(program.names program names_test.py FULL Scenarios)
+hw_python_test(program.replay_lines program DEFAULT replay_lines_test.py)
 hw_python_split(program.replay program replay_test.py FULL BrokerLogs)
 hw_python_split(program.replay_outages program replay_outages_test.py FULL RecordedOutages)
 hw_python_split(program.input program input_test.py DEFAULT

@@ -152,7 +152,7 @@ class AllClears(LogCase):
 
         replay = self.of(dump(*cluster([1]), *idle(2), *idle(600)))
         self.assertEqual(periods(replay, "unknown"), [(24, 600)])
-        self.assertEqual(texts(replay, "availability")[0], "No partition was offline in the known part of the history.")
+        self.assertEqual(texts(replay, "availability")[0], "Whether a partition was offline is unknown.")
         self.assertRegex(
             texts(self.of(dump(*cluster([1]), *idle(2), *idle(22))), "availability")[0], "^No partition was offline from"
         )
@@ -257,7 +257,9 @@ class Outages(LogCase):
         deletion = follows(0, 0, 2, 1) + line(
             9, "Log for partition parcels-0 is renamed to /d/x-delete and is scheduled for deletion"
         )
-        self.assertRegex(said(self.of(leads(0, 0, 1, "1,2") + leads(9, 1, 1), deletion), "first_failure"), "^No broker failed")
+        replay = self.of(leads(0, 0, 1, "1,2") + leads(9, 1, 1), deletion)
+        self.assertEqual(replay["incidents"], [])
+        self.assertRegex(said(replay, "first_failure"), "^Whether a broker failed or an ISR shrank is unknown")
 
     def test_without_the_controller_an_outage_is_a_lower_bound(self):
         replay = self.replay(*sorted(KRAFT.glob("node-[123]")))

@@ -73,12 +73,18 @@ class FailedStarts(LogCase):
     def test_a_failed_start_does_not_prove_that_the_earlier_process_ended(self):
         replay = self.of(start(0) + created(10) + failed(400, ID_TAKEN) + start(900, clean=False) + leads(903))
         self.assertEqual((periods(replay, "unknown"), periods(replay, "offline")), ([(10, 900)], [(900, 903)]))
-        self.assertIn("Broker 0 failed to start, because its id was still registered in ZooKeeper.", texts(replay, "story"))
+        self.assertIn(
+            f'Broker 0 failed to start, because its id was still registered in ZooKeeper. Cause: "{ID_TAKEN}"',
+            texts(replay, "story"),
+        )
 
     def test_a_locked_log_directory_shows_that_the_broker_ran_unless_it_was_shutting_down(self):
         self.assertRegex(said(self.of(start(0) + created(10) + failed(400, LOCKED)), "first_failure"), "^No broker failed")
         hung = self.of(start(0) + line(390, "[KafkaServer id=0] shutting down") + failed(400, LOCKED))
-        self.assertIn("Broker 0 failed to start, because another process had locked its log directory.", texts(hung, "story"))
+        self.assertIn(
+            f'Broker 0 failed to start, because another process had locked its log directory. Cause: "{LOCKED}"',
+            texts(hung, "story"),
+        )
 
     def test_failed_starts_after_a_shutdown_are_part_of_the_outage(self):
         replay = self.of(
@@ -95,7 +101,7 @@ class FailedStarts(LogCase):
     def test_a_failure_without_a_node_id_is_mentioned(self):
         typo = line(200, FIRST_LINE) + line(201, "Exiting Kafka due to fatal exception", "ERROR")
         replay = self.of(started(0, 0) + started(5, 1) + typo)
-        self.assertIn("a process ended with a fatal error at 2024-03-04 09:03:21.000", said(replay, "inputs"))
+        self.assertIn("A process ended with a fatal error at 2024-03-04 09:03:21.000", said(replay, "first_failure"))
 
     def test_an_error_during_a_shutdown_is_no_failed_start(self):
         error = line(101, "[KafkaServer id=0] Fatal error during KafkaServer shutdown.", "ERROR")
@@ -105,7 +111,10 @@ class FailedStarts(LogCase):
         replay = self.of(kraft_failed(0) + kraft_started(100))
         self.assertEqual(
             course(replay)[:2],
-            ["Broker 1 failed to start, because no controller acknowledged that it had caught up.", "Broker 1 was up again."],
+            [
+                f'Broker 1 failed to start, because no controller acknowledged that it had caught up. Cause: "{NO_CONTROLLER}"',
+                "Broker 1 was up again.",
+            ],
         )
 
     def test_failed_starts_are_told_beside_a_metadata_log(self):
@@ -114,14 +123,14 @@ class FailedStarts(LogCase):
         self.assertEqual(said(replay, "story").count("Broker 1 failed to start"), 2)
 
     def test_a_fatal_fault_is_a_failed_start_or_a_halt(self):
-        bind = "Caused by: org.apache.kafka.common.KafkaException: Socket server failed to bind to 0.0.0.0:9093: in use.\n"
-        replay = self.of(kraft_launch(0) + fatal_fault(2) + bind + kraft_started(30) + fatal_fault(100))
+        bind = "org.apache.kafka.common.KafkaException: Socket server failed to bind to 0.0.0.0:9093: in use."
+        replay = self.of(kraft_launch(0) + fatal_fault(2) + f"Caused by: {bind}\n" + kraft_started(30) + fatal_fault(100))
         self.assertEqual(
             course(replay)[:3],
             [
-                "Broker 1 failed to start, because it could not bind the port of a listener.",
+                f'Broker 1 failed to start, because it could not bind the port of a listener. Cause: "{bind}"',
                 "Broker 1 was up again.",
-                "Broker 1 halted because of a fatal fault.",
+                'Broker 1 halted because of a fatal fault. Cause: "caught exception"',
             ],
         )
 
@@ -130,13 +139,16 @@ class FailedStarts(LogCase):
         replay = self.of(kraft_started(0) + other + kraft_launch(200) + fatal_fault(202) + line(230, "[RaftManager id=1] Idle"))
         self.assertIn("Not counted as a failure of broker 1: 1 failed start", said(replay, "inputs"))
 
-    def test_the_cause_is_saved_and_the_exception_is_not(self):
+    def test_the_cause_is_saved_without_the_invalid_value(self):
         exception = "org.apache.kafka.common.config.ConfigException: Invalid value opensesame for configuration ssl.key.password"
         log = self.write("a.log", failed(0, exception))
         saved = log.with_name("a.hwreplay")
         self.assertEqual(run("replay", log, "--save", saved)[0], 0)
         self.assertNotIn("opensesame", saved.read_text())
-        self.assertEqual(texts(self.replay(saved), "first_failure")[0], "Broker 0 failed to start (its configuration was invalid).")
+        cause = exception.replace("opensesame", "[hidden]")
+        self.assertEqual(
+            texts(self.replay(saved), "first_failure")[0], f'Broker 0 failed to start (its configuration was invalid: "{cause}").'
+        )
 
 
 class Returns(LogCase):
@@ -198,7 +210,10 @@ class Returns(LogCase):
 class Evidence(LogCase):
     def test_a_full_disk_is_a_failure_without_the_lines_that_follow_it(self):
         error = line(100, "Error while writing to checkpoint file /d/x", "ERROR", "kafka.server.LogDirFailureChannel")
-        self.assertEqual(texts(self.of(start(0) + created(10) + error), "first_failure")[0], "A log directory of broker 0 failed.")
+        self.assertEqual(
+            texts(self.of(start(0) + created(10) + error), "first_failure")[0],
+            'A log directory of broker 0 failed ("Error while writing to checkpoint file /d/x").',
+        )
 
     def test_an_isr_change_that_names_a_stopped_leader_ends_no_outage(self):
         def state(second, leader, epoch):

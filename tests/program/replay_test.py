@@ -219,7 +219,9 @@ class MetadataLog(ReplayCase):
         rest = self.write("rest.log", data[batch_at(data, int(snapshot.name[:20]))[0] :])
         whole, resumed = history(self.replay(METADATA)), history(self.replay(snapshot, rest))
         self.assertLess(len(resumed), len(whole))
-        self.assertEqual([state for state in resumed if state not in whole], [])
+        # A snapshot does not say how its leaders were elected.
+        self.assertEqual([state for state in resumed if state not in whole and (*state[:4], False) not in whole], [])
+        self.assertIn(None, [state[4] for state in resumed])
         self.assertEqual(resumed[-1], whole[-1])
         without = self.replay(rest)
         self.assertRegex(" ".join(texts(without, "inputs")), "starts at offset .* shown by id")
@@ -233,7 +235,7 @@ class MetadataLog(ReplayCase):
             texts(replay, "damage"), [f"torn.log, byte {at}: the last batch is incomplete. Everything before it was read."]
         )
         self.assertRegex(texts(replay, "availability")[0], "^clicks-0 was offline for at least")
-        self.assertRegex(texts(replay, "unclean_elections")[0], "in the known part of the history")
+        self.assertRegex(texts(replay, "unclean_elections")[0], "^Whether an election was unclean is unknown")
 
     def test_states_are_unknown_after_a_bad_checksum(self):
         data = bytearray(SEGMENT.read_bytes())
@@ -244,7 +246,7 @@ class MetadataLog(ReplayCase):
             texts(replay, "damage")[0], f"bad.log, byte {at}: the batch at offset 64 has a bad checksum and was skipped."
         )
         self.assertRegex(texts(replay, "damage")[1], "^Offsets 64 to 68 of the metadata log are missing")
-        self.assertIn(("orders-0", None, None, [3, 2, 1], False), history(replay))
+        self.assertIn(("orders-0", None, None, [3, 2, 1], None), history(replay))
         self.assertIn(("clicks-0", 2, None, [2], True), history(replay))
 
     def test_a_dump_without_its_no_op_lines_is_whole(self):
@@ -346,7 +348,7 @@ class BrokerLogs(ReplayCase):
         )
         logged = history(self.replay(ZOOKEEPER))
         added = [state for state in history(self.replay(ZOOKEEPER, described)) if state not in logged]
-        self.assertEqual(added, [("quiet-0", 2, None, [2], False)])
+        self.assertEqual(added, [("quiet-0", 2, None, [2], None)])
 
     def test_a_truncation_after_clean_elections_was_not_committed(self):
         lines = [
@@ -496,15 +498,23 @@ class Outputs(ReplayCase):
         self.assertRegex(
             texts(self.replay(self.write("cut.hwreplay", "".join(lines[:-1])), status=2), "damage")[0], "incomplete after line"
         )
-        newer = self.write("new.hwreplay", "".join(lines).replace('"version":1', '"version":4'))
-        self.assertRegex(texts(self.replay(newer, status=2), "damage")[0], "has format version 4")
+        newer = self.write("new.hwreplay", "".join(lines).replace('"version":1', '"version":5'))
+        self.assertRegex(texts(self.replay(newer, status=2), "damage")[0], "has format version 5")
 
     def test_the_frozen_files_of_later_versions_open(self):
-        for version in (2, 3):
+        for version in (2, 3, 4):
             frozen = TESTS / "data" / "replays" / f"version-{version}.hwreplay"
             replay, expected = self.replay(frozen), json.loads(frozen.with_suffix(".json").read_text())
             for name, entries in expected.items():
                 self.assertEqual([{key: entry[key] for key in entries[0]} for entry in replay[name]], entries, name)
+
+    def test_the_frozen_file_of_version_4_keeps_its_causes_and_limits(self):
+        frozen = TESTS / "data" / "replays" / "version-4.hwreplay"
+        replay = self.replay(frozen)
+        self.assertRegex(" ".join(texts(replay, "story")), "Broker 1 halted .* No space left on device")
+        self.assertRegex(texts(replay, "first_failure")[-1], "^Node 9, .* No space left on device")
+        self.assertEqual(run("replay", frozen, "--save", self.folder / "a.hwreplay")[0], 0)
+        self.assertIn('"lacks_snapshot":true', (self.folder / "a.hwreplay").read_text())
 
     def test_the_example_tells_its_story(self):
         self.assertRegex(
