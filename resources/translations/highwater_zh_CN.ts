@@ -2292,6 +2292,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>%1后选举 Leader</translation>
     </message>
     <message>
+        <source>Every known replica is in the ISR.</source>
+        <translation>每个已知的副本都在 ISR 中。</translation>
+    </message>
+    <message>
         <source>Every replica is in the ISR.</source>
         <translation>每个副本都在 ISR 中。</translation>
     </message>
@@ -2342,6 +2346,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message>
         <source>No controller is active.</source>
         <translation>没有活跃控制器。</translation>
+    </message>
+    <message>
+        <source>No topics are known at this time.</source>
+        <translation>此时没有已知的主题。</translation>
     </message>
     <message>
         <source>Now %1</source>

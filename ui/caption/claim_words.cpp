@@ -227,6 +227,11 @@ QString ClaimWords::ofOperation(const Claim& claim) const {
 }
 
 QString ClaimWords::inSync(const Claim& claim) const {
+  // A cluster can have topics and replicas that its logs do not mention.
+  if (api::has(snapshot_, api::Capability::incident)) {
+    return claim.total == 0 ? CaptionWords::tr("No topics are known at this time.")
+                            : CaptionWords::tr("Every known replica is in the ISR.");
+  }
   if (claim.total == 0) return CaptionWords::tr("There are no topics.");
   // Of a real cluster, only the ISR is known.
   if (!api::has(snapshot_, api::Capability::internals)) return CaptionWords::tr("Every replica is in the ISR.");

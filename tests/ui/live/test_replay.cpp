@@ -117,6 +117,29 @@ class TestReplay : public QObject {
     QTRY_VERIFY(now().now == Time{} + secs(std::int64_t{57} * 3600));
   }
 
+  void theCaptionSaysWhatOneLineShows_data() {
+    QTest::addColumn<QString>("message");
+    QTest::addColumn<QString>("headline");
+    QTest::newRow("start") << "[KafkaServer id=1] started"
+                           << "No topics are known at this time.";
+    QTest::newRow("isr") << "[Partition a-0 broker=1] ISR updated to 1,2  and version updated to 9"
+                         << "Every known replica is in the ISR.";
+    QTest::newRow("min isr") << "[Partition a-0 broker=1] ISR updated to 1 (under-min-isr) and version updated to 9"
+                             << "under min ISR";
+  }
+
+  void theCaptionSaysWhatOneLineShows() {
+    QFETCH(QString, message);
+    QFETCH(QString, headline);
+    const std::string log = "[2024-03-04 09:00:00,000] INFO " + message.toStdString() + '\n';
+    show(replay::make_replay_host({"line", {}, [log](auto&) { return replay::read_incident({{"server.log", log}}); }}));
+    QTRY_VERIFY(now().source->replay->has_history);
+    host_->seek(Time{} + secs(1));
+    QTRY_VERIFY(now().now == Time{} + secs(1));
+    const QString said = narrate(now(), {}).headline.join(' ');
+    QVERIFY2(said.contains(headline), qPrintable(said));
+  }
+
   void whatTheLogsLackIsUnknown() {
     replay("zookeeper-2.8.2/logs/node-2/state-change.log.gz");
     host_->seek(Time{} + secs(1));
