@@ -162,20 +162,8 @@ class PartitionJoiner {
     for (const Observation& line : all_lines)
       if (line.kind == Observation::Kind::isr_shrink_proposal) mark_lagging(states, line, incident_.lists);
     history = with_inferred_states(std::move(states), topic.deleted.value_or(coverage_.end()), coverage_, incident_);
-    std::vector<Observation> about_replicas;
-    for (const Observation& line : all_lines) {
-      const bool is_open_proposal =
-          line.kind == Observation::Kind::isr_shrink_proposal && !place_proposal(history, line, coverage_, incident_.lists);
-      if (is_open_proposal || line.log_end >= 0 || line.kind == Observation::Kind::log_loaded ||
-          line.kind > Observation::Kind::log_deleted)
-        about_replicas.push_back(line);
-    }
     joined_.emplace(index, number);
-    const auto is_trouble = [](const Observation& line) {
-      return line.kind == Observation::Kind::isr_shrink_proposal ||
-             (line.kind >= Observation::Kind::truncation && line.kind != Observation::Kind::fetcher_truncation);
-    };
-    if (any_of(about_replicas, is_trouble)) troubled_.push_back({index, number, std::move(about_replicas)});
+    note_trouble(index, number, all_lines, history);
   }
 
   /// Whether records had been committed depends on settings, which depend on when each topic was created.
@@ -200,6 +188,24 @@ class PartitionJoiner {
   };
 
   TopicHistory& topic_at(std::int32_t index) { return incident_.topics[static_cast<std::size_t>(index)]; }
+
+  /// Keeps the lines that finish() needs, and completes the history with those about a shrinking ISR.
+  void note_trouble(std::int32_t index, std::int32_t number, const std::vector<Observation>& all_lines,
+                    std::vector<PartitionState>& history) {
+    std::vector<Observation> about_replicas;
+    for (const Observation& line : all_lines) {
+      const bool is_open_proposal =
+          line.kind == Observation::Kind::isr_shrink_proposal && !place_proposal(history, line, coverage_, incident_.lists);
+      if (is_open_proposal || line.log_end >= 0 || line.kind == Observation::Kind::log_loaded ||
+          line.kind > Observation::Kind::log_deleted)
+        about_replicas.push_back(line);
+    }
+    const auto is_trouble = [](const Observation& line) {
+      return line.kind == Observation::Kind::isr_shrink_proposal ||
+             (line.kind >= Observation::Kind::truncation && line.kind != Observation::Kind::fetcher_truncation);
+    };
+    if (any_of(about_replicas, is_trouble)) troubled_.push_back({index, number, std::move(about_replicas)});
+  }
 
   void infer_recorded_states(std::int32_t index) {
     TopicHistory& topic = topic_at(index);
