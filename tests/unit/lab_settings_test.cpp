@@ -116,8 +116,9 @@ TEST(LabSettings, OnlyTheseSettingsOfTheSimulationAreRefused) {
   for (const ConfigDef& def : group_configs()) {
     if (!check_allowed_settings(cmd::SetGroup{"g", std::string(def.name), ""})) refused.push_back(def.name);
   }
-  EXPECT_THAT(refused, ElementsAre("advertised.listeners", "broker.id", "early.start.listeners", "inter.broker.listener.name",
-                                   "listeners", "log.dir", "log.dirs", "metadata.log.dir", "node.id"));
+  EXPECT_THAT(refused,
+              ElementsAre("advertised.listeners", "broker.id", "early.start.listeners", "highwater.ephemeral.brokers",
+                          "inter.broker.listener.name", "listeners", "log.dir", "log.dirs", "metadata.log.dir", "node.id"));
 }
 
 TEST(LabSettings, VotersAreEitherAllBrokersOrDedicatedControllers) {

@@ -222,6 +222,8 @@ constexpr ConfigDef kBrokerConfigs[] = {
      .about = "The time without a heartbeat after which a member is removed from a streams group.", HW_MS(streams_session)},
     {.name = "group.streams.task.offset.interval.ms", .type = T::int32, .standard = "60000", .min = 1,
      .about = "How often members of a streams group report their task offsets.", .hidden = true, HW_MS(streams_task_offsets)},
+    {.name = "highwater.ephemeral.brokers", .type = T::list,
+     .about = "The brokers that a rolling restart starts with empty disks, like pods with ephemeral storage.", .hidden = true},
     {.name = "highwater.link.delay.us", .type = T::int32, .standard = "1000", .min = 1, .max = 60'000'000,
      .about = "The one-way latency between simulated nodes on a link with no faults.", .hidden = true, HW_US(link_delay)},
     {.name = "highwater.log.max.bytes", .type = T::int64, .standard = "4294967296", .min = 1048576,

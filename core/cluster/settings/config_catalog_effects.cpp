@@ -16,8 +16,9 @@ bool is_looked_up(const std::string& name) {
       name.starts_with("group.") && (has(".min.") || has(".max.")) && !has(".coordinator.") && !has(".sessions");
   return is_group_bound || has("errors.deadletterqueue.") || has(".replication.throttled.") ||
          name.starts_with("replication.quota.") ||
-         is_named(name, {"connections.max.idle.ms", "cordoned.log.dirs", "log.dir", "log.dir.failure.timeout.ms", "log.dirs",
-                         "max.request.partition.size.limit", "metadata.log.dir", "replica.selector.class"});
+         is_named(name, {"connections.max.idle.ms", "cordoned.log.dirs", "highwater.ephemeral.brokers", "log.dir",
+                         "log.dir.failure.timeout.ms", "log.dirs", "max.request.partition.size.limit", "metadata.log.dir",
+                         "replica.selector.class"});
 }
 
 bool acts_on_brokers(std::span<const ConfigDef> rows, const std::string& name) {

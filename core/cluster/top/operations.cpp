@@ -8,6 +8,8 @@
 #include "core/cluster/controller/controller.h"
 #include "core/cluster/controller/controller_parts.h"
 #include "core/cluster/quorum/quorum.h"
+#include "core/cluster/replica/log_dirs.h"
+#include "core/cluster/settings/config_catalog.h"
 #include "core/cluster/world/members.h"
 #include "core/cluster/world/views.h"
 #include "core/cluster/zookeeper/zookeeper.h"
@@ -52,7 +54,26 @@ bool may_go_on(const World& world, const RestartProgress& restart) {
   return !restart.waits_for_isr || are_all_isrs_full(world);
 }
 
+bool has_ephemeral_storage(const World& world, BrokerId id) {
+  const auto ids = world.static_settings.find("highwater.ephemeral.brokers");
+  return ids != world.static_settings.end() && is_among(split_config_list(ids->second), std::to_string(id.v));
+}
+
+/// The broker with ephemeral storage that the restart has stopped and not yet started, or null.
+Broker* awaiting_new_pod(World& world, const RestartProgress& restart) {
+  Broker* broker = restart.begun == 0 ? nullptr : world.broker(restart.order[restart.begun - 1]);
+  if (broker == nullptr || restart.generation < 0 || !has_ephemeral_storage(world, broker->id)) return nullptr;
+  // The end of a process begins a generation too.
+  const bool has_ended = broker->generation == restart.generation + 1 && !broker->process_alive();
+  return broker->generation == restart.generation || has_ended ? broker : nullptr;
+}
+
 void continue_restart(World& world, RestartProgress& restart) {
+  if (Broker* broker = awaiting_new_pod(world, restart); broker != nullptr && !broker->process_alive()) {
+    const CauseScope scope(world, restart.event);
+    (void)log_dirs::replace_disks(world, *broker);
+    (void)broker::act(world, *broker, cmd::BrokerVerb::start, 0);
+  }
   if (!may_go_on(world, restart)) return;
   const CauseScope scope(world, restart.event);
   if (restart.begun == restart.order.size()) {
@@ -67,7 +88,8 @@ void continue_restart(World& world, RestartProgress& restart) {
   if (restart.generation < 0) return;
   // The stop is refused if the broker is down already.
   (void)broker::act(world, next, cmd::BrokerVerb::stop, 0);
-  (void)broker::act(world, next, cmd::BrokerVerb::start, 0);
+  // A disk can be replaced only once the process has ended.
+  if (!has_ephemeral_storage(world, next.id)) (void)broker::act(world, next, cmd::BrokerVerb::start, 0);
 }
 
 bool is_reassigning(const Partition& partition) { return !partition.deleted && partition.now().is_reassigning(); }
@@ -157,6 +179,12 @@ Status restart(World& world, const cmd::RollingRestart& command) {
   if (command.cancel != restart.has_value())
     return refusal(restart ? "rolling_restart.error.in_progress"_msg : "rolling_restart.error.not_in_progress"_msg);
   if (command.cancel) {
+    if (awaiting_new_pod(world, *restart) != nullptr) {
+      // The pod is already being replaced, so the restart ends after this broker.
+      restart->order.resize(restart->begun);
+      report_step(world, EventTone::notice, "rolling_restart.cancelled"_msg);
+      return Done{};
+    }
     restart.reset();
     report_step(world, EventTone::notice, "rolling_restart.cancelled"_msg);
     return Done{};
