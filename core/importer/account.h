@@ -79,6 +79,7 @@ struct TopicAccount {
   Line line;
   bool settings_known = false;  // `settings` has everything that differs from the defaults.
   bool marked_for_deletion = false;
+  bool shows_inherited = false;  // `settings` also has what the topic inherits from the brokers.
 };
 
 struct BrokerAccount {
@@ -102,6 +103,7 @@ struct NodePool {
   std::vector<BrokerId> ids;  // Empty unless the resource includes its status.
   std::string rack;
   Line line;
+  bool is_ephemeral = false;  // A volume of its logs ends with the pod.
 };
 
 struct GroupAccount {
@@ -137,8 +139,8 @@ struct Account {
   cmd::Settings defaults;           // Broker settings of the whole cluster.
   std::vector<Remark> refusals;     // Why kafka-reassign-partitions would reject this as a plan.
   bool is_plan = false;             // a reassignment that is wanted
-  std::string preset;               // What the images of a Compose file or zookeeper.connect imply, or empty.
-  std::string release;              // The Kafka version in those images, if their tag tells it.
+  std::string preset;               // What the version or the use of ZooKeeper implies, or empty.
+  std::string release;              // The Kafka version, if an image's tag or a resource tells it.
   Deployment deployment;            // Its names are those of brokers that do not start. BrokerAccount has the others.
   bool has_all_settings = false;    // It has every broker, with everything that differs from the defaults.
 };

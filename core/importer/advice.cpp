@@ -21,7 +21,7 @@ class Adviser {
   std::vector<Advice> all() {
     for (const LayoutTopic& t : layout_.topics) look_at(t);
     look_at_ids();
-    look_at_balance();
+    if (!layout_.is_filtered) look_at_balance();
     look_at_plan();
     if (found_.contains(AdviceKind::plan_leaders)) found_.erase(AdviceKind::leaders);
     std::vector<Advice> out;

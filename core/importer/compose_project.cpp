@@ -2,6 +2,7 @@
 
 #include <re2/re2.h>
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <filesystem>
@@ -13,6 +14,7 @@
 #include <utility>
 
 #include "core/base/decode.h"
+#include "core/base/search.h"
 #include "core/base/strings.h"
 #include "core/cluster/settings/config_catalog.h"
 #include "core/importer/pieces.h"
@@ -87,17 +89,33 @@ Value interpolate(std::string_view text, const Variables& variables, int depth) 
   return out;
 }
 
-/// A line may use `outer` and the lines above it.
-Variables parse_env_file(const std::string& text, Variables outer) {
-  static const RE2 kVariable(R"re(\s*(?:export\s+)?([\w.-]+)\s*[=:]\s*(?:'([^']*)'|"([^"]*)"|(.*?))(?:\s+#.*|\s*))re");
+/// A value may use `outer` and the lines above it, and a quoted one may span lines. Returns nothing if a quote is never closed.
+std::optional<Variables> parse_env_file(const std::string& text, Variables outer) {
+  static const RE2 kName(R"([ \t]*(?:export[ \t]+)?([\w.-]+)[ \t]*[=:])");
+  static const RE2 kQuoted(R"re((?s)[ \t]*(?:'((?:[^'\\]|\\.)*)'|"((?:[^"\\]|\\.)*)"))re");
+  static const RE2 kLine(R"((.*)\n?)");
+  static const RE2 kPlain(R"(\s*(.*?)(?:\s+#.*|\s*))");
   Variables variables;
-  std::istringstream lines(text);
-  for (std::string line, name, single, quoted, plain; std::getline(lines, line);) {
-    if (!RE2::FullMatch(line, kVariable, &name, &single, &quoted, &plain)) continue;
-    outer[name] = variables[name] = single.empty() ? interpolate(quoted + plain, outer) : Value{single};
+  for (re2::StringPiece rest(text); !rest.empty();) {
+    std::string name;
+    std::string single;
+    std::string value;
+    std::string line;
+    const bool has_name = RE2::Consume(&rest, kName, &name);
+    const bool is_quoted = has_name && RE2::Consume(&rest, kQuoted, &single, &value);
+    const std::size_t before = rest.size();
+    if (!RE2::Consume(&rest, kLine, &line) || (before > 0 && rest.size() == before)) return std::nullopt;
+    if (!has_name) continue;
+    if (!is_quoted && (!RE2::FullMatch(line, kPlain, &value) || value.starts_with('"') || value.starts_with('\'')))
+      return std::nullopt;
+    outer[name] = variables[name] = single.empty() ? interpolate(value, outer) : Value{single};
   }
   return variables;
 }
+
+bool is_reset(const YAML::Node& node) { return node.Tag() == "!reset"; }
+/// Whether the value takes the place of an inherited one, instead of being merged with it.
+bool replaces(const YAML::Node& node) { return is_reset(node) || node.Tag() == "!override"; }
 
 /// Returns nothing if the file cannot be read, and an error if it is not text.
 std::optional<Result<std::string>> read_small_file(const fs::path& path, TextFormat format) {
@@ -140,11 +158,11 @@ class Loader {
 
   Project load(const YAML::Node& root) {
     const Document document{root, folder_, dot_env(folder_, {})};
-    for (const char* name : {"compose.override.yaml", "compose.override.yml", "docker-compose.override.yml"})
-      if (is_beside(folder_, name)) warn(hw::Text::of("import.compose.override_file"_msg, name));
     if (const auto profiles = document.variables.find("COMPOSE_PROFILES"); profiles != document.variables.end())
       project_.profiles = split_config_list(profiles->second.text);
     add_services(document, 0);
+    for (const std::string& path : override_files(document)) merge_override(document, path);
+    for (Service& service : project_.services) service.unread_dot_env = unread_dot_env_;
     return std::move(project_);
   }
 
@@ -156,13 +174,75 @@ class Loader {
     return !line_.file.empty() && fs::exists(fs::path(folder) / name, ignored);
   }
 
+  Variables variables_in(const std::string& text, const std::string& path, const Variables& outer) {
+    std::optional<Variables> variables = parse_env_file(text, outer);
+    if (!variables && reported_.insert("quote " + path).second)
+      add_unknown_settings(found_, line_, hw::Text::of("import.compose.open_quote"_msg, path));
+    return variables.value_or(Variables());
+  }
+
+  Service* service_named(const std::string& name) {
+    return first_where(project_.services, [&name](const Service& each) { return each.name == name; });
+  }
+
+  /// The files of several hosts may have the same service names, but each then has an image of its own.
+  bool is_override(const Document& main, const std::string& given) {
+    if (!api::is_compose_path(given) || found_.included_files.contains(given)) return false;
+    const std::optional<Document> other = open_file(main, given);
+    const YAML::Node services = other ? child_of(other->root, {"services"}) : YAML::Node();
+    if (services.IsMap() && has_substring(fs::path(given).filename().string(), "override")) return true;
+    return any_of(members_of(services), [this](const auto& entry) {
+      const Service* known = service_named(entry.first);
+      const auto has = [&entry](const char* key) { return !child_of(entry.second, {key}).IsNull(); };
+      return known != nullptr && (known->keys.contains("image") || known->keys.contains("build")) && !has("image") &&
+             !has("build") && !has("extends");
+    });
+  }
+
+  /// The later inputs that change this file, as with several -f options. Without any, Compose looks for one beside a default file.
+  std::vector<std::string> override_files(const Document& main) {
+    std::vector<std::string> files;
+    for (auto given = std::ranges::find(found_.given_files, line_.file); given != found_.given_files.end(); ++given)
+      if (*given != line_.file && is_override(main, *given)) files.push_back(*given);
+    found_.included_files.insert(files.begin(), files.end());
+    if (!files.empty() || !RE2::FullMatch(fs::path(line_.file).filename().string(), R"((?:docker-)?compose\.ya?ml)")) return files;
+    for (const char* name :
+         {"compose.override.yml", "compose.override.yaml", "docker-compose.override.yml", "docker-compose.override.yaml"}) {
+      if (!is_beside(folder_, name)) continue;
+      const std::string path = path_to_follow(folder_, name).string();
+      if (!path.empty()) return {path};
+      add_unknown_settings(found_, line_, hw::Text::of("import.compose.override_file"_msg, name));
+      break;
+    }
+    return {};
+  }
+
+  void merge_override(const Document& main, const std::string& path) {
+    const std::string name = fs::path(path).filename().string();
+    std::optional<Document> document = open_file(main, path);
+    if (!document) return add_unknown_settings(found_, line_, hw::Text::of("import.compose.override_file"_msg, name));
+    found_.remarks.push_back({Remark::Kind::assumption, line_, hw::Text::of("import.assumption.compose_override"_msg, name)});
+    // Its paths are relative to the first file.
+    document->folder = folder_;
+    const YAML::Node services = child_of(document->root, {"services"});
+    for (const auto& entry : services.IsMap() ? services : YAML::Node(YAML::NodeType::Map)) {
+      const std::string key = text_of(entry.first);
+      if (replaces(entry.second)) std::erase_if(project_.services, [&key](const Service& each) { return each.name == key; });
+      if (is_reset(entry.second)) continue;
+      if (service_named(key) == nullptr) project_.services.push_back({.name = key, .line = line_});
+      merge(*document, entry.second, 0, *service_named(key));
+    }
+    for (const YAML::Node& item : items_of(child_of(document->root, {"include"}))) include(*document, item, 0);
+  }
+
   /// The variables of the including file outrank those of an included one.
   Variables dot_env(const std::string& folder, Variables outer) {
     const std::string path = folder == folder_ ? ".env" : (fs::path(folder) / ".env").string();
     if (const auto text = read_given_file(folder == folder_ ? folder : "", path, found_)) {
-      outer.merge(parse_env_file(*text, outer));
+      outer.merge(variables_in(*text, path, outer));
     } else if (is_beside(folder, ".env") && reported_.insert(folder).second) {
-      warn(hw::Text::of("import.compose.dot_env_not_given"_msg, (fs::path(folder) / ".env").string()));
+      unread_dot_env_ = (fs::path(folder) / ".env").string();
+      warn(hw::Text::of("import.compose.dot_env_not_given"_msg, unread_dot_env_));
     }
     return outer;
   }
@@ -181,14 +261,19 @@ class Loader {
   }
 
   std::optional<Document> open(const Document& from, const YAML::Node& path_node) {
-    const fs::path path = path_to_follow(from.folder, interpolate(text_of(path_node), from.variables).text);
+    return open_file(from, path_to_follow(from.folder, interpolate(text_of(path_node), from.variables).text));
+  }
+
+  std::optional<Document> open_file(const Document& from, const fs::path& path) {
     if (!files_.contains(path.string())) {
       const auto text = files_.size() < kFilesMax ? read_small_file(path, TextFormat::strict) : std::nullopt;
       if (text && !text->ok() && reported_.insert(path.string()).second)
         add_damage(found_, line_, hw::Text::of("{0}: {1}"_msg, path.string(), text->error().text));
       if (!text || !text->ok()) return std::nullopt;
       try {
-        const YAML::Node root = YAML::Load(text->value());
+        const YAML::Node loaded = YAML::Load(text->value());
+        // An override file often has only comments.
+        const YAML::Node root = loaded.IsNull() ? YAML::Node(YAML::NodeType::Map) : loaded;
         if (!check_document(root, text->value(), alias_allowance_).ok() || !root.IsMap()) return std::nullopt;
         files_.emplace(path.string(), root);
       } catch (const YAML::Exception&) {
@@ -221,28 +306,41 @@ class Loader {
           add_damage(found_, line_, hw::Text::of("import.compose.service_twice"_msg, name));
         continue;
       }
-      Service& service = project_.services.emplace_back(resolve(document, entry.second, 0));
+      Service& service = project_.services.emplace_back();
+      merge(document, entry.second, 0, service);
       service.name = name;
       service.line = {line_.file, line_.number + (depth == 0 ? entry.first.Mark().line : 0)};
     }
     for (const YAML::Node& item : items_of(child_of(document.root, {"include"}))) include(document, item, depth);
   }
 
-  Service base_of(const Document& document, const YAML::Node& extends, int depth) {
-    if (extends.IsNull()) return {};
+  void merge_base(const Document& document, const YAML::Node& extends, int depth, Service& service) {
+    if (extends.IsNull()) return;
     const std::string name =
         interpolate(text_of(extends.IsMap() ? child_of(extends, {"service"}) : extends), document.variables).text;
     const YAML::Node file = child_of(extends, {"file"});
     const std::optional<Document> home = file.IsNull() ? std::optional(document) : open(document, file);
     const YAML::Node base = home ? child_of(home->root, {"services", name.c_str()}) : YAML::Node();
-    return base.IsMap() && depth < kNestingMax ? resolve(*home, base, depth + 1)
-                                               : Service{.unknown_base = name.empty() ? "?" : name};
+    if (base.IsMap() && depth < kNestingMax) return merge(*home, base, depth + 1, service);
+    service.unknown_base = name.empty() ? "?" : name;
   }
 
-  Service resolve(const Document& document, const YAML::Node& node, int depth) {
-    Service service = base_of(document, child_of(node, {"extends"}), depth);
+  static void forget(const std::string& key, Service& service) {
+    if (key == "environment") service.environment.clear();
+    if (key == "env_file") {
+      service.from_env_files.clear();
+      service.missing_files.clear();
+    }
+    std::erase_if(service.keys, [&key](const auto& each) { return each.first == key || each.first.starts_with(key + '.'); });
+  }
+
+  /// Applies one definition of a service over what it has so far.
+  void merge(const Document& document, const YAML::Node& node, int depth, Service& service) {
+    merge_base(document, child_of(node, {"extends"}), depth, service);
     service.folder = document.folder;
     for (const auto& [key, value] : members_of(node)) {
+      if (replaces(value)) forget(key, service);
+      if (is_reset(value)) continue;
       if (key == "environment") {
         add_environment(document, value, service);
       } else if (key == "env_file") {
@@ -254,10 +352,10 @@ class Loader {
         add_key(document, key, value, service);
       }
     }
-    return service;
   }
 
   static void add_key(const Document& document, const std::string& key, const YAML::Node& node, Service& service) {
+    if (is_reset(node)) return forget(key, service);
     std::vector<Value>& items = service.keys[key];
     // Compose adds these to those of the base, and replaces the others that matter here.
     if (key != "volumes" && key != "configs" && key != "depends_on") items.clear();
@@ -267,7 +365,10 @@ class Loader {
     }
     for (const YAML::Node& item : items_of(node)) {
       const std::string mount = text_of(child_of(item, {"source"})) + ':' + text_of(child_of(item, {"target"}));
-      items.push_back(interpolate(item.IsMap() ? mount : text_of(item), document.variables));
+      Value value = interpolate(item.IsMap() ? mount : text_of(item), document.variables);
+      if (key == "volumes")
+        std::erase_if(items, [&value](const Value& old) { return mount_of(old).second == mount_of(value).second; });
+      items.push_back(std::move(value));
     }
   }
 
@@ -276,7 +377,10 @@ class Loader {
     const auto set = [&](const std::string& name, const std::optional<std::string>& value) {
       service.environment[name] = interpolate(value.value_or("${" + name + '}'), document.variables);
     };
-    for (const auto& [name, value] : members_of(node)) set(name, value.IsNull() ? std::nullopt : std::optional(text_of(value)));
+    for (const auto& [name, value] : members_of(node)) {
+      set(name, value.IsNull() ? std::nullopt : std::optional(text_of(value)));
+      if (is_reset(value)) service.environment.erase(name);
+    }
     for (const YAML::Node& item : node.IsSequence() ? items_of(node) : std::vector<YAML::Node>()) {
       const std::string text = text_of(item);
       const std::size_t sign = text.find('=');
@@ -291,7 +395,7 @@ class Loader {
       const std::string path = interpolate(text_of(item.IsMap() ? child_of(item, {"path"}) : item), document.variables).text;
       const bool is_optional = text_of(child_of(item, {"required"})) == "false" && !line_.file.empty();
       if (const auto text = read_given_file(document.folder, path, found_)) {
-        for (auto& [name, value] : parse_env_file(*text, document.variables)) service.from_env_files[name] = std::move(value);
+        for (auto& [name, value] : variables_in(*text, path, document.variables)) service.from_env_files[name] = std::move(value);
       } else if (!is_optional || is_beside(document.folder, path)) {
         service.missing_files.push_back(path);
       }
@@ -302,6 +406,7 @@ class Loader {
   const std::string folder_;
   Found& found_;
   Project project_;
+  std::string unread_dot_env_;
   std::map<std::string, YAML::Node> files_;
   std::set<std::string> names_;
   std::set<std::string> reported_;
@@ -328,6 +433,12 @@ std::vector<std::string> Service::command() const {
   for (const char* key : {"entrypoint", "command"})
     for (const Value& word : items(key)) words.push_back(word.text);
   return words;
+}
+
+std::pair<std::string, std::string> mount_of(const Value& volume) {
+  std::pair<std::string, std::string> mount;
+  RE2::FullMatch(volume.text, "(?:(.*?):)?(/[^:]*?)/?(?::.*)?", &mount.first, &mount.second);
+  return mount;
 }
 
 Project load_project(const YAML::Node& document, const Line& line, Found& found) { return Loader(line, found).load(document); }

@@ -1,4 +1,4 @@
-// The services of a Compose file as Compose sees them: with variables, env files, `include` and `extends` resolved.
+// The services of a Compose file as Compose sees them: with variables, env files, `include`, `extends` and overrides resolved.
 #pragma once
 
 #include <yaml-cpp/yaml.h>
@@ -6,6 +6,7 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "core/base/decode.h"
@@ -34,6 +35,8 @@ struct Service {
   Variables from_env_files;
   /// The env files that the user has not given.
   std::vector<std::string> missing_files;
+  /// The .env file that Compose would read for it, if the user has not given that.
+  std::string unread_dot_env;
   /// The service that it extends, if that could not be read.
   std::string unknown_base;
 
@@ -51,6 +54,8 @@ struct Project {
   std::vector<std::string> profiles;
 };
 
+/// The source and the target of a volume. The source is empty for an anonymous one.
+std::pair<std::string, std::string> mount_of(const Value& volume);
 /// Variables come from a .env file that the user has given, and never from this process.
 Project load_project(const YAML::Node& document, const Line& line, Found& found);
 /// Files with settings are read only if the user has given them.

@@ -26,12 +26,16 @@ std::string shortest_end(const std::string& path, BrokerId id, const NodeFiles& 
   return path.substr(slash + 1);
 }
 
-void name_preset(const Account& account, Layout& layout) {
+void name_preset(const Account* source, Layout& layout) {
   const std::optional<Preset> preset = find_preset(layout.preset);
-  if (!preset) return;
-  if (account.format != Format::compose) {
-    if (!preset->has(Rule::kraft)) layout.assume(hw::Text::of("import.preset.zookeeper_connect"_msg, preset->name), account.line);
-    return;
+  if (!preset || layout.brokers.empty()) return;
+  if (source == nullptr) return layout.assume(hw::Text::of("import.preset.not_in_input"_msg, preset->name));
+  const Account& account = *source;
+  if (account.release.empty() && account.format != Format::compose) {
+    const TextId zookeeper =
+        account.format == Format::server_properties ? "import.preset.zookeeper_connect"_msg : "import.preset.zookeeper"_msg;
+    const TextId text = preset->has(Rule::kraft) ? "import.preset.not_in_input"_msg : zookeeper;
+    return layout.assume(hw::Text::of(text, preset->name), account.line);
   }
   if (account.release.empty()) {
     // The guess decides whether a write below min ISR succeeds.
@@ -51,9 +55,18 @@ void name_preset(const Account& account, Layout& layout) {
 
 }  // namespace
 
+const Account* account_with_version(const std::vector<const Account*>& accounts) {
+  // A version tells more than an image without one, and that tells more than the use of ZooKeeper.
+  const auto rank = [](const Account* account) { return std::pair(!account->release.empty(), account->format == Format::compose); };
+  const Account* best = nullptr;
+  for (const Account* account : accounts) {
+    if (!account->preset.empty() && (best == nullptr || rank(account) >= rank(best))) best = account;
+  }
+  return best;
+}
+
 void join_deployment(const std::vector<const Account*>& accounts, Layout& layout) {
   Deployment& all = layout.deployment;
-  const Account* with_preset = nullptr;
   NodeFiles files;
   const auto add_once = [](auto& items, const auto& item) {
     if (!is_among(items, item)) items.push_back(item);
@@ -69,10 +82,9 @@ void join_deployment(const std::vector<const Account*>& accounts, Layout& layout
     for (const auto& name : account->deployment.names) add_once(all.names, name);
     for (const cmd::Service& service : account->deployment.services) add_once(all.services, service);
     for (const std::string& topic : account->deployment.topics) add_once(all.topics, topic);
-    if (!account->preset.empty() && (with_preset == nullptr || account->format == Format::compose)) with_preset = account;
   }
   for (const auto& [path, id] : files) add_once(all.files, std::pair(shortest_end(path, id, files), id));
-  if (with_preset != nullptr) name_preset(*with_preset, layout);
+  name_preset(account_with_version(accounts), layout);
 }
 
 }  // namespace hw::importer

@@ -42,9 +42,10 @@ class NodeJoin {
   void add(const Account& account) {
     for (const BrokerAccount& broker : account.brokers) add_broker(broker);
     add_static_voters(account.defaults, account.line);
-    // An image tells more about the version than a properties file does.
-    has_image_ = has_image_ || account.format == Format::compose;
-    if (!account.preset.empty() && (account.format == Format::compose || !has_image_)) layout_.preset = account.preset;
+    // A Compose file describes the cluster that Docker would start, unless another input shows one that has run.
+    for (const BrokerAccount& broker : account.brokers) {
+      if (account.format == Format::compose && evidence_.expected_in_isr.empty()) started_.insert(broker.id);
+    }
     if (account.live_brokers_known) {
       // A later list of running brokers replaces an earlier one.
       running_.emplace();
@@ -62,6 +63,7 @@ class NodeJoin {
     add_pools();
     choose_voters();
     std::vector<BrokerId> guessed;
+    std::vector<BrokerId> known_down;
     for (auto& [id, one] : nodes_) {
       if (one.is_broker == false && !evidence_.with_replicas.contains(id)) {
         layout_.dedicated_controllers.push_back(id);
@@ -71,13 +73,16 @@ class NodeJoin {
       const std::optional<bool> down = is_known_down(id);
       // A healthy broker is in the ISR of the partitions that it hosts.
       one.broker.down = down.value_or(evidence_.expected_in_isr.contains(id));
+      // A filtered listing hides the ISRs that a broker is in.
+      one.broker.state_known = down || started_.contains(id) || (one.broker.down && !layout_.is_filtered);
       if (!down && one.broker.down) guessed.push_back(id);
+      if (down == true) known_down.push_back(id);
       layout_.brokers.push_back(one.broker);
     }
-    for (const BrokerId id : voters_) {
-      const LayoutBroker* broker = layout_.broker(id);
-      if (!nodes_.contains(id)) layout_.dedicated_controllers.push_back(id);
-      layout_.voters.push_back({id, node(id).broker.rack, broker != nullptr ? broker->down : silent_.contains(id)});
+    add_voters();
+    if (!known_down.empty()) {
+      const hw::Text text = hw::Text::of("import.problem.brokers_down"_msg, known_down.size(), hw::join(known_down));
+      layout_.remarks.push_back({Remark::Kind::problem, {}, text, place_of(known_down.front())});
     }
     if (!guessed.empty()) {
       layout_.warn(hw::Text::of("import.brokers_assumed_down"_msg, hw::join(guessed)), place_of(guessed.front()));
@@ -145,6 +150,7 @@ class NodeJoin {
       for (auto& [name, pool] : pools_) {
         if (pool.brokers != brokers) continue;
         if (pool.ids.empty()) guess_ids(pool, used);
+        if (pool.is_ephemeral && !pool.ids.empty()) add_ephemeral(pool);
         for (const BrokerId id : pool.ids) {
           ImportedNode& out = node(id);
           out.is_broker = pool.brokers;
@@ -159,6 +165,24 @@ class NodeJoin {
     if (!pools_.empty() && outside != evidence_.alive.end()) {
       damage(pools_.begin()->second.line, hw::Text::of("import.broker_not_listed"_msg, outside->v), *outside);
     }
+  }
+
+  void add_voters() {
+    for (const BrokerId id : voters_) {
+      const LayoutBroker* broker = layout_.broker(id);
+      if (!nodes_.contains(id)) layout_.dedicated_controllers.push_back(id);
+      const bool is_seen = silent_.contains(id) || started_.contains(id) || (reported_voters_.contains(id) && !voter_lags_at_);
+      layout_.voters.push_back({id, node(id).broker.rack, broker != nullptr ? broker->down : silent_.contains(id),
+                                is_seen || (broker != nullptr && broker->state_known)});
+    }
+  }
+
+  void add_ephemeral(const NodePool& pool) {
+    const TextId text = pool.brokers ? "import.ephemeral.brokers"_msg : "import.ephemeral.controllers"_msg;
+    layout_.remarks.push_back({Remark::Kind::warning, pool.line, hw::Text::of(text, pool.name, hw::join(pool.ids))});
+    if (!pool.brokers) return;
+    std::string& ids = layout_.settings["highwater.ephemeral.brokers"];
+    ids += (ids.empty() ? "" : ",") + hw::join(pool.ids);
   }
 
   void guess_ids(NodePool& pool, std::set<BrokerId>& used) {
@@ -253,7 +277,7 @@ class NodeJoin {
   /// Absent unless an input lists the running brokers.
   std::optional<std::set<BrokerId>> running_;
   bool running_omits_voters_ = false;
-  bool has_image_ = false;
+  std::set<BrokerId> started_;
   std::set<BrokerId> silent_;
   std::optional<Line> voter_lags_at_;
   std::set<BrokerId> reported_voters_;
@@ -266,6 +290,7 @@ class NodeJoin {
 
 void join_nodes(const std::vector<const Account*>& accounts, const TopicEvidence& evidence, const JoinOptions& options,
                 Layout& layout) {
+  if (const Account* account = account_with_version(accounts)) layout.preset = account->preset;
   NodeJoin nodes(evidence, options, layout);
   for (const Account* account : accounts) nodes.add(*account);
   nodes.finish();

@@ -26,13 +26,16 @@ struct TopicEvidence {
   std::vector<Place> marked_for_deletion;
   /// Topics that only a definition describes.
   std::vector<Place> not_running;
-  std::vector<Place> settings_unknown;
+  /// Topics whose listed settings include those that they inherit from the brokers.
+  std::set<std::string> with_inherited_settings;
   /// The values of min.insync.replicas that the cluster reported for its topics.
   std::set<std::string> reported_min_isr;
 
   void add_topic(const TopicAccount& topic, const std::map<std::int32_t, PartitionAccount>& rows);
 };
 
+/// The input that tells most about the Kafka version, or null.
+const Account* account_with_version(const std::vector<const Account*>& accounts);
 /// Fills in the layout's brokers, controllers and voters, and decides which of them are down. Later accounts count before earlier
 /// ones.
 void join_nodes(const std::vector<const Account*>& accounts, const TopicEvidence& evidence, const JoinOptions& options,
@@ -41,8 +44,9 @@ void join_nodes(const std::vector<const Account*>& accounts, const TopicEvidence
 void join_deployment(const std::vector<const Account*>& accounts, Layout& layout);
 /// Fills in the settings that the layout's topics inherit.
 void join_broker_settings(const std::vector<const Account*>& accounts, const TopicEvidence& evidence, Layout& layout);
-/// Adds a remark for everything that is wrong already, and for the facts about topics that are assumed.
-void report_problems(const TopicEvidence& evidence, Layout& layout);
+/// Adds a remark for everything that is wrong already, and for the facts about topics that are assumed. With `has_all_settings`, a
+/// broker setting that is absent is known to have its default.
+void report_problems(const TopicEvidence& evidence, bool has_all_settings, Layout& layout);
 
 /// States what is assumed of controllers that the input does not describe. `of_rack` says that a rack's loss is simulated.
 void add_quorum_assumption(Layout& layout, bool of_rack);

@@ -2,12 +2,14 @@
 #include <re2/re2.h>
 
 #include <algorithm>
+#include <optional>
 
 #include "core/api/settings.h"
 #include "core/base/search.h"
 #include "core/base/strings.h"
 #include "core/cluster/settings/config.h"
 #include "core/cluster/settings/config_catalog.h"
+#include "core/cluster/settings/tool_versions.h"
 #include "core/cluster/world/world.h"
 #include "core/importer/compose_table.h"
 #include "core/importer/join_parts.h"
@@ -63,18 +65,27 @@ void take_riskiest(const char* key, const NodeSettings& nodes, Layout& layout) {
   if (values.size() > 1) layout.warn(hw::Text::of("import.brokers_disagree"_msg, key, *values.rbegin()));
 }
 
+/// It is empty if the setting is absent or repeats its default.
+std::string value_unless_default(const std::string& key, const cmd::Settings& settings, const Layout& layout) {
+  const auto own = settings.find(key);
+  if (own == settings.end()) return {};
+  const ConfigDef* def = find_config(broker_configs(), key);
+  const char* standard = def == nullptr ? nullptr : default_of(*def, find_preset(layout.preset).value_or(Preset{}));
+  return standard != nullptr && to_lower(own->second) == to_lower(standard) ? std::string() : own->second;
+}
+
+hw::Text shown_value(const std::string& value) { return value.empty() ? hw::Text("import.default_value"_msg) : hw::Text(value); }
+
 void warn_of_difference(const std::string& key, const std::map<BrokerId, const cmd::Settings*>& files, Layout& layout) {
-  // An empty value stands for the default.
   std::map<std::string, std::vector<BrokerId>> by_value;
+  std::set<std::string> written;
   for (const auto& [id, settings] : files) {
+    if (settings->contains(key)) written.insert(settings->at(key));
     if (settings->contains(key) || layout.broker(id) != nullptr)
-      by_value[settings->contains(key) ? settings->at(key) : ""].push_back(id);
+      by_value[value_unless_default(key, *settings, layout)].push_back(id);
   }
   // take_riskiest() has reported two values that are both set.
-  if (by_value.size() < 2 || (decides_verdict(key) && by_value.size() - by_value.count("") > 1)) return;
-  const auto shown_value = [](const std::string& value) {
-    return value.empty() ? hw::Text("import.default_value"_msg) : hw::Text(value);
-  };
+  if (by_value.size() < 2 || (decides_verdict(key) && written.size() > 1)) return;
   const auto& [first_value, first_ids] = *by_value.rbegin();
   const auto& [other_value, other_ids] = *by_value.begin();
   layout.warn(hw::Text::of("import.nodes_differ"_msg, key, shown_value(first_value), hw::join(first_ids), shown_value(other_value),
@@ -93,7 +104,8 @@ void warn_of_differences(const std::vector<const Account*>& accounts, const Node
     for (const BrokerAccount& node : account->brokers) {
       if (!nodes.contains(node.id)) continue;
       files[node.id] = &nodes.at(node.id);
-      for (const auto& setting : node.settings) keys.insert(setting.first);
+      for (const auto& setting : nodes.at(node.id))
+        if (node.settings.contains(setting.first)) keys.insert(setting.first);
     }
   }
   for (const std::string& key : keys) {
@@ -119,20 +131,88 @@ void take_riskiest_of_files(const std::vector<const Account*>& accounts, cmd::Se
   }
 }
 
+/// Whether a new cluster of the input's version has ELR. It is empty if no image or resource tells the version.
+std::optional<bool> starts_with_elr(const std::vector<const Account*>& accounts, const Layout& layout) {
+  const Account* account = account_with_version(accounts);
+  const std::optional<Preset> preset = find_preset(layout.preset);
+  if (!preset || account == nullptr || (account->release.empty() && account->format != Format::compose)) return std::nullopt;
+  // Kafka 4.0 has ELR turned off, unlike its preset.
+  const auto is_elr = [](const std::string& difference) { return difference.starts_with("elr "); };
+  return preset->has(Rule::elr) &&
+         (account->release.empty() || none_of(differences_from_release(*preset, account->release), is_elr));
+}
+
+/// The running voters, if a file gives the settings of each. The reader of Helm values keeps only the decisive ones by node.
+std::vector<BrokerId> voters_with_files(const std::vector<const Account*>& accounts, bool is_decisive, const Layout& layout) {
+  std::set<BrokerId> described;
+  for (const Account* account : accounts) {
+    const bool is_file = account->format == Format::compose || account->format == Format::server_properties;
+    if (!is_file && (account->format != Format::helm_values || !is_decisive)) continue;
+    for (const BrokerAccount& node : account->brokers) described.insert(node.id);
+  }
+  std::vector<BrokerId> voters;
+  for (const LayoutVoter& voter : layout.voters) {
+    if (!described.contains(voter.id) && !voter.down) return {};
+    if (described.contains(voter.id)) voters.push_back(voter.id);
+  }
+  return voters;
+}
+
+/// Gives every node the controllers' value of a setting that only the active controller reads. If the controllers differ, any of
+/// their values may apply, so nothing is changed.
+void apply_controller_setting(const std::string& key, const std::vector<BrokerId>& voters, NodeSettings& nodes, Layout& layout) {
+  const auto is_voter = [&voters](const LayoutBroker& broker) { return contains(voters, broker.id); };
+  if (voters.empty() || (voters.size() == layout.brokers.size() && all_of(layout.brokers, is_voter))) return;
+  const std::string value = value_unless_default(key, nodes[voters.front()], layout);
+  if (any_of(voters, [&](BrokerId id) { return value_unless_default(key, nodes[id], layout) != value; })) return;
+  std::vector<BrokerId> overruled;
+  for (const LayoutBroker& broker : layout.brokers) {
+    if (nodes[broker.id].contains(key) && value_unless_default(key, nodes[broker.id], layout) != value)
+      overruled.push_back(broker.id);
+  }
+  if (value.empty() && overruled.empty()) return;
+  layout.settings.erase(key);
+  for (auto& [id, settings] : nodes) {
+    settings.erase(key);
+    if (!value.empty()) settings[key] = value;
+  }
+  if (overruled.empty()) return;
+  const bool is_topic_default = key == "num.partitions" || key == "default.replication.factor";
+  const TextId text = is_topic_default ? "import.controller_decides.topic_default"_msg : "import.controller_decides"_msg;
+  layout.warn(hw::Text::of(text, key, hw::join(overruled), hw::join(voters), shown_value(value)));
+}
+
+void apply_controller_settings(const std::vector<const Account*>& accounts, const cmd::Settings& dynamic_defaults,
+                               bool min_isr_in_force, NodeSettings& nodes, Layout& layout) {
+  const std::vector<BrokerId> voters = voters_with_files(accounts, false, layout);
+  for (const char* key :
+       {"num.partitions", "default.replication.factor", "broker.session.timeout.ms", "delete.topic.enable",
+        "auto.leader.rebalance.enable", "leader.imbalance.check.interval.seconds", "unclean.leader.election.interval.ms",
+        "controller.quorum.election.timeout.ms", "controller.quorum.election.backoff.max.ms", "controller.quorum.fetch.timeout.ms",
+        "controller.quorum.auto.join.enable", "metadata.max.idle.interval.ms"})
+    apply_controller_setting(key, voters, nodes, layout);
+  const std::vector<BrokerId> deciding = voters_with_files(accounts, true, layout);
+  if (!dynamic_defaults.contains(setting::kUncleanElection))
+    apply_controller_setting(setting::kUncleanElection, deciding, nodes, layout);
+  const std::optional<bool> has_elr = starts_with_elr(accounts, layout);
+  if (has_elr == true && !min_isr_in_force) apply_controller_setting(setting::kMinIsr, deciding, nodes, layout);
+  // Without ELR, only the leader of a partition reads min.insync.replicas.
+  for (const BrokerId id : layout.dedicated_controllers) {
+    if (has_elr == false && nodes.contains(id)) nodes.at(id).erase(setting::kMinIsr);
+  }
+}
+
 /// With ELR, Kafka 4 stores the active controller's min.insync.replicas as the cluster default, which outranks the brokers' files.
-void check_min_isr_in_force(const NodeSettings& files, const TopicEvidence& evidence, Layout& layout) {
+void check_min_isr_in_force(const NodeSettings& files, const TopicEvidence& evidence, bool has_version, Layout& layout) {
   const auto in_files = layout.settings.find(setting::kMinIsr);
   if (in_files == layout.settings.end() || in_files->second == "1") return;
   if (evidence.reported_min_isr == std::set<std::string>{"1"}) {
     layout.warn(hw::Text::of("import.min_isr_not_in_force"_msg, in_files->second));
   }
-  if (const auto preset = find_preset(layout.preset); !preset || !preset->has(Rule::elr)) return;
+  if (const auto preset = find_preset(layout.preset); has_version || !preset || !preset->has(Rule::elr)) return;
   for (const BrokerId id : layout.dedicated_controllers) {
     if (!files.contains(id) || files.at(id).contains(setting::kMinIsr)) continue;
     layout.warn(hw::Text::of("import.min_isr_not_on_controller"_msg, in_files->second, id.v));
-    // Only a Compose file tells the version, and so that ELR is on. A describe may show otherwise.
-    if (!layout.deployment.names.empty() && (layout.topics.empty() || evidence.reported_min_isr == std::set<std::string>{"1"}))
-      layout.settings.erase(in_files);
     return;
   }
 }
@@ -216,22 +296,26 @@ void join_broker_settings(const std::vector<const Account*>& accounts, const Top
     min_isr_reported = merge_broker_settings(*account, nodes, layout) || min_isr_reported;
   }
   apply_cluster_defaults(dynamic_defaults, accounts, nodes, layout);
-  for (LayoutBroker& broker : layout.brokers) {
+  for (const LayoutBroker& broker : layout.brokers) {
     for (const char* key : {setting::kMinIsr, setting::kUncleanElection}) {
       if (shared.contains(key)) nodes[broker.id].emplace(key, shared.at(key));
     }
-    if (nodes.contains(broker.id)) broker.settings = nodes.at(broker.id);
-    read_cordon(broker, layout);
   }
+  const bool min_isr_in_force = min_isr_reported || dynamic_defaults.contains(setting::kMinIsr);
   for (const auto& [key, value] : shared) {
     if (is_simulated_setting(key, value)) layout.settings[key] = value;
+  }
+  apply_controller_settings(accounts, dynamic_defaults, min_isr_in_force, nodes, layout);
+  for (LayoutBroker& broker : layout.brokers) {
+    if (nodes.contains(broker.id)) broker.settings = nodes.at(broker.id);
+    read_cordon(broker, layout);
   }
   take_common_settings(layout);
   take_riskiest(setting::kMinIsr, nodes, layout);
   take_riskiest(setting::kUncleanElection, nodes, layout);
   warn_of_differences(accounts, nodes, layout);
   check_offsets_replication(std::ranges::any_of(accounts, &Account::has_all_settings), layout);
-  if (!min_isr_reported && !dynamic_defaults.contains(setting::kMinIsr)) check_min_isr_in_force(nodes, evidence, layout);
+  if (!min_isr_in_force) check_min_isr_in_force(nodes, evidence, starts_with_elr(accounts, layout).has_value(), layout);
 }
 
 }  // namespace hw::importer

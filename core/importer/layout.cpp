@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <set>
+#include <utility>
 
 #include "core/api/settings.h"
 #include "core/base/search.h"
@@ -60,8 +61,15 @@ class Joining {
     join_nodes(accounts, evidence_, options_, out_);
     join_deployment(accounts, out_);
     join_broker_settings(accounts, evidence_, out_);
-    report_problems(evidence_, out_);
+    report_problems(evidence_, any_of(accounts, [](const Account* account) { return account->has_all_settings; }), out_);
     place_wanted();
+    out_.listed_topics = out_.topics.size();
+    out_.listed_partitions = out_.partition_count();
+    // Only these inputs can show that a cluster has no topics.
+    out_.topics_known = !out_.topics.empty() || any_of(accounts, [](const Account* a) {
+      return a->has_all_settings || is_among(std::array{Format::running_cluster, Format::kcat, Format::kcat_json}, a->format);
+    });
+    split_at_gaps();
     return std::move(out_);
   }
 
@@ -72,7 +80,8 @@ class Joining {
     std::map<std::int32_t, PartitionAccount> rows;
     std::int64_t announced = 0;       // partitions, by a header without rows
     bool has_header = false;
-    bool beside_headers = false;      // its rows stand among topics that have one, or in a filtered listing
+    bool beside_headers = false;      // its rows stand among topics that have one
+    bool is_filtered = false;         // a command line shows that only some of its rows are listed
   };
 
   void add(const Account& account) {
@@ -83,8 +92,9 @@ class Joining {
       else out_.groups.push_back(g);
     }
     if (account.is_plan) return add_plan(account);
-    const bool headers = account.filtered || any_of(account.topics, [](const TopicAccount& t) { return t.partition_count && !t.partitions.empty(); });
+    const bool headers = any_of(account.topics, [](const TopicAccount& t) { return t.partition_count && !t.partitions.empty(); });
     for (const TopicAccount& t : account.topics) add_topic(t, account.format == Format::describe, headers);
+    for (const TopicAccount& t : account.topics) topics_.at(t.name).is_filtered |= account.filtered;
   }
 
   void add_plan(const Account& account) {
@@ -123,6 +133,7 @@ class Joining {
     topic.last.settings = std::move(settings);
     if (!topic.last.partition_count) topic.last.partition_count = before.partition_count;
     topic.last.settings_known = before.settings_known || t.settings_known;
+    topic.last.shows_inherited = before.shows_inherited || t.shows_inherited;
     topic.last.marked_for_deletion = before.marked_for_deletion || t.marked_for_deletion;
   }
 
@@ -141,19 +152,50 @@ class Joining {
     }
     evidence_.add_topic(topic.last, topic.rows);
     for (const auto& [number, row] : topic.rows) {
-      if (number != std::ssize(out.partitions)) {
-        remark(Remark::Kind::missing, row.line, hw::Text::of("import.partition_missing"_msg, name, out.partitions.size()), place_of(name));
-        break;
-      }
+      out.numbers.push_back(number);
       out.partitions.push_back({row.replicas, row.leader, row.isr, row.elr, row.last_known_elr, row.adding, row.removing, bytes_of(name, number), row.order_known});
     }
+    const std::size_t gap = first_gap(out);
+    const bool is_filtered = !topic.has_header && !topic.rows.empty() && (topic.is_filtered || gap < out.numbers.size());
+    out_.is_filtered = out_.is_filtered || is_filtered;
+    if (is_filtered)
+      remark(Remark::Kind::missing, topic.last.line, hw::Text::of("import.describe.filtered"_msg, name, topic.rows.size()),
+             place_of(name));
+    if (gap < out.numbers.size())
+      remark(Remark::Kind::missing, topic.rows.at(out.numbers[gap]).line, hw::Text::of("import.partition_missing"_msg, name, gap),
+             place_of(name));
     if (std::ssize(topic.rows) < topic.announced)
       remark(Remark::Kind::missing, topic.last.line, hw::Text::of("import.describe.partition_count_mismatch"_msg, name, topic.rows.size(), topic.announced), place_of(name));
-    if (!topic.beside_headers && !topic.has_header && !topic.rows.empty()) evidence_.without_header.push_back(place_of(name));
-    if (topic.beside_headers && !topic.has_header && !topic.rows.empty()) remark(Remark::Kind::missing, topic.last.line, hw::Text::of("import.describe.no_header"_msg, name), place_of(name));
+    if (!is_filtered && !topic.beside_headers && !topic.has_header && !topic.rows.empty())
+      evidence_.without_header.push_back(place_of(name));
+    if (!is_filtered && topic.beside_headers && !topic.has_header && !topic.rows.empty())
+      remark(Remark::Kind::missing, topic.last.line, hw::Text::of("import.describe.no_header"_msg, name), place_of(name));
     if (topic.rows.empty() && !out.wanted) out.wanted = 1;  // Kafka's default for num.partitions
     if (out.partitions.empty() && !out.wanted) return;
     ordered_[topic.order] = std::move(out);
+  }
+
+  /// The lowest partition number that the input lacks.
+  static std::size_t first_gap(const LayoutTopic& topic) {
+    std::size_t gap = 0;
+    while (gap < topic.numbers.size() && std::cmp_equal(topic.numbers[gap], gap)) ++gap;
+    return gap;
+  }
+
+  void split_at_gaps() {
+    std::set<std::string> without_start;
+    for (LayoutTopic& topic : out_.topics) {
+      const auto gap = static_cast<std::ptrdiff_t>(first_gap(topic));
+      if (gap < std::ssize(topic.numbers)) {
+        LayoutTopic& rest = out_.after_gaps.emplace_back(topic);
+        rest.partitions.erase(rest.partitions.begin(), rest.partitions.begin() + gap);
+        rest.numbers.erase(rest.numbers.begin(), rest.numbers.begin() + gap);
+        topic.partitions.erase(topic.partitions.begin() + gap, topic.partitions.end());
+        if (gap == 0) without_start.insert(topic.name);
+      }
+      topic.numbers = {};
+    }
+    std::erase_if(out_.topics, [&](const LayoutTopic& topic) { return without_start.contains(topic.name); });
   }
 
   std::optional<std::int64_t> bytes_of(const std::string& topic, std::int32_t partition) const {
@@ -220,6 +262,26 @@ std::size_t Layout::partition_count() const {
 const LayoutBroker* Layout::broker(BrokerId id) const {
   const auto it = std::lower_bound(brokers.begin(), brokers.end(), id, [](const LayoutBroker& b, BrokerId wanted) { return b.id < wanted; });
   return it != brokers.end() && it->id == id ? &*it : nullptr;
+}
+
+std::map<std::string, std::string> close_gaps(Layout& layout) {
+  std::map<std::string, std::string> real_names;
+  std::map<std::string, std::size_t> places;
+  for (std::size_t i = 0; i < layout.topics.size(); ++i) places[layout.topics[i].name] = i;
+  for (const LayoutTopic& rest : std::exchange(layout.after_gaps, {})) {
+    const auto [place, is_new] = places.try_emplace(rest.name, layout.topics.size());
+    if (is_new) {
+      layout.topics.push_back(rest);
+      layout.topics.back().partitions.clear();
+      layout.topics.back().numbers.clear();
+    }
+    std::vector<LayoutPartition>& partitions = layout.topics[place->second].partitions;
+    for (std::size_t i = 0; i < rest.partitions.size(); ++i) {
+      real_names[rest.name + '-' + std::to_string(partitions.size())] = shown(place_of(rest.name, rest.numbers[i]));
+      partitions.push_back(rest.partitions[i]);
+    }
+  }
+  return real_names;
 }
 
 Partitions::Partitions(const Layout& layout) {

@@ -30,6 +30,10 @@ struct LayoutTopic {
   cmd::Settings settings;
   std::vector<LayoutPartition> partitions;       // by number, without gaps
   std::optional<std::int64_t> wanted, wanted_rf; // of a topic that is only wanted: it is placed as Kafka would
+  /// The number of each partition, if the input leaves some out. It is empty for every topic in Layout::topics after join().
+  std::vector<std::int32_t> numbers{};
+  /// No input gives these two settings, so Kafka's defaults stand in for them.
+  bool min_isr_assumed = false, unclean_assumed = false;
 };
 
 struct LayoutBroker {
@@ -39,6 +43,8 @@ struct LayoutBroker {
   cmd::Settings settings;
   /// All of its log directories are cordoned, so Kafka rejects a reassignment that names it.
   bool cordoned = false;
+  /// False if no input shows whether it runs.
+  bool state_known = true;
 };
 
 /// A voter of the controller quorum. It is combined if a broker has the same id.
@@ -46,6 +52,8 @@ struct LayoutVoter {
   BrokerId id;
   std::string rack;
   bool down = false;
+  /// False if no input shows whether it runs.
+  bool state_known = true;
 };
 
 struct Layout {
@@ -60,6 +68,14 @@ struct Layout {
   std::vector<Remark> remarks;        // about joining
   std::string preset = cmd::kNewestPreset;
   Deployment deployment;
+  /// The partitions that follow a missing one. A cluster cannot hold them under their own numbers.
+  std::vector<LayoutTopic> after_gaps;
+  /// What the input lists, including `after_gaps`.
+  std::size_t listed_topics = 0, listed_partitions = 0;
+  /// The input has a filtered listing, and no other input supplies what it leaves out.
+  bool is_filtered = false;
+  /// False if no input says which topics there are.
+  bool topics_known = true;
 
   void warn(hw::Text text, Place about = {}) { remarks.push_back({Remark::Kind::warning, {}, std::move(text), std::move(about)}); }
   void assume(hw::Text text, Line line = {}) { remarks.push_back({Remark::Kind::assumption, std::move(line), std::move(text)}); }
@@ -71,6 +87,10 @@ struct Layout {
   /// Whether half of the voters or more are down already.
   bool is_without_quorum() const;
 };
+
+/// Appends the partitions of `after_gaps` to their topics, so that a loss can be simulated.
+/// Returns their real names by their new ones.
+std::map<std::string, std::string> close_gaps(Layout& layout);
 
 /// Partitions by name, while the layout stays as it is.
 class Partitions {

@@ -90,6 +90,27 @@ Loss lose(Cluster& cluster, std::vector<BrokerId> brokers, std::string what) {
   return out;
 }
 
+void relate_to_input(Loss& loss, const Layout& layout, const std::map<std::string, std::string>& real_names) {
+  const bool of_rack = loss.what.find("rack=") != std::string::npos;
+  const auto may_be_lost = [&](const LayoutVoter& voter) { return of_rack && voter.rack.empty() && !voter.down; };
+  loss.quorum_known = loss.quorum_lost || (!layout.voters.empty() && none_of(layout.voters, may_be_lost));
+  std::set<std::string> offline_topics;
+  for (const std::string& name : loss.offline) offline_topics.insert(name.substr(0, name.rfind('-')));
+  const auto is_hit = [&](const LayoutPartition& p) {
+    return any_of(p.replicas, [&](BrokerId id) { return contains(loss.lost, id); });
+  };
+  for (const LayoutTopic& topic : layout.topics) {
+    if (topic.min_isr_assumed && (topic.partitions.empty() || any_of(topic.partitions, is_hit))) loss.min_isr_known = false;
+    if (topic.unclean_assumed && offline_topics.contains(topic.name)) loss.unclean_known = false;
+  }
+  const auto rename = [&](std::string& name) {
+    if (const auto real = real_names.find(name); real != real_names.end()) name = real->second;
+  };
+  for (auto* names : {&loss.offline, &loss.refuse, &loss.at_floor, &loss.unclean, &loss.blocked})
+    for (std::string& name : *names) rename(name);
+  for (Moved& moved : loss.moved) rename(moved.partition);
+}
+
 Result<std::vector<BrokerId>> read_victims(const World& world, const std::string& text) {
   std::vector<BrokerId> out;
   const auto refuse = [](hw::Text why) { return Error{ErrorCode::INVALID_REQUEST, std::move(why)}; };

@@ -1,12 +1,14 @@
 // Brokers and racks are lost in a copy of a cluster, by the same rules as in the window. One thread at a time.
 #pragma once
 
+#include <map>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include "core/api/imported.h"
 #include "core/cluster/top/cluster.h"
+#include "core/importer/layout.h"
 
 namespace hw::importer {
 
@@ -31,12 +33,16 @@ struct Loss {
   std::vector<std::pair<BrokerId, std::pair<Counts, Counts>>> brokers;  // before, after; by id
   bool settled = false;                  // false: it still changed after 90 virtual seconds
   bool quorum_lost = false;
+  /// Whether the input has the facts that decide `quorum_lost` and `blocked`, `refuse` and `at_floor`, and `unclean`.
+  bool quorum_known = true, min_isr_known = true, unclean_known = true;
   /// Whether `import` exits with status 1.
-  bool is_failure() const { return quorum_lost || !offline.empty() || !unclean.empty(); }
+  bool is_failure() const { return quorum_lost || !offline.empty() || !unclean.empty() || !refuse.empty() || !blocked.empty(); }
 };
 
 /// They are killed at the same moment, in a copy of what they have to do with. `cluster` is as it was afterwards.
 Loss lose(Cluster& cluster, std::vector<BrokerId> brokers, std::string what);
+/// Records which results rest on an assumption, and gives the partitions their `real_names` from close_gaps().
+void relate_to_input(Loss& loss, const Layout& layout, const std::map<std::string, std::string>& real_names);
 /// "broker=3", "controller=101", "rack=a", "3"; several by commas. Errors: a sentence that names what there is.
 Result<std::vector<BrokerId>> read_victims(const World& world, const std::string& text);
 /// "broker 3", "brokers 1 and 2", "broker 1 and controller 101"

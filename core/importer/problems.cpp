@@ -26,9 +26,9 @@ void remark_on(const std::vector<Place>& places, Remark::Kind kind, TextId text,
 template <class Visit>
 void for_each_online(const Layout& layout, Visit visit) {
   for (const LayoutTopic& topic : layout.topics) {
-    for (std::int32_t number = 0; const LayoutPartition& p : topic.partitions) {
-      if (p.isr && p.leader && p.leader->v >= 0) visit(topic, number, p);
-      ++number;
+    for (std::size_t i = 0; i < topic.numbers.size(); ++i) {
+      const LayoutPartition& p = topic.partitions[i];
+      if (p.isr && p.leader && p.leader->v >= 0) visit(topic, topic.numbers[i], p);
     }
   }
 }
@@ -41,6 +41,52 @@ std::vector<Place> under_min_isr(const Layout& layout) {
     }
   });
   return out;
+}
+
+/// As in `kafka-topics --under-replicated-partitions`, a replica that is still being added is not missing from the ISR.
+void report_under_replicated(Layout& layout) {
+  std::vector<Place> places;
+  std::set<BrokerId> lagging;
+  for_each_online(layout, [&](const LayoutTopic& topic, std::int32_t number, const LayoutPartition& p) {
+    if (p.isr->size() + p.adding.size() < p.replicas.size()) places.push_back(place_of(topic.name, number));
+    for (const BrokerId id : p.replicas) {
+      if (!contains(*p.isr, id) && !layout.broker(id)->down) lagging.insert(id);
+    }
+  });
+  remark_on(places, Remark::Kind::problem, "import.problem.under_replicated"_msg, layout);
+  if (lagging.empty()) return;
+  layout.assume(hw::Text::of("import.assumption.lagging_replicas"_msg, hw::join(std::vector(lagging.begin(), lagging.end()))));
+}
+
+void report_brokers_without_leaders(Layout& layout) {
+  std::map<BrokerId, int> preferred;
+  std::set<BrokerId> leaders;
+  for_each_online(layout, [&](const LayoutTopic&, std::int32_t, const LayoutPartition& p) {
+    leaders.insert(*p.leader);
+    if (p.order_known && !p.replicas.empty() && !contains(p.adding, p.replicas.front())) ++preferred[p.replicas.front()];
+  });
+  for (const LayoutBroker& broker : layout.brokers) {
+    // A filtered listing hides the partitions that a broker leads.
+    if (broker.down || layout.is_filtered || leaders.contains(broker.id) || !preferred.contains(broker.id)) continue;
+    const hw::Text text = hw::Text::of("import.problem.no_leaders"_msg, broker.id.v, preferred.at(broker.id));
+    layout.remarks.push_back({Remark::Kind::problem, {}, text, place_of(broker.id)});
+  }
+}
+
+/// An empty `Configs:` proves nothing by itself: with --zookeeper, kafka-topics leaves out what a topic inherits.
+void report_assumed_settings(const TopicEvidence& evidence, Layout& layout) {
+  std::vector<Place> without_min_isr;
+  std::vector<Place> without_unclean;
+  for (LayoutTopic& topic : layout.topics) {
+    if (evidence.with_inherited_settings.contains(topic.name)) continue;
+    const auto is_absent = [&](const char* key) { return !topic.settings.contains(key) && !layout.settings.contains(key); };
+    topic.min_isr_assumed = is_absent(setting::kMinIsr);
+    topic.unclean_assumed = is_absent(setting::kUncleanElection);
+    if (topic.min_isr_assumed) without_min_isr.push_back(place_of(topic.name));
+    if (topic.unclean_assumed) without_unclean.push_back(place_of(topic.name));
+  }
+  remark_on(without_min_isr, Remark::Kind::assumption, "import.assumption.min_isr"_msg, layout);
+  remark_on(without_unclean, Remark::Kind::assumption, "import.assumption.unclean"_msg, layout);
 }
 
 /// When all members of an ISR die together, the stored state can keep them and their leader. Such brokers are missing from several
@@ -98,13 +144,13 @@ void TopicEvidence::add_topic(const TopicAccount& topic, const std::map<std::int
   const auto min_isr = topic.settings.find(setting::kMinIsr);
   if (topic.marked_for_deletion) marked_for_deletion.push_back(place_of(topic.name));
   if (rows.empty()) not_running.push_back(place_of(topic.name));
-  if (!topic.settings_known && min_isr == topic.settings.end()) settings_unknown.push_back(place_of(topic.name));
+  if (topic.settings_known && topic.shows_inherited) with_inherited_settings.insert(topic.name);
   if (topic.settings_known && min_isr != topic.settings.end() && !topic.name.starts_with("__"))
     reported_min_isr.insert(min_isr->second);
   for (const auto& [number, row] : rows) add_partition_evidence(topic, row, *this);
 }
 
-void report_problems(const TopicEvidence& evidence, Layout& layout) {
+void report_problems(const TopicEvidence& evidence, bool has_all_settings, Layout& layout) {
   using Kind = Remark::Kind;
   std::vector<BrokerId> voters_down;
   for (const LayoutVoter& voter : layout.voters) {
@@ -117,14 +163,15 @@ void report_problems(const TopicEvidence& evidence, Layout& layout) {
   remark_on(evidence.offline, Kind::problem, "import.problem.offline"_msg, layout);
   remark_on(under_min_isr(layout), Kind::problem, "import.problem.under_min_isr"_msg, layout);
   remark_on(evidence.marked_for_deletion, Kind::problem, "import.problem.marked_for_deletion"_msg, layout);
+  report_under_replicated(layout);
+  report_brokers_without_leaders(layout);
   report_frozen_rows(layout);
   remark_on(evidence.reassigning, Kind::warning, "import.reassignment_in_progress"_msg, layout);
   remark_on(evidence.without_order, Kind::warning, "import.replica_order_unknown"_msg, layout);
   remark_on(evidence.without_header, Kind::assumption, "import.assumption.no_header"_msg, layout);
   remark_on(evidence.without_isr, Kind::assumption, "import.assumption.isr"_msg, layout);
   remark_on(evidence.not_running, Kind::assumption, "import.assumption.placement"_msg, layout);
-  if (!layout.settings.contains(setting::kMinIsr))
-    remark_on(evidence.settings_unknown, Kind::assumption, "import.assumption.min_isr"_msg, layout);
+  if (!has_all_settings) report_assumed_settings(evidence, layout);
 }
 
 void add_quorum_assumption(Layout& layout, bool of_rack) {
@@ -135,9 +182,12 @@ void add_quorum_assumption(Layout& layout, bool of_rack) {
   }
   if (layout.voters.empty()) layout.assume("import.assumption.quorum"_msg);
   std::vector<BrokerId> without_rack;
+  std::vector<BrokerId> unseen;
   for (const LayoutVoter& voter : layout.voters) {
+    if (!voter.state_known && !voter.down) unseen.push_back(voter.id);
     if (voter.rack.empty() && layout.broker(voter.id) == nullptr) without_rack.push_back(voter.id);
   }
+  if (!unseen.empty()) layout.assume(hw::Text::of("import.assumption.voters_run"_msg, hw::join(unseen)));
   if (of_rack && layout.has_racks() && !without_rack.empty()) {
     layout.assume(hw::Text::of("import.assumption.controller_racks"_msg, hw::join(without_rack)));
   }

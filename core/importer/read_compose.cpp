@@ -65,7 +65,7 @@ class ProjectReader {
       if (is_enabled(service) && replicas_of(service) != 0) add_topics(service);
     }
     add_needs();
-    if (account_.brokers.empty()) add_damage(found_, account_.line, "import.compose.no_brokers"_msg);
+    if (account_.brokers.empty() && !has_failed_start_) add_damage(found_, account_.line, "import.compose.no_brokers"_msg);
     unused_.report(account_.line, found_);
     account_.lists_all_brokers = !account_.brokers.empty();
     account_.has_all_settings = std::ranges::none_of(found_.remarks, &Remark::is_damage);
@@ -105,6 +105,12 @@ class ProjectReader {
     if (replicas == 0 || !is_enabled(service)) return add_absent(service);
     const cmd::Settings settings = broker_settings_of(service, unused_, found_);
     const bool has_zookeeper = settings.contains("zookeeper.connect") && !settings.contains("process.roles");
+    // The release that brought ELR, Kafka 4.0, also removed ZooKeeper (KIP-833).
+    if (const std::string release = release_of_image(service.text("image"));
+        has_zookeeper && !release.empty() && find_preset(preset_of_release(release, false))->has(Rule::knows_elr)) {
+      has_failed_start_ = true;
+      return add_unknown_settings(found_, service.line, hw::Text::of("import.compose.no_zookeeper"_msg, service.name, release));
+    }
     take_version(service, has_zookeeper);
     BrokerAccount broker{.id = id_of(settings), .line = service.line, .names = aliases_of(service)};
     broker.names.insert(broker.names.begin(), service.name);
@@ -255,9 +261,14 @@ class ProjectReader {
   }
 
   std::int64_t broker_default(const char* key) const {
+    const auto is_controller = [](const BrokerAccount& node) {
+      return node.settings.contains("process.roles") && has_substring(node.settings.at("process.roles"), "controller");
+    };
+    // With KRaft, the active controller fills in what a request to create a topic leaves out.
+    const bool has_controller = any_of(account_.brokers, is_controller);
     std::int64_t value = 1;
-    for (const BrokerAccount& broker : account_.brokers)
-      if (broker.settings.contains(key) && read_number(broker.settings.at(key), value)) break;
+    for (const BrokerAccount& node : account_.brokers)
+      if (is_controller(node) == has_controller && node.settings.contains(key) && read_number(node.settings.at(key), value)) break;
     return value;
   }
 
@@ -307,6 +318,7 @@ class ProjectReader {
   std::vector<BrokerId> absent_controllers_;
   std::string image_;
   bool has_zookeeper_ = false;
+  bool has_failed_start_ = false;
 };
 
 }  // namespace

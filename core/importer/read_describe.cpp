@@ -6,6 +6,7 @@
 #include <re2/re2.h>
 
 #include "core/base/strings.h"
+#include "core/cluster/settings/tool_versions.h"
 #include "core/importer/describe_fields.h"
 #include "core/importer/pieces.h"
 #include "core/importer/wrapped.h"
@@ -78,6 +79,7 @@ class Describe {
     if (line.find("kafka-topics") == std::string_view::npos || line.find("--describe") == std::string_view::npos) return false;
     static const RE2 kFilter(R"(--(?:under-replicated|unavailable|under-min-isr|at-min-isr)-partitions)"), kCut(R"(\|\s*(?:head|tail)\b)");
     filtered_ = RE2::PartialMatch(text_.lines[i], kFilter);
+    uses_zookeeper_ = has_substring(line, "--zookeeper");
     // With several filters, a row need match only one.
     only_unavailable_ = has_substring(line, "--unavailable-partitions") && !has_substring(line, "-replicated-") && !has_substring(line, "-min-isr-");
     if (RE2::PartialMatch(text_.lines[i], kCut)) add_damage(found_, text_.at(i), "import.describe.shortened"_msg);
@@ -139,6 +141,9 @@ class Describe {
     numbers().insert(row.number);
     topic().marked_for_deletion = topic().marked_for_deletion || fields.marked_for_deletion == "true";
     found_.accounts[account_].filtered = found_.accounts[account_].filtered || filtered_;
+    if (uses_zookeeper_) found_.accounts[account_].preset = preset_of_release({}, true);
+    // A tool that has these columns has no --zookeeper, and so asks a broker for the settings.
+    topic().shows_inherited = topic().shows_inherited || fields.last_known_elr;
     check_row_end(fields, row, place_of(name, row.number));
     topic().partitions.push_back(std::move(row));
     return true;
@@ -183,6 +188,7 @@ class Describe {
     asked_for_ids_ = false;
     Account& live = add_account(found_, Format::zookeeper_ids, text_.at(i));
     live.live_brokers_known = true;
+    live.preset = preset_of_release({}, true);
     for (const BrokerId id : *ids) live.brokers.emplace_back().id = id;
     return true;
   }
@@ -219,7 +225,7 @@ class Describe {
   Last last_ = Last::other;       // what the previous line was
   std::size_t last_line_ = 0;     // of the record that is being read
   std::vector<Line> rows_ending_in_isr_;
-  bool filtered_ = false, only_unavailable_ = false, has_elr_column_ = false, asked_for_ids_ = false;
+  bool filtered_ = false, only_unavailable_ = false, has_elr_column_ = false, asked_for_ids_ = false, uses_zookeeper_ = false;
 };
 
 }  // namespace

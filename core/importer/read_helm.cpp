@@ -8,6 +8,7 @@
 #include "core/base/search.h"
 #include "core/base/secrets.h"
 #include "core/base/strings.h"
+#include "core/cluster/settings/tool_versions.h"
 #include "core/importer/pieces.h"
 #include "core/importer/yaml_nodes.h"
 
@@ -72,6 +73,8 @@ class ChartReader {
     account_.line = line_;
     report_other_sources(values_, "");
     const bool uses_kraft = !is_chart_flag(child_of(values_, {"kraft", "enabled"}), false);
+    account_.release = release_of_image("bitnami/kafka:" + text_of(child_of(values_, {"image", "tag"})));
+    if (!uses_kraft || !account_.release.empty()) account_.preset = preset_of_release(account_.release, !uses_kraft);
     if (uses_kraft) add_role("controller", 3, 0);
     add_role("broker", 0, 100);
     const std::string voters = text_of(child_of(values_, {"kraft", "controllerQuorumVoters"}));
@@ -133,6 +136,7 @@ class ChartReader {
     pool.replicas = number_at(child_of(scope, {"replicaCount"}), role + ".replicaCount", default_count, kChartNodesMax);
     if (is_chart_flag(child_of(scope, {"autoscaling", "hpa", "enabled"}), true)) refuse(role + ".autoscaling.hpa");
     if (pool.replicas == 0) return;
+    pool.is_ephemeral = is_chart_flag(child_of(scope, {"persistence", "enabled"}), false);
     report_other_sources(scope, role + '.');
     cmd::Settings settings;
     for (const char* key : kChartSettingKeys) {

@@ -25,6 +25,7 @@ Account account_of(const remote::Seen& seen, const std::string& source) {
     TopicAccount& topic = add_topic(out, name, out.line);
     topic.settings = t->settings;
     topic.settings_known = t->settings_known;
+    topic.shows_inherited = true;
     topic.partition_count = std::ssize(t->partitions);
     for (std::size_t i = 0; i < t->partitions.size(); ++i) {
       const remote::SeenPartition& p = t->partitions[i];

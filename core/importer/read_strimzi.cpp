@@ -1,6 +1,10 @@
-// Strimzi's Kafka and KafkaNodePool resources: how many brokers and controllers there are, and the brokers' settings.
+// Strimzi's Kafka and KafkaNodePool resources: how many brokers and controllers there are, their version, storage and settings.
+#include <re2/re2.h>
+
+#include "core/base/search.h"
 #include "core/base/secrets.h"
 #include "core/base/strings.h"
+#include "core/cluster/settings/tool_versions.h"
 #include "core/importer/pieces.h"
 #include "core/importer/yaml_nodes.h"
 
@@ -23,6 +27,28 @@ std::string pinned_zone(const YAML::Node& pool) {
   return {};
 }
 
+bool has_ephemeral_volume(const YAML::Node& storage) {
+  const auto is_ephemeral = [](const YAML::Node& volume) { return text_of(child_of(volume, {"type"})) == "ephemeral"; };
+  return is_ephemeral(storage) || any_of(items_of(child_of(storage, {"volumes"})), is_ephemeral);
+}
+
+/// Without a version, Strimzi takes the newest that its operator supports, which the resource does not show.
+void read_version(const YAML::Node& resource, Account& account) {
+  const auto version_at = [&resource](std::initializer_list<const char*> keys) {
+    std::string version;
+    RE2::FullMatch(text_of(child_of(resource, keys)), R"((\d{1,2}(?:\.\d{1,2}){1,2})(?:-IV\d+)?)", &version);
+    return version;
+  };
+  account.release = version_at({"spec", "kafka", "version"});
+  if (account.release.empty()) account.release = version_at({"status", "kafkaVersion"});
+  const bool has_zookeeper = child_of(resource, {"spec", "zookeeper"}).IsMap() &&
+                             text_of(child_of(resource, {"metadata", "annotations", "strimzi.io/kraft"})) != "enabled";
+  // During an upgrade, the older metadata version keeps features such as ELR off.
+  const std::string metadata = version_at({"spec", "kafka", "metadataVersion"});
+  const std::string& features = metadata.empty() || account.release.empty() ? account.release : metadata;
+  if (has_zookeeper || !features.empty()) account.preset = preset_of_release(features, has_zookeeper);
+}
+
 std::optional<NodePool> read_node_pool(const YAML::Node& resource) {
   NodePool pool;
   pool.replicas = number_of(child_of(resource, {"spec", "replicas"})).value_or(-1);
@@ -34,6 +60,7 @@ std::optional<NodePool> read_node_pool(const YAML::Node& resource) {
     if (!read_id(text_of(id), pool.ids.emplace_back())) return std::nullopt;
   }
   pool.rack = pinned_zone(resource);
+  pool.is_ephemeral = has_ephemeral_volume(child_of(resource, {"spec", "storage"}));
   return pool.brokers || pool.controllers ? std::optional(pool) : std::nullopt;
 }
 
@@ -56,11 +83,13 @@ bool read_strimzi_cluster(const YAML::Node& resource, const Line& line, Found& f
     for (const auto& [key, value] : entries_of(child_of(resource, {"spec", "kafka", "config"}))) {
       if (!is_secret_key(key)) account.defaults[key] = value;
     }
+    read_version(resource, account);
     // Before node pools, the Kafka resource held the number of brokers. With node pools, Strimzi ignores that number.
     const YAML::Node replicas = child_of(resource, {"spec", "kafka", "replicas"});
     const bool uses_pools = text_of(child_of(resource, {"metadata", "annotations", "strimzi.io/node-pools"})) == "enabled";
     if (replicas.IsNull() || uses_pools) return true;
     pool = NodePool{.replicas = number_of(replicas).value_or(-1), .brokers = true};
+    pool->is_ephemeral = has_ephemeral_volume(child_of(resource, {"spec", "kafka", "storage"}));
   }
   if (!pool || pool->replicas < 0 || pool->replicas > kPoolReplicasMax) {
     add_damage(found, line, hw::Text::of("import.strimzi.invalid_pool"_msg, name));

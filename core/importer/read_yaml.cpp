@@ -116,6 +116,17 @@ std::size_t first_comment_above(const Text& text, std::size_t first) {
   return first;
 }
 
+/// The line at or beside `line` that is indented with a tab, or -1. The parser notices a tab only by its consequences.
+int tab_near(const std::string& document, int line) {
+  if (document.starts_with('{')) return -1;
+  int number = 0;
+  for (const std::string_view text : split_at(document, '\n')) {
+    if (std::abs(number - line) <= 1 && RE2::PartialMatch(std::string(text), R"(^ *\t\s*[^\s#])")) return number;
+    ++number;
+  }
+  return -1;
+}
+
 bool read_resources_within(const std::string& document, const Line& line, Found& found, std::int64_t& alias_allowance) {
   try {
     const YAML::Node doc = YAML::Load(document);
@@ -130,6 +141,10 @@ bool read_resources_within(const std::string& document, const Line& line, Found&
     add_damage(found, line, "import.yaml.not_understood"_msg);
     return true;
   } catch (const YAML::Exception& fault) {
+    if (const int tab = tab_near(document, fault.mark.line); tab >= 0) {
+      found.remarks.push_back({Remark::Kind::error, {line.file, line.number + tab}, "import.yaml.tab"_msg});
+      return true;
+    }
     // Its lines are left for other readers.
     found.remarks.push_back({Remark::Kind::error, {line.file, line.number + std::max(0, fault.mark.line)}, hw::Text::of("import.yaml.invalid"_msg, fault.msg)});
     return false;

@@ -46,8 +46,8 @@ Looked look(const api::ImportWanted& wanted) {
   api::Imported& told = out.told;
   told.brokers = out.layout.brokers.size();
   told.down = static_cast<std::size_t>(count_if(out.layout.brokers, [](const LayoutBroker& b) { return b.down; }));
-  told.topics = out.layout.topics.size();
-  told.partitions = out.layout.partition_count();
+  told.topics = out.layout.listed_topics;
+  told.partitions = out.layout.listed_partitions;
   add_quorum_assumption(out.layout, false);
   for (const Remark& r : remarks_of(out.found, out.layout)) {
     told.remarks.push_back({r.kind, r.line.number == 0 && r.line.file.empty() ? shown(r.about) : shown(r.line), r.text, r.about});

@@ -35,8 +35,10 @@ std::string told(const Found& found, const Layout& layout) {
   std::vector<BrokerId> down;
   for (const LayoutBroker& b : layout.brokers)
     if (b.down) down.push_back(b.id);
-  std::string out = fmt::format("{}{}, {}, {}{}\n", counted(layout.brokers.size(), "broker"), down.empty() ? "" : fmt::format(" ({} down: {})", down.size(), hw::join(down)),
-                                counted(layout.topics.size(), "topic"), counted(layout.partition_count(), "partition"),
+  const std::string topics = counted(layout.listed_topics, "topic") + ", " + counted(layout.listed_partitions, "partition");
+  std::string out = fmt::format("{}{}, {}{}{}\n", counted(layout.brokers.size(), "broker"),
+                                down.empty() ? "" : fmt::format(" ({} down: {})", down.size(), hw::join(down)),
+                                layout.topics_known ? topics : "topics unknown", layout.is_filtered ? " (a filtered listing)" : "",
                                 layout.voters.empty() ? "" : ", " + counted(layout.voters.size(), "controller"));
   std::string problems, rest;
   for (const Account& a : found.accounts) rest += fmt::format("{}: {}\n", shown(a.line), name_of(a.format));
@@ -75,7 +77,8 @@ std::string told(const std::vector<Advice>& advice) {
 
 std::string told(const LossSearch& search) {
   const std::string what = counted(search.checked, search.at_once == 1 ? "broker" : "pair");
-  return fmt::format("Checked {}. {} of them would take a partition offline, risk data loss or lose the quorum.{}\n", what, search.failing,
+  return fmt::format("Checked {}. {} of them would take a partition offline, risk data loss, reject acks=all writes "
+                     "or lose the quorum.{}\n", what, search.failing,
                      search.simulated < search.checked ? fmt::format(" The worst {} follow.", search.simulated) : "");
 }
 
@@ -147,27 +150,41 @@ std::string told_plan(const Layout& layout) {
 
 std::string as_json(const Layout& layout, const std::vector<Remark>& remarks, const std::vector<Loss>& losses, const std::vector<LossSearch>& searches) {
   using OrderedJson = nlohmann::ordered_json;
+  const auto if_known = [](bool is_known, const auto& value) { return is_known ? OrderedJson(value) : OrderedJson(); };
+  const auto if_given = [&](const std::string& text) { return if_known(!text.empty(), text); };
+  // A partition that is named needs no further evidence, but an empty list says that there is none.
+  const auto effect = [&](bool is_known, const std::vector<std::string>& names) {
+    return if_known(is_known || !names.empty(), names);
+  };
   OrderedJson out;
   out["complete"] = none_of(remarks, [](const Remark& r) { return r.is_damage(); });
   for (const char* list : {"problems", "errors", "warnings", "assumptions", "ignored"}) out[list] = OrderedJson::array();
   for (const Remark& r : remarks)
     out[r.is_damage() ? "errors" : r.kind == Remark::Kind::ignored ? "ignored" : word(r.kind) + std::string("s")].push_back({{"file", r.line.file}, {"line", r.line.number}, {"text", r.text}});
   out["voters"] = OrderedJson::array();
-  for (const LayoutVoter& v : layout.voters) out["voters"].push_back({{"id", v.id.v}, {"rack", v.rack}, {"combined", layout.broker(v.id) != nullptr}, {"down", v.down}});
+  for (const LayoutVoter& v : layout.voters)
+    out["voters"].push_back({{"id", v.id.v}, {"rack", if_given(v.rack)}, {"combined", layout.broker(v.id) != nullptr},
+                             {"down", if_known(v.state_known, v.down)}});
+  if (layout.voters.empty()) out["voters"] = nullptr;
   out["brokers"] = OrderedJson::array();
-  for (const LayoutBroker& b : layout.brokers) out["brokers"].push_back({{"id", b.id.v}, {"rack", b.rack}, {"host", b.host}, {"down", b.down}});
-  out["topics"] = layout.topics.size();
-  out["partitions"] = layout.partition_count();
+  for (const LayoutBroker& b : layout.brokers)
+    out["brokers"].push_back(
+        {{"id", b.id.v}, {"rack", if_given(b.rack)}, {"host", if_given(b.host)}, {"down", if_known(b.state_known, b.down)}});
+  const bool has_counts = layout.topics_known && !layout.is_filtered && !layout.brokers.empty();
+  out["topics"] = if_known(has_counts, layout.listed_topics);
+  out["partitions"] = if_known(has_counts, layout.listed_partitions);
   out["advice"] = OrderedJson::array();
   for (const Advice& a : advice_on(layout)) out["advice"].push_back({{"text", a.text}, {"partition", a.place.topic.empty() ? "" : shown(a.place)}, {"partitions", a.count}});
   out["searches"] = OrderedJson::array();
   for (const LossSearch& s : searches) out["searches"].push_back({{"any", s.at_once}, {"checked", s.checked}, {"failing", s.failing}, {"listed", s.simulated}});
   out["losses"] = OrderedJson::array();
   for (const Loss& l : losses) {
-    OrderedJson one{{"without", l.what}, {"brokers", OrderedJson::array()}, {"offline", l.offline}, {"under_min_isr", l.refuse}, {"at_min_isr", l.at_floor}, {"leaders_moved", OrderedJson::array()}};
-    one["possible_data_loss"] = l.unclean;
-    one["quorum_lost"] = l.quorum_lost;
-    one["writes_time_out"] = l.blocked;
+    OrderedJson one{{"without", l.what}, {"brokers", OrderedJson::array()}, {"offline", l.offline},
+                    {"under_min_isr", effect(l.min_isr_known, l.refuse)}, {"at_min_isr", effect(l.min_isr_known, l.at_floor)},
+                    {"leaders_moved", OrderedJson::array()}};
+    one["possible_data_loss"] = effect(l.unclean_known, l.unclean);
+    one["quorum_lost"] = if_known(l.quorum_known, l.quorum_lost);
+    one["writes_time_out"] = effect(l.quorum_known, l.blocked);
     for (const BrokerId id : l.lost) one["brokers"].push_back(id.v);
     for (const Moved& m : l.moved) one["leaders_moved"].push_back({{"partition", m.partition}, {"from", m.from.v}, {"to", m.to.v}});
     one["counts"] = OrderedJson::array();

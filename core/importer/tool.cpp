@@ -146,11 +146,12 @@ class Tool {
     if (const int fault = make_plan(); fault != 0) return fault;
     if (!is_quiet()) print_plan();
     if (!options_.plan_out.empty() && !write_plan(complete)) return kFaulty;
-    const Layout then = is_planned() ? after(layout_, layout_.plan) : layout_;
+    Layout then = is_planned() ? after(layout_, layout_.plan) : layout_;
+    if (options_.as.empty()) real_names_ = close_gaps(then);
     Result<scenario::Session> session = session_of(then);
     if (!session.ok()) return fail(session.error().text);
     if (!options_.out.empty() && !keep(complete)) return kFaulty;
-    const int code = options_.as.empty() ? lose_all(session.value().cluster(), complete) : print(then, session.value());
+    const int code = options_.as.empty() ? lose_all(then, session.value().cluster(), complete) : print(then, session.value());
     return std::max(code, goal_missed_ ? kNotGood : 0);
   }
 
@@ -249,9 +250,9 @@ class Tool {
     return 0;
   }
 
-  int lose_all(Cluster& cluster, bool complete) {
+  int lose_all(const Layout& then, Cluster& cluster, bool complete) {
     if (options_.lose.empty()) return 0;
-    if (layout_.topics.empty()) return fail("--lose: the input describes no topics. Add the output of kafka-topics --describe");
+    if (then.topics.empty()) return fail("--lose: the input describes no topics. Add the output of kafka-topics --describe");
     if (std::ranges::any_of(remarks_, &Remark::hides_settings)) return fail("--lose: no loss was simulated, because settings that decide the result are unknown");
     cluster.advance_to(cluster.now() + secs(2));  // every broker has its replicas
     std::string report;
@@ -268,7 +269,10 @@ class Tool {
         const std::string nodes = names_of_nodes(cluster.world(), victims.value());
         losses_.back().heading = what.starts_with("rack=") && what.find(',') == std::string::npos ? fmt::format("rack {} ({})", what.substr(5), nodes) : nodes;
       }
-      for (std::size_t i = first; i < losses_.size(); ++i) report += '\n' + told(losses_[i], complete);
+      for (std::size_t i = first; i < losses_.size(); ++i) {
+        relate_to_input(losses_[i], then, real_names_);
+        report += '\n' + told(losses_[i], complete);
+      }
     }
     if (!options_.json) out_ << report;
     if (any_of(losses_, [](const Loss& l) { return !l.settled; })) return fail("the simulation did not settle, so the result is not reliable");
@@ -287,6 +291,7 @@ class Tool {
   Found found_;
   Layout layout_;
   std::vector<Remark> remarks_;
+  std::map<std::string, std::string> real_names_;
   std::vector<Loss> losses_;
   std::vector<LossSearch> searches_;
   bool has_plan_ = false, goal_missed_ = false;

@@ -71,6 +71,9 @@ class SecretFilter {
 }  // namespace
 
 void report_unread(const Text& text, bool recognized, Found& found) {
+  // A Compose file that uses this file takes the remark back.
+  if (!recognized && RE2::PartialMatch(text.file, R"(\.env(?:\.(?:local|dev|prod|test|example|sample))?$)"))
+    return add_damage(found, {text.file, 0}, "import.env_file_unused"_msg);
   SecretFilter filter;
   std::size_t ignored = 0;
   std::size_t damaged = 0;

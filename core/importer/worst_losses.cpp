@@ -97,7 +97,8 @@ LossSearch find_worst_losses(Cluster& cluster, std::size_t at_once, std::size_t 
                              const LossProgress& progress) {
   const std::vector<RankedLoss> ranked = rank_losses(cluster.world(), at_once);
   LossSearch search{.at_once = at_once, .checked = ranked.size(), .simulated = std::min(most, ranked.size())};
-  for (const RankedLoss& loss : ranked) search.failing += loss.quorum_lost || loss.harm[kOfflineOrUnclean] > 0 ? 1 : 0;
+  for (const RankedLoss& loss : ranked)
+    search.failing += loss.quorum_lost || loss.harm[kOfflineOrUnclean] > 0 || loss.harm[kUnderMinIsr] > 0 ? 1 : 0;
   if (progress) progress(search, 0);
   for (std::size_t i = 0; i < search.simulated; ++i) {
     losses.push_back(lose(cluster, ranked[i].brokers, names_of_nodes(cluster.world(), ranked[i].brokers)));

@@ -376,7 +376,7 @@ class Containers(Case):
         for volume, option, kept in (
             ("data:/var/lib/kafka/data", "", True),
             ("data:/var/lib/kafka/data", "-v", False),
-            ("./data:/var/lib/kafka", "--volumes", True),
+            ("./data:/var/lib/kafka/data", "--volumes", True),
             ("data:/elsewhere", "", False),
             ("/var/lib/kafka/data", "", False),
         ):

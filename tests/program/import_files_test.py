@@ -6,7 +6,7 @@ import tempfile
 import unittest
 from pathlib import Path
 
-from import_sources_test import PROGRAM, Case, describe
+from import_sources_test import PROGRAM, Case, describe, run
 
 ROLES = "controller:\n  replicaCount: 3\nbroker:\n  replicaCount: 0\n"
 TOPIC = describe((0, 1, 2))
@@ -25,10 +25,15 @@ def compose(image, more, variables=""):
     )
 
 
+def effects_in(done, test):
+    loss = json.loads(done.stdout)["losses"][0]
+    test.assertEqual(done.returncode, 1 if loss["under_min_isr"] else 0, done.stderr)
+    return [key for key in ("under_min_isr", "at_min_isr") if loss[key]]
+
+
 class Helm(Case):
     def effects(self, *texts):
-        loss = self.loss(0, "broker=0", TOPIC, *texts)
-        return [key for key in ("under_min_isr", "at_min_isr") if loss[key]]
+        return effects_in(run([TOPIC, *texts], "--lose broker=0 --json"), self)
 
     def test_the_last_of_two_equal_keys_wins(self):
         self.assertEqual(self.effects(ROLES + "overrideConfiguration: {}\n" + min_isr(3)), ["under_min_isr"])
@@ -67,10 +72,7 @@ class Compose(unittest.TestCase):
             return subprocess.run(words, cwd=folder, capture_output=True, encoding="utf-8", timeout=100, check=False)
 
     def effects(self, files):
-        done = self.run_import(files, "--lose", "broker=0", "--json")
-        self.assertEqual(done.returncode, 0, done.stderr)
-        loss = json.loads(done.stdout)["losses"][0]
-        return [key for key in ("under_min_isr", "at_min_isr") if loss[key]]
+        return effects_in(self.run_import(files, "--lose", "broker=0", "--json"), self)
 
     def test_an_env_file_is_read_in_either_order(self):
         files = {
@@ -111,7 +113,7 @@ class Compose(unittest.TestCase):
         for more, name in (
             ("env_file: nodes.env", "nodes.env"),
             ("volumes: ['./conf:/mnt/shared/config']", "./conf/server.properties"),
-            ("volumes: [{source: ./a.properties, target: /opt/kafka/config/server.properties}]", "./a.properties"),
+            ("volumes: [{source: ./a.properties, target: /mnt/shared/config/server.properties}]", "./a.properties"),
         ):
             done = self.run_import({"compose.yml": compose("apache/kafka", more)}, "--lose", "any=2")
             self.assertEqual(done.returncode, 2)

@@ -63,12 +63,12 @@ class HelmValues(Case):
             "extraConfig: min.insync.replicas=1\ncontroller:\n" + textwrap.indent(self.MIN_ISR, "  "),
         ):
             with self.subTest(values):
-                self.assertEqual(self.loss(0, "broker=0", self.TOPIC, values)["under_min_isr"], ["t-0"])
+                self.assertEqual(self.loss(1, "broker=0", self.TOPIC, values)["under_min_isr"], ["t-0"])
 
     def test_a_provisioned_topic_keeps_its_settings_to_itself(self):
         topic = "    - name: drafts\n      replicationFactor: 3\n      config:\n        min.insync.replicas: 2\n"
         values = self.ROLES + self.MIN_ISR + "provisioning:\n  enabled: true\n  topics:\n" + topic
-        loss = self.loss(0, "broker=0", self.TOPIC, values)
+        loss = self.loss(1, "broker=0", self.TOPIC, values)
         self.assertEqual((loss["under_min_isr"], loss["at_min_isr"]), (["t-0"], ["drafts-0"]))
 
     def test_dedicated_controllers_and_brokers_have_the_ids_of_the_chart(self):
@@ -110,7 +110,7 @@ class HelmValues(Case):
 
     def test_properties_with_colons_are_not_yaml(self):
         properties = "node.id: 0\nlisteners: PLAINTEXT://:9092\nmin.insync.replicas: 3\n"
-        self.assertEqual(self.loss(0, "broker=0", self.TOPIC, properties)["under_min_isr"], ["t-0"])
+        self.assertEqual(self.loss(1, "broker=0", self.TOPIC, properties)["under_min_isr"], ["t-0"])
 
 
 class Rpk(Case):
@@ -167,7 +167,7 @@ class BrokerSettings(Case):
         ):
             with self.subTest(image=image, prefix=prefix):
                 variable = prefix + "MIN_INSYNC_REPLICAS"
-                report = self.report(0, self.TOPIC, self.compose(image, variable + "=3"), options="--lose broker=1")
+                report = self.report(int(is_read), self.TOPIC, self.compose(image, variable + "=3"), options="--lose broker=1")
                 self.assertEqual(report["losses"][0]["under_min_isr"], ["t-0"] if is_read else [])
                 self.assertEqual(f"ignores {variable}" in report["warnings"], not is_read)
 
@@ -183,7 +183,7 @@ class BrokerSettings(Case):
                 sources = {"DYNAMIC_BROKER_CONFIG": own, self.DEFAULT: default, "STATIC_BROKER_CONFIG": 2}
                 text = "".join(self.configs(f"Dynamic configs for broker {i}", key, **sources) for i in brokers)
                 text += self.configs("Default configs for brokers in the cluster", key, **{self.DEFAULT: default})
-                self.assertEqual(bool(self.loss(0, "broker=1", self.TOPIC, text)["under_min_isr"]), rejects)
+                self.assertEqual(bool(self.loss(int(rejects), "broker=1", self.TOPIC, text)["under_min_isr"]), rejects)
 
     def test_the_cluster_default_outranks_the_files_of_all_brokers(self):
         one = self.configs("All configs for broker 1", "min.insync.replicas", **{self.DEFAULT: 2, "STATIC_BROKER_CONFIG": 3})
@@ -191,7 +191,7 @@ class BrokerSettings(Case):
         self.assertEqual(self.loss(0, "broker=1", self.TOPIC, one, files)["at_min_isr"], ["t-0"])
 
     def test_a_shared_file_applies_to_brokers_without_their_own_value(self):
-        loss = self.loss(0, "broker=1", self.TOPIC, "min.insync.replicas=3\n", "node.id=1\nmin.insync.replicas=1\n")
+        loss = self.loss(1, "broker=1", self.TOPIC, "min.insync.replicas=3\n", "node.id=1\nmin.insync.replicas=1\n")
         self.assertEqual(loss["under_min_isr"], ["t-0"])
 
     def test_a_licence_is_hidden(self):
@@ -235,7 +235,7 @@ class Racks(Case):
                 self.assertIn("does not fit", self.report(2, self.TOPIC, "id,rack\n1,a\n2,a\n3,b\n" + rest)["errors"])
 
     def test_a_placeholder_is_no_rack_and_a_number_sign_is_no_comment(self):
-        self.assertEqual(self.report(0, self.TOPIC, "id,rack\n1,Rack #1\n2,N/A\n3,-\n")["racks"], {1: "Rack #1", 2: "", 3: ""})
+        self.assertEqual(self.report(0, self.TOPIC, "id,rack\n1,Rack #1\n2,N/A\n3,-\n")["racks"], {1: "Rack #1", 2: None, 3: None})
 
     def test_racks_that_look_alike_cause_a_warning(self):
         for text in ("1 zone-a\n2 Zone-A\n3 b\n", "node.id=1\nbroker.rack=zone-a\nnode.id=2\nbroker.rack=zone_a\n"):
@@ -252,7 +252,7 @@ class Racks(Case):
     def test_api_versions_without_a_rack_or_a_response(self):
         text = self.BLOCK.format(1, "null") + "b2:9092 (id: 2 rack: a b) -> ERROR: timed out\n" + self.BLOCK.format(3, "c")
         report = self.report(0, self.TOPIC, text)
-        self.assertEqual(report["racks"], {1: "", 2: "a b", 3: "c"})
+        self.assertEqual(report["racks"], {1: None, 2: "a b", 3: "c"})
         self.assertIn("could not reach broker 2", report["warnings"])
 
     def test_api_versions_that_are_cut_are_refused(self):

@@ -210,17 +210,17 @@ TEST(ImportVerdict, EveryPairIsCheckedEvenIfItSharesNoPartition) {
 }
 
 TEST(ImportFormats, ConfigsTablesAndStrimzi) {
-  EXPECT_THAT(losing("broker=3", {"088-kcat.txt", "088-configs-topic.txt"}), Ends(0, "rejects acks=all writes. +2 "));
-  EXPECT_THAT(losing("rack=zone-a", {"088-kcat.txt", "088-configs-brokers.txt"}), Ends(0, "rejects acks=all writes. +2 "));
+  EXPECT_THAT(losing("broker=3", {"088-kcat.txt", "088-configs-topic.txt"}), Ends(1, "rejects acks=all writes. +2 "));
+  EXPECT_THAT(losing("rack=zone-a", {"088-kcat.txt", "088-configs-brokers.txt"}), Ends(1, "rejects acks=all writes. +2 "));
   EXPECT_THAT(losing("rack=b", {"090-rpk.txt"}),
               Ends(0, "^3 brokers, 1 topic, 3 partitions.*Redpanda.*no ISR.*broker 1 to broker 0"));
   EXPECT_THAT(run({.files = {"092-strimzi.yaml"}}), Ends(0, "^3 brokers, 1 topic, 3 partitions, 3 controllers"));
-  EXPECT_THAT(losing("broker=0", {"092-strimzi.yaml", "092-describe.txt"}), Ends(0, "rejects acks=all writes. +2 +samples"));
+  EXPECT_THAT(losing("broker=0", {"092-strimzi.yaml", "092-describe.txt"}), Ends(1, "rejects acks=all writes. +2 +samples"));
   for (const char* table :
        {"1 a\n2 a\n3 b\n", "broker,rack\n1,a\n2,a\n3,b\n", "| Broker ID | Zone |\n|---|---|\n| 1 | a |\n| 2 | a |\n| 3 | b |\n"}) {
-    EXPECT_THAT(losing("rack=a", {"091-describe.txt"}, table), Ends(0, "Without rack a .brokers 1 and 2.")) << table;
+    EXPECT_THAT(losing("rack=a", {"091-describe.txt"}, table), Ends(1, "Without rack a .brokers 1 and 2.")) << table;
   }
-  EXPECT_THAT(losing("rack=a", {"091-describe.txt"}, "id,rack\n1,a\n,\n\n2,a\n3,b\n"), Ends(0, "brokers 1 and 2"));
+  EXPECT_THAT(losing("rack=a", {"091-describe.txt"}, "id,rack\n1,a\n,\n\n2,a\n3,b\n"), Ends(1, "brokers 1 and 2"));
   EXPECT_THAT(losing("broker=1", {}, std::string(kThreeReplicas) + "ID HOST PORT RACK\none a 9092 a\n"), Ends(2, "does not fit"));
   EXPECT_THAT(losing("rack=a", {"091-describe.txt"}, "1 a\n2 a\n"), Ends(2, "broker 3 is running but is missing"));
 }

@@ -204,6 +204,18 @@ class TestDialogs : public QObject {
     QTRY_VERIFY(!there);
   }
 
+  void anImportShowsExistingDamageAndItsAssumptions() {
+    tests::CoreByHand core(test::calm(), {.paused = true});
+    HostBridge bridge(core);
+    const auto dialog = std::make_unique<ImportDialog>(bridge, nullptr);
+    dialog->findChild<QPlainTextEdit*>()->setPlainText(QStringLiteral("Topic: t Partition: 3 Leader: 1 Replicas: 1,2 Isr: 1\n"));
+    dialog->look();
+    bridge.poll();
+    const auto* remarks = named<QTreeWidget>(dialog.get(), "Findings");
+    for (const char* words : {"under-replicated: t-3", "rest of the cluster is unknown", "assuming preset", "min.insync.replicas"})
+      QVERIFY2(!remarks->findItems(QLatin1String(words), Qt::MatchContains, 1).isEmpty(), words);
+  }
+
   void aReassignmentIsPlannedBeforeTheClusterIsOpened() {
     tests::CoreByHand core(test::calm(), {.paused = true});
     HostBridge bridge(core);
