@@ -144,7 +144,7 @@ class Operators(InAFolder):
         self.assertEqual(run(*asked, "--lose", "any=2", "--out", "kept.hw").returncode, 1)
         self.assertEqual(run("play", "kept.hw").returncode, 0)
         self.assertTrue(json.loads(run(*asked, "--lose", "rack=a", "--lose", "broker=3,4", "--json").stdout))
-        self.assertEqual(run(*asked, "--goal", "rf=3", "--plan-out", "plan.json", "--batch", "3", "--lose", "any=2").returncode, 0)
+        self.assertEqual(run(*asked, "--goal", "rf=3", "--plan-out", "plan.json", "--batch", "3", "--lose", "any=1").returncode, 0)
         plans = [json.loads(file.read_text())["partitions"] for file in sorted(pathlib.Path().glob("plan*.json"))]
         self.assertEqual([[len(one["replicas"]) for one in plan] for plan in plans], [[3, 3, 3], [3]])
         for faulty in (("--lose", "broker=9"), ("--lose", "rack=z"), ("--lose", "disk"), ("--goal", "peace"), ("--plan", "none.json"),

@@ -159,7 +159,7 @@ class Tools(unittest.TestCase):
         nodes = {"c": {"KAFKA_PROCESS_ROLES": "controller"}, "b": {"KAFKA_PROCESS_ROLES": "broker", "KAFKA_MIN_INSYNC_REPLICAS": 2}}
         for tag, is_overridden in ("4.1.0", True), ("3.9.0", False):
             report, cluster = self.imported(f"apache/kafka:{tag}", nodes)
-            self.assertEqual("overrides them" in report, is_overridden)
+            self.assertEqual("Kafka takes it from controller" in report, is_overridden)
             self.assertEqual("min.insync.replicas=2" not in cluster, is_overridden)
 
 
