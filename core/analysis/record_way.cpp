@@ -26,12 +26,14 @@ class Steps {
       : producer_(producer),
         next_batch_(start.next_batch),
         next_event_(start.first_event + static_cast<std::int64_t>(start.events.size())) {
-    find_queued_record(start);
-    if (!batch_created_) find_sent_record(start);
+    if (producer_in(start).extra_sends.empty()) find_record(start);
   }
 
   /// True: there is no more to tell.
   bool look(const World& world) {
+    // The record joins a batch only when its producer has the topic's metadata.
+    if (!is_made_ && !producer_in(world).extra_sends.empty()) return false;
+    if (!is_made_) find_record(world);
     if (!readable_) look_at_metadata(world);
     if (batch_ < 0) find_batch(world);
     const std::optional<BatchFate> fate = batch_ < 0 ? std::nullopt : world.ledger.find(batch_);
@@ -61,6 +63,12 @@ class Steps {
     const auto queue = producer.partitions.find(partition);
     if (queue == producer.partitions.end()) return nullptr;
     return first_where(queue->second.waiting, [this](const ProducerBatch& batch) { return is_among(batch.numbers, number_); });
+  }
+
+  void find_record(const World& world) {
+    is_made_ = true;
+    find_queued_record(world);
+    if (!batch_created_) find_sent_record(world);
   }
 
   void find_queued_record(const World& world) {
@@ -211,6 +219,7 @@ class Steps {
   }
 
   ProducerIndex producer_;
+  bool is_made_ = false;
   std::int64_t next_batch_, next_event_;
   std::int64_t batch_ = -1;
   TopicPartition sent_;                 // where to

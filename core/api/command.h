@@ -165,15 +165,17 @@ struct ControllerAction {
   BrokerVerb verb = BrokerVerb::stop;
   std::optional<std::int32_t> controller;  // node.id; absent: the one that leads
 };
-/// ZooKeeper fails as a whole, or not at all.
+/// The ensemble serves while most of its members run.
 struct ZookeeperStop {
   static constexpr Sort sort = Sort::act;
-  static constexpr Row rows[] = {{"stop zookeeper", "help.stop_zookeeper"_msg,
+  static constexpr Row rows[] = {{"stop zookeeper [member=NAME]", "help.stop_zookeeper"_msg,
                                   "zookeeper-server-stop.sh"}};
+  std::string member;  // One of CreateCluster::services. It is empty for the whole ensemble.
 };
 struct ZookeeperStart {
   static constexpr Sort sort = Sort::act;
-  static constexpr Row rows[] = {{"start zookeeper", "", "zookeeper-server-start.sh -daemon <zookeeper.properties>"}};
+  static constexpr Row rows[] = {{"start zookeeper [member=NAME]", "", "zookeeper-server-start.sh -daemon <zookeeper.properties>"}};
+  std::string member;
 };
 struct ControllerAdd {
   static constexpr Sort sort = Sort::act;

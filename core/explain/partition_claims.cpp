@@ -185,7 +185,7 @@ void add_quorum_claims(const ClaimEvidence& evidence, Claims& claims) {
   Claim side{.kind = ClaimKind::quorum_side, .names = quorum_side_of(snapshot)};
   if (side.names.empty()) return;
   for (const api::LinkView& link : snapshot.links)
-    if (link.cut && (link.from.kind == NodeKind::controller || link.from.kind == NodeKind::broker))
+    if ((link.cut || link.loss >= 1) && (link.from.kind == NodeKind::controller || link.from.kind == NodeKind::broker))
       side.causes.push_back(link.event);
   side.causes = evidence.roots_of(std::move(side.causes));
   claims.push_back(std::move(side));

@@ -182,7 +182,7 @@ class Hash : public ValueHash<Hash> {
   HW_FIELDS(ProduceContext, items, acks)
   HW_FIELDS(ProduceContext::Item, topic, part, tp, error, text, faults, batch, count, idempotent, append_ms)
   HW_FIELDS(Producer, index, name, topic, running, one_shot, real, software, connections, started, given, settings, net,
-            partitions, active, unparked, parked, random, next_number, made, pace_from, paced, blocked_since, sticky, sticky_bytes, buffered, producer_id,
+            partitions, active, unparked, parked, random, next_number, made, pace_from, paced, blocked_since, extra_sends, sticky, sticky_bytes, buffered, producer_id,
             producer_epoch, init_not_before, transaction, last_error, last_error_text, last_error_at, event, error_event, told_acked,
             told_failed, failures, wake, tool)
   HW_FIELDS(ProducerBatch, id, numbers, size_bytes, memory, created, first_send, later_sends, closed, settings, sealed, sequence_reset, attempts, not_before,
@@ -272,7 +272,7 @@ class Hash : public ValueHash<Hash> {
   HW_FIELDS(ToldBroker, to, session, told, telling, corr, step)
   HW_FIELDS(HostedController, epoch, session, ready, rebalance, tell_isr, retry, wake, upto, brokers)
   HW_FIELDS(ZookeeperSession, broker, alive, incarnation, epoch, ended, event, hosted)
-  HW_FIELDS(Zookeeper, exists, runs, sessions, writes, controller, epoch, unheard, event, inbox, random)
+  HW_FIELDS(Zookeeper, exists, runs, stopped_members, sessions, writes, controller, epoch, unheard, event, inbox, random)
   HW_FIELDS(Quorum, controllers, active, epoch, in_force, event, since, random)
   HW_FIELDS(msg::Produce, acks, timeout, transactional_id, version, parts)
   HW_FIELDS(msg::ProduceAnswer, parts)

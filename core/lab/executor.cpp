@@ -10,6 +10,7 @@
 #include "core/base/search.h"
 #include "core/base/secrets.h"
 #include "core/cluster/settings/rules.h"
+#include "core/console/lines/parse_line.h"
 #include "core/lab/allowed_settings.h"
 #include "core/lab/host.h"
 #include "core/lab/shared.h"
@@ -37,6 +38,15 @@ void answer_as_own(Command& command) {
   if (auto* list = get_if<cmd::ReassignList>(&command)) list->as_tool = false;
 }
 
+/// The real brokers run a line of kafka-reassign-partitions as its commands, so the simulation does not use its terminal either.
+std::vector<Command> without_terminal(const scenario::ScenarioStep& step) {
+  if (!holds_alternative<cmd::Terminal>(step.commands.front())) return step.commands;
+  const Result<scenario::ToolCall> call = scenario::parse_tool_call(step.text);
+  if (!call) return step.commands;
+  const Command& first = call.value().commands.front();
+  return holds_alternative<cmd::Reassign>(first) || holds_alternative<cmd::ReassignList>(first) ? call.value().commands : step.commands;
+}
+
 }  // namespace
 
 LabExecutor::LabExecutor(std::string kafka, bool both, std::ostream& errors) : kafka_(std::move(kafka)), errors_(errors) {
@@ -49,9 +59,9 @@ scenario::Answer LabExecutor::execute(const scenario::ScenarioStep& step) {
     alone.output = without_chance(std::move(alone.output));
     return alone;
   }
-  const Command& first = step.commands.front();
+  std::vector<Command> simulated = without_terminal(step);
+  const Command first = simulated.front();
   comparison_.follow(first);
-  std::vector<Command> simulated = step.commands;
   answer_as_own(simulated.front());
   if (auto* made = get_if<cmd::CreateCluster>(&simulated.front()); made != nullptr)
     if (const Result<Release> release = find_release(kafka_); release.ok()) made->preset = preset_beside(release.value().version, made->preset);

@@ -93,12 +93,16 @@ std::string rack_meeting_min_isr(const std::vector<std::string>& racks_of_replic
   return {};
 }
 
-std::string reassignment_json(const std::vector<cmd::Reassign>& moves, std::size_t from, std::size_t most) {
+std::string reassignment_json(const std::vector<cmd::Reassign>& moves, std::size_t from, std::size_t most,
+                              const std::function<std::string(const cmd::PartitionName&, BrokerId)>& log_dir) {
   std::string out = "{\"version\":1,\"partitions\":[";
   for (std::size_t i = from; i < moves.size() && i - from < most; ++i) {
-    const std::vector<std::string> dirs(moves[i].replicas.size(), "\"any\"");
+    std::vector<std::string> dirs;
     std::vector<std::int32_t> ids;
-    for (const BrokerId id : moves[i].replicas) ids.push_back(id.v);
+    for (const BrokerId id : moves[i].replicas) {
+      ids.push_back(id.v);
+      dirs.push_back(log_dir ? json_text(nlohmann::json(log_dir(moves[i].partition, id))) : "\"any\"");
+    }
     out += fmt::format("{}{{\"topic\":{},\"partition\":{},\"replicas\":[{}],\"log_dirs\":[{}]}}", i == from ? "" : ",",
                        json_text(nlohmann::json(moves[i].partition.topic)), moves[i].partition.partition, fmt::join(ids, ","),
                        fmt::join(dirs, ","));

@@ -57,7 +57,9 @@ class ReplicaPlanner {
 /// empty if there is none, and if min ISR is 1, which asks for no second copy anywhere.
 std::string rack_meeting_min_isr(const std::vector<std::string>& racks_of_replicas, std::int64_t min_isr);
 
-/// As kafka-reassign-partitions reads it, from the move `from` on, at most `most` of them.
-std::string reassignment_json(const std::vector<cmd::Reassign>& moves, std::size_t from = 0, std::size_t most = SIZE_MAX);
+/// As kafka-reassign-partitions reads it, from the move `from` on, at most `most` of them. Without `log_dir`, every
+/// directory is "any".
+std::string reassignment_json(const std::vector<cmd::Reassign>& moves, std::size_t from = 0, std::size_t most = SIZE_MAX,
+                              const std::function<std::string(const cmd::PartitionName&, BrokerId)>& log_dir = {});
 
 }  // namespace hw::api

@@ -26,7 +26,7 @@ std::optional<Time> Links::arrival(NodeId from, NodeId to, Time now) {
   auto it = faults_.find({from, to});
   if (it == faults_.end()) return now + base;
   LinkFault& fault = it->second;
-  if (fault.cut) return std::nullopt;
+  if (blocks(fault)) return std::nullopt;
   if (fault.is_plain(now + base)) return now + base;
   Duration takes = base + fault.delay;
   if (fault.jitter.us > 0) takes = takes + micros(static_cast<std::int64_t>(fault.random.below(static_cast<std::uint64_t>(fault.jitter.us) + 1)));
@@ -51,7 +51,7 @@ LinkFault& Links::fault(NodeId from, NodeId to) {
 
 bool Links::is_cut(NodeId from, NodeId to) const {
   auto it = faults_.find({from, to});
-  return it != faults_.end() && it->second.cut;
+  return it != faults_.end() && blocks(it->second);
 }
 
 void Links::heal(NodeId from, NodeId to) {

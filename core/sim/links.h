@@ -26,12 +26,15 @@ class Links {
  public:
   using Key = std::pair<NodeId, NodeId>;
 
-  explicit Links(Duration base = millis(1), std::uint64_t seed = 1) : base_(base), seed_(seed) {}
+  explicit Links(Duration base = millis(1), std::uint64_t seed = 1, bool total_loss_delivers = false)
+      : base_(base), seed_(seed), total_loss_delivers_(total_loss_delivers) {}
 
   /// When a message sent now arrives; nothing if the link is cut.
   std::optional<Time> arrival(NodeId from, NodeId to, Time now);
   /// To be changed; a link that had none gets one that does nothing yet.
   LinkFault& fault(NodeId from, NodeId to);
+  /// Whether nothing passes. A link that loses every packet holds its messages as a cut does.
+  bool blocks(const LinkFault& fault) const { return fault.cut || (fault.loss >= 1 && !total_loss_delivers_); }
   bool is_cut(NodeId from, NodeId to) const;
   /// Whether what is sent from now on takes base() and nothing else.
   bool is_plain(NodeId from, NodeId to, Time now) const;
@@ -50,6 +53,7 @@ class Links {
   std::uint64_t faulty_senders_ = 0;
   Duration base_;
   std::uint64_t seed_;
+  bool total_loss_delivers_;
   std::map<Key, LinkFault> faults_;
 };
 

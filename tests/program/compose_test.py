@@ -361,9 +361,9 @@ class Containers(Case):
         services = with_zookeeper(members=3)
         self.assertEqual(self.actions(services, "docker compose stop zoo1", "docker stop zoo1"), [])
         lines = ("docker stop zoo1", "docker exec lab-zoo2-1 zkServer.sh stop", "docker stop zoo3", "docker start zoo1")
-        self.assertEqual(self.actions(services, *lines), ["stop zookeeper"])
-        self.assertEqual(self.actions(services, *lines, "docker compose up -d"), ["stop zookeeper", "start zookeeper"])
-        self.assertEqual(self.actions(services, "stop zookeeper", "docker start zoo1 zoo2"), ["start zookeeper"])
+        self.assertEqual(self.actions(services, *lines), ["stop zookeeper member=zoo2"])
+        self.assertEqual(self.actions(services, *lines, "docker compose up -d")[1:], ["start zookeeper member=zoo2"])
+        self.assertEqual(self.actions(services, "stop zookeeper", "docker start zoo1 zoo2"), ["start zookeeper member=zoo2"])
         self.assertIn("docker stop zoo1, docker stop zoo2", self.play(services, "docker stop zookeeper"))
 
     def test_up_starts_what_a_service_depends_on_and_skips_other_services(self):

@@ -46,7 +46,7 @@ TABLES: dict[str, list[tuple[str, ...]]] = {
     "console": [
         ("Item", "Maximum"),
         ("Text in the window's input line", "{ui/docks/console_panel.cpp kPasteCharactersMax count} characters"),
-        ("Command, with its here-document", "{core/console/lines/parse_line.cpp kLongest bytes}"),
+        ("Command, with its here-document", "{core/console/lines/parse_line.cpp kLongestLine bytes}"),
         ("Programs that one line runs", "{core/console/shell/shell_limits.h kCommandsMax count}"),
         ("Words of one program or loop", "{core/console/shell/shell_limits.h kWordsMax count}"),
         ("Word or variable", "{core/console/shell/shell_limits.h kWordBytesMax bytes}"),
@@ -132,7 +132,7 @@ TABLES: dict[str, list[tuple[str, ...]]] = {
         (
             "Scenario lines",
             "{core/scenario/play/expected_output.h kMaxScenarioLines count} lines of "
-            "{core/console/lines/parse_line.cpp kLongest bytes}, or "
+            "{core/console/lines/parse_line.cpp kLongestLine bytes}, or "
             "{core/console/lines/parse_line.cpp kLongestTopicCreate bytes} for `topic create`",
         ),
         (

@@ -207,7 +207,7 @@ class Spellings(InAFolder):
         )
 
     def test_text_before_a_kafka_command_is_named(self):
-        self.assert_refused(self.play(SETUP + "ssh node1 kafka-topics.sh --list"), "remove the text before it")
+        self.assert_refused(self.play(SETUP + "1. kafka-topics.sh --list"), "remove the text before it")
 
     def test_half_a_command_is_refused(self):
         for rest in ("", "\n", "\n\n --if-not-exists\n", "\n# note\n", "\n----\nCreated topic u.\n"):

@@ -152,7 +152,7 @@ class Files(InAFolder):
     def test_scenario_lines(self):
         lines = constant("core/scenario/play/expected_output.h", "kMaxScenarioLines")
         self.refuses(f"{lines} lines", "play", self.write("\n" * lines + "cluster brokers=3\n"))
-        length = constant("core/console/lines/parse_line.cpp", "kLongest")
+        length = constant("core/console/lines/parse_line.cpp", "kLongestLine")
         self.refuses(length, "play", self.write("cluster brokers=3\nfind " + "x" * length + "\n"))
 
     def test_link(self):

@@ -220,7 +220,14 @@ class Pasted(Played):
     def test_the_echo_of_cmd_exe_prints_its_quotes(self):
         write = " | kafka-console-producer.bat --topic t"
         self.assertEqual('{"id": 2}\nplain', self.output(f'echo {{"id": 2}}{write}\necho "plain"{write}' + READ))
-        self.assertEqual('"quoted"', self.output('set A=1\necho "quoted"'))
+        self.assertEqual('"quoted"', self.output('set A=1\n@echo "quoted"'))
+        self.assertEqual('"1"', self.output('set AB=1\necho "%AB%"'))
+
+    def test_set_does_not_silently_change_an_echo_of_bash(self):
+        self.assertEqual("x", self.output('set A=1\necho "x"'))
+        done = self.play('set A=1\necho {"id": 2}')
+        self.assertIn('{"id": 2}', done.stdout)
+        self.assertIn("warning: echo keeps its quotes as in cmd.exe", done.stderr)
 
     def test_powershell(self):
         script = [

@@ -1,6 +1,6 @@
 // Time stands still before what matters, long waits are skipped, and one record's way is shown step by step: with the engine, by a clock of
 // its own.
-#include <gtest/gtest.h>
+#include <gmock/gmock.h>
 
 #include <algorithm>
 
@@ -138,6 +138,13 @@ TEST(RecordWay, OfAcksAllTheAnswerComesLast) {
   EXPECT_EQ(way[0], "the record is in flight to broker 0, the leader of t-0");
   EXPECT_EQ(way[1], "broker 0 appended the record at offset 61");
   EXPECT_EQ(way.back(), "acks=all: all in-sync replicas have the record, and the producer gets an acknowledgement");
+}
+
+TEST(RecordWay, AQueuedRecordIsFollowedFromTheStartOfItsProducer) {
+  scenario::Session session = cluster("cluster brokers=3\ntopic create t assignment=0:1:2\nproducer start p topic=t rate=1/s\n");
+  ASSERT_TRUE(session.begin(cmd::ProducerQueue{"p"}, nullptr).ok);
+  const std::vector<std::string> way = steps_of(history::record_way(session.cluster(), ProducerIndex{0}));
+  EXPECT_THAT(way, testing::Contains("broker 0 appended the record at offset 1"));
 }
 
 TEST(RecordWay, OfAcks0And1ItStandsWhereItStands) {

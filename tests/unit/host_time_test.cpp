@@ -144,6 +144,15 @@ TEST(HostTime, WhatIfIsAboutWhatIsShown) {
   desk.until([&](const api::Snapshot& s) { return s.paused && offline_if_0_died(s) >= 0; });
 }
 
+TEST(HostTime, UndoStartsAStoppedZookeeperMember) {
+  Desk desk;
+  desk.run("cluster ids=1 preset=2.8 services=z1:zookeeper,z2:zookeeper,z3:zookeeper");
+  desk.run("advance 1s");
+  EXPECT_THAT(desk.run("docker stop z1").output, HasSubstr("2 of 3 members"));
+  desk.core().undo();
+  EXPECT_THAT(desk.run("docker stop z2").output, HasSubstr("has a quorum, with 2 of 3 members"));
+}
+
 TEST(HostTime, MomentsOfOneInstantAreToldApart) {
   Desk desk;
   const api::Moment calm = desk.run("advance 5s").moment;

@@ -20,6 +20,15 @@ std::string ours(const std::string& line) {
   return out;
 }
 
+/// The same for an attached cluster. A simulation runs kafka-reassign-partitions in its terminal.
+std::string tool_commands(const std::string& line) {
+  const Result<ToolCall> call = parse_tool_call(line);
+  if (!call.ok()) return "error: " + call.error().text;
+  std::string out;
+  for (const Command& command : call.value().commands) out += (out.empty() ? "" : " ; ") + format_command(command);
+  return out;
+}
+
 TEST(KafkaTools, Topics) {
   EXPECT_EQ(ours(
       "kafka-topics.sh --bootstrap-server localhost:9092 --create --topic test_repli --partitions 6 --replication-factor 3"),
@@ -63,9 +72,9 @@ TEST(KafkaTools, OtherTools) {
   EXPECT_EQ(ours("kafka-consumer-groups.sh --list"), "groups");
   const std::string plan =
       R"('{"version":1,"partitions":[{"topic":"reas","partition":0,"replicas":[2,3]},{"topic":"reas","partition":1,"replicas":[3,1]}]}')";
-  EXPECT_EQ(ours("kt reassign --reassignment-json " + plan + " --execute --throttle 3000000"),
+  EXPECT_EQ(tool_commands("kt reassign --reassignment-json " + plan + " --execute --throttle 3000000"),
             "reassign reas-0 replicas=2,3 alive=1,2,3 throttle=3000000 ; reassign reas-1 replicas=3,1 alive=1,2,3 throttle=3000000");
-  EXPECT_EQ(ours("kafka-reassign-partitions.sh --reassignment-json " + plan + " --cancel"),
+  EXPECT_EQ(tool_commands("kafka-reassign-partitions.sh --reassignment-json " + plan + " --cancel"),
             "reassign cancel reas-0 ; reassign cancel reas-1");
   EXPECT_EQ(ours("kt reassign --list"), "reassign list");
 }
@@ -136,7 +145,7 @@ TEST(KafkaTools, ToolLinesOfToolsReadBackAsTheCommand) {
                            "configs topic t", "configs broker", "configs broker default", "configs broker 1"}) {
     const Result<Command> command = parse_command(line);
     ASSERT_TRUE(command.ok()) << line << command.error().text;
-    EXPECT_EQ(ours(tool_line(command.value())), line);
+    EXPECT_EQ((holds_alternative<cmd::Reassign>(command.value()) ? tool_commands : ours)(tool_line(command.value())), line);
   }
 }
 
@@ -200,7 +209,7 @@ TEST(KafkaTools, OneLineIsOneCallOfTheTool) {
             "--add-config 'a=localhost:9092,c=[2,3]' --delete-config b");
   const std::string plan = R"(kt reassign --execute --reassignment-json )"
                            R"('{"partitions":[{"topic":"t","partition":0,"replicas":[2]},{"topic":"u","partition":1,"replicas":[3]}]}')";
-  EXPECT_EQ(ours(tool_lines(parse_line(plan).value())), ours(plan));
+  EXPECT_EQ(tool_commands(tool_lines(parse_tool_call(plan).value().commands)), tool_commands(plan));
 }
 
 }  // namespace scenario_tools_test

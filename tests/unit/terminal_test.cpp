@@ -58,6 +58,12 @@ TEST_F(TerminalLines, TypedLinesAreKeptAsTheyAre) {
   EXPECT_THAT(paste(">late"), HasSubstr("error: No console producer"));
 }
 
+TEST_F(TerminalLines, ARefusedLineDoesNotChangeTheRestOfAPaste) {
+  for (const std::string refused : {"python3 - <<'PY'\nfor n in range(3):\n    print(n)\nPY", "kafka-console-producer.sh --version",
+                                    "kafka-console-producer.sh --topic t --no-such-option"})
+    EXPECT_EQ(paste("unset N\n" + refused + "\nN=5\nadvance 1s\necho $N"), "5") << refused;
+}
+
 TEST_F(TerminalLines, TextIsMadeAndFilteredAsInAShell) {
   for (const auto& [line, output] : std::initializer_list<std::pair<const char*, const char*>>{
            {R"(printf 'k%02d:%s\n' 1 a 2 b)", "k01:a\nk02:b"},

@@ -155,7 +155,9 @@ Producer* find(World& world, const std::string& name) {
 }
 const Producer* find(const World& world, const std::string& name) { return find(const_cast<World&>(world), name); }
 
-bool busy(const World&, const Producer& p) { return (p.one_shot && make_more(p)) || p.transaction.open || has_batches(p); }
+bool busy(const World&, const Producer& p) {
+  return (p.one_shot && make_more(p)) || p.transaction.open || has_batches(p) || !p.extra_sends.empty();
+}
 
 void wake_now(World& world, Producer& p) { wake_at(world, p, world.now()); }
 
@@ -265,11 +267,11 @@ Status queue_record(World& world, const std::string& name) {
   Producer* p = find(world, name);
   if (Status ok = client::check_runs(p, name, kRefusals, "producer.error.send_as_real_client"_msg); !ok) return ok;
   if (p->one_shot) return refused(Text::of("producer.error.name_used_by_produce"_msg, name));
-  const std::int32_t partition = make_extra_record(world, *p);
-  if (partition < 0) return refused(Text::of("producer.error.cannot_queue"_msg, name));
+  const std::optional<std::int32_t> partition = make_extra_record(world, *p);
+  if (!partition) return refused(Text::of("producer.error.cannot_queue"_msg, name));
   Event e{.kind = EventKind::command, .count = 1, .title = "producer.sending"_msg, .reason = EventReason::records_requested};
   e.client = p->index;
-  e.args = {p->name, "1", partition_name(*p, partition)};
+  e.args = {p->name, "1", partition_name(*p, *partition)};
   report(world, std::move(e));
   wake_now(world, *p);
   return Done{};

@@ -1,6 +1,7 @@
 // What the files of the producer share.
 #pragma once
 
+#include <optional>
 #include <string>
 
 #include "core/cluster/clients/client_network.h"
@@ -37,8 +38,9 @@ inline Time expiry_of(const ProducerBatch& b) { return b.created + b.settings->d
 Time next_record(const Producer& p);
 /// Makes what is due and can be placed into batches.
 void make_records(World& world, Producer& p);
-/// Places one record that counts for neither the rate nor the count. Returns its partition, or -1 if send() would not return.
-std::int32_t make_extra_record(World& world, Producer& p);
+/// Makes one record that counts for neither the rate nor the count. Returns its partition, -1 while it waits for the topic's
+/// metadata, or nothing if the producer cannot take it.
+std::optional<std::int32_t> make_extra_record(World& world, Producer& p);
 /// When make_records has something to do next.
 Time next_making(const World& world, const Producer& p);
 

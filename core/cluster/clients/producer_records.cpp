@@ -134,8 +134,7 @@ Time next_record(const Producer& p) {
   return us < 9e17 ? p.pace_from + micros(static_cast<std::int64_t>(us)) : kNever;
 }
 
-void make_records(World& world, Producer& p) {
-  if (p.transaction.end != ProducerTransaction::End::none) return;  // commitTransaction() returns when it is over
+static void make_due_records(World& world, Producer& p) {
   while (next_record(p) <= world.now()) {
     const std::int64_t bytes = estimated_bytes(*p.settings, p.next_number);
     if (bytes > p.settings->max_request_size) {
@@ -162,21 +161,53 @@ void make_records(World& world, Producer& p) {
   p.blocked_since = kNever;
 }
 
-std::int32_t make_extra_record(World& world, Producer& p) {
+/// They follow the records that were due, and fail after max.block.ms as those do.
+static void make_waiting_extra_records(World& world, Producer& p) {
+  for (; !p.extra_sends.empty(); ++p.next_number) {
+    const Time called = p.extra_sends.front();
+    const std::string why = buffer_full(p) ? buffer_full_text(p) : blocked(p);
+    if (!why.empty() && world.now() < called + p.settings->max_block) return;
+    p.extra_sends.erase(p.extra_sends.begin());
+    if (why.empty()) {
+      const Time blocked_since = std::exchange(p.blocked_since, called);
+      append(world, p, choose_partition(world, p));
+      p.blocked_since = blocked_since;
+    } else {
+      fail_unbatched(world, p, 1, ErrorCode::REQUEST_TIMED_OUT, why);
+    }
+  }
+}
+
+void make_records(World& world, Producer& p) {
+  if (p.transaction.end != ProducerTransaction::End::none) return;  // commitTransaction() returns when it is over
+  make_due_records(world, p);
+  make_waiting_extra_records(world, p);
+}
+
+std::optional<std::int32_t> make_extra_record(World& world, Producer& p) {
   const bool is_in_call = p.blocked_since != kNever || p.transaction.end != ProducerTransaction::End::none;
   const bool is_too_large = estimated_bytes(*p.settings, p.next_number) > p.settings->max_request_size;
-  if (is_in_call || is_too_large || !blocked(p).empty() || buffer_full(p)) return -1;
+  if (!is_too_large && !blocked(p).empty()) {
+    p.extra_sends.push_back(world.now());
+    return -1;
+  }
+  if (is_in_call || is_too_large || buffer_full(p)) return std::nullopt;
   const std::int32_t partition = choose_partition(world, p);
   append(world, p, partition);
   ++p.next_number;
   return partition;
 }
 
-Time next_making(const World& world, const Producer& p) {
+static Time next_due_making(const World& world, const Producer& p) {
   const Time due = next_record(p);
-  if (due == kNever || p.transaction.end != ProducerTransaction::End::none) return kNever;
+  if (due == kNever) return kNever;
   if (due <= world.now()) return block_deadline(world, p);  // blocked: what frees it is a message, or its time is over
   return p.settings->rate > 1000 && p.is_paced() ? std::max(due, world.now() + kFinestPace) : due;
+}
+
+Time next_making(const World& world, const Producer& p) {
+  if (p.transaction.end != ProducerTransaction::End::none) return kNever;
+  return std::min(next_due_making(world, p), p.extra_sends.empty() ? kNever : p.extra_sends.front() + p.settings->max_block);
 }
 
 }  // namespace hw::producer

@@ -106,6 +106,7 @@ struct Producer {
   Time pace_from;                       // records are due at pace_from + n / rate
   std::int64_t paced = 0;               // n of the next one
   Time blocked_since = kNever;          // The call of send() that waits for metadata or memory.
+  std::vector<Time> extra_sends;        // The calls of `producer queue` that wait for metadata, oldest first.
   std::int32_t sticky = -1;             // partition of records without a key
   std::int64_t sticky_bytes = 0;
   std::int64_t buffered = 0;            // bytes of buffer.memory in use

@@ -1,6 +1,7 @@
 // ZooKeeper as one box, and the brokers of which one is the controller. Values; changed by core/cluster/zookeeper.
 #pragma once
 
+#include <string>
 #include <vector>
 
 #include "core/base/random.h"
@@ -42,6 +43,7 @@ struct ZookeeperSession {
 struct Zookeeper {
   bool exists = false;
   bool runs = true;
+  std::vector<std::string> stopped_members;  // Names of services. `runs` is true while they are a minority.
   std::vector<ZookeeperSession> sessions;  // by place of the broker
   std::int64_t writes = 0;          // numbers sessions
   BrokerId controller{-1};          // the node /controller; -1: there is none

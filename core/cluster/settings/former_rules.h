@@ -61,6 +61,7 @@ enum class FormerRule : int {  // NOLINT(performance-enum-size): the list grows 
   share_key_with_member,
   untrimmed_rack,
   repacked_size,
+  total_loss_delivers,
   count
 };
 
@@ -176,6 +177,8 @@ inline constexpr auto kFormerRules = std::to_array<FormerRuleRow>({
     {FormerRule::untrimmed_rack, "untrimmed-rack", "0.5"},
     // After compaction, a compressed batch has the size that the installed version of its codec gives it.
     {FormerRule::repacked_size, "repacked-size", "0.6"},
+    // A link that loses every packet still delivers each message, after six retransmissions.
+    {FormerRule::total_loss_delivers, "total-loss-delivers", "0.7"},
 });
 
 static_assert(

@@ -147,6 +147,7 @@ bool tools_have(const Preset& preset, ToolTrait trait) {
     case ToolTrait::groups_tool_in_java: return version >= KafkaVersion{3, 8};
     case ToolTrait::quorum_directories: return version >= KafkaVersion{3, 9};
     case ToolTrait::fourth_generation: return version >= KafkaVersion{4, 0};
+    case ToolTrait::rollback_names_log_dirs:
     case ToolTrait::offsets_resetter: return version >= KafkaVersion{4, 2};
   }
   return false;

@@ -31,6 +31,8 @@ enum class ToolTrait : std::uint8_t {
   fourth_generation,
   /// A reset of offsets goes through GroupOffsetsResetter, which fits its columns to the names.
   offsets_resetter,
+  /// The rollback plan of kafka-reassign-partitions names each replica's log directory. 4.4.0 does, and 4.1.2 does not.
+  rollback_names_log_dirs,
 };
 
 bool tools_have(const Preset& preset, ToolTrait trait);

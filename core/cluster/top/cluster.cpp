@@ -220,7 +220,7 @@ Result<Cluster> Cluster::create(const cmd::CreateCluster& how) {
   if (!preset->has(Rule::kraft)) world.config.heartbeat_interval = world.config.session_timeout / 3;
   if (world.config.heartbeat_interval >= world.config.session_timeout)
     return bad("cluster.error.heartbeat_not_below_session_timeout"_msg);
-  world.links = sim::Links{world.config.link_delay, how.seed};
+  world.links = sim::Links{world.config.link_delay, how.seed, world.preset.has(FormerRule::total_loss_delivers)};
   // ELR needs one min ISR for the whole cluster, so Kafka writes it down as a dynamic default (golden a-create-topic).
   if (world.preset.has(Rule::elr)) world.meta.dynamic_defaults[setting::kMinIsr] = std::to_string(world.config.min_isr);
   for (std::size_t i = 0; i < how.ids.size(); ++i) {

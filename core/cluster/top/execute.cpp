@@ -24,6 +24,7 @@
 #include "core/cluster/replica/idle.h"
 #include "core/cluster/replica/log_dirs.h"
 #include "core/cluster/replica/replica.h"
+#include "core/cluster/settings/former_rules.h"
 #include "core/cluster/top/cluster.h"
 #include "core/cluster/top/named.h"
 #include "core/cluster/top/operations.h"
@@ -136,8 +137,8 @@ class Execute {
   Ok operator()(const cmd::RackAction& c) { return from(racks::act(world_, c)); }
   Ok operator()(const cmd::RollingRestart& c) { return from(operations::restart(world_, c)); }
   Ok operator()(const cmd::Balance& c) { return said_by(operations::balance(world_, c)); }
-  Ok operator()(const cmd::ZookeeperStop&) { return from(zookeeper::act(world_, false)); }
-  Ok operator()(const cmd::ZookeeperStart&) { return from(zookeeper::act(world_, true)); }
+  Ok operator()(const cmd::ZookeeperStop& c) { return from(zookeeper::act(world_, false, c.member)); }
+  Ok operator()(const cmd::ZookeeperStart& c) { return from(zookeeper::act(world_, true, c.member)); }
   Ok operator()(const cmd::ControllerAdd& c) { return from(quorum::add(world_, c.controller, c.as != "observer")); }
   Ok operator()(const cmd::ControllerRemove& c) { return said_by(quorum::remove(world_, c.controller)); }
   Ok operator()(const cmd::BrokerAdd& c) { return from(broker::join(world_, c.broker, c.rack)); }
@@ -373,10 +374,14 @@ class Execute {
       if (Status fine = check_node(world_, n); !fine) return fine.error();
     if (a == b) return refuse("link.error.same_node"_msg);
     wake_between(world_, a, b);
-    f(world_.links.fault(a, b));
+    const bool was_blocked = world_.links.is_cut(a, b);
+    sim::LinkFault& fault = world_.links.fault(a, b);
+    f(fault);
     // Only a cut has no value.
-    const EventReason reason = value.empty() ? EventReason::unspecified : EventReason::slowdown;
-    report_link_change(world_, a, b, title, {node_name(world_, a), node_name(world_, b), std::move(value)}, reason);
+    const bool loses_all = title == "link.packet_loss_set"_msg && fault.loss >= 1 && !world_.preset.has(FormerRule::total_loss_delivers);
+    report_link_change(world_, a, b, title, {node_name(world_, a), node_name(world_, b), std::move(value)},
+                       value.empty() || loses_all ? EventReason::unspecified : EventReason::slowdown);
+    if (was_blocked && !world_.links.is_cut(a, b)) release_held(world_);
     return said("");
   }
 

@@ -12,7 +12,7 @@ void add_link(const World& world, NodeId from, NodeId to, explain::FollowerCondi
   const auto link = world.links.faults().find({from, to});
   if (link == world.links.faults().end() || link->second.healthy() || !causes::link_is_faulty(world, from, to)) return;
   conditions.link_faulty = true;
-  conditions.link_cut = conditions.link_cut || link->second.cut;
+  conditions.link_cut = conditions.link_cut || world.links.blocks(link->second);
   conditions.link_delay = conditions.link_delay + link->second.delay + link->second.jitter;
 }
 

@@ -3,7 +3,9 @@
 #include <utility>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
+#include "core/base/search.h"
 #include "core/base/words.h"
 #include "core/cluster/controller/controller.h"
 #include "core/cluster/world/causes.h"
@@ -183,14 +185,35 @@ void expire_sessions(World& world) {
   controller::schedule_fence_check(world);
 }
 
-Status act(World& world, bool start) {
+Status act(World& world, bool start, const std::string& member) {
   Zookeeper& z = world.zookeeper;
   const auto refused = [](Text text) { return Error{ErrorCode::INVALID_REQUEST, text}; };
   if (!z.exists) return refused("zookeeper.error.not_in_cluster"_msg);
-  if (z.runs == start) return refused(start ? "zookeeper.error.already_running"_msg : "zookeeper.error.not_running"_msg);
+  std::vector<std::string> members;
+  for (const cmd::Service& service : world.made_by->services)
+    if (service.kind == cmd::Service::Kind::zookeeper) members.push_back(service.name);
+  if (!member.empty() && !is_among(members, member)) return refused(Text::of("zookeeper.error.unknown_member"_msg, member));
+  std::vector<std::string> changed = member.empty() ? members : std::vector{member};
+  std::erase_if(changed, [&](const std::string& name) { return is_among(z.stopped_members, name) != start; });
+  if (changed.empty() && !member.empty())
+    return refused(Text::of(start ? "zookeeper.error.member_running"_msg : "zookeeper.error.member_stopped"_msg, member));
+  if (changed.empty() && z.runs == start) return refused(start ? "zookeeper.error.already_running"_msg : "zookeeper.error.not_running"_msg);
+  for (const std::string& name : changed) {
+    if (start) std::erase(z.stopped_members, name);
+    else z.stopped_members.push_back(name);
+  }
+  const bool has_quorum = members.empty() ? start : 2 * z.stopped_members.size() < members.size();
+  const Texts args{fmt::format("{}", fmt::join(changed, ", ")), std::to_string(members.size() - z.stopped_members.size()),
+                   std::to_string(members.size())};
+  if (has_quorum == z.runs) {
+    report(world, EventKind::controller, start ? EventTone::good : EventTone::notice, {},
+           start ? "zookeeper.member_started"_msg : "zookeeper.member_stopped"_msg, "zookeeper.members_running"_msg, args);
+    return Done{};
+  }
   z.runs = start;
   if (!start) {
-    z.event = report(world, EventKind::controller, EventTone::loss, {}, "zookeeper.stopped"_msg, "zookeeper.stopped.by_command"_msg, {});
+    z.event = report(world, EventKind::controller, EventTone::loss, {}, "zookeeper.stopped"_msg,
+                     member.empty() ? "zookeeper.stopped.by_command"_msg : "zookeeper.members_running"_msg, member.empty() ? Texts{} : args);
     return Done{};
   }
   z.event = report(world, EventKind::controller, EventTone::good, {}, "zookeeper.restarted"_msg, "zookeeper.restarted.state_kept"_msg, {});

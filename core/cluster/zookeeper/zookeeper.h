@@ -19,8 +19,8 @@ void expire_sessions(World& world);
 Status can_decide(const World& world);
 /// Whether a broker will be the controller before long, or a session end whose broker has died.
 bool can_elect(const World& world);
-/// Stops ZooKeeper as a whole, or starts it again with all that it knew. Errors say why it would do nothing.
-Status act(World& world, bool start);
+/// Stops a member, or starts it again with all that it knew. An empty name means all. Errors say why it would do nothing.
+Status act(World& world, bool start, const std::string& member = {});
 
 /// The controller tells the brokers what is new; after every event.
 void publish(World& world);

@@ -1,6 +1,7 @@
 #include "core/console/lines/parse_line.h"
 
 #include <fmt/format.h>
+#include <re2/re2.h>
 
 #include <cstddef>
 #include <string>
@@ -17,12 +18,13 @@
 namespace hw::scenario {
 namespace {
 
+constexpr std::size_t kLongestLine = 1 << 20;
+
 /// Reads the characters of the line as they are.
 Result<std::vector<Command>> parse_exact_line(std::string_view line, PastedOptions& options) {
-  constexpr std::size_t kLongest = 1 << 20;
   // An imported topic lists the replicas of all its partitions in one line, and its export must read back.
   constexpr std::size_t kLongestTopicCreate = 16 << 20;
-  if (const std::size_t longest = line.starts_with("topic create ") ? kLongestTopicCreate : kLongest; line.size() > longest)
+  if (const std::size_t longest = line.starts_with("topic create ") ? kLongestTopicCreate : kLongestLine; line.size() > longest)
     return Error{ErrorCode::INVALID_REQUEST, english("console.error.line_too_long"_msg, line.size(), longest)};
   Result<std::vector<Word>> words = split_words(line);
   if (!words.ok()) return words.error();
@@ -78,6 +80,18 @@ Result<std::vector<Command>> parse_line(std::string_view line) {
   if (options.needs_terminal || tool_line_needs_shell(command) || (!commands.ok() && is_shell_line(command)))
     return Commands{cmd::Terminal{command}};
   return commands;
+}
+
+Result<std::vector<Command>> parse_file_line(std::string_view line) {
+  // It is one of Kafka's tools, or it has a path or an option.
+  static const RE2 kProgram(R"(^(?:kafka-[\w.-]+(?: |$)|[.~]*/[\w.]|[A-Za-z][\w./-]*(?: +[\w./:-]+){0,2} +--?[A-Za-z]))");
+  Result<Commands> commands = parse_line(line);
+  if (commands) return commands;
+  const std::string command = clean_command(line);
+  const Result<std::vector<Word>> words = split_words(command);
+  if (!words || !RE2::PartialMatch(command, kProgram) || is_continued(command) || command.size() > kLongestLine) return commands;
+  if (find_syntax(words.value().front().text) != nullptr) return commands;
+  return Commands{cmd::Terminal{command}};
 }
 
 Result<Command> parse_command(std::string_view line) {

@@ -17,6 +17,10 @@ Result<std::vector<Command>> parse_line(std::string_view line);
 /// The same, but a line of several commands, such as `stop broker 1,2`, is an error.
 Result<Command> parse_command(std::string_view line);
 
+/// The same as parse_line(), for a line of a file. Another program's line that cannot run becomes a cmd::Terminal, which refuses it
+/// in its turn, so only a mistake in one of Highwater's own commands is an error.
+Result<std::vector<Command>> parse_file_line(std::string_view line);
+
 /// The same as parse_line(), with the tool's options. It refuses what only a simulation's terminal can run.
 Result<ToolCall> parse_tool_call(std::string_view line);
 

@@ -78,8 +78,10 @@ bool is_shell_line(const std::string& line) {
   const bool is_ours = RE2::FullMatch(first, "(?i)cluster|cut|log-dirs|delete-records|transactions|pause|set");
   const bool is_own_script = first.ends_with(".sh") && find_tool(name) == nullptr && !first.starts_with("kafka-");
   const bool waits_for_jobs = RE2::FullMatch(line, R"((?s)wait *(?:[-$%;&|#\d].*)?)");
-  return is_own_script || waits_for_jobs || RE2::FullMatch(name, kProgram) || (!is_ours && !equivalent_of(name).sentence.empty()) ||
-         shell::is_windows_line(line) || RE2::PartialMatch(std::string(without_comment(line)), kSyntax);
+  const bool is_script = RE2::FullMatch(first, R"(python[\d.]*|perl|ruby|ssh)");
+  return is_script || is_own_script || waits_for_jobs || RE2::FullMatch(name, kProgram) ||
+         (!is_ours && !equivalent_of(name).sentence.empty()) || shell::is_windows_line(line) || has_here_document(line) ||
+         RE2::PartialMatch(std::string(without_comment(line)), kSyntax);
 }
 
 bool tool_line_needs_shell(const std::string& line) {

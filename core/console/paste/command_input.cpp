@@ -232,16 +232,9 @@ std::optional<std::string> after_interrupt(std::string_view line, bool at_prompt
 bool may_span_lines(const std::string& command) {
   static const RE2 kShell(
       R"(^(?:(?:cat|echo|printf|seq|for|while|until|if|case|function|export|awk|grep|head|tail|sort|uniq|wc|true|)"
-      R"(false|bash|sh|sudo|docker|docker-compose))"
+      R"(false|bash|sh|sudo|docker|docker-compose|python[\d.]*|node|perl|ruby|curl|jq|sed|ssh|kcat|kafkacat|kubectl))"
       R"((?:\s|\(\()|\w+=|\w+ *\(|[({]|\d+\.\.\d|\S*kafka-console-)|^\S*(?:kafka-|\$).*(?:<<|\|$|&&$))");
-  return RE2::PartialMatch(command, kShell);
-}
-
-bool opens_producer_prompt(const std::string& command) {
-  static const RE2 kProducer(R"([^|<]*kafka-console-producer(?:'[^']*'|"[^"]*"|<[\w:.-]+>|[^<])*)");
-  static const RE2 kMention(
-      R"((?i)^(?:#|::|(?:rem|echo|alias|set|export|which|ls|cat|vim?) |\$?\w+ ?= ?(?:"[^"]*"|'[^']*'|\S*)$))");
-  return RE2::FullMatch(command, kProducer) && !RE2::PartialMatch(command, kMention);
+  return RE2::PartialMatch(command, kShell) || has_here_document(command);
 }
 
 std::string_view without_second_prompt(std::string_view line) {
@@ -273,6 +266,11 @@ std::string clean_option_value(std::string_view value) {
   return std::string(without_outer_blanks(CommandNormalizer(without_ansi_escapes(value), false).run()));
 }
 
+bool has_here_document(const std::string& command) {
+  static const RE2 kStart(R"(^(?:[^"'#\n]|"[^"\n]*"|'[^'\n]*')*\s<<-? *['"\\]?[A-Za-z_])");
+  return has_substring(command, "<<") && RE2::PartialMatch(command, kStart);
+}
+
 bool is_continued(std::string_view command) { return ends_with_continuation(command, starts_like_kafka_tool(command)); }
 
 std::string double_quoted(std::string_view text) {
@@ -293,6 +291,14 @@ bool is_commented_command(std::string_view comment) {
   static const RE2 kCommand(R"(^# ?(?:\S*kafka-[a-z-]+(?:\.sh|\.bat)? +(?:-|\\$|\S+\.properties)|docker(?:[- ]compose)? )"
                             R"((?:stop|kill|(?:re)?start|(?:un)?pause|exec|up|down)(?: +(?:-\S+|[\w.-]*[\d_-][\w.-]*)|$)))");
   return RE2::PartialMatch({comment.data(), comment.size()}, kCommand);
+}
+
+bool opens_producer_prompt(const std::string& command) {
+  static const RE2 kProducer(R"([^|<]*kafka-console-producer(?:'[^']*'|"[^"]*"|<[\w:.-]+>|[^<])*)");
+  static const RE2 kMention(
+      R"((?i)^(?:#|::|(?:rem|echo|alias|set|export|which|ls|cat|vim?) |\$?\w+ ?= ?(?:"[^"]*"|'[^']*'|\S*)$))");
+  static const RE2 kEndsAtOnce(R"(kafka-console-producer\S* (?:[^;&|]* )?--(?:version|help)(?:$|[\s;&|'")]))");
+  return RE2::FullMatch(command, kProducer) && !RE2::PartialMatch(command, kMention) && !RE2::PartialMatch(command, kEndsAtOnce);
 }
 
 std::optional<std::string> CommandJoiner::add(std::string_view line) {

@@ -26,6 +26,9 @@ std::string_view without_comment(std::string_view command);
 /// it counts only after a blank, because a name may end with it.
 bool is_continued(std::string_view command);
 
+/// Whether the first line of a command begins a here-document, whatever its program is.
+bool has_here_document(const std::string& command);
+
 /// The text in double quotes, as both a shell and our commands read it.
 std::string double_quoted(std::string_view text);
 
@@ -34,6 +37,9 @@ std::string awaited_input(const std::string& command);
 
 /// Whether a comment is a command of Kafka or docker, so that its # may be the prompt of a root shell.
 bool is_commented_command(std::string_view comment);
+
+/// Whether the command starts a console producer that reads the next lines.
+bool opens_producer_prompt(const std::string& command);
 
 /// Joins continued lines. A command that breaks off keeps its continuation character, so the parser refuses it.
 /// From the start of a console producer to ^C, a line is a record, and becomes `terminal ">TEXT"`. The exceptions are the lines

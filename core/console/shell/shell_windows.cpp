@@ -101,6 +101,11 @@ std::string with_bash_loops(const std::string& line) {
   return with_printed_values(line);
 }
 
+bool has_sign_of_cmd(const std::string& line) {
+  static const RE2 kSign(R"((?i)^@|%[a-z_]\w+%|\.bat\b|> *nul\b|\| *findstr\b)");
+  return RE2::PartialMatch(line, kSign);
+}
+
 /// The echo of cmd.exe prints its quotes. PowerShell also runs batch files, but there a text begins with its quote.
 std::string with_literal_echo(const std::string& line, bool is_cmd) {
   static const RE2 kEcho(R"re((?i)echo +((?:[^"|>&]|"[^"]*")*?) *([|>&].*)?)re");
@@ -109,6 +114,12 @@ std::string with_literal_echo(const std::string& line, bool is_cmd) {
   if (!RE2::FullMatch(line, kEcho, &text, &rest) || text.find_first_of("\"'") == std::string::npos) return line;
   const bool feeds_batch_file = RE2::PartialMatch(rest, R"((?i)\.bat\b)") && text.find_first_of("\"'") > 0;
   return (is_cmd || feeds_batch_file) && !has_substring(text, "$") ? "echo " + shell_word(text, "") + ' ' + rest : line;
+}
+
+/// After a `set`, a line may still be one of bash. Its text then begins with a quote, and nothing in it belongs to cmd.exe.
+bool is_echo_of_cmd(const std::string& line, const std::set<std::string>& names) {
+  static const RE2 kQuotedText(R"((?i)^echo +(?:-[neE]+ +)?["'])");
+  return !names.empty() && (has_sign_of_cmd(line) || !RE2::PartialMatch(line, kQuotedText));
 }
 
 /// Removes the switches, and returns them in lowercase. A value after a colon keeps its case.
@@ -183,6 +194,10 @@ std::string variable_set_by(const std::string& line) {
   return read_set(line, name, value) ? name : "";
 }
 
+bool echoes_quotes_after_set(const std::string& line, const std::set<std::string>& names) {
+  return is_echo_of_cmd(line, names) && !has_sign_of_cmd(line) && with_literal_echo(line, true) != line;
+}
+
 std::string as_bash_line(std::string line, const std::map<std::string, std::string>& variables,
                          const std::set<std::string>& names) {
   static const RE2 kRemark(R"((?i)@?(?:rem\b|::|echo +off$))");
@@ -193,6 +208,7 @@ std::string as_bash_line(std::string line, const std::map<std::string, std::stri
   static const RE2 kEmptyEcho(R"((?i)^echo[.:]$)");
   static const RE2 kNoOutput(R"((?i)(?:> *\$null|\| *Out-Null)\b)");
   if (re2::StringPiece rest(line); RE2::Consume(&rest, kRemark)) return "";
+  const bool is_cmd = is_echo_of_cmd(line, names);
   if (line.starts_with('@')) line.erase(0, 1);
   if (has_substring(line, "%")) line = with_percent_variables(line, variables, names);
   if (std::string name, value; read_set(line, name, value)) return name + '=' + shell_word(value, "");
@@ -201,7 +217,7 @@ std::string as_bash_line(std::string line, const std::map<std::string, std::stri
   if (std::string name, value, rest; RE2::FullMatch(line, kAssignment, &name, &value, &rest))
     line = name + '=' + as_bash_string(value) + rest;
   RE2::Replace(&line, kEmptyEcho, "echo");
-  line = with_bash_loops(with_literal_echo(line, !names.empty()));
+  line = with_bash_loops(with_literal_echo(line, is_cmd));
   RE2::GlobalReplace(&line, kEnvironment, R"(${\1})");
   RE2::GlobalReplace(&line, kNoOutput, ">/dev/null");
   return is_started ? line + " &" : line;

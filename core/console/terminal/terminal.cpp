@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "core/base/search.h"
+#include "core/cluster/clients/tools.h"
 #include "core/console/describe/describe.h"
 #include "core/console/lines/parse_line.h"
 #include "core/console/paste/command_input.h"
@@ -39,16 +40,25 @@ void Run::begin_line(std::string line) {
   const bool interrupts = line == "^C" || line.starts_with("^C ");
   if (interrupts) ++state().interrupts;
   interrupts_ = state().interrupts;
+  if (interrupts || tools::at_prompt(world()) != nullptr) {
+    state().is_prompt_missing = false;
+    state().unfinished_lines.clear();
+  }
+  if (!state().unfinished_lines.empty()) return run_without_prompt(line.substr(line.starts_with('>') ? 1 : 0));
   if (line.starts_with('>')) {
+    if (state().is_prompt_missing) return run_without_prompt(line.substr(1));
     if (!run_suggested_command(line.substr(1))) type_record(*this, line.substr(1));
     return;
   }
   state().advice.clear();
+  if (opens_producer_prompt(line)) state().is_prompt_missing = true;
   if (interrupts) {
     interrupt(*this);
     line.erase(0, 3);
   }
   const std::string assigned = shell::variable_set_by(line);
+  if (shell::echoes_quotes_after_set(line, state().windows_variables))
+    warn(english("console.shell.echo_as_cmd"_msg, *state().windows_variables.begin()));
   then_run(shell::parse(shell::as_bash_line(line, state().variables, state().windows_variables)));
   if (assigned.empty()) return;
   then([this, assigned] {
@@ -58,22 +68,48 @@ void Run::begin_line(std::string line) {
   });
 }
 
+/// The joiner took this line for a record, because it could not know that the producer would be refused.
+void Run::run_without_prompt(const std::string& line) {
+  const bool is_first = state().unfinished_lines.empty();
+  const std::string text = std::exchange(state().unfinished_lines, {}) + line + '\n';
+  CommandStream stream;
+  const Arguments complete = stream.feed(text);
+  if (complete.empty()) {
+    const Arguments open = stream.finish();
+    if (open.empty()) return;
+    shell::check_bytes(text.size(), shell::kPipeBytesMax, "console.limit.pipe"_msg);
+    state().unfinished_lines = text;
+    if (is_first) warn(awaited_input(open.front()));
+    return;
+  }
+  if (complete.front().starts_with('#')) return;
+  const Result<std::vector<Command>> commands = parse_file_line(complete.front());
+  // It was a record after all.
+  if (!commands || complete.front().starts_with('>')) return type_record(*this, line);
+  run_commands(commands.value());
+}
+
+void Run::run_commands(const std::vector<Command>& commands) {
+  const Command& command = commands.front();
+  if (const auto* terminal = get_if<cmd::Terminal>(&command)) {
+    begin_line(terminal->line);
+  } else if (const auto* advance = get_if<cmd::Advance>(&command)) {
+    then_sleep(advance->span);
+  } else if (is_question(command) || cmd::sort_of(command) == cmd::Sort::act) {
+    print(execute(commands));
+  } else {
+    throw ParseFault{english("console.tool.not_at_prompt"_msg)};
+  }
+}
+
 /// Whoever follows our advice at a producer's prompt does not mean to write it to the topic.
 bool Run::run_suggested_command(const std::string& line) {
   const std::string first = line.substr(0, line.find_first_of(" ="));
   if (state().advice.empty() || first.empty()) return false;
   if (!RE2::PartialMatch(state().advice, "(?:`|: |, )" + RE2::QuoteMeta(first) + R"(\b)")) return false;
   const Result<std::vector<Command>> commands = parse_line(line);
-  if (!commands) return false;
-  const Command& command = commands.value().front();
-  if (holds_alternative<cmd::Terminal>(command)) {
-    begin_line(line);
-  } else if (is_question(command) || cmd::sort_of(command) == cmd::Sort::act) {
-    print(execute(commands.value()));
-  } else {
-    throw ParseFault{english("console.tool.not_at_prompt"_msg)};
-  }
-  return true;
+  if (commands) run_commands(commands.value());
+  return commands.ok();
 }
 
 std::optional<Wait> Run::resume(const Access& access) {

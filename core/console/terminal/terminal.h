@@ -59,6 +59,10 @@ class Run {
   std::optional<std::string> take_input();
   bool has_input() const;
   const std::string& file(const std::string& path) const;
+  /// The keys in TerminalState::files of the files whose folders fit the path best.
+  Arguments files_at(const std::string& path) const;
+  /// Returns the file's key in TerminalState::files.
+  std::string write_file(const std::string& path, const std::string& text) const;
   /// Returns false if there is no such file.
   bool remove_file(const std::string& path) const;
   /// Removes the files that the current program's redirections have created, because their content would be incomplete.
@@ -131,6 +135,8 @@ class Run {
 
   // --- terminal.cpp ---
   void begin_line(std::string line);
+  void run_without_prompt(const std::string& line);
+  void run_commands(const std::vector<Command>& commands);
   bool run_suggested_command(const std::string& line);
   void run_step(const Step& step);
   void report(const std::string& sentence, Exit status);
@@ -152,8 +158,6 @@ class Run {
 
   // --- terminal_streams.cpp ---
   void redirect(const std::string& sign, const std::string& word);
-  /// Returns the file's key in TerminalState::files.
-  std::string write_file(const std::string& path, const std::string& text) const;
   /// The sink that takes the text, with its index in `streams_`. It is null for the console.
   std::pair<const Sink*, std::size_t> destination(bool is_error) const;
   Streams* innermost_subshell();
@@ -192,6 +196,9 @@ Arguments lines_of(const std::string& text);
 
 // --- terminal_tools.cpp ---
 void run_kafka_tool(Run& run, const ToolSyntax& tool, const Arguments& arguments);
+
+// --- terminal_reassign.cpp ---
+void run_reassignment(Run& run, const ToolOptions& options);
 
 // --- terminal_groups.cpp ---
 void run_offsets_reset(Run& run, const ToolOptions& options);

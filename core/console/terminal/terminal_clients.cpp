@@ -309,6 +309,7 @@ void run_console_producer(Run& run, const ToolOptions& options) {
     if (last == lines.end()) commands.emplace_back(cmd::ToolClose{});
   }
   run.execute(commands);
+  if (!input) run.state().is_prompt_missing = false;
   await_producer(run, run.world().producers.back().tool.id);
 }
 

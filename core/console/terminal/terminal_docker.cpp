@@ -267,11 +267,25 @@ void run_in_container(Run& run, const DockerCall& call, Arguments arguments) {
   const cmd::Settings options = take_options(arguments, "-[euwvp]|--(env|user|workdir|volume|network|net|name)");
   if (arguments.size() < 2) throw ParseFault{english("console.shell.no_container"_msg)};
   const std::string container = take_first(arguments);
+  // The options after an image belong to the image's own program.
+  if (call.action == "run" && arguments.front().starts_with('-')) throw ParseFault{english("console.shell.no_container"_msg)};
   if (call.action == "exec") {
     run.context().container = container;
     warn_of_exec(run, call, options, container);
   }
   run.then([&run, arguments] { run_program(run, arguments); });
+}
+
+/// The console and all containers share their files, so only a copy to another path has an effect.
+bool copy_file(Run& run, Arguments arguments) {
+  take_options(arguments, "");
+  if (arguments.size() != 2) return false;
+  for (std::string& path : arguments) RE2::Replace(&path, R"(^[\w.-]{2,}:)", "");
+  const Arguments sources = run.files_at(arguments[0]);
+  // A target without an extension is taken for a folder, in which the file keeps its name.
+  if (sources.size() != 1 || !RE2::PartialMatch(arguments[1], R"(\.\w+$)") || arguments[0] == arguments[1]) return false;
+  run.write_file(arguments[1], std::string(run.state().files.at(sources.front())));
+  return true;
 }
 
 }  // namespace
@@ -280,6 +294,7 @@ void run_in_container(Run& run, const DockerCall& call, Arguments arguments) {
 void run_docker(Run& run, Arguments arguments) {
   nodes::DockerCall call{.is_compose = !arguments.empty() && arguments.front() == "compose"};
   if (call.is_compose || (!arguments.empty() && arguments.front() == "container")) arguments.erase(arguments.begin());
+  if (arguments == Arguments{"--version"} || arguments == Arguments{"-v"}) arguments = {"version"};
   call.profiles = split_list(nodes::take_options(arguments, "-f|--file|-p|--project-name|--profile|--env-file")["--profile"]);
   call.action = take_first(arguments);
   if (RE2::FullMatch(call.action, "stop|down|restart|kill|start|up|pause|unpause|rm")) {
@@ -291,6 +306,7 @@ void run_docker(Run& run, Arguments arguments) {
     run.say(english("console.shell.simulated_as"_msg, "brokers"));
     return run.print(run.execute({cmd::Brokers{}}));
   }
+  if (call.action == "cp" && nodes::copy_file(run, arguments)) return;
   if (call.action != "exec" && call.action != "run") return run_program(run, {"docker-" + call.action});
   nodes::run_in_container(run, call, std::move(arguments));
 }

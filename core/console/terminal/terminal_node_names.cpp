@@ -5,8 +5,11 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <set>
 #include <string>
+#include <vector>
 
+#include "core/base/java_properties.h"
 #include "core/base/search.h"
 #include "core/base/strings.h"
 #include "core/cluster/world/members.h"
@@ -53,12 +56,25 @@ Nodes nodes_of_container(const World& world, const std::string& name) {
   return found;
 }
 
+/// The last setting counts, and node.id comes before its former name.
+BrokerId id_in_properties(const std::string& text) {
+  const std::vector<JavaProperty> properties = parse_java_properties(text);
+  BrokerId id = kNoBroker;
+  for (const char* key : {"broker.id", "node.id"})
+    for (const JavaProperty& property : properties)
+      if (property.key == key) RE2::FullMatch(property.value, R"((\d{1,9})\s*)", &id.v);
+  return id;
+}
+
 /// A file that was written in the console comes before one that was imported.
 BrokerId id_in_file(const Run& run, std::string path) {
+  std::set<BrokerId> written;
+  for (const std::string& key : run.files_at(path)) written.insert(id_in_properties(run.state().files.at(key)));
+  written.erase(kNoBroker);
+  if (written.size() > 1) throw ParseFault{english("console.shell.several_files"_msg, path)};
+  if (!written.empty()) return *written.begin();
   std::ranges::replace(path, '\\', '/');
   BrokerId id = kNoBroker;
-  const auto file = run.state().files.find(path.substr(path.rfind('/') + 1));
-  if (file != run.state().files.end() && RE2::PartialMatch(file->second, R"((?m)^(?:broker|node)\.id *= *(\d+))", &id.v)) return id;
   std::size_t longest = 0;
   for (const auto& [end, node] : run.world().made_by->files) {
     // A pattern of pkill may lack the extension.
@@ -137,7 +153,7 @@ Nodes nodes_named(const Run& run, const std::string& name) {
   }
   const BrokerId id = id_in_file(run, name);
   if (id == kNoBroker) return node_of_number(world, name);
-  if (!is_in_cluster(world, id)) return {};
+  if (!is_in_cluster(world, id)) throw ParseFault{english("console.shell.node_of_file"_msg, name, id.v)};
   return {Node{id}};
 }
 
@@ -150,6 +166,10 @@ Nodes required_nodes(const Run& run, const std::string& name, Verb verb) {
 
 void ask_which_node(const Run& run, const std::string& name, Verb verb) {
   const World& world = run.world();
+  // Where the nodes have names, a name that does not even resemble one is another container.
+  static const RE2 kNodeName(R"((?i)^$|\d|[/\\. $]|zoo|zk|broker|controller|node|server|kafka(?:[-_].)?$)");
+  if (!world.made_by->names.empty() && !RE2::PartialMatch(name, kNodeName))
+    throw ParseFault{english("console.shell.not_a_node"_msg, name)};
   Arguments choices;
   if (const Nodes members = zookeeper_nodes(world); members.size() > 1 && RE2::PartialMatch(name, "(?i)zoo|zk")) {
     for (const Node& member : members)
@@ -166,15 +186,18 @@ void ask_which_node(const Run& run, const std::string& name, Verb verb) {
 }
 
 Command command_for(const World& world, const Node& node, Verb verb) {
-  if (node.id == kZookeeper)
-    return verb == Verb::start || verb == Verb::resume ? Command(cmd::ZookeeperStart{}) : Command(cmd::ZookeeperStop{});
+  if (node.id == kZookeeper) {
+    const std::string member = zookeeper_nodes(world).size() > 1 ? node.member : "";
+    return verb == Verb::start || verb == Verb::resume ? Command(cmd::ZookeeperStart{member}) : Command(cmd::ZookeeperStop{member});
+  }
   return world.broker(node.id) != nullptr ? Command(cmd::BrokerAction{verb, node.id})
                                           : Command(cmd::ControllerAction{verb, node.id.v});
 }
 
 std::string action_text(const World& world, const Node& node, Verb verb) {
   const std::string name = name_of(world, node);
-  return format_command(command_for(world, node, verb)) + (name.empty() || name == "zookeeper" ? "" : " (" + name + ')');
+  const std::string command = format_command(command_for(world, node, verb));
+  return name.empty() || name == "zookeeper" || has_substring(command, "member=") ? command : command + " (" + name + ')';
 }
 
 }  // namespace nodes

@@ -6,7 +6,6 @@
 #include <cstddef>
 #include <cstdint>
 #include <map>
-#include <set>
 
 #include "core/base/search.h"
 #include "core/base/strings.h"
@@ -25,37 +24,24 @@ ProcessState process_state(const World& world, BrokerId id) {
   return world.zookeeper.runs ? ProcessState::running : ProcessState::stopped;
 }
 
-bool has_majority(std::size_t stopped, std::size_t members) { return 2 * stopped < members; }
-
-/// `stop zookeeper` and undo change the ensemble as a whole, so its state outranks what earlier lines did to the members.
-std::set<std::string> stopped_members(const Run& run) {
-  const Nodes members = zookeeper_nodes(run.world());
-  const std::set<std::string>& remembered = run.state().stopped_zookeepers;
-  if (has_majority(remembered.size(), members.size()) == run.world().zookeeper.runs) return remembered;
-  std::set<std::string> stopped;
-  for (const Node& member : members)
-    if (!run.world().zookeeper.runs) stopped.insert(member.member);
-  return stopped;
-}
-
 void signal_zookeeper(Run& run, const Node& node, Verb verb) {
   const bool starts = verb == Verb::start || verb == Verb::resume;
   const std::size_t members = zookeeper_nodes(run.world()).size();
   const std::string action = action_text(run.world(), node, verb);
-  std::set<std::string> stopped = stopped_members(run);
-  const bool is_done = starts ? stopped.erase(node.member) == 0 : !stopped.insert(node.member).second;
-  if (has_majority(stopped.size(), members) != run.world().zookeeper.runs) {
-    run.execute({command_for(run.world(), node, verb)});
+  const bool is_done = is_down(run, node) != starts;
+  const bool had_quorum = run.world().zookeeper.runs;
+  if (!is_done) run.execute({command_for(run.world(), node, verb)});
+  if (had_quorum != run.world().zookeeper.runs) {
     run.say(english("console.shell.simulated_as"_msg, action));
   } else if (members == 1) {
     run.say(english("console.shell.done_already"_msg, action, starts ? "running" : "down"));
   }
   if (members > 1) {
-    const TextId text = run.world().zookeeper.runs ? "console.shell.zookeeper_quorum"_msg : "console.shell.zookeeper_no_quorum"_msg;
+    const Zookeeper& ensemble = run.world().zookeeper;
+    const TextId text = ensemble.runs ? "console.shell.zookeeper_quorum"_msg : "console.shell.zookeeper_no_quorum"_msg;
     run.say(english(text, node.member, std::string(starts ? "running" : "down") + (is_done ? " already" : ""),
-                    members - stopped.size(), members));
+                    members - ensemble.stopped_members.size(), members));
   }
-  run.state().stopped_zookeepers = std::move(stopped);
 }
 
 bool is_in_wanted_state(const Run& run, const Node& node, Verb verb) {
@@ -114,8 +100,8 @@ void kill_after(Run& run, Nodes nodes, Time signalled, Duration grace) {
 }  // namespace
 
 ProcessState state_of(const Run& run, const Node& node) {
-  if (node.id != kZookeeper) return process_state(run.world(), node.id);
-  return stopped_members(run).contains(node.member) ? ProcessState::stopped : ProcessState::running;
+  if (node.member.empty()) return process_state(run.world(), node.id);
+  return is_among(run.world().zookeeper.stopped_members, node.member) ? ProcessState::stopped : ProcessState::running;
 }
 
 bool is_down(const Run& run, const Node& node) {

@@ -101,6 +101,7 @@ void run_kill(Run& run, const std::string& name, Arguments arguments) {
   for (const auto& [option, value] : take_options(arguments, "-s"))
     if (option != "-f") verb = verb_of_signal(option == "-s" ? value : option.substr(1));
   std::string target = fmt::format("{}", fmt::join(arguments, " "));
+  if (target.starts_with('%')) throw ParseFault{english("console.shell.job"_msg, target)};
   if (name == "pkill" && RE2::FullMatch(target, R"(java|kafka(\\?\.Kafka)?)")) target.clear();
   signal_target(run, target, verb);
 }

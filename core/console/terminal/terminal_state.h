@@ -22,10 +22,13 @@ struct TerminalState {
   int exit_status = 0;
   std::uint32_t random = 1;
   std::string advice;  // The notes and refusals of the last line that was not a record.
+  /// A console producer did not start, so the lines that were taken for its records are commands.
+  bool is_prompt_missing = false;
+  /// Those of these lines that do not make a whole command yet.
+  std::string unfinished_lines;
   std::int64_t interrupts = 0;
   std::int64_t next_text = 0;                   // The first PrintedText that no answer has included.
   std::set<std::int64_t> redirected_tools;      // They run in the background, and their output does not belong on the console.
-  std::set<std::string> stopped_zookeepers;     // Services. The cluster has one ZooKeeper, which runs while most of them do.
   std::map<BrokerId, bool> removed_containers;  // With true, the broker starts without its logs.
 };
 

@@ -34,6 +34,22 @@ std::string file_key(const TerminalState& state, const std::string& path) {
   return state.files.contains(path) ? path : base_name(path);
 }
 
+/// The names in a path, the last one first.
+Arguments names_backwards(std::string path) {
+  std::ranges::replace(path, '\\', '/');
+  Arguments names = split_list(path, '/');
+  std::erase_if(names, [](const std::string& name) { return name.empty() || name == "." || name == ".." || name == "~"; });
+  std::ranges::reverse(names);
+  return names;
+}
+
+/// It is 0 unless one path is the end of the other. Otherwise it grows with their common part, and is highest for equal paths.
+std::size_t likeness(const Arguments& first, const Arguments& second) {
+  const auto [one, other] = std::ranges::mismatch(first, second);
+  if (one == first.begin() || (one != first.end() && other != second.end())) return 0;
+  return 2 * static_cast<std::size_t>(one - first.begin()) + (first.size() == second.size() ? 1 : 0);
+}
+
 bool is_null_device(const std::string& path) { return path == "/dev/null" || to_lower(path) == "nul"; }
 
 }  // namespace
@@ -83,10 +99,26 @@ void Run::export_variable(const std::string& name) {
 
 void Run::begin_shell() { streams_.back().is_subshell = streams_.back().is_new_shell = true; }
 
+Arguments Run::files_at(const std::string& path) const {
+  const Arguments wanted = names_backwards(path);
+  Arguments keys;
+  std::size_t best = 1;
+  for (const auto& [key, text] : state().files) {
+    if (wanted.empty() || !key.ends_with(wanted.front())) continue;
+    const auto written = state().file_paths.find(key);
+    const std::size_t fit = likeness(wanted, names_backwards(written == state().file_paths.end() ? key : written->second));
+    if (fit > best) keys.clear();
+    if (fit >= best) keys.push_back(key);
+    best = std::max(best, fit);
+  }
+  return keys;
+}
+
 const std::string& Run::file(const std::string& path) const {
   static const std::string kEmpty;
   if (is_null_device(path)) return kEmpty;
-  const auto found = state().files.find(file_key(state(), path));
+  const Arguments keys = state().files.contains(path) ? Arguments() : files_at(path);
+  const auto found = state().files.find(keys.size() == 1 ? keys.front() : file_key(state(), path));
   if (found == state().files.end()) throw NotSimulated{{english("console.shell.no_file"_msg, path)}};
   const auto writes = [&found](const Streams& each) { return each.out.file == found->first || each.errors.file == found->first; };
   if (any_of(streams_, writes)) shell::refuse(english("console.shell.same_file"_msg, path));

@@ -222,11 +222,14 @@ void run_kafka_tool(Run& run, const ToolSyntax& tool, const Arguments& arguments
       {"configs", run_configs},
       {"get-offsets", run_get_offsets},
       {"consumer-groups", run_consumer_groups},
+      {"reassign-partitions", run_reassignment},
       {"dump-log", run_dump_log},
       {"metadata-quorum", run_metadata_quorum},
       {"console-producer", run_console_producer},
       {"console-consumer", run_console_consumer},
       {"producer-perf-test", run_perf_test}};
+  const Preset& preset = run.world().preset;
+  if (is_among(arguments, "--version")) return run.print((preset.tools.empty() ? preset.name : preset.tools) + '\n');
   std::vector<Word> words;
   words.reserve(arguments.size());
   for (const std::string& text : arguments) words.push_back({text, text.find('=')});

@@ -166,6 +166,8 @@ Commands reassign(const ToolOptions& options, PastedOptions& call) {
   const std::optional<std::int64_t> throttle = action == "execute" ? options.integer("throttle") : std::nullopt;
   Commands out;
   std::vector<cmd::Reassign> plan = read_plan(*plan_text, call);
+  // What the tool prints depends on the cluster before the change.
+  call.needs_terminal = true;
   if (action == "verify") return {cmd::ReassignList{*plan_text, true}};
   std::set<BrokerId> brokers;
   for (const cmd::Reassign& reassign : plan) brokers.insert(reassign.replicas.begin(), reassign.replicas.end());
@@ -285,8 +287,9 @@ Commands parse_tool_line(std::vector<Word> words, PastedOptions& call) {
   const ToolSyntax* tool = find_tool(name);
   if (tool == nullptr)
     throw ParseFault{fmt::format("the tool kafka-{} is not supported (supported: {})", name, fmt::join(tool_names(), ", ")) + suggestion(name, tool_names(), "", "kafka-")};
-  call.needs_terminal = tool->common.empty();
-  if (call.needs_terminal) throw ParseFault{english("console.error.simulation_only"_msg, "kafka-" + name)};
+  call.needs_terminal = tool->common.empty() || any_of(words, [](const Word& word) { return word.text == "--version"; });
+  if (call.needs_terminal)
+    throw ParseFault{english("console.error.simulation_only"_msg, "kafka-" + name + (tool->common.empty() ? "" : " --version"))};
   const ToolOptions options(*tool, std::span(words).subspan(1));
   call.needs_terminal = !options.simulated_option().empty() || options.has_variables();
   if (!options.simulated_option().empty())

@@ -28,7 +28,7 @@ constexpr auto kToolTable = std::to_array<ToolSyntax>({
     {"reassign-partitions",
      "generate execute cancel list verify additional reassignment-json= reassignment-json-file= throttle= "
      "topics-to-move-json-file= broker-list= bootstrap-server= command-config=",
-     "zookeeper="},
+     "zookeeper= preserve-throttles"},
     {"get-offsets",
      "topic= bootstrap-server= command-config=", "broker-list= time= partitions= topic-partitions= exclude-internal-topics"},
     {"consumer-groups",
@@ -70,7 +70,7 @@ constexpr auto kOptionAdvice = std::to_array<OptionAdvice>({
     {"leader-election", "path-to-json-file", "kafka-leader-election --election-type preferred --topic TOPIC --partition N"},
     {"leader-election", "admin.config", ""},
     {"preferred-replica-election", "path-to-json-file", "elect preferred TOPIC-N"},
-    {"reassign-partitions", "timeout preserve-throttles", ""},
+    {"reassign-partitions", "timeout", ""},
     {"get-offsets", "offsets max-wait-ms", ""},
     {"consumer-groups", "from-file", "kafka-consumer-groups --reset-offsets --group GROUP --topic TOPIC:N --to-offset OFFSET"},
     {"consumer-groups", "delete-offsets", "kafka-consumer-groups --delete --group GROUP"},

@@ -79,7 +79,7 @@ class FileParser {
     std::optional<std::string> text = joiner.add(source_[i++].text);
     while (!text) text = i < lines_.size() && !is_rule(i) ? joiner.add(source_[i++].text) : joiner.finish();
     step.text = std::move(*text);
-    Result<std::vector<Command>> commands = parse_line(step.text);
+    Result<std::vector<Command>> commands = parse_file_line(step.text);
     if (commands.ok()) step.commands = std::move(commands.value());
     else say(step.line - 1, redact_echoes(commands.error().text.english(), secret_tail(step.text)));
     if (is_rule(i)) i = read_block(i + 1, step);

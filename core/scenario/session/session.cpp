@@ -244,7 +244,7 @@ Answer Session::begin(const Command& given, std::optional<ProducerIndex>* waitin
     made_by_ = *create;
     terminal_.next_text = 0;
     terminal_.redirected_tools.clear();
-    terminal_.stopped_zookeepers.clear();
+    terminal_.unfinished_lines.clear();
     terminal_.removed_containers.clear();
     start_ = std::make_shared<const Cluster>(*cluster_);
     journal_.clear();
