@@ -44,7 +44,8 @@ std::vector<Command> without_terminal(const scenario::ScenarioStep& step) {
   const Result<scenario::ToolCall> call = scenario::parse_tool_call(step.text);
   if (!call) return step.commands;
   const Command& first = call.value().commands.front();
-  return holds_alternative<cmd::Reassign>(first) || holds_alternative<cmd::ReassignList>(first) ? call.value().commands : step.commands;
+  const bool reassigns = holds_alternative<cmd::Reassign>(first) || holds_alternative<cmd::ReassignList>(first);
+  return reassigns ? call.value().commands : step.commands;
 }
 
 }  // namespace

@@ -378,7 +378,8 @@ class Execute {
     sim::LinkFault& fault = world_.links.fault(a, b);
     f(fault);
     // Only a cut has no value.
-    const bool loses_all = title == "link.packet_loss_set"_msg && fault.loss >= 1 && !world_.preset.has(FormerRule::total_loss_delivers);
+    const bool loses_all =
+        title == "link.packet_loss_set"_msg && fault.loss >= 1 && !world_.preset.has(FormerRule::total_loss_delivers);
     report_link_change(world_, a, b, title, {node_name(world_, a), node_name(world_, b), std::move(value)},
                        value.empty() || loses_all ? EventReason::unspecified : EventReason::slowdown);
     if (was_blocked && !world_.links.is_cut(a, b)) release_held(world_);

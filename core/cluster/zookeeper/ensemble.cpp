@@ -197,7 +197,8 @@ Status act(World& world, bool start, const std::string& member) {
   std::erase_if(changed, [&](const std::string& name) { return is_among(z.stopped_members, name) != start; });
   if (changed.empty() && !member.empty())
     return refused(Text::of(start ? "zookeeper.error.member_running"_msg : "zookeeper.error.member_stopped"_msg, member));
-  if (changed.empty() && z.runs == start) return refused(start ? "zookeeper.error.already_running"_msg : "zookeeper.error.not_running"_msg);
+  if (changed.empty() && z.runs == start)
+    return refused(start ? "zookeeper.error.already_running"_msg : "zookeeper.error.not_running"_msg);
   for (const std::string& name : changed) {
     if (start) std::erase(z.stopped_members, name);
     else z.stopped_members.push_back(name);
@@ -213,7 +214,8 @@ Status act(World& world, bool start, const std::string& member) {
   z.runs = start;
   if (!start) {
     z.event = report(world, EventKind::controller, EventTone::loss, {}, "zookeeper.stopped"_msg,
-                     member.empty() ? "zookeeper.stopped.by_command"_msg : "zookeeper.members_running"_msg, member.empty() ? Texts{} : args);
+                     member.empty() ? "zookeeper.stopped.by_command"_msg : "zookeeper.members_running"_msg,
+                     member.empty() ? Texts{} : args);
     return Done{};
   }
   z.event = report(world, EventKind::controller, EventTone::good, {}, "zookeeper.restarted"_msg, "zookeeper.restarted.state_kept"_msg, {});
