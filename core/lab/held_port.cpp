@@ -6,21 +6,20 @@
 #include <boost/asio/ip/tcp.hpp>
 #include <fmt/format.h>
 
+#include "core/server/address.h"
 #include "core/system/ports.h"
 
 namespace hw::lab {
 
 struct HeldPort::Socket {
   boost::asio::io_context loop{1};
-  boost::asio::ip::tcp::socket bound{loop};
+  boost::asio::ip::tcp::acceptor bound{loop};
 };
 
 Result<HeldPort> HeldPort::take(std::uint16_t port) {
   auto socket = std::make_shared<Socket>();
-  boost::system::error_code error;
-  socket->bound.open(boost::asio::ip::tcp::v4(), error);
   // Bound without SO_REUSEADDR it fails where anybody is, another lab's port too; what is set afterwards lets one program in.
-  if (!error) socket->bound.bind({boost::asio::ip::address_v4::loopback(), port}, error);
+  boost::system::error_code error = server::take_port(socket->bound, "127.0.0.1", port, false);
   if (!error) socket->bound.set_option(boost::asio::socket_base::reuse_address(os::kSharesBoundPorts), error);
   if (error) return Error{ErrorCode::INVALID_REQUEST, fmt::format("port {}: {}", port, error.message())};
   return HeldPort(socket, socket->bound.local_endpoint(error).port());

@@ -16,6 +16,7 @@
 #include "core/base/random.h"
 #include "core/protocol/reader.h"
 #include "core/remote/coroutines.h"
+#include "core/server/address.h"
 
 namespace hw::lab {
 namespace {
@@ -240,9 +241,8 @@ Proxies::~Proxies() = default;
 
 Result<std::uint16_t> Proxies::open(std::optional<NodeId> from, NodeId to, std::uint16_t port) {
   tcp::acceptor door(impl_->loop);
-  error_code error;
-  const tcp::endpoint where(asio::ip::address_v4::loopback(), 0);
-  if (door.open(where.protocol(), error) || door.bind(where, error) || door.listen(asio::socket_base::max_listen_connections, error))
+  error_code error = server::take_port(door, "127.0.0.1", 0, false);
+  if (error || door.listen(asio::socket_base::max_listen_connections, error))
     return Error{ErrorCode::INVALID_REQUEST, fmt::format("cannot open a local port: {}", error.message())};
   const std::uint16_t own = door.local_endpoint(error).port();
   impl_->spawn(impl_->accept(std::move(door), from, to, port));

@@ -119,9 +119,8 @@ struct Listeners::Impl {
     if (!std::exchange(p.failure_reported, true)) give(external::Warned{why});
   }
 
-  error_code bind(Port& p, std::int32_t port) {
-    p.stop_accepting();
-    error_code error = bind_port(p.acceptor, options.bind, port);
+  error_code take(Port& p, std::int32_t port) {
+    error_code error = take_port(p.acceptor, options.bind, port);
     if (!error) p.port = p.acceptor.local_endpoint(error).port();
     return error;
   }
@@ -129,7 +128,7 @@ struct Listeners::Impl {
   Status find_port(Port& p, std::int32_t wanted) {
     error_code error;
     for (int i = 0; i < kPortsTried && wanted + i < 65536; ++i) {
-      error = bind(p, wanted == 0 ? 0 : wanted + i);
+      error = take(p, wanted == 0 ? 0 : wanted + i);
       if (!error) p.acceptor.listen(kBacklog, error);
       if (!error) return Done{};
       if (error != asio::error::address_in_use && error != asio::error::access_denied) break;
@@ -245,7 +244,8 @@ struct Listeners::Impl {
     error_code error;
     if (mode == Mode::refusing) {
       const bool reset = b.state == ProcessState::killed;
-      bind(p, p.port);
+      p.stop_accepting();
+      if (p.port != 0) bind_port(p.acceptor, options.bind, p.port);
       // With this option, another server could listen on the port while it is only bound.
       p.acceptor.set_option(asio::socket_base::reuse_address(false), error);
       for (const auto& c : connections_to(p.broker)) c->end(reset);

@@ -17,4 +17,12 @@ inline constexpr bool kSharesBoundPorts = true;
 inline constexpr bool kSharesBoundPorts = false;
 #endif
 
+/// Whether 127.0.0.1 can be bound beside another program's 0.0.0.0. Linux refuses that, and also the reverse, so that a probe of
+/// 0.0.0.0 would mistake a server on 127.0.0.2 for one on the wildcard address.
+#if defined(__linux__)
+inline constexpr bool kBindsBesideWildcard = false;
+#else
+inline constexpr bool kBindsBesideWildcard = true;
+#endif
+
 }  // namespace hw::os

@@ -9,6 +9,9 @@
 #include <unistd.h>
 
 #include <atomic>
+#include <boost/asio/io_context.hpp>
+#include <boost/asio/ip/tcp.hpp>
+#include <boost/asio/ip/v6_only.hpp>
 #include <csignal>
 #include <filesystem>
 #include <fstream>
@@ -72,6 +75,19 @@ TEST(LabPorts, APortStaysTakenWhileItsBrokerIsDown) {
   const Result<HeldPort> next = HeldPort::take_from(port);
   ASSERT_TRUE(next.ok());
   EXPECT_GT(next.value().port(), port);
+}
+
+TEST(LabPorts, APortThatAnotherProgramHoldsOnAWildcardAddressIsNotTaken) {
+  using boost::asio::ip::tcp;
+  boost::asio::io_context loop;
+  for (const tcp family : {tcp::v4(), tcp::v6()}) {
+    tcp::acceptor other(loop);
+    if (boost::system::error_code error; other.open(family, error)) continue;  // The machine has no IPv6.
+    if (family == tcp::v6()) other.set_option(boost::asio::ip::v6_only(true));
+    other.bind({family, 0});
+    other.listen();
+    EXPECT_FALSE(HeldPort::take(other.local_endpoint().port()).ok());
+  }
 }
 
 TEST(LabProcesses, TheyAreStartedPausedAndEnded) {
