@@ -69,6 +69,9 @@ struct TimeView {
       story;              // The timeline's lanes for the branch shown, with its ancestors' part. It may be null.
   std::int64_t acts = 0;  // The actions since the run began or was opened, without the lines of scenarios.
   std::shared_ptr<const Experience> experience;  // At the end of the branch shown. Only a simulation has it.
+  std::int64_t client_writes = 0;                // The Produce requests of real clients since the run began or was opened.
+  std::int64_t client_bytes = 0;                 // The size of real clients' requests in all branches, which a save must write.
+  bool holds_client_records = false;             // A real client has written to some branch, also before the run was opened.
 };
 
 }  // namespace hw::api

@@ -7,6 +7,7 @@
 #include "core/engine/engine.h"
 #include "core/scenario/compare/compare.h"
 #include "core/scenario/saved/session_file.h"
+#include "core/scenario/saved/session_outcome.h"
 #include "core/system/output_file.h"
 
 namespace hw::engine {
@@ -180,15 +181,27 @@ std::optional<scenario::SessionContents> Engine::begin_saving(api::CommandId id)
     return std::nullopt;
   }
   catch_up();
-  travel_.timeline()->moved(session_.cluster());
-  return scenario::SessionContents{*travel_.timeline(), session_.made_by(), session_.cluster()};
+  return contents_to_save();
 }
 
-std::optional<scenario::SessionContents> Engine::what_is_left() const {
-  // Of real clients there may be hundreds of megabytes, for which everybody would wait.
-  constexpr std::int64_t kMost = 32 << 20;
-  if (left_path_.empty() || !records() || travel_.acts() == 0 || travel_.timeline()->journal_bytes() > kMost) return {};
-  return scenario::SessionContents{*travel_.timeline(), session_.made_by(), session_.cluster()};
+scenario::SessionContents Engine::contents_to_save() {
+  history::Timeline& timeline = *travel_.timeline();
+  Cluster& live = session_.cluster();
+  // Work in the background may have used the reserve for a copy. A window's run is paused then, so this stalls nothing.
+  const bool copies = !has_window_ || !memory_.is_short(timeline.bytes_to_save(live));
+  if (!copies) live.advance_to(live.now());
+  timeline.moved(live);
+  scenario::SessionContents contents{timeline, session_.made_by(), std::nullopt};
+  if (copies) contents.tip = live;
+  else contents.outcome = scenario::outcome_of(timeline.branch(timeline.current()), live);
+  return contents;
+}
+
+std::optional<scenario::SessionContents> Engine::what_is_left() {
+  if (left_path_.empty() || !records() || travel_.acts() + travel_.client_writes() == 0) return {};
+  scenario::SessionContents contents = contents_to_save();
+  contents.access = os::FileAccess::owner_only;
+  return contents;
 }
 
 void Engine::keep(std::optional<scenario::SessionContents> left) {
@@ -198,7 +211,8 @@ void Engine::keep(std::optional<scenario::SessionContents> left) {
 
 Status Engine::rescue_session(const std::string& path) const {
   if (!records()) return not_recorded();
-  return scenario::save_session(path, {*travel_.timeline(), session_.made_by(), std::nullopt});
+  return scenario::save_session(
+      path, {.timeline = *travel_.timeline(), .made_by = session_.made_by(), .access = os::FileAccess::owner_only});
 }
 
 void Engine::take_over(scenario::Session session, std::optional<history::Timeline> timeline) {

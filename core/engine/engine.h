@@ -140,7 +140,7 @@ class Engine {
   void switch_run(scenario::Session session, std::optional<history::Timeline> timeline, UndoState state);
   Status start_fresh_run();
   /// Of a run that a person has acted in, where another is to take its place; empty: there is nothing to keep.
-  std::optional<scenario::SessionContents> what_is_left() const;
+  std::optional<scenario::SessionContents> what_is_left();
   void keep(std::optional<scenario::SessionContents> left);
   void catch_up();
   void arrive();
@@ -154,6 +154,8 @@ class Engine {
   void tell_passed(Clock::time_point now);
   /// Pauses a window's run while it can still be saved. Without a window nobody could resume it, so that run ends with bad_alloc.
   void guard_memory();
+  /// The run must be recorded.
+  scenario::SessionContents contents_to_save();
   void run_what_is_due(Clock::time_point now);
   std::optional<Clock::time_point> next_turn(Clock::time_point now);
   /// Whose command it is: a person's, for whom time goes on as it does; or a line of a scenario, which takes exactly its own time, at once or

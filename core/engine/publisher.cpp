@@ -179,6 +179,9 @@ api::TimeView Publisher::time_view(Travel& travel) {
   const history::Timeline& timeline = *travel.timeline();
   out.recorded = true;
   out.acts = travel.acts();
+  out.client_writes = travel.client_writes();
+  out.client_bytes = timeline.journal_bytes();
+  out.holds_client_records = timeline.client_writes() > 0;
   out.story = travel.gauges().chronicle().story(timeline);
   out.live = !travel.in_past();
   out.real_clients = travel.clients();

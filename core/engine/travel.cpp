@@ -13,7 +13,7 @@ Travel::Travel(scenario::Session& session, Pace& pace, Options options) : sessio
 
 void Travel::begin() {
   ++cluster_;
-  acts_ = 0;
+  acts_ = opened_writes_ = 0;
   pace_.stop_at.reset();
   enough_ = nullptr;
   past_.reset();
@@ -35,6 +35,7 @@ void Travel::begin() {
 void Travel::begin(std::optional<history::Timeline> timeline) {
   begin();
   timeline_ = std::move(timeline);
+  if (timeline_) opened_writes_ = timeline_->client_writes();
   forget_undo();
   gauges_.begin(cluster_);
   record_story();

@@ -56,6 +56,8 @@ class Travel {
   /// So often a person has acted in this run.
   std::int64_t acts() const { return acts_; }
   void count_act() { ++acts_; }
+  /// The Produce requests of real clients since the run began or was opened.
+  std::int64_t client_writes() const { return timeline_ ? timeline_->client_writes() - opened_writes_ : 0; }
   /// Grows whenever another state is shown than what the last one has come to.
   std::uint64_t view_number() const { return view_; }
   std::optional<history::Timeline>& timeline() { return timeline_; }
@@ -175,6 +177,7 @@ class Travel {
   Options options_;
   std::uint64_t cluster_ = 0, course_ = 1, view_ = 0;
   std::int64_t acts_ = 0;
+  std::int64_t opened_writes_ = 0;  // Those that the timeline had when it was opened.
   bool clients_ = false;
   std::optional<history::Timeline> timeline_;
   std::optional<Past> past_;

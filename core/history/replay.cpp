@@ -36,7 +36,11 @@ std::vector<Entry> Timeline::inputs_between(BranchId id, Place from, Place to) c
   for (const Stretch& s : line_of(id)) {
     const auto& journal = s.branch->journal;
     auto it = std::partition_point(journal.begin(), journal.end(), [&](const Entry& e) { return e.before.inputs < from.inputs; });
-    for (; it != journal.end() && it->before < s.upto && it->before.inputs < to.inputs; ++it) out.push_back(*it);
+    for (; it != journal.end(); ++it) {
+      const Entry& e = *it;
+      if (e.before >= s.upto || e.before.inputs >= to.inputs) break;
+      out.push_back(e);
+    }
   }
   return out;
 }

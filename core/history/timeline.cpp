@@ -30,6 +30,22 @@ std::int64_t replicas_of(const Cluster& cluster) {
   return n;
 }
 
+/// What a copy of the producers' queued batches takes. It is derived from their counters, because a backlog can be long.
+std::int64_t backlog_bytes(const Cluster& cluster) {
+  constexpr std::int64_t kSmallestRecordBytes = 7;
+  constexpr std::int64_t kCopyBytesPerRecord = sizeof(std::int64_t) + sizeof(Time);
+  constexpr std::int64_t kCopyBytesPerBatch = sizeof(ProducerBatch) + 64;  // With the overhead of its two lists.
+  std::int64_t bytes = 0;
+  for (const Producer& p : cluster.world().producers) {
+    if (p.buffered <= 0) continue;
+    const std::int64_t records = std::min(std::max<std::int64_t>(p.made - p.told_acked - p.told_failed, 0),
+                                          p.buffered / kSmallestRecordBytes);
+    const std::int64_t batches = std::min(records, p.buffered / std::max<std::int64_t>(p.settings->batch_size, 1));
+    bytes += records * kCopyBytesPerRecord + batches * kCopyBytesPerBatch;
+  }
+  return bytes;
+}
+
 std::size_t at_most(std::size_t usual, std::int64_t replicas_in_all, std::int64_t replicas) {
   return std::min(usual, std::max(kFewestKept, static_cast<std::size_t>(replicas_in_all / replicas)));
 }
@@ -80,6 +96,8 @@ Timeline::Timeline(const Cluster& start, Limits limits) : limits_(limits) {
 void Timeline::record(Place before, Input input, bool continues) {
   Branch& b = branches_.at(current_);
   HW_CHECK(before.inputs >= b.end.inputs, "inputs come in order");
+  if (const auto* received = request_of(input); received != nullptr && received->request->api == protocol::ApiKey::produce)
+    ++client_writes_;
   journal_bytes_ += bytes_of(input);
   bytes_since_checkpoint_ += bytes_of(input);
   if (holds_alternative<Command>(input)) b.commands.push_back(b.forgotten + static_cast<std::int64_t>(b.journal.size()));
@@ -180,7 +198,7 @@ bool Timeline::truncate(const Cluster& at) {
   const auto first = std::partition_point(b.journal.begin(), b.journal.end(), [&](const Entry& e) { return e.before < place; });
   if (std::any_of(first, b.journal.end(), [](const Entry& e) { return request_of(e.input) != nullptr; })) return false;
   std::for_each(first, b.journal.end(), [this](const Entry& e) { journal_bytes_ -= bytes_of(e.input); });
-  b.journal.erase(first, b.journal.end());
+  while (b.journal.end() != first) b.journal.pop_back();
   while (!b.commands.empty() && b.commands.back() >= b.forgotten + std::ssize(b.journal)) b.commands.pop_back();
   std::erase_if(b.checkpoints, [&](const Checkpoint& c) { return c.place > place; });
   std::erase_if(passed_, [&](const Passed& p) { return p.branch == current_ && p.checkpoint.place > place; });
@@ -293,10 +311,8 @@ void Timeline::for_each_input(BranchId id, const std::function<void(const Entry&
 }
 
 std::int64_t Timeline::bytes_to_save(const Cluster& tip) const {
-  // A save copies the cluster and the journals, but shares the checkpoints and the bytes of requests.
-  std::int64_t bytes = 2 * replicas_of(tip) * kCopyBytesPerReplica;
-  for (const auto& [id, b] : branches_) bytes += std::ssize(b.journal) * static_cast<std::int64_t>(sizeof(Entry));
-  return bytes;
+  // A save copies the cluster, but shares the checkpoints and the journals.
+  return 2 * (replicas_of(tip) * kCopyBytesPerReplica + backlog_bytes(tip));
 }
 
 std::size_t Timeline::checkpoint_count() const {

@@ -17,6 +17,7 @@
 
 #include "core/cluster/apis/gate/external_input.h"
 #include "core/cluster/top/cluster.h"
+#include "core/history/shared_deque.h"
 
 namespace hw::history {
 
@@ -83,7 +84,7 @@ class Timeline {
     Place fork;                         // where it left its parent; the root: where the run begins
     Place end;                          // so far
     EventSeq first_event{1};            // the first event that is its own
-    std::deque<Entry> journal;          // its own inputs, from `fork` on
+    SharedDeque<Entry> journal;         // its own inputs, from `fork` on
     std::int64_t forgotten = 0;         // so many older ones are gone
     std::deque<std::int64_t> commands;  // which entries are commands, counted from the first ever
     std::vector<Checkpoint> checkpoints;  // rising; the first is where it can be shown from
@@ -151,6 +152,8 @@ class Timeline {
   void for_each_input(BranchId id, const std::function<void(const Entry&)>& visit) const;
 
   std::int64_t journal_bytes() const { return journal_bytes_; }
+  /// How many Produce requests were ever recorded. The logs may still hold the records of one that the journal has lost.
+  std::int64_t client_writes() const { return client_writes_; }
   /// Keeps what is in the journal now, even above the limit. A saved run must open whole.
   void raise_journal_limit() { limits_.journal_bytes = journal_bytes_ > limits_.journal_bytes ? journal_bytes_ : limits_.journal_bytes; }
   std::size_t checkpoint_count() const;
@@ -176,6 +179,7 @@ class Timeline {
   BranchId current_{0};
   std::int32_t next_branch_ = 1;
   std::int64_t journal_bytes_ = 0, bytes_since_checkpoint_ = 0;
+  std::int64_t client_writes_ = 0;
   struct Passed {
     BranchId branch;
     Checkpoint checkpoint;

@@ -8,7 +8,6 @@
 #include "core/language/with_preset.h"
 #include "core/scenario/saved/session_outcome.h"
 #include "core/scenario/saved/session_stream.h"
-#include "core/system/output_file.h"
 
 namespace hw::scenario {
 namespace {
@@ -90,18 +89,34 @@ class SessionWriter {
   }
 
   Status write_outcomes() {
-    if (!contents_.tip) return Done{};
-    Cluster end = std::move(*contents_.tip);
-    for (const auto& [id, branch] : contents_.timeline.branches()) {
-      end = contents_.timeline.switch_to(id, end);
-      // A single step can stop between two events of the same moment, but a replay completes the moment.
-      Cluster completed = end;
-      completed.advance_to(completed.now());
-      ends_[id] = history::place_of(completed.world());
-      write_outcome(outcome_of(branch, completed), [this](const json& line) { write_line(line); });
+    const history::Timeline& timeline = contents_.timeline;
+    if (contents_.tip) {
+      contents_.outcome = complete(timeline.branch(timeline.current()), std::move(*contents_.tip));
+      contents_.tip.reset();
+    }
+    if (!contents_.outcome) return Done{};
+    for (const auto& [id, branch] : timeline.branches()) {
+      write_outcome(id == timeline.current() ? std::move(*contents_.outcome) : outcome_of_parked(branch),
+                    [this](const json& line) { write_line(line); });
       if (Status fine = may_continue(); !fine) return fine;
     }
     return Done{};
+  }
+
+  /// A single step can stop between two events of the same moment, but a replay completes the moment.
+  api::SavedBranch complete(const history::Timeline::Branch& branch, Cluster end) {
+    end.advance_to(end.now());
+    ends_[branch.id] = history::place_of(end.world());
+    return outcome_of(branch, end);
+  }
+
+  /// Memory may be short, so this copies a cluster only if it must run on.
+  api::SavedBranch outcome_of_parked(const history::Timeline::Branch& branch) {
+    const World& world = branch.tip->world();
+    // It may have run on since it was parked, beside another branch.
+    if (history::place_of(world) != branch.end) return complete(branch, contents_.timeline.cluster_at(branch.id, branch.end));
+    const bool is_complete = world.timers.next_time() > world.now() && world.next_stall_check >= world.now();
+    return is_complete ? outcome_of(branch, *branch.tip) : complete(branch, *branch.tip);
   }
 
   Status write_branch(const history::Timeline::Branch& branch) {
@@ -142,7 +157,7 @@ Status save_session(const std::string& path, SessionContents contents, const Ses
   if (contents.timeline.branches().size() > kSessionBranchesMax)
     return Error{ErrorCode::INVALID_REQUEST,
                  Text::of("{0}: {1}"_msg, path, Text::of("session.file.too_many_branches"_msg, kSessionBranchesMax))};
-  Result<os::OutputFile> file = os::OutputFile::create(path);
+  Result<os::OutputFile> file = os::OutputFile::create(path, contents.access);
   if (!file) return file.error();
   return SessionWriter(path, std::move(contents), monitor, file.value()).run();
 }

@@ -5,9 +5,11 @@
 #include <optional>
 #include <string>
 
+#include "core/api/saved_run.h"
 #include "core/api/snapshot.h"
 #include "core/base/result.h"
 #include "core/history/timeline.h"
+#include "core/system/output_file.h"
 
 namespace hw::scenario {
 
@@ -30,6 +32,9 @@ struct SessionContents {
   std::optional<Time> open_at;
   /// The caption of that moment.
   std::optional<api::OpeningCaption> caption;
+  /// The outcome of the current branch, in place of `tip` if there is no memory for that copy.
+  std::optional<api::SavedBranch> outcome;
+  os::FileAccess access = os::FileAccess::usual;
 };
 
 /// If this fails or is cancelled, the file at `path` stays as it was. An error begins with the path.
