@@ -47,13 +47,17 @@ class RecordedRun {
       connection = ++last_connection_;
       take(external::Opened{connection, BrokerId{broker}, "127.0.0.1:50000"});
     }
+    take(produce_request(connection, value));
+  }
+
+  static external::Received produce_request(std::int32_t connection, std::string_view value) {
     const std::array records{protocol::NewRecord{.timestamp_ms = 1, .value = value}};
     const std::string batch = protocol::build_batch({}, records);
     // Produce version 3: the header with client id "c", no transactional id, acks, the timeout, one topic and one partition.
     const std::string frame = number(0, 2) + number(3, 2) + number(1, 4) + number(1, 2) + "c" + number(0xFFFF, 2) + number(1, 2) +
                               number(1000, 4) + number(1, 4) + number(1, 2) + "t" + number(1, 4) + number(0, 4) +
                               number(batch.size(), 4) + batch;
-    take(external::Received{wire::read_frame(std::make_shared<const std::string>(frame), connection).value().request});
+    return {wire::read_frame(std::make_shared<const std::string>(frame), connection).value().request};
   }
 
  private:

@@ -1291,4 +1291,14 @@
         </translation>
     </message>
 </context>
+<context>
+    <name>hw::ui::Work</name>
+    <message numerus="yes">
+        <source>Recent runs take more than %1. Delete the oldest %n run(s)?</source>
+        <translation>
+            <numerusform>Recent runs take more than %1. Delete the %n oldest run?</numerusform>
+            <numerusform>Recent runs take more than %1. Delete the %n oldest runs?</numerusform>
+        </translation>
+    </message>
+</context>
 </TS>

@@ -4499,6 +4499,10 @@ Type its name to continue: %1</source>
         <translation>正常速度</translation>
     </message>
     <message>
+        <source>Older runs…</source>
+        <translation>更早的运行…</translation>
+    </message>
+    <message>
         <source>On the canvas: activate the focused control</source>
         <translation>在画布上：激活获得焦点的控件</translation>
     </message>
@@ -9524,8 +9528,8 @@ Type its name to continue: %1</source>
         <translation>按当前规则运行，结果相同。</translation>
     </message>
     <message>
-        <source>The session remains available for a while under File &gt; Recent runs.</source>
-        <translation>会话会在“文件 &gt; 最近的运行”中保留一段时间。</translation>
+        <source>The session remains available under File &gt; Recent runs.</source>
+        <translation>会话会保留在“文件 &gt; 最近的运行”中。</translation>
     </message>
     <message>
         <source>The session up to the error was saved as %1</source>
@@ -10675,6 +10679,14 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>只能用模拟的运行制作课程。</translation>
     </message>
     <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>Discard and start the lesson</source>
+        <translation>丢弃并开始课程</translation>
+    </message>
+    <message>
         <source>Each lesson sets up a situation, asks you to predict the outcome, and then runs it. A lesson creates its own cluster.</source>
         <translation>每一课会先搭建场景，请你预测结果，再实际运行。课程会创建自己的集群。</translation>
     </message>
@@ -10721,6 +10733,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>Your changes are kept as a separate branch. The lesson resumes where it left off.</source>
         <translation>你的更改已保留为单独的分支。课程从中断处继续。</translation>
+    </message>
+    <message>
+        <source>Your cluster cannot be restored after the lesson. Discard it?</source>
+        <translation>课程结束后无法恢复你的集群。要丢弃它吗？</translation>
     </message>
 </context>
 <context>
@@ -11341,6 +11357,37 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>Topic</source>
         <translation>主题</translation>
+    </message>
+</context>
+<context>
+    <name>hw::ui::RecordsQuestion</name>
+    <message>
+        <source>Anyone who has the file can read the keys and values that it shows.</source>
+        <translation>任何拿到此文件的人都能读取其中显示的键和值。</translation>
+    </message>
+    <message>
+        <source>Anyone who has the link can read their keys, values and headers.</source>
+        <translation>任何拿到此链接的人都能读取这些消息的键、值和消息头。</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>Copy link</source>
+        <translation>复制链接</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>保存</translation>
+    </message>
+    <message>
+        <source>This export can show records from real clients. Save it?</source>
+        <translation>导出的内容可能显示真实客户端的消息。要保存吗？</translation>
+    </message>
+    <message>
+        <source>This link contains records from real clients. Copy it?</source>
+        <translation>此链接包含真实客户端的消息。要复制吗？</translation>
     </message>
 </context>
 <context>
@@ -12632,8 +12679,20 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
 <context>
     <name>hw::ui::Work</name>
     <message>
+        <source>Autosave failed</source>
+        <translation>自动保存失败</translation>
+    </message>
+    <message>
+        <source>Autosave failed, so a crash would lose your latest changes.</source>
+        <translation>自动保存失败。如果程序崩溃，最近的更改将会丢失。</translation>
+    </message>
+    <message>
         <source>Cancel</source>
         <translation>取消</translation>
+    </message>
+    <message>
+        <source>Delete</source>
+        <translation>删除</translation>
     </message>
     <message>
         <source>Do not save</source>
@@ -12642,6 +12701,16 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>Highwater</source>
         <translation>Highwater</translation>
+    </message>
+    <message>
+        <source>Keep all</source>
+        <translation>全部保留</translation>
+    </message>
+    <message numerus="yes">
+        <source>Recent runs take more than %1. Delete the oldest %n run(s)?</source>
+        <translation>
+            <numerusform>最近的运行已占用超过 %1。要删除最早的 %n 次运行吗？</numerusform>
+        </translation>
     </message>
     <message>
         <source>Save</source>
@@ -12666,6 +12735,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>Sessions (*.hwsession)</source>
         <translation>会话文件 (*.hwsession)</translation>
+    </message>
+    <message>
+        <source>This frees %1, and deletes the runs up to %2.</source>
+        <translation>这将释放 %1，并删除 %2 及更早的运行。</translation>
     </message>
 </context>
 </TS>

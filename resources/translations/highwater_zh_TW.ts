@@ -4499,6 +4499,10 @@ Type its name to continue: %1</source>
         <translation>正常速度</translation>
     </message>
     <message>
+        <source>Older runs…</source>
+        <translation>較早的執行…</translation>
+    </message>
+    <message>
         <source>On the canvas: activate the focused control</source>
         <translation>在畫布上：啟動取得焦點的控制項</translation>
     </message>
@@ -9524,8 +9528,8 @@ Type its name to continue: %1</source>
         <translation>依目前的規則執行，結果相同。</translation>
     </message>
     <message>
-        <source>The session remains available for a while under File &gt; Recent runs.</source>
-        <translation>工作紀錄會在「檔案 &gt; 最近的執行」中保留一段時間。</translation>
+        <source>The session remains available under File &gt; Recent runs.</source>
+        <translation>工作紀錄會保留在「檔案 &gt; 最近的執行」中。</translation>
     </message>
     <message>
         <source>The session up to the error was saved as %1</source>
@@ -10675,6 +10679,14 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>只能用模擬的執行製作課程。</translation>
     </message>
     <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>Discard and start the lesson</source>
+        <translation>捨棄並開始課程</translation>
+    </message>
+    <message>
         <source>Each lesson sets up a situation, asks you to predict the outcome, and then runs it. A lesson creates its own cluster.</source>
         <translation>每一課會先建立情境，請你預測結果，再實際執行。課程會建立自己的叢集。</translation>
     </message>
@@ -10721,6 +10733,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>Your changes are kept as a separate branch. The lesson resumes where it left off.</source>
         <translation>你的變更已保留為獨立的分支。課程從中斷處繼續。</translation>
+    </message>
+    <message>
+        <source>Your cluster cannot be restored after the lesson. Discard it?</source>
+        <translation>課程結束後無法還原你的叢集。要捨棄它嗎？</translation>
     </message>
 </context>
 <context>
@@ -11341,6 +11357,37 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>Topic</source>
         <translation>主題</translation>
+    </message>
+</context>
+<context>
+    <name>hw::ui::RecordsQuestion</name>
+    <message>
+        <source>Anyone who has the file can read the keys and values that it shows.</source>
+        <translation>任何取得這個檔案的人都能讀取其中顯示的鍵和值。</translation>
+    </message>
+    <message>
+        <source>Anyone who has the link can read their keys, values and headers.</source>
+        <translation>任何取得這個連結的人都能讀取這些訊息的鍵、值和標頭。</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>Copy link</source>
+        <translation>複製連結</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>儲存</translation>
+    </message>
+    <message>
+        <source>This export can show records from real clients. Save it?</source>
+        <translation>匯出的內容可能顯示真實用戶端的訊息。要儲存嗎？</translation>
+    </message>
+    <message>
+        <source>This link contains records from real clients. Copy it?</source>
+        <translation>這個連結包含真實用戶端的訊息。要複製嗎？</translation>
     </message>
 </context>
 <context>
@@ -12632,8 +12679,20 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
 <context>
     <name>hw::ui::Work</name>
     <message>
+        <source>Autosave failed</source>
+        <translation>自動儲存失敗</translation>
+    </message>
+    <message>
+        <source>Autosave failed, so a crash would lose your latest changes.</source>
+        <translation>自動儲存失敗。如果程式當機，最近的變更將會遺失。</translation>
+    </message>
+    <message>
         <source>Cancel</source>
         <translation>取消</translation>
+    </message>
+    <message>
+        <source>Delete</source>
+        <translation>刪除</translation>
     </message>
     <message>
         <source>Do not save</source>
@@ -12642,6 +12701,16 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>Highwater</source>
         <translation>Highwater</translation>
+    </message>
+    <message>
+        <source>Keep all</source>
+        <translation>全部保留</translation>
+    </message>
+    <message numerus="yes">
+        <source>Recent runs take more than %1. Delete the oldest %n run(s)?</source>
+        <translation>
+            <numerusform>最近的執行已佔用超過 %1。要刪除最舊的 %n 次執行嗎？</numerusform>
+        </translation>
     </message>
     <message>
         <source>Save</source>
@@ -12666,6 +12735,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>Sessions (*.hwsession)</source>
         <translation>工作紀錄檔 (*.hwsession)</translation>
+    </message>
+    <message>
+        <source>This frees %1, and deletes the runs up to %2.</source>
+        <translation>這會釋放 %1，並刪除 %2 及更早的執行。</translation>
     </message>
 </context>
 </TS>

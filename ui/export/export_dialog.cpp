@@ -15,6 +15,7 @@
 #include <QTemporaryDir>
 #include <cmath>
 
+#include "core/api/source.h"
 #include "ui/export/film_picture.h"
 #include "ui/export/shot.h"
 #include "ui/export/without_window.h"
@@ -22,6 +23,7 @@
 #include "ui/language/language.h"
 #include "ui/language/sentences.h"
 #include "ui/lessons/lesson_words.h"
+#include "ui/shared/client_records.h"
 #include "ui/shared/save_path.h"
 #include "ui/shared/style.h"
 #include "ui/shared/text.h"
@@ -154,6 +156,14 @@ bool ExportDialog::isPicture() const { return format() == DialogFormat::png || f
 
 bool ExportDialog::showsWholeWindow() const { return isPicture() && whole_window_->isChecked(); }
 
+bool ExportDialog::canShowClientRecords() const {
+  if (options().lesson) return false;  // It is played on a cluster of its own.
+  // Of a real cluster, the window has only the records that the user looks at or has searched for.
+  if (const auto& source = snapshot_->source; source && !api::has(*snapshot_, api::Capability::incident))
+    return snapshot_->records != nullptr || showsWholeWindow();
+  return bridge_.current()->time.holds_client_records;
+}
+
 QString ExportDialog::error() const { return error_->text(); }
 
 ExportOptions ExportDialog::options() const {
@@ -241,7 +251,7 @@ void ExportDialog::save() {
 }
 
 void ExportDialog::write(const QString& path) {
-  if (is_writing_) return;
+  if (is_writing_ || (canShowClientRecords() && !RecordsQuestion::mayExport(*this))) return;
   const auto set_writing = [this](bool writing) {
     is_writing_ = writing;
     fields_->setEnabled(!writing);

@@ -38,7 +38,7 @@ class ExportDialog : public QDialog {
 
   /// It does nothing if the source cannot give that format.
   void setFormat(ExportOptions::Format format);
-  /// What Save does when the file is chosen. It returns when the export has ended.
+  /// What Save does when the file is chosen. It asks before it exports real records, and returns when the export has ended.
   void write(const QString& path);
   QString error() const;
   /// During an export, this cancels it and keeps the dialog.
@@ -53,6 +53,7 @@ class ExportDialog : public QDialog {
   ExportOptions::Format format() const;
   bool isPicture() const;
   bool showsWholeWindow() const;
+  bool canShowClientRecords() const;
   ExportOptions options() const;
   QString problem() const;
   QString summary() const;

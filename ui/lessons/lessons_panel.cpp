@@ -1,7 +1,10 @@
 #include "ui/lessons/lessons_panel.h"
 
+#include <QEventLoop>
 #include <QFile>
+#include <QGuiApplication>
 #include <QListWidget>
+#include <QMessageBox>
 #include <QPushButton>
 #include <QStackedWidget>
 #include <QStyledItemDelegate>
@@ -286,9 +289,36 @@ void LessonsPanel::keepBefore() {
     not_kept_ = kept_.errorString();
     return;
   }
-  bridge_.saveSession(kept_.filePath(QStringLiteral("before.hwsession")), this, [this](const api::CommandResult& result) {
+  QEventLoop waiting;
+  bool is_answered = false;
+  bridge_.saveSession(kept_.filePath(QStringLiteral("before.hwsession")), &waiting, [&](const api::CommandResult& result) {
     if (!result.ok) not_kept_ = coreSaid(result.error);
+    is_answered = true;
+    waiting.quit();
   });
+  bridge_.poll();
+  if (is_answered) return;
+  QGuiApplication::setOverrideCursor(Qt::WaitCursor);
+  waiting.exec(QEventLoop::ExcludeUserInputEvents);
+  QGuiApplication::restoreOverrideCursor();
+}
+
+/// Saves the user's cluster, and asks if that fails. Returns whether the lesson may replace it.
+bool LessonsPanel::putAside() {
+  // The ports close first, or the restored cluster would lack writes that it has acknowledged.
+  bridge_.host().tell(&api::Sessions::rest_ports, true);
+  keepBefore();
+  if (not_kept_.isEmpty() || bridge_.host().parts().sessions == nullptr || !bridge_.current()->time.recorded) return true;
+  bridge_.host().tell(&api::Sessions::rest_ports, false);
+  QMessageBox box(QMessageBox::Warning, QStringLiteral("Highwater"),
+                  tr("Your cluster cannot be restored after the lesson. Discard it?"), QMessageBox::NoButton, this);
+  box.setObjectName(QStringLiteral("discard_cluster"));
+  box.setTextFormat(Qt::PlainText);
+  box.setInformativeText(not_kept_);
+  const QPushButton* yes = box.addButton(tr("Discard and start the lesson"), QMessageBox::DestructiveRole);
+  box.setDefaultButton(box.addButton(tr("Cancel"), QMessageBox::RejectRole));
+  box.exec();
+  return box.clickedButton() == yes;
 }
 
 void LessonsPanel::bringBack() {
@@ -298,6 +328,8 @@ void LessonsPanel::bringBack() {
     bidFarewell(not_kept_);
     return;
   }
+  // A session does not open while real clients are connected, and the user may have accepted some during the lesson.
+  bridge_.host().tell(&api::Sessions::rest_ports, true);
   bridge_.openSession(kept_.filePath(QStringLiteral("before.hwsession")), false, this, [this, lesson = player_->opened()](const api::CommandResult& result) {
     if (lesson != player_->opened()) return;  // the next lesson has begun
     away_ = false;
@@ -344,7 +376,7 @@ bool LessonsPanel::open(api::LessonFile lesson) {
   bridge_.leaveSandbox();
   if (!away_) {
     emit aboutToOpen();
-    keepBefore();
+    if (!putAside()) return false;
   }
   if (!active()) bridge_.host().tell(&api::Sessions::rest_ports, true);
   away_ = true;

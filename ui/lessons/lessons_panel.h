@@ -31,7 +31,7 @@ class LessonsPanel : public QWidget {
   bool openFile(const QString& path, QString* error);
   /// By its place in the library.
   void start(int number);
-  /// False if the user keeps editing another lesson.
+  /// False if the user keeps editing another lesson, or keeps a cluster that could not be restored afterwards.
   bool open(api::LessonFile lesson);
   /// A, B, C... answer a question that is open. False: none is, or it has no such choice.
   bool takeLetter(int key);
@@ -93,6 +93,7 @@ class LessonsPanel : public QWidget {
   bool edit(const QString& source, const QString& path);
   void addHeading(const QString& title);
   void keepBefore();
+  bool putAside();
   void bringBack();
   void restoreTime(quint64 cluster);
   void bidFarewell(const QString& reason);

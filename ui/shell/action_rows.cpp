@@ -8,6 +8,7 @@
 #include <QStackedWidget>
 #include <QTimer>
 #include <QToolButton>
+#include <span>
 
 #include "ui/bridge/host_bridge.h"
 #include "ui/bridge/key_moments.h"
@@ -454,12 +455,14 @@ void Actions::fillRecent() {
     QAction* none = menu->addAction(tr("No recent runs. A run that you changed is listed here after you open another one."));
     none->setEnabled(false);
   }
-  for (const SessionKeeper::Run& run : runs) {
+  constexpr std::size_t kListed = 20;
+  for (const SessionKeeper::Run& run : std::span(runs).first(std::min(runs.size(), kListed))) {
     const QString when = locale.toString(run.left, QLocale::ShortFormat);
     const QString what = run.brokers > 0 ? tr("%1: %n broker(s), %2", nullptr, run.brokers).arg(when, canvas::durationText(run.length)) : when;
     QAction* entry = menu->addAction(what);
     connect(entry, &QAction::triggered, this, [this, path = run.path] { parts_.files.openRun(path); });
   }
+  if (runs.size() > kListed) connect(menu->addAction(tr("Older runs…")), &QAction::triggered, &parts_.files, &Files::askOlderRun);
 }
 
 QString Actions::whyNot(cmd::BrokerVerb verb) const {

@@ -128,6 +128,7 @@ int runWindow(api::Host& host, int& argc, char** argv, const WindowOptions& opti
     keeper = std::make_unique<SessionKeeper>(window.bridge(), QStandardPaths::writableLocation(QStandardPaths::AppDataLocation) + QStringLiteral("/autosave"));
     window.work().setKeeper(keeper.get());
     if (const QStringList left = keeper->leftBehind(); !left.isEmpty()) window.files().offerSession(left.first(), *keeper);
+    else window.work().askToDeleteOldRuns();
   }
   if (options.scenario.empty() && api::has(*host.latest(), api::Capability::live))
     window.showFirstHint();

@@ -13,6 +13,7 @@
 #include <algorithm>
 
 #include "core/scenario/play/link.h"
+#include "core/system/private_files.h"
 #include "core/system/system.h"
 #include "ui/bridge/host_bridge.h"
 #include "ui/bridge/scenario_runner.h"
@@ -38,7 +39,8 @@
 namespace hw::ui {
 
 Files::Files(QMainWindow& window, HostBridge& bridge, Panels& panels, Work& work)
-    : QObject(&window), bridge_(bridge), panels_(panels), window_(window), work_(work), runner_(new ScenarioRunner(bridge, this)), sharing_(new Sharing(*this, bridge)),
+    : QObject(&window), bridge_(bridge), panels_(panels), window_(window), work_(work), runner_(new ScenarioRunner(bridge, this)),
+      sharing_(new Sharing(*this, window, bridge)),
       incidents_(new IncidentFiles(*this, window, bridge)),
       starter_([](const QStringList& arguments) {
         os::keep_descriptors_from_children();
@@ -159,7 +161,11 @@ bool Files::eventFilter(QObject* watched, QEvent* event) {
 void Files::breakCopy() {
   const QString folder = QStandardPaths::writableLocation(QStandardPaths::TempLocation);
   const QString path = QStringLiteral("%1/highwater-copy-%2.hw").arg(folder, QDateTime::currentDateTime().toString(QStringLiteral("yyyyMMdd-HHmmss-zzz")));
+  // Other users share that folder, and the file describes a real cluster.
+  if (const Status made = os::make_file_private(path.toStdString()); !made)
+    return emit messageRequested(QStringLiteral("%1: %2").arg(path, coreSaid(made.error().text)));
   bridge_.saveScenario(path, this, [this, path](const api::CommandResult& r) {
+    if (!r.ok) QFile::remove(path);
     if (!r.ok) emit messageRequested(coreSaid(r.error));
     else emit messageRequested(starter_({path}) ? tr("The simulation opens in a new window.") : tr("Could not open a new window."));
   });
@@ -185,6 +191,12 @@ void Files::openSession(const QString& path) {
 void Files::openRun(const QString& path) {
   // A copy that is kept for a while is no file of a person: what goes on from it has none yet.
   work_.leave([this, path] { loadSession(path, Loading::copy); });
+}
+
+void Files::askOlderRun() {
+  const QString folder = work_.keeper()->runsFolder();
+  const QString path = QFileDialog::getOpenFileName(&window_, tr("Open"), folder, Work::tr("Sessions (*.hwsession)"));
+  if (!path.isEmpty()) openRun(path);
 }
 
 void Files::rerunWithTodaysRules() {
@@ -226,7 +238,7 @@ void Files::loadSession(const QString& path, Loading how, std::shared_ptr<QTempo
 void Files::offerSession(const QString& path, SessionKeeper& keeper) {
   auto* box = new QMessageBox(QMessageBox::Question, tr("Highwater"),
                               tr("Highwater exited without saving the last session. Restore it?"), QMessageBox::NoButton, &window_);
-  box->setInformativeText(tr("The session remains available for a while under File > Recent runs."));
+  box->setInformativeText(tr("The session remains available under File > Recent runs."));
   box->setAttribute(Qt::WA_DeleteOnClose);
   auto* yes = box->addButton(tr("Open"), QMessageBox::AcceptRole);
   box->addButton(tr("Not now"), QMessageBox::RejectRole);

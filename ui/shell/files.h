@@ -42,6 +42,8 @@ class Files : public QObject {
   void openSession(const QString& path);
   /// One of SessionKeeper::runs().
   void openRun(const QString& path);
+  /// Asks for one of them, because the menu lists only the newest.
+  void askOlderRun();
   /// Replaces a run that follows the rules of an earlier release.
   void rerunWithTodaysRules();
   /// Asks whether to open what a program that crashed left behind.

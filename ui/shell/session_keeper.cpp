@@ -2,17 +2,20 @@
 
 #include <QCoreApplication>
 #include <QDir>
+#include <QDirIterator>
 #include <QFile>
 #include <QFileInfo>
 #include <QRegularExpression>
 #include <algorithm>
 #include <utility>
 
+#include "core/system/private_files.h"
+#include "ui/language/core_text.h"
+
 namespace hw::ui {
 
 namespace {
 
-constexpr int kEveryMs = 20000;
 const QString kEnding = QStringLiteral(".hwsession"), kLeftEnding = QStringLiteral(".left");
 // What the list of runs says of one stands in the name of its file: nothing has to be opened for it.
 const QString kWhen = QStringLiteral("yyyyMMdd-HHmmss-zzz");
@@ -28,10 +31,16 @@ std::unique_ptr<QLockFile> lockOf(const QString& path) {
   return lock->tryLock(0) ? std::move(lock) : nullptr;
 }
 
+/// The private folder hides the file until then, and a later save keeps the mode.
+void restrictToOwner(const QString& path) { QFile::setPermissions(path, QFile::ReadOwner | QFile::WriteOwner); }
+
 }  // namespace
 
 SessionKeeper::SessionKeeper(HostBridge& bridge, const QString& folder, QObject* parent) : QObject(parent), bridge_(bridge), folder_(folder) {
-  QDir().mkpath(folder_ + QStringLiteral("/runs"));
+  makeFoldersPrivate();  // The first autosave reports a failure.
+  // Release 0.6.0 and earlier ones left their files readable by everybody.
+  for (QDirIterator files(folder_, QDir::Files | QDir::NoSymLinks, QDirIterator::Subdirectories); files.hasNext();)
+    restrictToOwner(files.next());
   const QString name = QString::number(QCoreApplication::applicationPid());
   // Another window of this process has its own.
   for (int i = 0; i < 1000; ++i) {
@@ -50,8 +59,11 @@ SessionKeeper::SessionKeeper(HostBridge& bridge, const QString& folder, QObject*
     follow(*s);
     seen_ = s;
   });
-  connect(&timer_, &QTimer::timeout, this, &SessionKeeper::saveIfMoved);
-  timer_.start(kEveryMs);
+  connect(&timer_, &QTimer::timeout, this, [this] {
+    timer_.setInterval(interval(seen_->time));
+    saveIfMoved();
+  });
+  timer_.start(interval(seen_->time));
 }
 
 SessionKeeper::~SessionKeeper() {
@@ -60,7 +72,14 @@ SessionKeeper::~SessionKeeper() {
   if (saving_) bridge_.ownHost().tell(&api::Sessions::cancel_session, last_save_);
   // What the core saved when it failed is offered at the next start.
   if (!bridge_.ownHost().failure()) QFile::remove(path_);
-  forgetOldRuns();
+}
+
+QString SessionKeeper::makeFoldersPrivate() const {
+  for (const QString& folder : {folder_, runsFolder()}) {
+    if (const Status made = os::make_folder_private(folder.toStdString()); !made)
+      return QStringLiteral("%1: %2").arg(folder, coreSaid(made.error().text));
+  }
+  return {};
 }
 
 QStringList SessionKeeper::leftBehind() const {
@@ -80,29 +99,42 @@ void SessionKeeper::forget(const QString& path) {
 
 // --- now and then ---------------------------------------------------------------------------------------------------------
 
+std::chrono::seconds SessionKeeper::interval(const api::TimeView& time) {
+  return std::chrono::seconds(20 + (time.client_bytes >> 20));
+}
+
 void SessionKeeper::saveIfMoved() {
-  const api::Snapshot& s = *bridge_.current();
-  // Only what a person did is worth keeping; a cluster that runs by itself is made again by its seed.
-  if (passes_ || bridge_.inSandbox() || !s.time.recorded || s.time.real_clients || (s.time.undo.empty() && s.time.branches.size() < 2)) return;
-  if (s.time.moment == saved_) return;
-  saveNow();
+  const api::TimeView& time = bridge_.current()->time;
+  if (passes_ || bridge_.inSandbox() || !time.recorded || bridge_.host().failure()) return;
+  // A cluster that runs by itself is made again by its seed.
+  const bool is_changed = time.acts > 0 || time.client_writes > 0 || !time.undo.empty() || time.branches.size() > 1;
+  if (is_changed && stateOf(time) != saved_) saveNow();
 }
 
 void SessionKeeper::saveNow() {
   if (saving_) return;
+  if (const QString failure = makeFoldersPrivate(); !failure.isEmpty()) return emit autosaveFailed(failure);
   saving_ = true;
   const auto s = bridge_.current();
   last_save_ = bridge_.saveSession(path_, this, [this, s](const api::CommandResult& r) {
     saving_ = false;
-    if (r.ok) saved_ = s->time.moment;
+    if (!r.ok) return emit autosaveFailed(coreSaid(r.error));
+    restrictToOwner(path_);
+    saved_ = stateOf(s->time);
+    emit autosaved();
   });
+}
+
+void SessionKeeper::keepLastAutosave() {
+  if (saved_ == State{} || saved_.moment.cluster != seen_->time.moment.cluster) return;
+  if (QFile::rename(path_, runPath(QDateTime::currentDateTime(), seen_->brokers.size(), saved_.end - Time{}))) saved_ = {};
 }
 
 // --- runs that were left --------------------------------------------------------------------------------------------------
 
 QString SessionKeeper::runPath(const QDateTime& left, std::size_t brokers, Duration length) const {
   // No two in the same millisecond: the list is sorted by it.
-  const QDir runs(folder_ + QStringLiteral("/runs"));
+  const QDir runs(runsFolder());
   QString when = left.toString(kWhen);
   for (QDateTime at = left; !runs.entryList({when + QLatin1Char('*')}, QDir::Files).isEmpty();) {
     at = at.addMSecs(1);
@@ -116,12 +148,14 @@ void SessionKeeper::follow(const api::Snapshot& s) {
   if (s.cluster == seen_->cluster) return;
   const bool passed = std::exchange(passes_, passing_);
   const QString kept = std::exchange(kept_path_, {});
-  if (passed)
+  if (passed) {
     QFile::remove(left_path_);
-  else if (QFile::rename(left_path_, runPath(QDateTime::currentDateTime(), seen_->brokers.size(), seen_->time.end - Time{})) &&
-           !kept.isEmpty())
-    QFile::remove(kept);  // The core's copy of the same run is newer.
-  forgetOldRuns();
+  } else if (QFile::rename(left_path_, runPath(QDateTime::currentDateTime(), seen_->brokers.size(), seen_->time.end - Time{}))) {
+    if (!kept.isEmpty()) QFile::remove(kept);  // The core's copy of the same run is newer.
+  } else if (kept.isEmpty() && seen_->time.acts + seen_->time.client_writes > 0) {
+    keepLastAutosave();
+  }
+  emit runReplaced();
 }
 
 /// Of programs that ended before they had seen it.
@@ -133,8 +167,11 @@ void SessionKeeper::adoptLeft() {
 
 api::CommandId SessionKeeper::keep(std::function<void(bool)> then) {
   const api::Snapshot& s = *bridge_.current();
+  makeFoldersPrivate();  // The save reports a missing folder.
   const QString path = runPath(QDateTime::currentDateTime(), s.brokers.size(), s.time.end - Time{});
   return bridge_.saveSession(path, this, [this, path, cluster = s.cluster, then = std::move(then)](const api::CommandResult& r) {
+    if (r.ok) restrictToOwner(path);
+    else keepLastAutosave();
     if (r.ok && cluster == seen_->cluster) kept_path_ = path;
     then(r.ok);
   });
@@ -144,24 +181,30 @@ QString SessionKeeper::adopt(const QString& path) {
   const QString kept = runPath(QFileInfo(path).lastModified(), 0, {});
   if (!QFile::rename(path, kept)) return path;
   forget(path);
-  forgetOldRuns();
   return kept;
 }
 
 std::vector<SessionKeeper::Run> SessionKeeper::runs() const {
   std::vector<Run> out;
-  for (const QFileInfo& file : QDir(folder_ + QStringLiteral("/runs")).entryInfoList({QLatin1Char('*') + kEnding}, QDir::Files)) {
+  for (const QFileInfo& file : QDir(runsFolder()).entryInfoList({QLatin1Char('*') + kEnding}, QDir::Files)) {
     const QRegularExpressionMatch said = runName().match(file.completeBaseName());
     if (said.hasMatch())
-      out.push_back({file.filePath(), QDateTime::fromString(said.captured(1), kWhen), said.captured(2).toInt(), secs(said.captured(3).toLongLong())});
+      out.push_back({file.filePath(), QDateTime::fromString(said.captured(1), kWhen), said.captured(2).toInt(),
+                     secs(said.captured(3).toLongLong()), file.size()});
   }
   std::sort(out.begin(), out.end(), [](const Run& a, const Run& b) { return a.left > b.left; });
   return out;
 }
 
-void SessionKeeper::forgetOldRuns() {
+std::vector<SessionKeeper::Run> SessionKeeper::runsBeyondLimit() const {
   const std::vector<Run> all = runs();
-  for (std::size_t i = kRunsKept; i < all.size(); ++i) QFile::remove(all[i].path);
+  std::vector<Run> beyond;
+  qint64 bytes = 0;
+  for (const Run& run : all) {
+    bytes += run.bytes;
+    if (bytes > kRunBytesMax && &run != &all.front()) beyond.push_back(run);
+  }
+  return beyond;
 }
 
 }  // namespace hw::ui

@@ -11,13 +11,15 @@
 #include "ui/bridge/host_bridge.h"
 #include "ui/language/core_text.h"
 #include "ui/language/sentences.h"
+#include "ui/shared/client_records.h"
 #include "ui/shared/text.h"
 #include "ui/shared/write_output.h"
 #include "ui/shell/files.h"
 
 namespace hw::ui {
 
-Sharing::Sharing(Files& files, HostBridge& bridge) : QObject(&files), files_(files), bridge_(bridge) {}
+Sharing::Sharing(Files& files, QWidget& window, HostBridge& bridge)
+    : QObject(&files), files_(files), window_(window), bridge_(bridge) {}
 
 QString Sharing::path(const char* name) {
   if (!folder_) folder_.emplace();
@@ -33,6 +35,7 @@ void Sharing::copyLink() {
     if (!r.ok || !file.open(QIODevice::ReadOnly)) return emit files_.messageRequested(r.ok ? file.errorString() : coreSaid(r.error));
     const Result<std::string> link = real ? api::make_link(file.read(api::kLinkedBytesMax + 1).toStdString()) : api::make_session_link(saved.toStdString());
     if (!link) return emit files_.messageRequested(coreSaid(link.error().text));
+    if (bridge_.host().latest()->time.holds_client_records && !RecordsQuestion::mayCopyLink(window_)) return;
     QGuiApplication::clipboard()->setText(text::qs(link.value()));
     emit files_.messageRequested(tr("Link copied to the clipboard. Open it with File > Share > Paste a run."));
   });

@@ -5,6 +5,8 @@
 #include <QTemporaryDir>
 #include <optional>
 
+class QWidget;
+
 namespace hw::ui {
 
 class Files;
@@ -13,8 +15,8 @@ class HostBridge;
 class Sharing : public QObject {
   Q_OBJECT
  public:
-  Sharing(Files& files, HostBridge& bridge);
-  /// The run with all its branches; of a real cluster, its state as a scenario.
+  Sharing(Files& files, QWidget& window, HostBridge& bridge);
+  /// The run with all its branches; of a real cluster, its state as a scenario. It asks first if the link has real records.
   void copyLink();
   /// As a file for who takes files, and as text for who takes text.
   void copyScenario();
@@ -28,6 +30,7 @@ class Sharing : public QObject {
   QString path(const char* name);
 
   Files& files_;
+  QWidget& window_;
   HostBridge& bridge_;
   std::optional<QTemporaryDir> folder_;
 };

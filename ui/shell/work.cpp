@@ -1,9 +1,12 @@
 #include "ui/shell/work.h"
 
 #include <QFileInfo>
+#include <QLabel>
+#include <QLocale>
 #include <QMainWindow>
 #include <QMessageBox>
 #include <QPushButton>
+#include <QStatusBar>
 #include <utility>
 
 #include "ui/bridge/host_bridge.h"
@@ -14,6 +17,7 @@
 #include "ui/shared/save_path.h"
 #include "ui/shell/session_keeper.h"
 #include "ui/shell/session_progress.h"
+#include "ui/widgets/controls.h"
 
 namespace hw::ui {
 
@@ -51,7 +55,7 @@ void Work::apply(const api::Snapshot& s) {
       saved_acts_ = 0;
       cluster_ = s.cluster;
     }
-    acts_ = s.time.acts;
+    acts_ = s.time.acts + s.time.client_writes;
   }
   if (std::exchange(shown_changed_, changed()) != changed() || std::exchange(shown_path_, path_) != path_) sayTitle();
 }
@@ -62,6 +66,58 @@ void Work::opened(const QString& path, quint64 cluster) {
   acts_ = saved_acts_ = 0;
   carried_ = false;
   apply(*bridge_.current());
+}
+
+// --- autosave and recent runs ---------------------------------------------------------------------------------------------
+
+void Work::setKeeper(SessionKeeper* keeper) {
+  if (keeper_ != nullptr) disconnect(keeper_, nullptr, this, nullptr);
+  keeper_ = keeper;
+  if (keeper == nullptr) return;
+  const auto clear_failure = [this] { delete std::exchange(autosave_failed_, nullptr); };
+  connect(keeper, &SessionKeeper::autosaveFailed, this, &Work::tellAutosaveFailed);
+  connect(keeper, &SessionKeeper::autosaved, this, clear_failure);
+  connect(keeper, &SessionKeeper::runReplaced, this, clear_failure);
+  connect(keeper, &SessionKeeper::runReplaced, this, &Work::askToDeleteOldRuns);
+}
+
+void Work::tellAutosaveFailed(const QString& reason) {
+  if (autosave_failed_ == nullptr) {
+    auto* label = new QLabel(&window_);
+    label->setObjectName(QStringLiteral("autosave_failed"));
+    setRole(label, "error");
+    inEveryLanguage(label, [label] { label->setText(tr("Autosave failed")); });
+    window_.statusBar()->insertPermanentWidget(0, label);
+    autosave_failed_ = label;
+    showFileError(window_, tr("Autosave failed, so a crash would lose your latest changes.") + QLatin1String("\n\n") + reason);
+  }
+  autosave_failed_->setToolTip(reason);
+}
+
+void Work::askToDeleteOldRuns() {
+  if (keeper_ == nullptr || asked_to_delete_) return;
+  const std::vector<SessionKeeper::Run> old = keeper_->runsBeyondLimit();
+  if (old.empty()) return;
+  asked_to_delete_ = true;
+  qint64 bytes = 0;
+  for (const SessionKeeper::Run& run : old) bytes += run.bytes;
+  const QLocale locale(Language::instance().name());
+  const auto size = [&locale](qint64 count) { return locale.formattedDataSize(count, 1, QLocale::DataSizeSIFormat); };
+  const QString question = tr("Recent runs take more than %1. Delete the oldest %n run(s)?", nullptr, static_cast<int>(old.size()));
+  auto* box = new QMessageBox(QMessageBox::Question, tr("Highwater"), question.arg(size(SessionKeeper::kRunBytesMax)),
+                              QMessageBox::NoButton, &window_);
+  box->setObjectName(QStringLiteral("delete_old_runs"));
+  box->setAttribute(Qt::WA_DeleteOnClose);
+  box->setInformativeText(tr("This frees %1, and deletes the runs up to %2.")
+                              .arg(size(bytes), locale.toString(old.front().left, QLocale::ShortFormat)));
+  auto* yes = box->addButton(tr("Delete"), QMessageBox::DestructiveRole);
+  box->setDefaultButton(box->addButton(tr("Keep all"), QMessageBox::RejectRole));
+  connect(yes, &QPushButton::clicked, this, [this, old] {
+    for (const SessionKeeper::Run& run : old) {
+      if (QFile file(run.path); !file.remove()) emit messageRequested(QStringLiteral("%1: %2").arg(run.path, file.errorString()));
+    }
+  });
+  box->open();
 }
 
 // --- before it goes -------------------------------------------------------------------------------------------------------

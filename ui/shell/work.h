@@ -8,6 +8,7 @@
 
 #include "core/api/host.h"
 
+class QLabel;
 class QMainWindow;
 
 namespace hw::ui {
@@ -21,8 +22,11 @@ class Work : public QObject {
  public:
   Work(QMainWindow& window, HostBridge& bridge, LessonsPanel& lessons);
   /// Without one no run is kept by itself.
-  void setKeeper(SessionKeeper* keeper) { keeper_ = keeper; }
+  void setKeeper(SessionKeeper* keeper);
   SessionKeeper* keeper() const { return keeper_; }
+
+  /// If the recent runs exceed their size, asks whether to delete the oldest. It asks at most once.
+  void askToDeleteOldRuns();
 
   /// Something was done that no file has. A lesson's cluster is nobody's work.
   bool changed() const;
@@ -48,6 +52,7 @@ class Work : public QObject {
   void writeTo(const QString& path, std::function<void()> then);
   bool unsaved() const { return carried_ || acts_ != saved_acts_; }
   void sayTitle();
+  void tellAutosaveFailed(const QString& reason);
 
   QMainWindow& window_;
   HostBridge& bridge_;
@@ -59,6 +64,8 @@ class Work : public QObject {
   bool carried_ = false;   // from before a lesson, which has brought it back as a run without acts
   bool shown_changed_ = false;
   QString shown_path_;
+  QLabel* autosave_failed_ = nullptr;  // In the status bar, from a failed autosave until one succeeds or the run is replaced.
+  bool asked_to_delete_ = false;
 };
 
 }  // namespace hw::ui

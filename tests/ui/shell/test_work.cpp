@@ -14,7 +14,10 @@
 #include <QToolButton>
 #include <QTemporaryDir>
 
+#include "core/scenario/saved/session_file.h"
+#include "recorded_run.h"
 #include "tests/ui/window_program.h"
+#include "ui/export/export_dialog.h"
 #include "ui/lessons/lessons_panel.h"
 #include "ui/shell/files.h"
 #include "ui/shell/session_keeper.h"
@@ -55,7 +58,206 @@ class TestWork : public QObject, private HandWindow {
     QFAIL(words);
   }
 
+  QMessageBox* box(const char* name) {
+    for (auto* found : window_->findChildren<QMessageBox*>(QLatin1String(name)))
+      if (found->isVisible()) return found;
+    return nullptr;
+  }
+  static void click(QMessageBox* asking, const char* words) {
+    QVERIFY(asking);
+    for (QAbstractButton* button : asking->buttons())
+      if (button->text() == QLatin1String(words)) return button->click();
+    asking->reject();
+    QFAIL(words);
+  }
+  /// Does something that may wait for the answer to a question, and returns whether it asked.
+  bool asks(const char* name, const char* words, const std::function<void()>& action) {
+    bool asked = false;
+    QTimer looking;
+    connect(&looking, &QTimer::timeout, this, [&] {
+      if (box(name) == nullptr) return;
+      asked = true;
+      click(box(name), words);
+    });
+    looking.start(1);
+    action();
+    settle();
+    return asked;
+  }
+  void connectClient() {
+    core_->engine().outside(external::Opened{1, BrokerId{0}, "127.0.0.1:50000"});
+    core_->engine().set_precise(true);
+  }
+  /// The client writes one record to the topic `t`.
+  void write(std::string_view value) {
+    core_->engine().outside(tests::RecordedRun::produce_request(1, value));
+    core_->work();
+    settle();
+  }
+  /// Nobody has acted in this run, but a real client has written to it.
+  void openWithClient() {
+    folder_ = std::make_unique<QTemporaryDir>();
+    start(tests::session({"cluster brokers=1", "topic create t", "advance 1s"}), {.paused = true});
+    keeper_ = std::make_unique<SessionKeeper>(window_->bridge(), folder_->path());
+    work().setKeeper(keeper_.get());
+    connectClient();
+    write("secret");
+  }
+  void autosave() {
+    keeper_->saveIfMoved();
+    settle();
+  }
+  /// A sparse file among the recent runs. A higher day is newer.
+  QString oldRun(int day, qint64 bytes) {
+    QFile file(keeper_->runsFolder() + QStringLiteral("/2020010%1-120000-000_3b_1s.hwsession").arg(day));
+    return file.open(QIODevice::WriteOnly) && file.resize(bytes) ? file.fileName() : QString();
+  }
+  static bool isPrivate(const QString& path) {
+    const auto others = QFile::ReadGroup | QFile::ExeGroup | QFile::ReadOther | QFile::ExeOther;
+    return QFile::exists(path) && !(QFile::permissions(path) & others);
+  }
+
  private slots:
+  void aConnectedClientsWritesAreAutosaved() {
+    openWithClient();
+    QVERIFY(shown().time.real_clients && work().changed());
+    autosave();
+    QVERIFY(QFile::remove(keeper_->path()));
+    autosave();
+    QVERIFY2(!QFile::exists(keeper_->path()), "nothing has changed");
+    write("another");
+    autosave();
+    const Result<scenario::OpenedSession> saved = scenario::open_session(keeper_->path().toStdString());
+    QVERIFY(saved.ok() && saved.value().warning == nullptr);
+    QCOMPARE(saved.value().timeline->client_writes(), std::int64_t{2});
+  }
+
+  void aLargerRunIsAutosavedLessOftenAndKeptWhenItIsReplaced() {
+    openWithClient();
+    QCOMPARE(SessionKeeper::interval(shown().time).count(), 20);
+    write(std::string(40 << 20, 'x'));
+    QCOMPARE(SessionKeeper::interval(shown().time).count(), 60);
+    run("cluster brokers=2");
+    QCOMPARE(keeper_->runs().size(), std::size_t{1});
+  }
+
+  void onlyTheUserCanReadAutosavesAndRecentRunsAlsoOfEarlierReleases() {
+    open();
+    const QString earlier = oldRun(1, 10);
+    work().setKeeper(nullptr);
+    keeper_.reset();
+    const QStringList left{folder_->path(), folder_->filePath(QStringLiteral("runs")), earlier};
+    for (const QString& path : left) QVERIFY(QFile::setPermissions(path, QFile::permissions(path) | QFile::ReadOther));
+    keeper_ = std::make_unique<SessionKeeper>(window_->bridge(), folder_->path());
+    work().setKeeper(keeper_.get());
+    for (const QString& path : left) QVERIFY2(isPrivate(path), qPrintable(path));
+    run("kill broker 1");
+    autosave();
+    QVERIFY(isPrivate(keeper_->path()));
+    run("cluster brokers=2");
+    run("kill broker 1");
+    work().leave([] {});
+    settle();
+    QCOMPARE(keeper_->runs().size(), std::size_t{3});
+    for (const SessionKeeper::Run& kept : keeper_->runs()) QVERIFY2(isPrivate(kept.path), qPrintable(kept.path));
+  }
+
+  void aFailedAutosaveIsShownUntilOneSucceeds() {
+    open();
+    const auto label = [&] { return window_->findChild<QLabel*>(QStringLiteral("autosave_failed")); };
+    QVERIFY(QDir().mkdir(keeper_->path()));
+    run("kill broker 1");
+    autosave();
+    QVERIFY(box("file_error") && box("file_error")->text().contains(keeper_->path()));
+    box("file_error")->close();
+    autosave();
+    QVERIFY2(!box("file_error"), "the dialog opens once");
+    QVERIFY(label() && label()->isVisible());
+    QVERIFY(QDir().rmdir(keeper_->path()));
+    autosave();
+    QVERIFY(!label());
+  }
+
+  void theLastAutosaveIsKeptOfARunThatCannotBeSavedAnyMore() {
+    open();
+    run("kill broker 1");
+    autosave();
+    QVERIFY(QDir().mkpath(folder_->filePath(QStringLiteral("blocked"))));
+    core_->save_when_left(folder_->filePath(QStringLiteral("blocked")).toStdString());
+    run("cluster brokers=2");
+    QCOMPARE(keeper_->runs().size(), std::size_t{1});
+    window_->files().openRun(keeper_->runs().front().path);
+    QVERIFY(until([&] { return shown().brokers.size() == 3 && killed(1); }));
+  }
+
+  void runsBeyondTheSizeAreDeletedOnlyAfterOneQuestion() {
+    for (const bool deletes : {false, true}) {
+      open();
+      const qint64 size = SessionKeeper::kRunBytesMax * 2 / 5;
+      const QString second = oldRun(2, size), third = oldRun(3, size);
+      run("cluster brokers=2");
+      QVERIFY(!box("delete_old_runs"));
+      const QString first = oldRun(1, size);
+      run("cluster brokers=3");
+      QVERIFY(QFile::exists(first));
+      click(box("delete_old_runs"), deletes ? "Delete" : "Keep all");
+      QVERIFY(QFile::exists(first) != deletes && QFile::exists(second) && QFile::exists(third));
+      oldRun(4, size);
+      run("cluster brokers=2");
+      QVERIFY(!box("delete_old_runs"));
+      work().setKeeper(nullptr);
+      keeper_.reset();
+      QVERIFY(QFile::exists(second));
+      cleanup();
+    }
+  }
+
+  void aLessonAsksBeforeItDiscardsAClusterThatItCannotRestore() {
+    openWithClient();
+    window_->lessons().player().setWatchSeconds(0);
+    // The history then drops its beginning. All requests share their bytes.
+    const external::Received large = tests::RecordedRun::produce_request(1, std::string(8 << 20, 'x'));
+    for (int i = 0; i < 41; ++i) core_->engine().outside(large);
+    core_->work();
+    settle();
+    const auto cluster = shown().cluster;
+    QVERIFY(asks("discard_cluster", "Cancel", [&] { window_->lessons().start(0); }));
+    QVERIFY(!window_->lessons().active() && !window_->lessons().away() && shown().cluster == cluster && work().changed());
+    core_->engine().set_precise(false);
+    QVERIFY(asks("discard_cluster", "Discard and start the lesson", [&] { window_->lessons().start(0); }));
+    QVERIFY(until([&] { return window_->lessons().active() && shown().cluster != cluster; }));
+  }
+
+  void aLinkWithARealClientsRecordsIsCopiedOnlyAfterAQuestion() {
+    openWithClient();
+    QClipboard& clipboard = *QGuiApplication::clipboard();
+    clipboard.clear();
+    const auto copy = [&] { window_->files().sharing().copyLink(); };
+    QVERIFY(asks("client_records", "Cancel", copy) && clipboard.text().isEmpty());
+    QVERIFY(asks("client_records", "Copy link", copy) && !clipboard.text().isEmpty());
+    cleanup();
+    open();
+    window_->files().sharing().paste();
+    QVERIFY(until([&] { return shown().brokers.size() == 1; }));
+    QVERIFY2(!work().changed(), "the writes came before it was opened");
+    QVERIFY2(asks("client_records", "Cancel", copy), "the opened run still holds them");
+    run("cluster brokers=2");
+    QVERIFY(!asks("client_records", "Cancel", copy));
+  }
+
+  void everyExportOfARealClientsRecordsAsksFirst() {
+    using Format = ExportOptions::Format;
+    openWithClient();
+    const QString path = folder_->filePath(QStringLiteral("export"));
+    const auto make_host = [] { return std::make_unique<tests::CoreByHand>(scenario::Session{}); };
+    ExportDialog dialog(window_->bridge(), {.canvas = &window_->canvas(), .to = shown().now}, make_host, window_.get());
+    for (const Format format : {Format::report, Format::html, Format::gif, Format::svg, Format::png}) {
+      dialog.setFormat(format);
+      QVERIFY(asks("client_records", "Cancel", [&] { dialog.write(path); }) && !QFile::exists(path));
+    }
+    QVERIFY(asks("client_records", "Save", [&] { dialog.write(path); }) && QFile::exists(path));
+  }
+
   void cleanup() {
     if (window_) window_->work().setKeeper(nullptr);
     keeper_.reset();
@@ -144,18 +346,6 @@ class TestWork : public QObject, private HandWindow {
     QVERIFY2(keeper_->runs().size() == 1, "the run is listed once");
     window_->files().openRun(keeper_->runs().front().path);
     QVERIFY(until([&] { return shown().brokers.size() == 3 && killed(1); }));
-  }
-
-  void theOldestRunOpensAlthoughKeepingThisOneDisplacesIt() {
-    open();
-    for (std::size_t i = 0; i < SessionKeeper::kRunsKept; ++i) {
-      run("topic create t" + std::to_string(i));
-      run("cluster brokers=1");
-    }
-    run("kill broker 0");
-    window_->files().openRun(keeper_->runs().back().path);
-    QVERIFY(until([&] { return shown().brokers.size() == 3; }));
-    QCOMPARE(keeper_->runs().size(), SessionKeeper::kRunsKept);
   }
 
   void aRunThatCannotBeKeptIsAskedAbout() {
@@ -252,14 +442,17 @@ class TestWork : public QObject, private HandWindow {
     QVERIFY(until([&] { return work().path() == path && shown().brokers.size() == 3 && killed(1); }));
   }
 
-  void onlyTheLastTenAreKept() {
+  void theEleventhRunDeletesNone() {
     open();
     for (int i = 0; i < 12; ++i) {
       run("topic create t" + std::to_string(i));
       run("cluster brokers=" + std::to_string(i + 1));
     }
-    QCOMPARE(keeper_->runs().size(), SessionKeeper::kRunsKept);
+    QCOMPARE(keeper_->runs().size(), std::size_t{12});
     QCOMPARE(keeper_->runs().front().brokers, 11);
+    run("kill broker 0");
+    window_->files().openRun(keeper_->runs().back().path);
+    QVERIFY(until([&] { return shown().brokers.size() == 3; }));
   }
 
   void closingKeepsTheRunWithoutAQuestion() {
