@@ -228,16 +228,15 @@ TEST(LongRun, IsSavedWithoutMemoryForACopyOfAProducersBacklog) {
   const std::string path = (std::filesystem::temp_directory_path() / ("backlog-" + std::to_string(os::own_process()))).string();
   scenario::Session session = scenario::Session::article();
   tests::run(session, "producer start busy topic=test_repli rate=50000/s batch.size=200 linger.ms=0 key=sequence");
-  std::optional<DataLimit> limit(120 << 20);
-  tests::CoreByHand core(std::move(session), {.speed = 1000});
-  ASSERT_TRUE(core.pass_until([&core] { return core.latest()->paused; }, std::chrono::seconds(60)));
-  EXPECT_EQ(core.take_results().at(0).error.id(), "memory.paused"_msg);
+  for (const char* line : {"advance 50ms", "pause broker 0", "pause broker 1", "pause broker 2", "advance 2s"})
+    tests::run(session, line);
+  tests::CoreByHand core(std::move(session), {.paused = true});
   const World& world = core.engine().live_cluster()->world();
-  EXPECT_GT(world.producers.back().buffered, 4 << 20);
+  EXPECT_GT(world.producers.back().buffered, 16 << 20);
 
-  // Work in the background has taken the reserve.
-  limit.reset();
-  limit.emplace(6 << 20);
+  std::optional<DataLimit> limit(8 << 20);
+  core.resume();
+  EXPECT_EQ(core.take_results().at(0).error.id(), "memory.paused"_msg);
   core.save_session(path);
   limit.reset();
   EXPECT_TRUE(core.take_results().at(0).ok);

@@ -96,8 +96,11 @@ class SessionWriter {
     }
     if (!contents_.outcome) return Done{};
     for (const auto& [id, branch] : timeline.branches()) {
-      write_outcome(id == timeline.current() ? std::move(*contents_.outcome) : outcome_of_parked(branch),
-                    [this](const json& line) { write_line(line); });
+      const auto write = [this](const json& line) { write_line(line); };
+      if (id == timeline.current())
+        write_outcome(*contents_.outcome, write);
+      else
+        write_outcome(outcome_of_parked(branch), write);
       if (Status fine = may_continue(); !fine) return fine;
     }
     return Done{};
