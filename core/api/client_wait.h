@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <memory>
 #include <optional>
+#include <string>
 #include <vector>
 
 #include "core/base/text.h"
@@ -102,6 +103,22 @@ struct WireView {
   bool operator==(const WireView&) const = default;
 };
 
+/// What the brokers know of a real client, beyond the fields that it shares with a simulated one.
+struct RealClientView {
+  /// It has no connection because a broker ended it. Nobody knows whether its process still runs.
+  bool is_cut_off = false;
+  /// The id that the coordinator has for this member of a group.
+  std::string member;
+  /// Other members have the same client id. A fetch names no member, so the records that each has read are unknown.
+  bool shares_client_id = false;
+  /// Records whose newest attempt was rejected or got no response. The producer may still retry them.
+  std::int64_t unacknowledged = 0;
+  /// The producer's clock differs from the cluster's, so its latency omits the shortest time that a record spent in the client.
+  bool latency_is_lower_bound = false;
+  /// What would block its next write to a partition that it has used lately. Nobody knows whether it has one.
+  Obstacle blocker;
+};
+
 /// What a client's record says about the present. Every claim about a client comes from this.
 struct ClientRecordView {
   std::vector<WaitView> waits;
@@ -119,6 +136,7 @@ struct ClientRecordView {
   EventSeq error_event{0};
   /// The partitions to which a producer has written, in the order of their first records. It may be null.
   std::shared_ptr<const std::vector<PartitionIndex>> written;
+  RealClientView real;
 };
 
 /// A short clause, such as "the high watermark does not advance: follower 2 is behind".

@@ -261,7 +261,7 @@ struct ProducerView {
   std::string last_error;            // Kafka's name of the newest error, empty if none
   Time last_error_at;
   std::optional<Time> acked_at;      // the newest answer that took records as written; nothing: there was none, or it is a real client
-  std::optional<Time> waits_since;   // the oldest record of which it has heard nothing was made then; nothing: it waits for none, or is a real client
+  std::optional<Time> waits_since;   // the oldest record of which it has heard nothing was made then; nothing: it waits for none. Of a real client, only unanswered requests count
   std::int64_t unanswered = 0;       // how many such records it has, sent or not; 0 too where that is not known
   LedgerView ledger;
   std::vector<LostView> lost;        // the newest 20
@@ -274,7 +274,7 @@ struct ProducerView {
   std::shared_ptr<const PendingRecordsView> pending;  // Its records that are overdue for replication. Null if there are none.
   std::shared_ptr<const SentRecordView> single;       // Set if `produce` made it for exactly one record.
   bool duplicates_known = true;                       // False if some retries of a real client could not be told from new records.
-  Duration longest_ack_wait;                          // Of a simulated producer, from send(). A record that still waits counts.
+  Duration longest_ack_wait;                          // From send(). A record that still waits counts. A lower bound for a real client.
   Duration ack_latency;                               // The recent mean of that time. Zero if it is not known.
   std::string rack;                                   // client.rack
   std::int64_t undelivered = 0;                       // Records of `unanswered` that were sent with acks=0, and have reached no broker.

@@ -146,7 +146,7 @@ void add_error(const ClaimEvidence& evidence, Claims& claims) {
 void add_slow_writes(const ClaimEvidence& evidence, Claims& claims) {
   Claim slowest;
   for (const api::ProducerView& producer : evidence.snapshot.producers) {
-    if (!producer.record || producer.real || any_of(producer.record->waits, is_own_stall)) continue;
+    if (!producer.record || any_of(producer.record->waits, is_own_stall)) continue;
     Claim claim{.clients = {producer.index}, .causes = producer.record->latency_causes};
     // Whole seconds keep a wait that grows from reading as a second countdown.
     const Duration waited = secs(time_overdue(producer, evidence.snapshot.now).ms() / 1000);

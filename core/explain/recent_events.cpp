@@ -26,6 +26,8 @@ bool is_user_action(const Event& event, const api::Snapshot& snapshot) {
     default:
       break;
   }
+  // A real client that has departed is no longer in the snapshot.
+  if (event.title == "client.started_producing"_msg || event.title == "client.started_consuming"_msg) return false;
   const api::ProducerView* producer = api::producer_in(snapshot, event.client.producer);
   // One more record in the queue of a running producer must not displace the fault that it meets.
   if (event.reason == EventReason::records_requested && producer != nullptr && !producer->one_shot) return false;

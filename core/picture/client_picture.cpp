@@ -8,6 +8,7 @@
 
 #include "core/api/client_views.h"
 #include "core/base/search.h"
+#include "core/cluster/apis/shared/real_traffic.h"
 #include "core/cluster/clients/producer.h"
 #include "core/cluster/model/resends.h"
 #include "core/cluster/model/share_partition.h"
@@ -18,6 +19,7 @@
 #include "core/picture/lag_picture.h"
 #include "core/picture/member_picture.h"
 #include "core/picture/obstacle_picture.h"
+#include "core/picture/real_client_picture.h"
 
 namespace hw::api {
 namespace {
@@ -78,10 +80,13 @@ ProducerView producer_picture(const World& world, const Producer& p) {
   if (p.one_shot && !p.tool && p.settings->count == 1) v.single = single_record_picture(p);
   v.ledger = ledger_picture(world.ledger.sums(p.index));
   v.duplicates_known = world.ledger.resends() == nullptr || !world.ledger.resends()->is_uncertain(p.index);
+  if (p.real) show_real_producer(world, p, v);
   return v;
 }
 
 bool worth_showing(const World& world, const Producer& p, const LedgerView& l) {
+  // The card is the way to a producer's lost or duplicated records, so those keep it.
+  if (p.real) return p.running || !real_traffic::has_departed(world, p.index) || !is_clean(l);
   return !p.one_shot || (p.tool && p.running) || !is_clean(l) || producer::busy(world, p);
 }
 
@@ -153,14 +158,13 @@ std::optional<std::int64_t> share_lag(const World& world, const std::string& gro
 }
 
 void fill_share(const World& world, const Consumer& c, ConsumerView& v) {
-  // A real one's member id is known to its group's coordinator alone: of it only the group's sum is told.
-  if (!c.real) v.held = held_records(world, c.group, c.name);
+  v.held = held_records(world, c.group, c.name);
   v.accepted = c.reading.accepted;
   v.released = c.reading.released;
   v.rejected = c.reading.rejected;
 }
 
-GroupView group_picture(const World& world, const coordinator::Group& g, BrokerId coordinator) {
+GroupView group_picture(const World& world, const coordinator::Group& g, BrokerId coordinator, const std::vector<RealMember>& real) {
   GroupView v;
   v.id = g.id;
   v.standing = static_cast<GroupState>(coordinator::state_of(g));
@@ -188,7 +192,7 @@ GroupView group_picture(const World& world, const coordinator::Group& g, BrokerI
     if (end == kNoOffset) v.lag_known = false;
     else v.lag += v.committed_lags.emplace_back(tp, std::max<std::int64_t>(0, end - offset.offset)).second;
   }
-  show_group_lag(world, &g, v);
+  show_group_lag(world, &g, real, v);
   return v;
 }
 
@@ -236,7 +240,8 @@ void show_producers(const World& world, Snapshot& snapshot) {
   out.reserve(world.producers.size());
   for (const Producer& p : world.producers) {
     // Its ledger decides for most; the rest of a one-shot producer is not worth the copy.
-    const LedgerView ledger = ledger_picture(world.ledger.sums(p.index));
+    LedgerView ledger = ledger_picture(world.ledger.sums(p.index));
+    if (p.real) ledger.failed = 0;  // see show_real_producer()
     if (is_among(recent, p.index) || worth_showing(world, p, ledger)) out.push_back(producer_picture(world, p));
     else snapshot.other_producers += ledger;
   }
@@ -246,6 +251,7 @@ void show_producers(const World& world, Snapshot& snapshot) {
 std::vector<ConsumerView> consumer_pictures(const World& world) {
   std::vector<ConsumerView> out;
   out.reserve(world.consumers.size());
+  const std::vector<RealMember> real = real_members(world);
   for (const Consumer& c : world.consumers) {
     ConsumerView v;
     v.index = c.index;
@@ -253,15 +259,19 @@ std::vector<ConsumerView> consumer_pictures(const World& world) {
     if (!c.tool.assigns_itself()) v.group = c.group;
     v.standing = static_cast<ConsumerState>(c.state());
     v.state = state_word(c.state());
-    v.running = c.running;
+    v.running = is_running(world, c);
     v.real = c.real;
     v.software = c.software;
     v.records_read = c.records_read;
-    v.lag = c.lag();
     v.last_error = shown(c.last_error);
     v.share = c.settings.share;
     v.rack = c.settings.rack;
     v.topics = c.topics;
+    if (c.real) {
+      add_real_consumers(world, real, v, out);
+      continue;
+    }
+    v.lag = c.lag();
     if (v.share) fill_share(world, c, v);
     for (const ConsumedPartition& p : c.assigned) {
       const Offset held = c.settings.read_committed ? held_at(world, p.tp) : kNoOffset;
@@ -273,10 +283,13 @@ std::vector<ConsumerView> consumer_pictures(const World& world) {
     show_waits(world, v);
     out.push_back(std::move(v));
   }
+  for (ConsumerView& v : out)
+    if (v.share && !v.record->real.member.empty()) v.held = held_records(world, v.group, v.record->real.member);
   return out;
 }
 
 std::vector<GroupView> group_pictures(const World& world) {
+  const std::vector<RealMember> real = real_members(world);
   std::map<std::string, GroupView> found;
   const Topic* topic = world.meta.find(coordinator::kOffsetsTopic);
   for (const Broker& b : world.brokers) {
@@ -288,17 +301,17 @@ std::vector<GroupView> group_pictures(const World& world) {
       const bool leads = slot.v >= 0 && world.meta.partition(slot).now().leader == b.id;
       // Each console consumer leaves a group behind, and those would fill the canvas.
       const bool is_left_over = id.starts_with("console-consumer-") && group.members.empty() && group.offsets.empty() && std::ranges::count(world.consumers, id, &Consumer::group) == 0;
-      if (leads && !is_left_over) found[id] = group_picture(world, group, b.id);
+      if (leads && !is_left_over) found[id] = group_picture(world, group, b.id, real);
     }
   }
   for (const Consumer& c : world.consumers) {
-    if (!c.running || c.tool.assigns_itself() || found.contains(c.group)) continue;
+    if (!is_running(world, c) || c.tool.assigns_itself() || found.contains(c.group)) continue;
     GroupView v;
     v.id = c.group;
     v.standing = GroupState::dead;  // as far as anybody can tell
     if (topic != nullptr)
       v.offsets_partition = coordinator_partition(world, c.group, topic->slots.size());
-    show_group_lag(world, nullptr, v);
+    show_group_lag(world, nullptr, real, v);
     found[c.group] = std::move(v);
   }
   std::vector<GroupView> out;

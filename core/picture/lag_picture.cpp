@@ -131,15 +131,26 @@ std::vector<TopicPartition> partitions_of_group(const World& world, const std::s
 }
 
 /// Only the coordinator knows what a real client owns.
-void add_real_owners(const World& world, const coordinator::Group& group, std::map<TopicPartition, const Consumer*>& owners) {
-  if (group.type == coordinator::GroupType::classic && group.state != coordinator::GroupState::stable) return;
-  for (const Consumer& c : world.consumers) {
-    if (!c.real || !c.running) continue;
-    for (const coordinator::Member& member : group.members) {
-      if (member.client != c.name) continue;
-      for (const TopicPartition tp : member.assignment) owners.try_emplace(tp, &c);
-    }
+std::map<TopicPartition, const RealMember*> real_owners(const std::vector<RealMember>& members, const coordinator::Group* group) {
+  std::map<TopicPartition, const RealMember*> owners;
+  for (const RealMember& member : members) {
+    if (member.group != group) continue;
+    for (const TopicPartition tp : member.partitions) owners.try_emplace(tp, &member);
   }
+  return owners;
+}
+
+/// Returns false if no real member has the partition.
+bool show_real_owner(const std::map<TopicPartition, const RealMember*>& owners, GroupPartitionView& row) {
+  const auto found = owners.find(row.partition);
+  if (found == owners.end()) return false;
+  (found->second->running ? row.owner : row.absent_owner) = found->second->card;
+  return true;
+}
+
+/// Without work.ms, nothing tells how fast the owner is.
+bool is_speed_known(const PartitionFlow& flow, const GroupPartitionView& row) {
+  return row.owner.v < 0 || row.blocked_at || (flow.owner != nullptr && flow.owner->settings.work.us > 0);
 }
 
 /// A partition that nobody reads can still belong to a member whose process has ended.
@@ -243,7 +254,7 @@ void show_poll_loop(const World& world, const Consumer& c, ConsumerView& view) {
   }
 }
 
-void show_group_lag(const World& world, const coordinator::Group* group, GroupView& view) {
+void show_group_lag(const World& world, const coordinator::Group* group, const std::vector<RealMember>& real, GroupView& view) {
   const GroupProgress* progress = consumer::find_progress(world, view.id);
   show_group_totals(world, progress, view);
   if (group == nullptr ? progress == nullptr : group->type == coordinator::GroupType::share) return;
@@ -251,7 +262,7 @@ void show_group_lag(const World& world, const coordinator::Group* group, GroupVi
   view.offsets_missing = partitions.empty() && group != nullptr && group->offsets.empty();
   if (partitions.empty()) return;
   std::map<TopicPartition, const Consumer*> owners = consumer::partition_owners(world, view.id);
-  if (group != nullptr) add_real_owners(world, *group, owners);
+  const std::map<TopicPartition, const RealMember*> real_owner = real_owners(real, group);
 
   std::vector<PartitionFlow> flows;
   std::map<ConsumerIndex, MemberLoad> loads;
@@ -264,8 +275,9 @@ void show_group_lag(const World& world, const coordinator::Group* group, GroupVi
     flow.log = log_of_leader(world, tp);
     flow.next = show_owner(flow.owner, row);
     if (flow.next.v < 0) flow.next = resume_offset(group, progress, tp);
-    row.next = flow.next;
     row.group_offset = committed_offset(group, tp);
+    if (flow.owner == nullptr && show_real_owner(real_owner, row)) flow.next = row.group_offset;
+    row.next = flow.next;
     if (flow.log == nullptr || flow.next.v < 0) continue;
     flow.next = std::max(flow.next, flow.log->start());
     row.lag = std::max<std::int64_t>(0, high_watermark(world, tp) - flow.next);
@@ -279,9 +291,7 @@ void show_group_lag(const World& world, const coordinator::Group* group, GroupVi
   if (group != nullptr) show_absent_owners(world, *group, view.partitions);
   for (std::size_t i = 0; i < flows.size(); ++i) {
     GroupPartitionView& row = view.partitions[i];
-    // Without work.ms, nothing tells how fast the owner is.
-    const bool speed_known = flows[i].owner == nullptr || row.blocked_at || flows[i].owner->settings.work.us > 0;
-    if (row.lag > 0 && speed_known) estimate_lag(world, flows[i], loads[row.owner], row);
+    if (row.lag > 0 && is_speed_known(flows[i], row)) estimate_lag(world, flows[i], loads[row.owner], row);
   }
 }
 

@@ -4,6 +4,7 @@
 
 #include "core/api/snapshot.h"
 #include "core/cluster/world/world.h"
+#include "core/picture/real_client_picture.h"
 
 namespace hw::api {
 
@@ -16,6 +17,6 @@ Offset high_watermark(const World& world, TopicPartition tp);
 /// lag.
 void show_poll_loop(const World& world, const Consumer& c, ConsumerView& view);
 /// Fills `partitions` and `processing`. `group` is null while no coordinator has the group.
-void show_group_lag(const World& world, const coordinator::Group* group, GroupView& view);
+void show_group_lag(const World& world, const coordinator::Group* group, const std::vector<RealMember>& real, GroupView& view);
 
 }  // namespace hw::api

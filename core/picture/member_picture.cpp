@@ -17,15 +17,14 @@ bool was_killed(const World& world, const Consumer& consumer) {
   return event != nullptr && event->reason == EventReason::killed;
 }
 
-/// The group as its coordinator has it in memory, or null.
+}  // namespace
+
 const coordinator::Group* coordinated_group(const World& world, const std::string& group) {
   const Broker* broker = coordinator_of(world, group);
   if (broker == nullptr) return nullptr;
   const auto found = broker->groups.groups.find(group);
   return found != broker->groups.groups.end() && broker->groups.loaded.contains(found->second.partition) ? &found->second : nullptr;
 }
-
-}  // namespace
 
 const Broker* coordinator_of(const World& world, const std::string& group) {
   const Partition* home = offsets_partition_of(world, group);
@@ -34,10 +33,11 @@ const Broker* coordinator_of(const World& world, const std::string& group) {
 }
 
 const coordinator::Member* lingering_member(const coordinator::Group& group, const Consumer& consumer) {
-  const bool ended = consumer.real ? !consumer.running : consumer.phase == ConsumerPhase::stopped;
+  if (consumer.real) return nullptr;
+  const bool ended = consumer.phase == ConsumerPhase::stopped;
   // A restarted dynamic member joins under a new id, while its old id keeps the partitions.
   const auto is_own = [&consumer](const coordinator::Member& member) { return member.client == consumer.name; };
-  const bool has_new_id = !consumer.real && count_if(group.members, is_own) > 1;
+  const bool has_new_id = count_if(group.members, is_own) > 1;
   if (!ended && !has_new_id) return nullptr;
   const coordinator::Member* found = nullptr;
   for (const coordinator::Member& member : group.members) {
@@ -51,19 +51,28 @@ std::shared_ptr<const LingeringMemberView> lingering_picture(const World& world,
   const coordinator::Group* group = coordinated_group(world, consumer.group);
   const coordinator::Member* member = group == nullptr ? nullptr : lingering_member(*group, consumer);
   if (member == nullptr) return nullptr;
+  const auto view = lingering_picture(world, *member);
+  view->killed = was_killed(world, consumer);
+  return view;
+}
+
+std::shared_ptr<LingeringMemberView> lingering_picture(const World& world, const coordinator::Member& member) {
   auto view = std::make_shared<LingeringMemberView>();
   // The coordinator renews the session of a member to which it owes a response.
-  if (member->session_ends != kNever && !member->joining && !member->syncing) view->session_ends = member->session_ends;
-  view->session_timeout = member->session_timeout;
-  view->killed = was_killed(world, consumer);
-  view->is_static = member->instance.has_value();
-  for (const TopicPartition tp : coordinator::assignment_told(*member, true))
+  if (member.session_ends != kNever && !member.joining && !member.syncing) view->session_ends = member.session_ends;
+  view->session_timeout = member.session_timeout;
+  view->is_static = member.instance.has_value();
+  for (const TopicPartition tp : coordinator::assignment_told(member, true))
     view->partitions.push_back({.partition = tp, .name = world.meta.name_of(tp)});
   return view;
 }
 
 void show_waits(const World& world, ConsumerView& view) {
   std::vector<client_waits::PartitionWait> waits = client_waits::of(world, view.index);
+  // The cluster lists every partition that a real client's id has ever fetched.
+  std::erase_if(waits, [&view](const client_waits::PartitionWait& wait) {
+    return view.real && !std::ranges::binary_search(view.assigned, wait.key, {}, &AssignedPartition::partition);
+  });
   view.record = record_picture(world, view.index, waits);
   // This member only reports that wait for its group, and goes on reading its own partitions.
   std::erase_if(waits, [](const client_waits::PartitionWait& wait) { return wait.obstacle.reason == StallReason::unowned; });

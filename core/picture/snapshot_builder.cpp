@@ -13,6 +13,7 @@
 #include "core/picture/client_picture.h"
 #include "core/picture/message_picture.h"
 #include "core/picture/obstacle_picture.h"
+#include "core/picture/real_client_picture.h"
 #include "core/picture/records_picture.h"
 #include "core/language/command_text.h"
 
@@ -447,6 +448,7 @@ std::shared_ptr<Snapshot> SnapshotBuilder::build(World& world, const Detail& det
   out->tool_output = world.tool_output;
   out->experience = std::make_shared<const Experience>(client_experience::of(world));
   out->packets = packet_pictures(world, first_new_arrival(world), kPacketsMax, detail.records.partition);
+  assign_packets_to_members(*out);
   out->links = links_;
   out->isolations = world.rack_links.isolations();
   show_operations(world, *out);

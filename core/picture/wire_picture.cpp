@@ -13,8 +13,8 @@ std::vector<WireView> wires_of_real_client(const World& world, ClientIndex clien
   std::vector<WireView> wires;
   const auto& requested = client_records::of(world, client).requested;
   if (requested.size() > kWiresMax) return wires;
-  for (const auto& [partition, broker] : requested)
-    if (world.meta.live_slot_of(partition).v >= 0) wires.push_back({partition, broker});
+  for (const auto& [partition, request] : requested)
+    if (world.meta.live_slot_of(partition).v >= 0) wires.push_back({partition, request.first});
   return wires;
 }
 

@@ -790,6 +790,10 @@
         <translation>最近的错误</translation>
     </message>
     <message>
+        <source>member id</source>
+        <translation>成员 ID</translation>
+    </message>
+    <message>
         <source>poll interval</source>
         <translation>poll 间隔</translation>
     </message>
@@ -828,6 +832,10 @@
     <message>
         <source>state</source>
         <translation>状态</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
     </message>
 </context>
 <context>
@@ -3122,6 +3130,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>已发送</translation>
     </message>
     <message>
+        <source>sent, not acked</source>
+        <translation>已发送，未确认</translation>
+    </message>
+    <message>
         <source>software</source>
         <translation>软件</translation>
     </message>
@@ -3148,6 +3160,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message>
         <source>unknown</source>
         <translation>未知</translation>
+    </message>
+    <message>
+        <source>written, not acked</source>
+        <translation>已写入，未确认</translation>
     </message>
     <message>
         <source>yes (observed)</source>
@@ -6580,6 +6596,10 @@ Type its name to continue: %1</source>
         <translation>以 acks=0 发送</translation>
     </message>
     <message>
+        <source>Sent, not acked</source>
+        <translation>已发送，未确认</translation>
+    </message>
+    <message>
         <source>Session ends in %1 s</source>
         <translation>会话 %1 秒后结束</translation>
     </message>
@@ -7208,6 +7228,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Writing, after a loss</source>
         <translation>已恢复，此前有丢失</translation>
+    </message>
+    <message>
+        <source>Written, not acked</source>
+        <translation>已写入，未确认</translation>
     </message>
     <message>
         <source>ZooKeeper is stopped</source>
@@ -8274,6 +8298,10 @@ Type its name to continue: %1</source>
     <message>
         <source>was leader</source>
         <translation>原 Leader</translation>
+    </message>
+    <message>
+        <source>written, not acked: %1, duplicated: %2</source>
+        <translation>已写入，未确认：%1，重复：%2</translation>
     </message>
 </context>
 <context>

@@ -19,6 +19,7 @@ import sys
 import time
 
 import answers
+import cards
 import helpers
 import install
 import kafka_go
@@ -232,6 +233,8 @@ SUITES = {
     "kafka-python": ("kafka-python", "", PLAN, run_python("client_kafka_python.py")),
     "aiokafka": ("aiokafka", "", PLAN, run_python("client_aiokafka.py")),
     "confluent": ("confluent-kafka", "", PLAN + ", KIP-848", run_python("client_confluent.py")),
+    "cards": ("the cards of real clients", "", "each figure against the log of librdkafka and of the Java client, under seeded faults",
+              lambda suite: cards.run(suite, BUILD, NEWER)),
     "helpers": ("our test helpers", "", "pytest, go, junit, wheel: their own tests; each example green, and red when careless",
                 lambda suite: helpers.run(suite, BUILD / "helpers")),
     "verify": ("highwater verify", "", "planted bugs and their fixed twins in librdkafka, Java and KafkaJS, 10 times each", run_verify),
@@ -239,7 +242,7 @@ SUITES = {
 }
 
 # Suites that take long: run when they are named, or with `all`.
-LONG = ("kafka-go", "librdkafka", "both", "combined", "quorum", "stretched", "verify", "verify-fixes")
+LONG = ("kafka-go", "librdkafka", "both", "combined", "quorum", "stretched", "verify", "verify-fixes", "cards")
 
 
 def main():

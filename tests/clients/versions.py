@@ -16,8 +16,8 @@ SARAMA = "v1.60.2"
 SARAMA_VERSIONS = ("1.0.0", "2.1.0", "2.8.0", "3.6.0", "4.0.0")
 
 
-def java_words(folder, version):
-    """What runs OldClient with that version, before its arguments."""
+def java_words(folder, version, program="OldClient"):
+    """What runs the program with that version, before its arguments."""
     here = folder / version
 
     def make():
@@ -29,8 +29,8 @@ def java_words(folder, version):
     if not shutil.which("javac"):
         raise install.Unreachable("javac is not installed")
     install.once(here, make)
-    install.command(["javac", "-nowarn", "-Xlint:none", "-cp", f"{here}/libs/*", "-d", here / "classes", HERE / "OldClient.java"], here)
-    return ["java", "-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xshare:auto", "-cp", f"{here}/classes:{here}/libs/*", "OldClient"]
+    install.command(["javac", "-nowarn", "-Xlint:none", "-cp", f"{here}/libs/*", "-d", here / "classes", HERE / f"{program}.java"], here)
+    return ["java", "-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xshare:auto", "-cp", f"{here}/classes:{here}/libs/*", program]
 
 
 def sarama_program(folder):

@@ -9,6 +9,7 @@
 #include <map>
 #include <tuple>
 
+#include "core/api/experience.h"
 #include "core/api/snapshot_lookup.h"
 #include "core/base/html_writer.h"
 #include "core/base/sort.h"
@@ -144,7 +145,8 @@ Html Report::tiles() const {
     out += element("li", element("b", text::number(n), n > 0 ? html::toneClass(loud) : QString()) + name);
   };
   tile(tr("acked but lost"), records.acked_then_lost, Tone::loss);
-  tile(tr("failed"), records.failed, Tone::trouble);
+  // Nobody knows which records a real producer has given up.
+  if (records.failed > 0 || !s_->experience || !s_->experience->real_producer_seen) tile(tr("failed"), records.failed, Tone::trouble);
   tile(tr("acknowledged"), records.acked, Tone::text);
   tile(tr("sent"), records.sent, Tone::text);
   tile(tr("partitions"), all, Tone::text);

@@ -1,3 +1,4 @@
+#include "core/api/experience.h"
 #include "ui/language/core_text.h"
 #include "ui/models/cluster_models.h"
 #include "ui/models/processing_model.h"
@@ -80,7 +81,7 @@ void MemberModel::apply(const api::Snapshot& snapshot) {
   std::vector<MemberRow> next;
   for (const auto& c : snapshot.consumers) {
     MemberRow r{c.index.v, c.name, c.group, c.state, {}, c.last_error, static_cast<int>(c.assigned.size()),
-                c.records_read, c.lag, c.running, c.share, c.held, c.lag_known};
+                c.record && c.record->real.shares_client_id ? -1 : c.records_read, c.lag, c.running, c.share, c.held, c.lag_known};
     for (const auto& a : c.assigned) r.partitions += (r.partitions.empty() ? "" : ", ") + a.name;
     next.push_back(std::move(r));
   }
@@ -102,7 +103,7 @@ QVariant MemberModel::cell(int at, int column, int role) const {
       if (role == Qt::ToolTipRole) return qs(c.partitions);
       if (role == Qt::DisplayRole && c.partitions.empty()) return c.running ? tr("none: idle") : QString();
       return textCell(role, c.partitions);
-    case read: return countCell(role, c.read);
+    case read: return c.read >= 0 ? countCell(role, c.read) : textCell(role, "?");
     case lag: return c.share ? QVariant() : lagCell(role, c.lag, c.lag_known);
     case held: return c.share ? countCell(role, c.held) : QVariant();
     case error: return role == ToneRole ? tone(Tone::trouble) : textCell(role, c.error);
@@ -136,13 +137,14 @@ void LedgerModel::apply(const api::Snapshot& snapshot) {
   for (const auto& p : snapshot.producers) {
     const auto& l = p.ledger;
     next.push_back({p.index.v, p.name, p.topic, text::acks(p.acks).toStdString(), p.last_error, p.running, l.sent, l.in_flight,
-                    l.acked, l.failed, l.acked_then_lost, l.kept_unacked, p.duplicates_known || l.duplicated > 0 ? l.duplicated : -1, p.order_known() ? l.out_of_order : -1, l.unconfirmed,
+                    l.acked, p.real ? -1 : l.failed, l.acked_then_lost, l.kept_unacked, p.duplicates_known || l.duplicated > 0 ? l.duplicated : -1, p.order_known() ? l.out_of_order : -1, l.unconfirmed,
                     l.unconfirmed_lost});
   }
   // A producer with lost, duplicated or reordered records always has a row of its own.
   if (const api::LedgerView& others = snapshot.other_producers; others.sent > 0)
     next.push_back({.name = tr("Other producers").toStdString(), .running = false, .sent = others.sent, .acked = others.acked,
-                    .failed = others.failed, .unconfirmed = others.unconfirmed});
+                    .failed = snapshot.experience && snapshot.experience->real_producer_seen ? -1 : others.failed,
+                    .unconfirmed = others.unconfirmed});
   setRows(std::move(next));
 }
 
@@ -161,7 +163,7 @@ QVariant LedgerModel::cell(int at, int column, int role) const {
     case sent: return countCell(role, p.sent);
     case in_flight: return countCell(role, p.in_flight);
     case acked: return countCell(role, p.acked);
-    case failed: return countCell(role, p.failed, Tone::trouble);
+    case failed: return p.failed >= 0 ? countCell(role, p.failed, Tone::trouble) : textCell(role, "?");
     case lost: return countCell(role, p.lost, Tone::loss);
     case kept: return countCell(role, p.kept, Tone::notice);
     case duplicated: return p.duplicated >= 0 ? countCell(role, p.duplicated, Tone::notice) : textCell(role, "?");

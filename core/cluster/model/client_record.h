@@ -113,8 +113,8 @@ struct ClientRecord {
   std::map<TopicPartition, Time> progress;
   /// A producer's keys of `progress`, which snapshots share.
   std::shared_ptr<std::vector<PartitionIndex>> written;
-  /// The broker that got a real client's newest request for each partition.
-  std::map<TopicPartition, BrokerId> requested;
+  /// The broker that got a real client's newest request for each partition, and when.
+  std::map<TopicPartition, std::pair<BrokerId, Time>> requested;
   /// The default key stands for the client as a whole.
   std::map<TopicPartition, ProgressGap> gaps;
 
@@ -133,6 +133,8 @@ struct ClientRecord {
   void note_gap(const ProgressGap& gap);
 };
 
+struct RealTraffic;  // real_traffic.h
+
 struct ClientRecords {
   /// By index. Copies of the cluster share a record until it changes.
   std::vector<std::shared_ptr<ClientRecord>> producers;
@@ -142,6 +144,8 @@ struct ClientRecords {
   std::size_t producers_seen = 0;
   /// The newest acknowledgements of all producers, with their latency.
   std::vector<std::pair<Time, Duration>> recent_acks;
+  /// It is null until a real client sends a request.
+  std::shared_ptr<RealTraffic> real;
 };
 
 }  // namespace hw

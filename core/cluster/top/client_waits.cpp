@@ -5,6 +5,7 @@
 
 #include "core/api/client_views.h"
 #include "core/base/search.h"
+#include "core/cluster/apis/shared/real_traffic.h"
 #include "core/cluster/clients/consumer_progress.h"
 #include "core/cluster/clients/producer_parts.h"
 #include "core/cluster/top/obstacles.h"
@@ -187,6 +188,47 @@ void add_real(const World& world, const Producer& producer, const Broker& broker
   }
 }
 
+Obstacle obstacle_of_batch(const World& world, const Producer& producer, const real_traffic::UnansweredBatch& batch) {
+  return obstacles::to_writes(world, {{}, world.meta.slot_of(batch.partition), batch.broker}, producer.settings->acks == -1);
+}
+
+/// A real producer's batch is stalled by the time that its first record has waited, also in the client and behind other requests.
+void add_stalled_batches(const World& world, const Producer& producer, WaitList& waits) {
+  for (const real_traffic::UnansweredBatch& batch : real_traffic::unanswered(world, producer, world.now() - kHealthyWait)) {
+    const Obstacle obstacle = obstacle_of_batch(world, producer, batch);
+    // An acknowledgement ends the gap under the producer's usual key, so this one has the topic.
+    if (world.now() - batch.since > (obstacle.blocks ? kBlockedLimit : kDelayedLimit))
+      waits.add(batch.partition, batch.partition, batch.since, obstacle);
+  }
+}
+
+/// Notes what holds up a real producer now, which later explains the age of its records.
+void observe_real(World& world, const Producer& producer) {
+  if (!producer.running && !real_traffic::is_cut_off(world, producer.index)) return;
+  for (const real_traffic::UnansweredBatch& batch : real_traffic::unanswered(world, producer, world.now() - kHealthyWait)) {
+    real_traffic::note_held(world, producer.index, batch.arrived);
+    Obstacle delay = obstacle_of_batch(world, producer, batch);
+    if (!delay.is_known() || delay.blocks) continue;
+    real_traffic::edit(world, producer.index).delay = std::move(delay);
+  }
+  ProducerTraffic& traffic = real_traffic::edit(world, producer.index);
+  const bool is_held = world.now() - traffic.held_until <= kBlockedLimit;
+  if (is_held && traffic.delay.is_known() && traffic.delay.causes.empty())
+    traffic.delay.causes = obstacles::causes_of(world, producer.index, traffic.delay);
+  if (world.now() - traffic.held_until > kDelayedLimit) traffic.delay = {};
+  const Time used_since = (is_held ? traffic.held_from : world.now()) - real_traffic::kAbsenceLimit;
+  for (const auto& [partition, request] : client_records::of(world, producer.index).requested) {
+    const Slot slot = world.meta.live_slot_of(partition);
+    if (slot.v < 0 || request.second < used_since) continue;
+    Obstacle blocker = obstacles::to_writes(world, obstacles::direct_route(world, slot), producer.settings->acks == -1);
+    if (!blocker.blocks) continue;
+    blocker.causes = obstacles::causes_of(world, producer.index, blocker);
+    traffic.blocker = std::move(blocker);
+    traffic.blocked_at = world.now();
+    return real_traffic::note_held(world, producer.index, world.now());
+  }
+}
+
 void add_rejections(const World& world, const Producer& producer, WaitList& waits) {
   for (const auto& [key, gap] : waits.record().gaps) {
     const Slot slot = world.meta.live_slot_of(gap.partition);
@@ -307,6 +349,7 @@ std::vector<PartitionWait> of(const World& world, ClientIndex client) {
   } else if (const Producer& producer = world.producers[static_cast<std::size_t>(client.producer.v)]; producer.real) {
     add_rejections(world, producer, waits);
     for (const Broker& broker : world.brokers) add_real(world, producer, broker, waits);
+    add_stalled_batches(world, producer, waits);
   } else {
     add_simulated(world, producer, waits);
   }
@@ -357,7 +400,9 @@ void check_before(World& world, Time until) {
     while (records.producers_seen < world.producers.size())
       records.watched.push_back(world.producers[records.producers_seen++].index);
     std::erase_if(records.watched, [&world](ProducerIndex index) {
-      return !check(world, index) && world.producers[static_cast<std::size_t>(index.v)].one_shot;
+      const Producer& producer = world.producers[static_cast<std::size_t>(index.v)];
+      if (producer.real) observe_real(world, producer);
+      return !check(world, index) && producer.one_shot;
     });
     for (const Consumer& consumer : world.consumers) check(world, consumer.index);
   }

@@ -21,7 +21,7 @@ struct PartitionWait {
   api::Obstacle obstacle;
 };
 
-/// Of a real producer, only the requests that a leader holds or rejects are known.
+/// Of a real producer, only the requests that are unanswered or rejected are known.
 std::vector<PartitionWait> of(const World& world, ClientIndex client);
 /// Returns nothing if no wait is longer than a healthy cluster can take.
 std::optional<api::ClientWait> longest(const World& world, ClientIndex client, const std::vector<PartitionWait>& waits);

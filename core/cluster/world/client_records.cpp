@@ -74,7 +74,7 @@ void acknowledged_real(World& world, std::int64_t batch) {
 }
 
 void requested(World& world, ClientIndex client, TopicPartition partition, BrokerId broker) {
-  edit(world, client).requested[partition] = broker;
+  edit(world, client).requested[partition] = {broker, world.now()};
 }
 
 void failed(World& world, const Producer& producer, TopicPartition partition, Time offered, std::int64_t records) {

@@ -87,10 +87,11 @@ Html ledgerTip(const api::ProducerView& p) {
   const auto& l = p.ledger;
   Html out = CanvasText::tr("%1 writes to %2").arg(QString::fromStdString(p.name), QString::fromStdString(p.topic));
   out += lineBreak()
-      + CanvasText::tr("sent %1, in flight %2, acknowledged %3, failed %4").arg(l.sent).arg(l.in_flight).arg(l.acked).arg(l.failed);
+      + CanvasText::tr("sent %1, in flight %2, acknowledged %3, failed %4").arg(l.sent).arg(l.in_flight).arg(l.acked).arg(lagText(QString::number(l.failed), l.failed, !p.real));
   out += lineBreak() + CanvasText::tr("acked but lost: %1").arg(l.acked_then_lost);
   out += lineBreak()
-      + CanvasText::tr("failed but written: %1, duplicated: %2").arg(l.kept_unacked).arg(lagText(QString::number(l.duplicated), l.duplicated, p.duplicates_known));
+      + (p.real ? CanvasText::tr("written, not acked: %1, duplicated: %2") : CanvasText::tr("failed but written: %1, duplicated: %2"))
+            .arg(l.kept_unacked).arg(lagText(QString::number(l.duplicated), l.duplicated, p.duplicates_known));
   if (l.out_of_order > 0) out += lineBreak() + CanvasText::tr("out of order: %1").arg(l.out_of_order);
   if (l.unconfirmed > 0)
     out += lineBreak() + CanvasText::tr("sent with acks=0 (never acknowledged): %1, lost: %2").arg(l.unconfirmed).arg(l.unconfirmed_lost);
@@ -221,7 +222,9 @@ Html controlTip(const api::Snapshot& s, const Control& c) {
       const auto* v = findConsumer(s, c.target.client.consumer);
       if (!v) return name;
       Html out = name + lineBreak()
-          + CanvasText::tr("state %1, records read: %2, lag %3").arg(coreSaid(v->state)).arg(v->records_read).arg(lagRecordsText(consumerLag(s, *v)));
+          + CanvasText::tr("state %1, records read: %2, lag %3").arg(coreSaid(v->state))
+                .arg(v->record && v->record->real.shares_client_id ? CanvasText::tr("unknown") : QString::number(v->records_read))
+                .arg(lagRecordsText(consumerLag(s, *v)));
       if (!v->assigned.empty()) out += lineBreak() + CanvasText::tr("partitions %1").arg(partitionNumbersText(v->assigned));
       out += pollLoopTip(s, *v) + injectionsTip(s, v->name);
       if (v->share) return out + lineBreak() + CanvasText::tr("Share group member. Each record is delivered to one member, which locks it while processing it.");

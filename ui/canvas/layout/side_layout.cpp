@@ -16,6 +16,7 @@
 #include "ui/shared/client_words.h"
 #include "ui/shared/cost_words.h"
 #include "ui/shared/incident_words.h"
+#include "ui/shared/lag_text.h"
 
 namespace hw::ui::canvas {
 
@@ -66,7 +67,8 @@ std::vector<LedgerLine> ledgerLines(const api::Snapshot& s, const api::ProducerV
       {uncommitted_labels, uncommitted, Tone::notice, false, uncommitted > 0 && lacksLeader(s, p.topic)},
       {{CanvasText::tr("On one broker only"), CanvasText::tr("One replica")}, on_one_broker, Tone::notice, false},
       {{CanvasText::tr("Waiting")}, waits || s.paused ? p.unanswered : 0, waits ? Tone::notice : Tone::text, !p.real && p.running && !fewest},
-      {{CanvasText::tr("Failed but written")}, l.kept_unacked, l.kept_unacked > 0 ? Tone::notice : Tone::text, full},
+      {{CanvasText::tr("Sent, not acked")}, p.record ? p.record->real.unacknowledged : 0, Tone::notice, false},
+      {{p.real ? CanvasText::tr("Written, not acked") : CanvasText::tr("Failed but written")}, l.kept_unacked, l.kept_unacked > 0 ? Tone::notice : Tone::text, full},
       {{CanvasText::tr("Out of order")}, l.out_of_order, Tone::notice, false},
       {{CanvasText::tr("Sent with acks=0"), CanvasText::tr("With acks=0")}, p.acks == api::Acks::none && l.unconfirmed == l.sent ? 0 : l.unconfirmed, Tone::text, false}};
   std::erase_if(all, [](const LedgerLine& x) { return !x.always && x.value == 0; });
@@ -77,19 +79,23 @@ QString latencyText(const api::Snapshot& s, const api::ProducerView& p) {
   if (p.acks == api::Acks::none) return CanvasText::tr("no acks");
   if (waitsTooLong(s, p)) return QStringLiteral("> ") + CostWords::seconds(secs(explain::time_overdue(p, s.now).ms() / 1000));
   if (p.wait && p.wait->is_stall) return CanvasText::tr("no acks");
-  return p.ack_latency.us > 0 ? CostWords::latency(p.ack_latency) : CanvasText::tr("unknown");
+  const bool is_exact = !p.record || !p.record->real.latency_is_lower_bound;
+  return p.ack_latency.us > 0 ? lagText(CostWords::latency(p.ack_latency), 1, is_exact) : CanvasText::tr("unknown");
 }
 
 // "librdkafka 2.0.2"; clients that say nothing of themselves are just real.
-QString realText(const std::string& software) {
-  return software.empty() ? CanvasText::tr("real client") : QString::fromStdString(software);
+template <class Client>
+QString realText(const Client& client) {
+  if (!client.running) return CanvasText::tr("disconnected");
+  if (client.record && client.record->real.is_cut_off) return CanvasText::tr("connection lost");
+  return client.software.empty() ? CanvasText::tr("real client") : QString::fromStdString(client.software);
 }
 
 /// The width for that text on a card of width `w`. A library's name can be long, and gives way to the client's own.
 template <class Client>
 double realTextWidth(const Client& client, double w, const Fonts& f) {
   const double spare = w - 2 * kPad - 26 - f.width(FontRole::body_bold, QString::fromStdString(client.name));
-  return client.running && !client.software.empty() ? std::clamp(spare, w * 0.3, w * 0.62) : w * 0.62;
+  return realText(client) == QString::fromStdString(client.software) ? std::clamp(spare, w * 0.3, w * 0.62) : w * 0.62;
 }
 
 /// The first of the words that has room, in bold if it can be; else the last ones cut short.
@@ -137,7 +143,7 @@ double layoutCounters(ProducerCard& c, const api::Snapshot& s, Counters counters
   // What a stall has cost stays on the card when it is over.
   if (counters != Counters::fewest && hasStalled(p))
     addLine({CanvasText::tr("Slowest record"), CanvasText::tr("Slowest")},
-            durationText(millis(p.longest_ack_wait.ms() / 100 * 100)), FontRole::small_bold, Tone::notice);
+            lagText(durationText(millis(p.longest_ack_wait.ms() / 100 * 100)), 1, !p.real), FontRole::small_bold, Tone::notice);
   return y;
 }
 
@@ -150,7 +156,7 @@ ProducerCard layoutProducer(const api::Snapshot& s, int index, double x, double 
   y += 9;
   const double head = f.height(FontRole::body_bold);
   c.dot = QRectF(left, y + head / 2 - 5, 10, 10);
-  const QString rate = p.real ? (p.running ? realText(p.software) : CanvasText::tr("disconnected"))
+  const QString rate = p.real ? realText(p)
                               : p.takes_input ? QStringLiteral(">") : p.one_shot ? CanvasText::tr("once") : p.running ? CanvasText::tr("offers %1").arg(rateText(p.has_offered_all ? 0 : p.rate_per_s)) : CanvasText::tr("stopped");
   const QString name = QString::fromStdString(p.name);
   double end = right;
@@ -246,7 +252,7 @@ bool showsTotalLag(const api::Snapshot& s, const api::GroupView& g) {
 
 /// The word beside a consumer's name. It is empty while the consumer is a stable member.
 std::pair<QString, Tone> consumerState(const api::Snapshot& s, const api::ConsumerView& v) {
-  if (v.real) return {v.running ? realText(v.software) : CanvasText::tr("disconnected"), Tone::text_dim};
+  if (v.real) return {realText(v), Tone::text_dim};
   if (!v.running && v.lingering && v.lingering->killed) return {CanvasText::tr("killed"), Tone::loss};
   if (!v.running) return {CanvasText::tr("not running"), Tone::text_dim};
   if (isConnecting(s, v)) return {CanvasText::tr("connecting"), Tone::text_dim};
@@ -257,8 +263,8 @@ std::pair<QString, Tone> consumerState(const api::Snapshot& s, const api::Consum
 /// The longest form is first.
 QStringList unassignedWords(const api::Snapshot& s, const api::ConsumerView& v) {
   const api::GroupView* group = findGroup(s, v.group);
-  // Only the coordinator knows whether a stopped consumer is still a member.
-  if (!v.running && !v.group.empty() && (!group || group->coordinator.v < 0)) return {CanvasText::tr("assignment unknown")};
+  // Only the coordinator knows whether a stopped or real consumer is still a member.
+  if ((!v.running || v.real) && !v.group.empty() && (!group || group->coordinator.v < 0)) return {CanvasText::tr("assignment unknown")};
   if (v.running && v.standing == api::ConsumerState::idle) return {CanvasText::tr("idle: no free partition"), CanvasText::tr("no partition")};
   if (isConnecting(s, v) || (v.running && v.standing == api::ConsumerState::joining)) return {CanvasText::tr("waiting for partitions"), CanvasText::tr("no partition")};
   return {CanvasText::tr("no partition")};

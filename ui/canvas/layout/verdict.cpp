@@ -6,6 +6,7 @@
 #include "ui/shared/broker_words.h"
 #include "ui/shared/coming.h"
 #include "ui/shared/cost_words.h"
+#include "ui/shared/lag_text.h"
 #include "ui/shared/words.h"
 
 namespace hw::ui::canvas {
@@ -74,6 +75,8 @@ Verdict verdictOf(const api::Snapshot& s, const api::ProducerView& p) {
     return {{waiting}, Icon::hourglass, Tone::text_dim};
   if (p.wait && p.wait->obstacle.blocks)
     return {{coming::begun(CostWords::reason(p.wait->obstacle))}, Icon::hourglass, Tone::notice, true, waiting};
+  if (p.record && p.record->real.blocker.blocks)
+    return {{coming::begun(CostWords::reason(p.record->real.blocker))}, Icon::warning, Tone::notice, true};
   // The brokers do not see whether a real producer waits, so an old acknowledgement says nothing about the present.
   const Duration quiet = p.real && p.record ? s.now - p.record->progressed_at.value_or(s.now) : Duration{};
   if (quiet > api::kUsualWait * 2)
@@ -87,11 +90,15 @@ Verdict verdictOf(const api::Snapshot& s, const api::ProducerView& p) {
     return {{CanvasText::tr("Acked, not committed"), CanvasText::tr("Not committed")}, Icon::hourglass, Tone::notice};
   if (p.ledger.acked_then_lost + p.ledger.unconfirmed_lost > 0)
     return {{CanvasText::tr("Writing, after a loss"), CanvasText::tr("Lost records")}, Icon::warning, Tone::loss};
+  if (p.real && p.record && p.ack_latency > api::kUsualWait) {
+    const QString slow = lagText(CostWords::latency(p.ack_latency), 1, !p.record->real.latency_is_lower_bound);
+    return {{CanvasText::tr("Acked in %1").arg(slow)}, Icon::hourglass, Tone::notice};
+  }
   QStringList words{CanvasText::tr("Acked by all in-sync replicas"), CanvasText::tr("Acked by the ISR"),
                     CanvasText::tr("Acked by ISR")};
   if (p.acks == api::Acks::leader) words = {CanvasText::tr("Acked by the leader"), CanvasText::tr("Acked by leader")};
   // The mean of the second after a stall is that of the records that waited.
-  const Duration latency = p.record ? p.record->latency : Duration{};
+  const Duration latency = p.record && !p.record->real.latency_is_lower_bound ? p.record->latency : Duration{};
   const QString brief = latency.us > 0 ? CanvasText::tr("Acked in %1").arg(CostWords::latency(latency)) : QString();
   return {words, Icon::tick, Tone::good, false, brief};
 }

@@ -71,9 +71,10 @@ class ProducerPage : public ClientPage {
     ifAny(tr("acked, above the HW"), pending.acked_uncommitted);
     ifAny(tr("on one broker only"), pending.acked_on_one_broker);
     ifAny(tr("in the log, waiting"), pending.in_log);
-    loud(tr("failed"), l.failed, Tone::trouble);
+    ifAny(tr("sent, not acked"), p->record ? p->record->real.unacknowledged : 0);
+    form_->set(tr("failed"), p->real ? tr("unknown") : text::number(l.failed), l.failed > 0 ? Tone::trouble : Tone::text_dim);
     loud(tr("acked but lost"), l.acked_then_lost, Tone::loss);
-    loud(tr("failed but written"), l.kept_unacked, Tone::notice);
+    loud(p->real ? tr("written, not acked") : tr("failed but written"), l.kept_unacked, Tone::notice);
     form_->set(tr("duplicated"), lagText(text::number(l.duplicated), l.duplicated, p->duplicates_known), l.duplicated > 0 ? Tone::notice : Tone::text_dim);
     if (p->order_known())
       loud(tr("out of order"), l.out_of_order, Tone::notice);
@@ -154,7 +155,8 @@ class ConsumerPage : public ClientPage {
     form_->set(tr("state"), canvas::isConnecting(s, *c) ? canvas::CanvasText::tr("connecting") : coreSaid(c->state), c->standing == api::ConsumerState::stable ? Tone::good : Tone::notice);
     form_->setOrHide(tr("session"), canvas::sessionEndText(*c, s.now), Tone::trouble);
     form_->setOrHide(tr("stalled"), canvas::stalledText(*c), Tone::notice);
-    form_->set(tr("records read"), text::number(c->records_read));
+    form_->set(tr("records read"), c->record && c->record->real.shares_client_id ? tr("unknown") : text::number(c->records_read));
+    form_->setOrHide(tr("member id"), c->record ? text::qs(c->record->real.member) : QString());
     const canvas::Lag lag = canvas::consumerLag(s, *c);
     form_->setOrHide(tr("lag"), c->share || (!c->running && !c->lingering) ? QString() : lagText(text::number(lag.records), lag.records, lag.known), lag.records > 0 ? Tone::text : Tone::text_dim);
     showShare(*c);
@@ -166,7 +168,7 @@ class ConsumerPage : public ClientPage {
     if (names != shown_) assigned_->clear();
     shown_ = names;
     for (const auto& a : c->assigned) {
-      const bool lag_known = c->lag_known || (a.position.v >= 0 && a.high_watermark.v >= 0);
+      const bool lag_known = c->lag_known || ((c->real && c->record ? a.committed : a.position).v >= 0 && a.high_watermark.v >= 0);
       QString where = tr("%1 of %2, %3")
                           .arg(a.position.v < 0 ? QStringLiteral("?") : QString::number(a.position.v),
                                a.high_watermark.v < 0 ? QStringLiteral("?") : QString::number(a.high_watermark.v), lagText(QString::number(a.lag), a.lag, lag_known));

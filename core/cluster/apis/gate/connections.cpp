@@ -15,6 +15,7 @@
 #include "core/cluster/world/views.h"
 #include "core/cluster/apis/records/produce_attempts.h"
 #include "core/cluster/apis/shared/clients.h"
+#include "core/cluster/apis/shared/real_traffic.h"
 #include "core/cluster/replica/replica.h"
 #include "core/cluster/shares/shares.h"
 #include "core/cluster/world/injected.h"
@@ -135,6 +136,7 @@ void received(World& world, std::shared_ptr<const wire::Request> request) {
   ExternalConnection* there = find(world.external, id);
   // A connection that this cluster does not know, since it went on from another moment: its client is to make a new one.
   if (there == nullptr) return world.external.outbox.push_back({std::move(request), nullptr, true});
+  real_traffic::note_request(world, request);
   ExternalConnection& c = *there;
   if (c.client_id.empty() && request->client_id) c.client_id = *request->client_id;
   OutsideScope outside(world);
@@ -162,6 +164,7 @@ void closed(World& world, std::int32_t connection, const Text& why) {
     }
   }
   wire::attempts::connection_closed(world, c);
+  real_traffic::note_closed(world, connection, c);
   // A hung process hears of it when it goes on, and a dead one has no sessions.
   if (Broker* broker = world.broker(c.broker); broker != nullptr && broker->working()) {
     CauseScope scope(world, c.event);
@@ -213,6 +216,7 @@ void on_message(World& world, const msg::Message& m) {
   c.requests.corr = out.close ? ExternalConnection::kEnded : 0;
   if (out.body != nullptr) note_told(world, m.to.id, c, Exchange::End::answered, protocol::first_error(static_cast<std::int16_t>(out.request->api), out.body.get()));
   else note_told(world, m.to.id, c, out.close ? Exchange::End::closed : Exchange::End::no_answer);
+  real_traffic::note_response(world, *out.request);
   world.external.outbox.push_back(std::move(out));
   send_next(world, m.to.id, c);
 }

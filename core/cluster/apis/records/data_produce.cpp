@@ -12,6 +12,7 @@
 #include "core/cluster/apis/records/produce_attempts.h"
 #include "core/cluster/apis/shared/clients.h"
 #include "core/cluster/apis/shared/leader_hint.h"
+#include "core/cluster/apis/shared/real_traffic.h"
 #include "core/cluster/broker/broker.h"
 #include "core/cluster/replica/replica.h"
 #include "core/cluster/replica/retention.h"
@@ -261,6 +262,7 @@ static std::shared_ptr<const void> translate_produce(World& world, ExternalConne
     item.append_ms = part.append_ms;
     clients::note_error(world, connection.producer, item.tp, connection.broker, part.error, part.text);
     attempts::ended(world, connection, *wait.request, item, part.error);
+    real_traffic::note_result(world, connection, *wait.request, item);
   }
   const auto& request = wait.request->as<ProduceRequest>();
   return std::make_shared<const ProduceResponse>(

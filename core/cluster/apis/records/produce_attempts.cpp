@@ -7,6 +7,7 @@
 
 #include "core/base/search.h"
 #include "core/cluster/apis/shared/clients.h"
+#include "core/cluster/apis/shared/real_traffic.h"
 #include "core/cluster/model/resends.h"
 #include "core/protocol/batch.h"
 #include "core/protocol/generated/data.h"
@@ -159,10 +160,8 @@ void connection_closed(World& world, const ExternalConnection& connection) {
   if (world.ledger.resends() == nullptr) return;
   const ProducerIndex producer = known_producer(world, connection);
   if (!world.ledger.resends()->awaits(producer)) return;
-  // These libraries keep the timestamp of a retry, and stay connected while their process runs.
-  const bool keeps_timestamps = connection.software.starts_with("librdkafka") ||
-                                connection.software.starts_with("apache-kafka-java") ||
-                                connection.software.starts_with("confluent-kafka");
+  // These libraries also stay connected while their process runs.
+  const bool keeps_timestamps = real_traffic::keeps_timestamps(connection.software);
   const bool closed_by_client = connection.requests.corr == 0 && world.broker(connection.broker)->working();
   const auto others = count_if(world.external.connections, [&](const auto& entry) {
     return &entry.second != &connection && entry.second.client_id == connection.client_id;
