@@ -205,12 +205,16 @@ void ImportDialog::tellRemarks(const api::Imported& found) {
 }
 
 void ImportDialog::tell(const api::Imported& found) {
-  sum_->setText(found.brokers == 0 ? QString()
-                                   : tr("%n broker(s)", nullptr, static_cast<int>(found.brokers)) + QStringLiteral("  ·  ") +
-                                         (found.down > 0 ? tr("%n broker(s) down", nullptr, static_cast<int>(found.down)) + QStringLiteral("  ·  ") : QString()) +
-                                         tr("%n topic(s)", nullptr, static_cast<int>(found.topics)) + QStringLiteral("  ·  ") +
-                                         tr("%n partition(s)", nullptr, static_cast<int>(found.partitions)) +
-                                         (found.complete ? QString() : QStringLiteral("\n") + tr("Part of the input is damaged or was not read. What-if results may miss a failure.")));
+  QStringList counts{tr("%n broker(s)", nullptr, static_cast<int>(found.brokers))};
+  if (found.down > 0) counts << tr("%n broker(s) down", nullptr, static_cast<int>(found.down));
+  // An input without topics, such as a Compose file, does not show that the cluster has none.
+  if (found.topics > 0)
+    counts << tr("%n topic(s)", nullptr, static_cast<int>(found.topics))
+           << tr("%n partition(s)", nullptr, static_cast<int>(found.partitions));
+  QString summary = counts.join(QStringLiteral("  ·  "));
+  if (!found.complete)
+    summary += QLatin1Char('\n') + tr("Part of the input is damaged or was not read. What-if results may miss a failure.");
+  sum_->setText(found.brokers == 0 ? QString() : summary);
   tellRemarks(found);
   plan_->tell(found);
   QStringList sources;
