@@ -73,6 +73,22 @@ class TestClientCards : public QObject, private HandWindow {
   void init() { Language::instance().choose("en"); }
   void cleanup() { closeAll(); }
 
+  void aRealProducersCardClaimsNoFailureAndNoHealthBehindABlockedPartition() {
+    const auto snapshot = snapshotAfter("topic create t;producer start p topic=t;advance 3s");
+    api::ProducerView& producer = snapshot->producers.at(0);
+    auto record = std::make_shared<api::ClientRecordView>(*producer.record);
+    record->real = {.is_cut_off = true, .unacknowledged = 36, .latency_is_lower_bound = true};
+    record->real.blocker = {.reason = api::StallReason::min_isr, .detail = api::StallReason::min_isr, .blocks = true};
+    producer.real = true;
+    producer.record = record;
+    const auto card = cardsOf(snapshot).producers.at(0);
+    HW_CARD_SAYS(card, "connection lost");
+    HW_CARD_SAYS(card, "Under min ISR");
+    HW_CARD_SAYS(card, "36 Sent, not acked");
+    HW_CARD_SAYS(card, QChar(0x2265));
+    QVERIFY2(!wordsOf(card).contains("failed", Qt::CaseInsensitive), qPrintable(wordsOf(card)));
+  }
+
   void theWhatIfCardCountsRecordsThatExistOnlyOnThatBroker() {
     const auto snapshot = snapshotAfter(kOnlyTheLeaderRuns, true);
     const canvas::DiedCard card = cardsOf(snapshot, BrokerId{0}).died;
