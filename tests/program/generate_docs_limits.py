@@ -137,8 +137,9 @@ TABLES: dict[str, list[tuple[str, ...]]] = {
         ),
         (
             "Session, after decompression",
-            "{core/scenario/saved/session_stream.h kSessionBytesMax bytes}, {core/scenario/saved/session_stream.h kSessionBranchesMax "
-            "count} branches, and {core/scenario/saved/session_stream.h kSessionLineBytesMax bytes} per line",
+            "{core/scenario/saved/session_stream.h kSessionBytesMax bytes}, "
+            "{core/scenario/saved/session_stream.h kSessionBranchesMax count} branches, "
+            "and {core/scenario/saved/session_stream.h kSessionLineBytesMax bytes} per line",
         ),
         ("Lesson file in the window", "{ui/lessons/lesson_library.cpp kLargestLesson bytes}"),
         (
