@@ -53,6 +53,12 @@ def main():
         if (path / "rejected.hw").read_text() != rejected:
             problems.append("--record changed a file with a rejected command")
 
+        for following in ("kill broker 1\n", "echo a\n----\n"):
+            (path / "joined.hw").write_text(RIGHT + "----\n" + following)
+            expect("recording over commands", play("joined.hw", "--record"), 2, "joined.hw:5", "blank line")
+            if following not in (path / "joined.hw").read_text():
+                problems.append("--record deleted the commands that follow a block without a blank line")
+
         (path / "missing.hw").write_text(RIGHT + "----\n\n")
         expect("output where none is expected", play("missing.hw"), 1, "missing.hw:")
 

@@ -6,6 +6,7 @@
 #include "core/base/search.h"
 #include "core/base/strings.h"
 #include "core/base/text_lines.h"
+#include "core/console/lines/parse_line.h"
 #include "core/console/paste/command_input.h"
 #include "core/language/reader.h"
 #include "core/scenario/play/play.h"
@@ -38,6 +39,20 @@ void replace_block(std::vector<TextLine>& lines, const ScenarioStep& step, const
   const auto begin = lines.begin() + static_cast<std::ptrdiff_t>(step.block_begin);
   const auto end = lines.begin() + static_cast<std::ptrdiff_t>(step.block_end);
   lines.insert(lines.erase(begin, end), block.begin(), block.end());
+}
+
+bool is_own_command(const std::string& line) {
+  const Result<std::vector<Command>> commands = parse_line(line);
+  return commands.ok() && !holds_alternative<cmd::Terminal>(commands.value().front());
+}
+
+/// Without a blank line after a block, the next commands are part of it, and recording would delete them.
+bool swallows_commands(const std::string& expected, const std::string& output) {
+  const std::vector<std::string> lines = split_list(expected, '\n');
+  const std::vector<std::string> printed = split_list(output, '\n');
+  // Some lines print commands, such as `docker stop` and `why`.
+  return (any_of(lines, is_output_separator) && none_of(printed, is_output_separator)) ||
+         (any_of(lines, is_own_command) && none_of(printed, is_own_command));
 }
 
 bool reads_back(const Scenario& scenario, const std::string& bytes, const std::vector<std::string>& outputs) {
@@ -79,6 +94,11 @@ Status record_outputs(const Scenario& scenario, const std::vector<std::string>& 
     if (scenario.steps[i].expected && !output_matches(*scenario.steps[i].expected, outputs[i])) outdated.push_back(i);
   }
   if (outdated.empty()) return Done{};
+  for (const std::size_t i : outdated) {
+    const ScenarioStep& step = scenario.steps[i];
+    if (swallows_commands(step.expected.value_or(""), outputs[i]))
+      return Error{ErrorCode::INVALID_REQUEST, english("console.play.error.block_has_commands"_msg, scenario.name, step.line)};
+  }
   const Result<std::string> bytes = read_text_file(scenario.name);
   if (!bytes.ok()) return bytes.error();
   const Result<Scenario> current = parse_scenario(scenario.name, bytes.value());
