@@ -9,6 +9,7 @@
 #include "core/base/search.h"
 #include "core/cluster/quorum/quorum.h"
 #include "core/cluster/world/controllers.h"
+#include "core/cluster/world/topic_rules.h"
 #include "core/analysis/failure_run.h"
 #include "core/language/reader.h"
 
@@ -28,6 +29,25 @@ std::map<BrokerId, Loss::Counts> counts_of(const World& world) {
 
 bool is_controller(const World& world, BrokerId id) {
   return any_of(world.quorum.controllers, [&](const ControllerNode& c) { return c.id == id.v; });
+}
+
+/// Whether Kafka can place a partition of the topic so that the loss leaves it offline or under min ISR.
+bool some_placement_fails(const World& world, const Topic& topic, const std::vector<BrokerId>& lost) {
+  const std::int64_t factor = std::ssize(world.meta.partition(topic.slots.front()).now().replicas);
+  const bool uses_racks = none_of(world.brokers, [](const Broker& b) { return b.rack.empty(); });
+  std::map<std::string, std::pair<std::int64_t, std::int64_t>> racks;  // The brokers of each rack, and its lost ones.
+  for (const Broker& b : world.brokers) {
+    auto& [brokers, lost_brokers] = racks[uses_racks ? b.rack : ""];
+    ++brokers;
+    lost_brokers += contains(lost, b.id) ? 1 : 0;
+  }
+  // Kafka gives each rack one replica in turn, and passes over a rack that has no broker left.
+  std::int64_t per_rack = 0;
+  for (std::int64_t placed = 0; placed < factor && per_rack < factor; ++per_rack)
+    placed += count_if(racks, [per_rack](const auto& rack) { return rack.second.first > per_rack; });
+  std::int64_t hit = 0;
+  for (const auto& [name, rack] : racks) hit += std::min(per_rack, rack.second);
+  return factor - hit < std::min<std::int64_t>(factor, min_isr_of(world, topic));
 }
 
 }  // namespace
@@ -90,7 +110,7 @@ Loss lose(Cluster& cluster, std::vector<BrokerId> brokers, std::string what) {
   return out;
 }
 
-void relate_to_input(Loss& loss, const Layout& layout, const std::map<std::string, std::string>& real_names) {
+void relate_to_input(Loss& loss, const World& world, const Layout& layout, const std::map<std::string, std::string>& real_names) {
   const bool of_rack = loss.what.find("rack=") != std::string::npos;
   const auto may_be_lost = [&](const LayoutVoter& voter) { return of_rack && voter.rack.empty() && !voter.down; };
   loss.quorum_known = loss.quorum_lost || (!layout.voters.empty() && none_of(layout.voters, may_be_lost));
@@ -102,7 +122,10 @@ void relate_to_input(Loss& loss, const Layout& layout, const std::map<std::strin
   for (const LayoutTopic& topic : layout.topics) {
     if (topic.min_isr_assumed && (topic.partitions.empty() || any_of(topic.partitions, is_hit))) loss.min_isr_known = false;
     if (topic.unclean_assumed && offline_topics.contains(topic.name)) loss.unclean_known = false;
+    const Topic* placed = topic.partitions.empty() && !loss.is_failure() ? world.meta.find(topic.name) : nullptr;
+    if (placed != nullptr && some_placement_fails(world, *placed, loss.lost)) loss.unplaced.push_back(topic.name);
   }
+  loss.min_isr_known = loss.min_isr_known && loss.unplaced.empty();
   const auto rename = [&](std::string& name) {
     if (const auto real = real_names.find(name); real != real_names.end()) name = real->second;
   };

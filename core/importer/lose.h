@@ -35,6 +35,8 @@ struct Loss {
   bool quorum_lost = false;
   /// Whether the input has the facts that decide `quorum_lost` and `blocked`, `refuse` and `at_floor`, and `unclean`.
   bool quorum_known = true, min_isr_known = true, unclean_known = true;
+  /// The topics whose placement is only simulated, and which this loss would harm with another placement.
+  std::vector<std::string> unplaced;
   /// Whether `import` exits with status 1.
   bool is_failure() const { return quorum_lost || !offline.empty() || !unclean.empty() || !refuse.empty() || !blocked.empty(); }
 };
@@ -42,7 +44,7 @@ struct Loss {
 /// They are killed at the same moment, in a copy of what they have to do with. `cluster` is as it was afterwards.
 Loss lose(Cluster& cluster, std::vector<BrokerId> brokers, std::string what);
 /// Records which results rest on an assumption, and gives the partitions their `real_names` from close_gaps().
-void relate_to_input(Loss& loss, const Layout& layout, const std::map<std::string, std::string>& real_names);
+void relate_to_input(Loss& loss, const World& world, const Layout& layout, const std::map<std::string, std::string>& real_names);
 /// "broker=3", "controller=101", "rack=a", "3"; several by commas. Errors: a sentence that names what there is.
 Result<std::vector<BrokerId>> read_victims(const World& world, const std::string& text);
 /// "broker 3", "brokers 1 and 2", "broker 1 and controller 101"

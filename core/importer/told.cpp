@@ -95,6 +95,9 @@ std::string told(const Loss& loss, bool complete) {
   std::string out = fmt::format("Without {}:\n", loss.heading.empty() ? loss.what : loss.heading);
   if (loss.quorum_lost)
     out += fmt::format("Controller quorum lost: {} of {} left, {} needed. No leader can be elected.\n", loss.voters_left, counted(loss.voters, "voter"), loss.voters / 2 + 1);
+  if (!loss.unplaced.empty())
+    return printable_lines(out + fmt::format("Unknown: depending on where its replicas are, {} can go offline or under min ISR.\n",
+                                             scenario::first_few(loss.unplaced, kNamesShown)));
   std::vector<std::vector<std::string>> effects{{"EFFECT", "COUNT", "PARTITIONS"}};
   const auto add_effect = [&](std::string effect, const std::vector<std::string>& list) {
     if (!list.empty()) effects.push_back({std::move(effect), std::to_string(list.size()), scenario::first_few(list, kNamesShown)});
@@ -179,7 +182,7 @@ std::string as_json(const Layout& layout, const std::vector<Remark>& remarks, co
   for (const LossSearch& s : searches) out["searches"].push_back({{"any", s.at_once}, {"checked", s.checked}, {"failing", s.failing}, {"listed", s.simulated}});
   out["losses"] = OrderedJson::array();
   for (const Loss& l : losses) {
-    OrderedJson one{{"without", l.what}, {"brokers", OrderedJson::array()}, {"offline", l.offline},
+    OrderedJson one{{"without", l.what}, {"brokers", OrderedJson::array()}, {"offline", effect(l.unplaced.empty(), l.offline)},
                     {"under_min_isr", effect(l.min_isr_known, l.refuse)}, {"at_min_isr", effect(l.min_isr_known, l.at_floor)},
                     {"leaders_moved", OrderedJson::array()}};
     one["possible_data_loss"] = effect(l.unclean_known, l.unclean);

@@ -270,13 +270,15 @@ class Tool {
         losses_.back().heading = what.starts_with("rack=") && what.find(',') == std::string::npos ? fmt::format("rack {} ({})", what.substr(5), nodes) : nodes;
       }
       for (std::size_t i = first; i < losses_.size(); ++i) {
-        relate_to_input(losses_[i], then, real_names_);
+        relate_to_input(losses_[i], cluster.world(), then, real_names_);
         report += '\n' + told(losses_[i], complete);
       }
     }
     if (!options_.json) out_ << report;
     if (any_of(losses_, [](const Loss& l) { return !l.settled; })) return fail("the simulation did not settle, so the result is not reliable");
-    return any_of(losses_, [](const Loss& l) { return l.is_failure(); }) ? kNotGood : 0;
+    if (any_of(losses_, [](const Loss& l) { return l.is_failure(); })) return kNotGood;
+    if (all_of(losses_, [](const Loss& l) { return l.unplaced.empty(); })) return 0;
+    return fail("--lose: the result depends on where the replicas are. Add the output of kafka-topics --describe");
   }
 
   void show_progress(const LossSearch& search, std::size_t done) {

@@ -49,6 +49,23 @@ class Verdicts(Case):
         self.assertEqual(self.report(1, text, lose="any=2")["searches"][0]["failing"], 3)
         self.assertEqual(self.report(0, text, lose="any=1")["searches"][0]["failing"], 0)
 
+    def test_a_loss_never_passes_by_the_luck_of_a_simulated_placement(self):
+        def topic(replicas):
+            spec = f"spec: {{partitions: 1, replicas: {replicas}, config: {{min.insync.replicas: 2}}}}"
+            return f"apiVersion: kafka.strimzi.io/v1beta2\nkind: KafkaTopic\nmetadata: {{name: audit}}\n{spec}\n"
+
+        def statuses(replicas, losses):
+            self.write({"topic.yaml": topic(replicas), "racks.txt": "1 a\n2 a\n3 b\n4 b\n5 c\n6 c\n"})
+            return [self.run_program("import", "topic.yaml", "racks.txt", "--lose", loss).returncode for loss in losses]
+
+        brokers = [f"broker={number}" for number in range(1, 7)]
+        self.assertEqual(sorted(statuses(1, brokers)), [1, 2, 2, 2, 2, 2])
+        self.assertEqual(sorted(statuses(2, brokers)), [1, 1, 2, 2, 2, 2])
+        self.assertEqual(statuses(3, [*brokers, "rack=a"]), [0] * 7)
+        spared = brokers[statuses(1, brokers).index(2)]
+        report = self.report(2, topic(1), "1 a\n2 a\n3 b\n4 b\n5 c\n6 c\n", lose=spared)
+        self.assertEqual((report["offline"], report["under_min_isr"]), (None, None))
+
     def test_an_unknown_quorum_is_null(self):
         text = describe(*HEALTHY)
         report = self.report(0, text, lose="broker=1")
