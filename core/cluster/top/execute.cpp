@@ -380,8 +380,8 @@ class Execute {
     // Only a cut has no value.
     const bool loses_all =
         title == "link.packet_loss_set"_msg && fault.loss >= 1 && !world_.preset.has(FormerRule::total_loss_delivers);
-    report_link_change(world_, a, b, title, {node_name(world_, a), node_name(world_, b), std::move(value)},
-                       value.empty() || loses_all ? EventReason::unspecified : EventReason::slowdown);
+    const EventReason reason = value.empty() || loses_all ? EventReason::unspecified : EventReason::slowdown;
+    report_link_change(world_, a, b, title, {node_name(world_, a), node_name(world_, b), std::move(value)}, reason);
     if (was_blocked && !world_.links.is_cut(a, b)) release_held(world_);
     return said("");
   }
