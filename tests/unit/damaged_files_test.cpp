@@ -55,7 +55,10 @@ std::size_t lines_in(std::string_view text) { return static_cast<std::size_t>(st
 
 void read_scenario(const std::string& text) {
   const Result<Scenario> read = parse_scenario("a.hw", text);
-  if (!read) expect_place(read.error(), "a.hw", lines_in(text));
+  // In a scenario, a CR alone ends a line too.
+  std::size_t lines = lines_in(text);
+  for (std::size_t at = text.find('\r'); at != std::string::npos; at = text.find('\r', at + 1)) lines += text[at + 1] != '\n';
+  if (!read) expect_place(read.error(), "a.hw", lines);
 }
 
 /// A piece of it is gone, doubled, moved, or a few bytes are others.
