@@ -234,7 +234,7 @@ static std::vector<ProducerIndex> recent_one_shots(const World& world) {
   return out;
 }
 
-void show_producers(const World& world, Snapshot& snapshot) {
+void show_producers(const World& world, bool keeps_departed, Snapshot& snapshot) {
   const std::vector<ProducerIndex> recent = recent_one_shots(world);
   std::vector<ProducerView>& out = snapshot.producers;
   out.reserve(world.producers.size());
@@ -242,7 +242,7 @@ void show_producers(const World& world, Snapshot& snapshot) {
     // Its ledger decides for most; the rest of a one-shot producer is not worth the copy.
     LedgerView ledger = ledger_picture(world.ledger.sums(p.index));
     if (p.real) ledger.failed = 0;  // see show_real_producer()
-    if (is_among(recent, p.index) || worth_showing(world, p, ledger)) out.push_back(producer_picture(world, p));
+    if ((p.real && keeps_departed) || is_among(recent, p.index) || worth_showing(world, p, ledger)) out.push_back(producer_picture(world, p));
     else snapshot.other_producers += ledger;
   }
   fill_lost(world, out);

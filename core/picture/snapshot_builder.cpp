@@ -441,7 +441,8 @@ std::shared_ptr<Snapshot> SnapshotBuilder::build(World& world, const Detail& det
   out->failures_tolerated = quorum::failures_tolerated(world);
   out->zookeeper = zookeeper_picture(world);
   out->topics = topic_list_;
-  show_producers(world, *out);
+  // A run without ports is only looked back on, as in a report, which must name every producer.
+  show_producers(world, pace.listeners.empty(), *out);
   pending_.show(world, out->producers);
   out->consumers = consumer_pictures(world);
   out->groups = group_pictures(world);

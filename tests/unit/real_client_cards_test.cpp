@@ -18,7 +18,7 @@ class RealClientCards : public testing::Test {
     lab_.wait(secs(1));
   }
 
-  std::shared_ptr<api::Snapshot> snapshot() { return api::SnapshotBuilder().build(lab_.world(), {}, {}); }
+  std::shared_ptr<api::Snapshot> snapshot() { return api::SnapshotBuilder().build(lab_.world(), {}, {.listeners = {{}}}); }
   api::ProducerView producer() { return snapshot()->producers.at(0); }
   void close(std::int32_t connection) { external::closed(lab_.world(), connection, {}); }
 
@@ -147,6 +147,7 @@ TEST_F(RealClientCards, ADepartedClientIsRemovedAndItsRecordsStillCount) {
   const auto shown = snapshot();
   EXPECT_TRUE(shown->producers.empty() && shown->consumers.empty());
   EXPECT_EQ(shown->other_producers.acked, 1);
+  EXPECT_EQ(api::SnapshotBuilder().build(lab_.world(), {}, {})->producers.size(), 1U) << "a report names every producer";
 }
 
 TEST_F(RealClientCards, ARejectedAttemptIsNotAFailedRecord) {
