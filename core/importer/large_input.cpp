@@ -47,8 +47,8 @@ Status LargeInput::add(std::string_view bytes) {
   decoder_.decode(bytes, false, pending_);
   const std::size_t end = end_of_last_line(searched);
   if (end == 0) {
-    // Growing step by step would copy an endless line several times before it reaches the limit.
-    if (pending_.size() > kLongLineBytes) pending_.reserve(kKeptBytesMax);
+    // Growing step by step would copy an endless line several times before it reaches the limit. Decoding needs spare room.
+    if (pending_.size() > kLongLineBytes) pending_.reserve(kKeptBytesMax + kLongLineBytes);
     return Done{};
   }
   std::string block = std::exchange(pending_, pending_.substr(end));
