@@ -35,7 +35,7 @@ std::string escape_except(std::string_view text, std::string_view kept) {
 std::size_t utf8_length(std::string_view text) {
   std::size_t length = 0;
   UChar32 code_point = 0;
-  U8_NEXT(text, length, text.size(), code_point);
+  U8_NEXT(text, length, text.size(), code_point);  // NOLINT(bugprone-inc-dec-in-conditions): The macro is ICU's.
   return code_point < 0 ? 0 : length;
 }
 

@@ -64,7 +64,7 @@ std::string encode_text_lines(const TextLines& file) {
 Character first_character(std::string_view text) {
   std::size_t length = 0;
   UChar32 code_point = 0;
-  U8_NEXT(text, length, text.size(), code_point);
+  U8_NEXT(text, length, text.size(), code_point);  // NOLINT(bugprone-inc-dec-in-conditions): The macro is ICU's.
   return code_point < 0 ? Character{0xFFFD, 1} : Character{static_cast<std::uint32_t>(code_point), length};
 }
 

@@ -1,4 +1,4 @@
-"""agreement.py PROGRAM FOLDER [SETTING OF THE CLUSTER ...]: plays each recording with simulated clients, and lists the differences."""
+"""agreement.py PROGRAM FOLDER [CLUSTER SETTING ...]: plays each recording with simulated clients, and lists the differences."""
 
 import collections
 import json

@@ -1,6 +1,5 @@
 """Every message id in the sources has an English wording and its translations, and the catalogs hold nothing else."""
 
-import pathlib
 import re
 
 import lint

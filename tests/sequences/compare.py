@@ -1,4 +1,4 @@
-"""`compare.py PROGRAM FOLDER [SETTING OF THE CLUSTER ...]` lists where the simulation differs from recordings of Apache Kafka."""
+"""`compare.py PROGRAM FOLDER [CLUSTER SETTING ...]` lists where the simulation differs from recordings of Apache Kafka."""
 
 import collections
 import itertools
