@@ -143,12 +143,12 @@ void tell_rules(const hw::Text& notice) {
   if (!notice.empty()) std::cerr << "highwater: " << notice.english() << '\n';
 }
 
-hw::Result<Session> session_of(const std::string& file, std::optional<hw::Time> at) {
+hw::Result<Session> session_of(const std::string& file, std::optional<hw::Time> at, hw::Texts& refused) {
   if (!file.empty()) {
     hw::Result<hw::scenario::Scenario> scenario = hw::scenario::load_scenario(file);
     if (!scenario.ok()) return scenario.error();
     tell_rules(hw::scenario::fall_back_to_older_rules(scenario.value()));
-    return hw::scenario::run_scenario(scenario.value(), at);
+    return hw::scenario::run_scenario(scenario.value(), at, &refused);
   }
   Session session = Session::article();
   if (at) session.cluster().advance_to(*at);
@@ -157,7 +157,7 @@ hw::Result<Session> session_of(const std::string& file, std::optional<hw::Time> 
 
 hw::Result<std::unique_ptr<hw::api::Host>> host_for_shot(const std::string& file, std::optional<hw::Time> at, hw::Texts& damage) {
   if (hw::replay::is_incident_path(file)) return hw::app::replay_host_at(file, at, damage);
-  hw::Result<Session> session = session_of(file, at);
+  hw::Result<Session> session = session_of(file, at, damage);
   if (!session.ok()) return session.error();
   session.value().show_topic_ids(true);
   return std::unique_ptr<hw::api::Host>(std::make_unique<hw::server::CoreThread>(std::move(session.value()), hw::server::CoreThread::Options{true, 1}));
@@ -188,13 +188,11 @@ int run_shot(const ShotArguments& arguments, int& argc, char** argv) {
   const int code = ended(host, hw::ui::runShot(host, argc, argv, options, &error));
   if (code == hw::server::kFaultOfProgram) return code;
   if (code != 0) return fail(error.empty() ? "could not render the screenshot" : error);
-  int status = 0;
-  for (const hw::Text& each : damage) status = fail(each.english());
-  return status;
+  return hw::app::fail_each(damage);
 }
 
 /// Decides where the run comes from, and returns the session that the host begins with.
-hw::Result<Session> session_for_export(const ExportArguments& arguments, hw::ui::ExportOptions& options) {
+hw::Result<Session> session_for_export(const ExportArguments& arguments, hw::ui::ExportOptions& options, hw::Texts& refused) {
   using Format = hw::ui::ExportOptions::Format;
   if (hw::replay::is_incident_path(arguments.file))
     return hw::Error{hw::ErrorCode::INVALID_REQUEST, fmt::format("{}: an incident cannot be exported. Use `highwater shot` or `highwater report`", arguments.file)};
@@ -210,11 +208,11 @@ hw::Result<Session> session_for_export(const ExportArguments& arguments, hw::ui:
     if (is_picture) script.value().lesson.steps.clear();
     if (const std::string why = hw::ui::export_refusal(script.value(), options.at); !why.empty()) return hw::Error{hw::ErrorCode::INVALID_REQUEST, why};
   }
-  if (!hw::api::holds_lesson(text.value())) return session_of(arguments.file, options.at);
+  if (!hw::api::holds_lesson(text.value())) return session_of(arguments.file, options.at, refused);
   hw::Result<hw::api::LessonFile> lesson = hw::api::read_lesson(arguments.file, text.value());
   if (!lesson.ok()) return lesson.error();
   // A single picture shows a lesson's run, as it does a scenario's. Only a demo's last text is the caption of its end.
-  if (is_picture && (options.at || !lesson.value().lesson.automatic)) return session_of(arguments.file, options.at);
+  if (is_picture && (options.at || !lesson.value().lesson.automatic)) return session_of(arguments.file, options.at, refused);
   if (options.at) return hw::Error{hw::ErrorCode::INVALID_REQUEST, "--at: a lesson is exported whole. Use it with .png or .svg"};
   tell_rules(hw::api::fall_back_to_older_rules(lesson.value()));
   options.lesson = std::move(lesson.value());
@@ -235,14 +233,16 @@ int run_export(const ExportArguments& arguments, int& argc, char** argv) {
   hw::ui::ExportOptions options{.path = arguments.out, .format = format->second.first, .title = std::filesystem::path(arguments.file).stem().string(), .at = at.value(),
                                 .partition = arguments.partition, .width = size->first, .height = size->second, .dark = arguments.theme == "dark", .language = arguments.language};
   if (!arguments.view.empty()) options.map = arguments.view == "map";
-  hw::Result<Session> session = session_for_export(arguments, options);
+  hw::Texts refused;
+  hw::Result<Session> session = session_for_export(arguments, options, refused);
+  const int status = hw::app::fail_each(refused);
   if (!session.ok()) return fail(session.error().text);
   hw::server::CoreThread host(std::move(session.value()), kExportHost);
   const std::string failure = hw::ui::runExport(host, argc, argv, options);
   if (const int code = ended(host, 0); code != 0) return code;
   if (!failure.empty()) return fail(failure);
   std::cout << "Saved " << hw::printable(arguments.out) << '\n';
-  return 0;
+  return status;
 }
 
 std::string report_path(const ReportArguments& arguments) {
@@ -262,8 +262,10 @@ int run_report(const ReportArguments& arguments, int& argc, char** argv) {
   const hw::Result<std::optional<hw::Time>> at = read_moment(arguments.at);
   if (!at.ok()) return fail(at.error().text);
   const bool is_session = names_session(arguments.file);
+  hw::Texts refused;
   // A session is opened by the host, in the place of nothing.
-  hw::Result<Session> session = is_session ? hw::Result<Session>(Session()) : session_of(arguments.file, at.value());
+  hw::Result<Session> session = is_session ? hw::Result<Session>(Session()) : session_of(arguments.file, at.value(), refused);
+  const int status = hw::app::fail_each(refused);
   if (!session.ok()) return fail(session.error().text);
   session.value().show_topic_ids(true);
   hw::server::CoreThread host(std::move(session.value()), kExportHost);
@@ -287,7 +289,7 @@ int run_report(const ReportArguments& arguments, int& argc, char** argv) {
   if (code != 0) return fail(sentence);
   if (damaged.value_or(false)) return fail(fmt::format("{} may be incomplete, because the session file is not whole", options.path));
   std::cout << sentence << (damaged ? ", with the warning above" : "") << '\n';
-  return 0;
+  return status;
 }
 
 constexpr const char* kLanguages = "en, zh_TW or zh_CN (default: the desktop's language)";
@@ -322,7 +324,7 @@ void add_shot_options(CLI::App& shot, ShotArguments& arguments) {
   shot.add_option("--view", arguments.options.view, "map (all brokers), matrix (partitions by broker), records (of one "
                                                     "partition) or tables. The default depends on the cluster size")
       ->check(CLI::IsMember({"map", "matrix", "records", "tables"}));
-  shot.add_option("--partition", arguments.options.partition, "Partition for the records view, such as test_repli-2 (default: the selected "
+  shot.add_option("--partition", arguments.options.partition, "Partition for the close-up, such as test_repli-2 (default: the selected "
                                                               "partition, or the first one)");
   shot.add_flag("--curves", arguments.options.curves, "Shows charts of Kafka metrics above the timeline");
   shot.add_flag("--details", arguments.options.details, "Adds the figures, timers and lanes of the Details button");

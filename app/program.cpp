@@ -120,12 +120,14 @@ int run_compare(const CompareArguments& arguments, Window* window) {
     if (!vary) return fail("--vary " + vary.error().text);
     settings.push_back(vary.value());
   }
-  const Result<scenario::CompareTable> table = scenario::compare(scenario.value(), settings, arguments.seeds);
+  Texts refused;
+  const Result<scenario::CompareTable> table = scenario::compare(scenario.value(), settings, arguments.seeds, &refused);
+  const int status = fail_each(refused);
   if (!table) return fail(table.error().text);
   if (!table.value().warning.empty()) std::cerr << "warning: " << table.value().warning.english() << '\n';
   if (const int code = arguments.html.empty() ? 0 : window->write_page(table.value(), arguments.html); code != 0) return code;
   std::cout << (arguments.json ? scenario::compared_json(table.value()) : scenario::show_compared(table.value())) << '\n';
-  return 0;
+  return status;
 }
 
 void add_serve_options(CLI::App& serve, server::ServeOptions& options) {

@@ -26,6 +26,12 @@ class Window {
 
 /// Says it on stderr, and gives the exit code of faulty options or files.
 int fail(const std::string& sentence);
+/// The same for each sentence. It gives 0 if there is none.
+inline int fail_each(const Texts& sentences) {
+  int status = 0;
+  for (const Text& each : sentences) status = fail(each.english());
+  return status;
+}
 /// `window` may be null.
 int run(int argc, char** argv, Window* window);
 

@@ -73,10 +73,12 @@ class CoreByHand final : public api::SimulationHost {
   void pause() override { act(&engine::Engine::pause); }
   void resume() override { act(&engine::Engine::resume); }
   void step() override { act(&engine::Engine::step); }
+  void stop_following() override { act(&engine::Engine::stop_following); }
   void go_to_before(Time when) override { act(&engine::Engine::go_to_before, when); }
   void skip_to(Time when) override { act(&engine::Engine::skip_to, when); }
   void set_speed(double factor) override { act(&engine::Engine::set_speed, factor); }
   void set_stops(bool on) override { act(&engine::Engine::set_stops, on); }
+  void set_beats(bool on) override { act(&engine::Engine::set_beats, on); }
   void set_pacing(api::Pacing pacing) override { act(&engine::Engine::set_pacing, pacing); }
   void seek(Time when) override { act(&engine::Engine::seek, when); }
   void seek_to(api::Moment moment) override { act(&engine::Engine::seek_to, moment); }
@@ -85,7 +87,7 @@ class CoreByHand final : public api::SimulationHost {
   void go_live() override { act(&engine::Engine::go_live); }
   void undo() override { act(&engine::Engine::undo); }
   void redo() override { act(&engine::Engine::redo); }
-  api::CommandId start_over() override { return ask(&engine::Engine::start_over); }
+  api::CommandId start_over(std::int32_t controllers = 0) override { return ask(&engine::Engine::start_over, controllers); }
   void switch_branch(BranchId branch) override { act(&engine::Engine::switch_branch, branch); }
   void compare_with(BranchId branch) override { act(&engine::Engine::compare_with, branch); }
   void rename_branch(BranchId branch, std::string name) override { act(&engine::Engine::rename_branch, branch, std::move(name)); }

@@ -14,7 +14,8 @@ namespace hw::tests {
 
 class RecordedRun {
  public:
-  explicit RecordedRun(const std::string& cluster) : session_(session({cluster})), timeline_(*session_.start()) {}
+  explicit RecordedRun(const std::string& cluster, history::Timeline::Limits limits = {})
+      : session_(session({cluster})), timeline_(*session_.start(), limits) {}
 
   Time now() const { return session_.cluster().now(); }
   scenario::SessionContents contents() const { return {timeline_, session_.made_by(), session_.cluster()}; }

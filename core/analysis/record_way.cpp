@@ -5,9 +5,13 @@
 #include <string>
 #include <utility>
 
+#include "core/api/client_views.h"
+#include "core/base/duration_text.h"
 #include "core/base/search.h"
 #include "core/base/words.h"
 #include "core/cluster/clients/producer_parts.h"
+#include "core/cluster/top/client_waits.h"
+#include "core/cluster/top/obstacles.h"
 #include "core/cluster/world/topic_rules.h"
 #include "core/history/course.h"
 
@@ -16,16 +20,27 @@ namespace {
 
 // By default, a producer tries for two minutes.
 constexpr Duration kLongest = secs(125);
-// After its producer was told: followers may still be on their way to it.
-constexpr Duration kAfterAnswer = secs(2);
-constexpr std::size_t kMostSteps = 12;
+// A consumer that takes longer is no longer part of the story.
+constexpr Duration kLongestRead = secs(2);
+// A healthy follower can take this long to fetch.
+constexpr Duration kObstacleShowsAfter = millis(600);
+constexpr std::size_t kMostSteps = 30;
 
-class Steps {
+/// After these errors, the record may or may not be in the log.
+bool leaves_outcome_open(ErrorCode error) {
+  return error == ErrorCode::REQUEST_TIMED_OUT || error == ErrorCode::NETWORK_EXCEPTION ||
+         error == ErrorCode::NOT_ENOUGH_REPLICAS_AFTER_APPEND;
+}
+
+}  // namespace
+
+class RecordWay::Steps {
  public:
   Steps(const World& start, ProducerIndex producer)
       : producer_(producer),
         next_batch_(start.next_batch),
-        next_event_(start.first_event + static_cast<std::int64_t>(start.events.size())) {
+        next_event_(start.first_event + static_cast<std::int64_t>(start.events.size())),
+        since_(start.now()) {
     if (producer_in(start).extra_sends.empty()) find_record(start);
   }
 
@@ -42,17 +57,21 @@ class Steps {
       if (fate->told != BatchFate::Told::failed) leave(world, *fate);
       if (fate->copies > 0) in_logs(world, *fate);
       if (!told_ && fate->told != BatchFate::Told::in_flight) answer(world, *fate);
+      if (is_gone(world, *fate)) return true;
     }
+    look_at_obstacle(world);
     const bool is_read = readable_ && look_at_readers(world);
-    return (told_ && (is_read || world.now() - *told_ >= kAfterAnswer)) || steps_.size() >= kMostSteps;
+    return (told_ && readable_ && (is_read || world.now() - since_ >= kLongestRead)) || steps_.size() >= kMostSteps;
   }
 
-  std::vector<Caption> take() {
-    for (std::size_t i = 0; i < steps_.size(); ++i) {
-      steps_[i].step = static_cast<std::int32_t>(i) + 1;
-      steps_[i].steps = static_cast<std::int32_t>(steps_.size());
-    }
-    return std::move(steps_);
+  const std::vector<Caption>& all() const { return steps_; }
+  /// The moment of the newest step, or of the start.
+  Time since() const { return since_; }
+  void wait_from(Time moment) { since_ = moment; }
+
+  /// The copy has stopped before the record's fate was settled.
+  void end_unsettled(const World& world) {
+    if (obstacle_.is_known()) add_wait(world.now(), {"trace.waits_without_end"_msg, {}}).is_endless = true;
   }
 
  private:
@@ -119,16 +138,69 @@ class Steps {
     }
   }
 
-  void add(const World& world, TextId text, Texts args, BrokerId broker, EventTone tone = EventTone::quiet) {
-    Caption c;
-    c.what.at = world.now();
-    c.what.tone = tone;
-    c.what.broker = broker;
+  void look_at_obstacle(const World& world) {
+    if (obstacle_.is_known() || world.now() - std::max(since_, sought_) < kObstacleShowsAfter) return;
+    sought_ = world.now();
+    const Slot slot = world.meta.live_slot_of(sent_);
+    if (slot.v < 0) return;
+    obstacle_ = told_ ? obstacles::to_writes(world, obstacles::direct_route(world, slot), true)
+                      : client_waits::obstacle_of(world, producer_in(world), sent_.partition.v);
+  }
+
+  Caption& add_at(Time at, Coming::Phrase phrase) {
+    Caption& c = steps_.emplace_back();
+    c.what.at = at;
     c.what.client = ClientIndex(producer_);
     c.what.partition = sent_;
     c.offset = offset_;
-    c.what.phrases.push_back({text, std::move(args)});
-    steps_.push_back(std::move(c));
+    c.batch = batch_;
+    c.place_in_batch = place_in_batch_;
+    c.what.phrases.push_back(std::move(phrase));
+    return c;
+  }
+
+  Caption& add_wait(Time until, Coming::Phrase phrase) {
+    const Offset offset = steps_.empty() ? Offset{-1} : steps_.back().offset;
+    Caption& wait = add_at(since_, std::move(phrase));
+    wait.offset = offset;
+    wait.until = until;
+    wait.what.tone = EventTone::notice;
+    if (obstacle_.is_known()) wait.what.because = {"{0}"_msg, {api::obstacle_text(obstacle_)}};
+    return wait;
+  }
+
+  void add(const World& world, TextId text, Texts args, BrokerId broker, EventTone tone = EventTone::quiet) {
+    if (const Duration waited = world.now() - since_; waited >= api::kUsualWait)
+      add_wait(world.now(), {"trace.waits"_msg, {duration_text(waited, Precision::rounded)}});
+    since_ = world.now();
+    obstacle_ = {};
+    Caption& step = add_at(since_, {text, std::move(args)});
+    step.what.tone = tone;
+    step.what.broker = broker;
+  }
+
+  /// Followers that fetch at the same instant are one step.
+  void add_fetch(const World& world, BrokerId follower) {
+    const std::string id = std::to_string(follower.v);
+    Coming::Phrase& last = steps_.back().what.phrases.front();
+    if (last.text != "trace.follower_fetched"_msg || steps_.back().what.at != world.now())
+      return add(world, "trace.follower_fetched"_msg, {id}, follower);
+    last.args = {last.args.front().english() + "," + id};
+  }
+
+  /// Returns whether no leader has the record, and none is going to get it.
+  bool is_gone(const World& world, const BatchFate& fate) {
+    if (fate.copies > 0) return false;
+    const bool was_in_log = !std::exchange(have_, {}).empty();
+    offset_ = Offset{-1};
+    if (fate.lost()) {
+      add(world, fate.told == BatchFate::Told::acked ? "trace.acknowledged_record_lost"_msg : "trace.record_lost"_msg, {}, kNoBroker,
+          EventTone::loss);
+      return true;
+    }
+    const bool is_final = fate.told == BatchFate::Told::failed && !fate.at_large;
+    if (was_in_log || (is_final && is_outcome_open_)) add(world, "trace.leader_lacks_record"_msg, {}, kNoBroker, EventTone::notice);
+    return is_final;
   }
 
   /// The producer sends to the leader that it knows of. A retry counts only if it goes to another broker.
@@ -159,7 +231,7 @@ class Steps {
           add(world, is_acks_1 ? "trace.leader_appended_and_acknowledges"_msg : "trace.leader_appended"_msg,
               {std::to_string(id.v), std::to_string(offset_.v)}, id);
         else
-          add(world, "trace.follower_fetched"_msg, {std::to_string(id.v)}, id);
+          add_fetch(world, id);
       }
       if (id == state.leader && !readable_ && r->log.high_watermark() > offset_) {
         readable_ = true;
@@ -182,14 +254,16 @@ class Steps {
   }
 
   void answer(const World& world, const BatchFate& fate) {
-    told_ = world.now();
+    told_ = true;
     TextId text;
     EventTone tone = EventTone::good;
     if (fate.told == BatchFate::Told::unconfirmed) {
       text = "trace.acks_0"_msg;
       tone = EventTone::notice;
     } else if (fate.told == BatchFate::Told::failed) {
-      text = "trace.send_failed"_msg;
+      is_outcome_open_ = is_outcome_open_ || fate.copies > 0 || fate.at_large;
+      const bool has_expired = producer_in(world).last_error == ErrorCode::REQUEST_TIMED_OUT;
+      text = is_outcome_open_ ? "trace.send_outcome_unknown"_msg : has_expired ? "trace.send_expired"_msg : "trace.send_failed"_msg;
       tone = EventTone::trouble;
     } else if (fate.acks == 1) {
       text = "trace.acks_1"_msg;
@@ -199,23 +273,36 @@ class Steps {
     add(world, text, {}, BrokerId{-1}, tone);
   }
 
-  /// The first answer of each kind; a producer tries again and again.
+  /// Events report a repeated error only now and then, so a record that was sent is judged by its own batch.
   void refusals(const World& world) {
     const std::int64_t end = world.first_event + static_cast<std::int64_t>(world.events.size());
     for (next_event_ = std::max(next_event_, world.first_event); next_event_ < end; ++next_event_) {
       const Event& e = *world.events[static_cast<std::size_t>(next_event_ - world.first_event)];
-      const auto* refusal = e.kind == EventKind::produce_error && e.client == ClientIndex(producer_) ? e.knows<fact::Refusal>() : nullptr;
-      if (refusal == nullptr || refusal->error == refused_ || (batch_created_ && (batch_ < 0 || e.partition != sent_))) continue;
-      refused_ = refusal->error;
+      const bool is_own = e.kind == EventKind::produce_error && e.client == ClientIndex(producer_) && !batch_created_ && batch_ < 0;
+      const auto* refusal = is_own ? e.knows<fact::Refusal>() : nullptr;
+      if (refusal == nullptr || refusal->is_expiry()) continue;
       sent_ = e.partition;
-      add(world, "trace.record_rejected"_msg, {std::string(error_name(refusal->error))}, e.broker, EventTone::trouble);
-      const Slot slot = world.meta.slot_of(e.partition);
-      if (refusal->error != ErrorCode::NOT_ENOUGH_REPLICAS || slot.v < 0) continue;
-      const PartitionState& state = world.meta.partition(slot).now();
-      const std::int32_t required = effective_min_isr(world, world.meta.topic(e.partition.topic), state.replicas.size());
-      steps_.back().what.phrases.push_back(
-          {"trace.in_sync_and_required"_msg, {std::to_string(state.isr.size()), std::to_string(required)}});
+      add_refusal(world, refusal->error, e.broker);
     }
+    const auto queue = producer_in(world).partitions.find(sent_.partition.v);
+    if (batch_ < 0 || queue == producer_in(world).partitions.end()) return;
+    const ProducerBatch* batch = first_where(queue->second.waiting, [this](const ProducerBatch& each) { return each.id == batch_; });
+    if (batch != nullptr && batch->last_error != ErrorCode::NONE) add_refusal(world, batch->last_error, batch->tried);
+  }
+
+  /// A producer tries again and again, so only the first answer of each kind is a step.
+  void add_refusal(const World& world, ErrorCode error, BrokerId broker) {
+    if (std::exchange(refused_, error) == error) return;
+    const bool is_open = leaves_outcome_open(error);
+    is_outcome_open_ = is_outcome_open_ || is_open;
+    add(world, is_open ? "trace.outcome_unknown"_msg : "trace.record_rejected"_msg, {std::string(error_name(error))}, broker,
+        is_open ? EventTone::notice : EventTone::trouble);
+    const Slot slot = world.meta.slot_of(sent_);
+    if (error != ErrorCode::NOT_ENOUGH_REPLICAS || slot.v < 0) return;
+    const PartitionState& state = world.meta.partition(slot).now();
+    const std::int32_t required = effective_min_isr(world, world.meta.topic(sent_.topic), state.replicas.size());
+    steps_.back().what.phrases.push_back(
+        {"trace.in_sync_and_required"_msg, {std::to_string(state.isr.size()), std::to_string(required)}});
   }
 
   ProducerIndex producer_;
@@ -231,19 +318,42 @@ class Steps {
   Offset offset_{-1};
   std::vector<BrokerId> have_;
   bool readable_ = false, is_read_ = false;
-  std::optional<Time> told_;
+  bool told_ = false, is_outcome_open_ = false;
+  Time since_, sought_;
+  api::Obstacle obstacle_;              // What has held the record since the newest step.
   ErrorCode refused_ = ErrorCode::NONE;
   std::vector<Caption> steps_;
 };
 
-}  // namespace
+RecordWay::RecordWay(const Cluster& start, ProducerIndex producer) : states_{std::make_shared<const Steps>(start.world(), producer)} {
+  revise(start);
+}
 
-std::vector<Caption> record_way(const Cluster& start, ProducerIndex producer) {
-  Steps way(start.world(), producer);
-  Course course(unwatched(start), {}, start.now() + kLongest);
+std::size_t RecordWay::revise(const Cluster& cluster) {
+  while (states_.size() > 1 && states_.back()->since() > cluster.now()) states_.pop_back();
+  Steps way = *states_.back();
+  const std::size_t kept = way.all().size();
+  way.wait_from(cluster.now());
+  Course course(unwatched(cluster), {}, cluster.now() + kLongest);
   std::int64_t events = 2000000;
-  course.work(events, [&](Cluster& copy) { return way.look(copy.world()); });
-  return way.take();
+  bool is_settled = false;
+  course.work(events, [&](Cluster& copy) {
+    const Time before = way.since();
+    const std::size_t known = way.all().size();
+    is_settled = way.look(copy.world());
+    if (way.all().size() > known || before == copy.now()) {
+      if (states_.size() > 1 && states_.back()->since() == way.since()) states_.pop_back();
+      states_.push_back(std::make_shared<const Steps>(way));
+    }
+    return is_settled;
+  });
+  if (!is_settled) way.end_unsettled(course.cluster().world());
+  steps_ = way.all();
+  for (std::size_t i = 0; i < steps_.size(); ++i) {
+    steps_[i].step = static_cast<std::int32_t>(i) + 1;
+    steps_[i].steps = static_cast<std::int32_t>(steps_.size());
+  }
+  return kept;
 }
 
 }  // namespace hw::history

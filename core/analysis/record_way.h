@@ -2,6 +2,7 @@
 // each step will be at its moment.
 #pragma once
 
+#include <memory>
 #include <vector>
 
 #include "core/api/future.h"
@@ -9,8 +10,21 @@
 
 namespace hw::history {
 
-/// `producer` was just asked to send one record, and no time has passed since. That is the only record of a new producer
-/// (cmd::ProducerSend), or else the newest in its queue (cmd::ProducerQueue). The steps are sorted by time.
-std::vector<Caption> record_way(const Cluster& start, ProducerIndex producer);
+class RecordWay {
+ public:
+  /// `producer` was just asked to send one record, and no time has passed since. That is the only record of a new producer
+  /// (cmd::ProducerSend), or else the newest in its queue (cmd::ProducerQueue).
+  RecordWay(const Cluster& start, ProducerIndex producer);
+  /// Finds the steps from the moment of `cluster` on again, after an action. Returns how many earlier ones it has kept.
+  std::size_t revise(const Cluster& cluster);
+  /// They are sorted by time. The last one settles the record's fate, or is an endless wait.
+  const std::vector<Caption>& steps() const { return steps_; }
+
+ private:
+  class Steps;
+  /// What was known at the start, and at each step.
+  std::vector<std::shared_ptr<const Steps>> states_;
+  std::vector<Caption> steps_;
+};
 
 }  // namespace hw::history

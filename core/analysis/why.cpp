@@ -27,7 +27,7 @@ std::optional<EventSeq> injected_failure(const World& world, const std::string& 
 }
 
 bool follows_chain(const WhyStep& step) {
-  return step.role != WhyRole::event && step.text != "why.cause_not_in_history"_msg && step.text != "why.causes_omitted"_msg;
+  return step.role != WhyRole::event && step.finding != Finding::gap;
 }
 
 Result<WhySteps> completed_error(const World& world, const std::string& name) {
@@ -70,7 +70,7 @@ WhySteps chain_of(const World& world, const causes::Causes& events) {
   WhySteps out;
   if (ancestry.missing.v > 0)
     out.push_back({.role = WhyRole::rule, .at = world.events.empty() ? Time{} : world.events.front()->time,
-                   .text = "why.cause_not_in_history"_msg, .args = {std::to_string(ancestry.missing.v)}});
+                   .text = "why.cause_not_in_history"_msg, .args = {std::to_string(ancestry.missing.v)}, .finding = Finding::gap});
   if (ancestry.omission) out.push_back(*ancestry.omission);
   for (const Event* event : ancestry.events) out.push_back(step_of(*event));
   return out;
@@ -106,7 +106,7 @@ void add_causes(const World& world, const causes::Causes& events, WhySteps& step
   const auto end = std::ranges::find_if(steps, follows_chain);
   WhySteps chain(steps.begin(), end);
   WhySteps more = chain_of(world, events);
-  std::erase_if(more, [&](const WhyStep& step) { return step.role != WhyRole::event && has_step(chain, step.text); });
+  std::erase_if(more, [&](const WhyStep& step) { return step.finding == Finding::gap && has_finding(chain, Finding::gap); });
   merge(chain, std::move(more));
   chain.insert(chain.end(), end, steps.end());
   steps = std::move(chain);
@@ -129,7 +129,7 @@ WhyStep& add_step(WhySteps& steps, WhyRole role, Time at, TextId text, Texts arg
   return *steps.insert(place, std::move(step));
 }
 
-bool has_step(const WhySteps& steps, TextId text) { return std::ranges::count(steps, text, &WhyStep::text) > 0; }
+bool has_finding(const WhySteps& steps, Finding finding) { return std::ranges::count(steps, finding, &WhyStep::finding) > 0; }
 
 std::vector<BrokerId> isr_at(const World& world, TopicPartition tp, Time when) {
   const fact::Isr* before = nullptr;

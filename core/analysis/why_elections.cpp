@@ -5,7 +5,6 @@
 #include <string>
 #include <vector>
 
-#include "core/analysis/repairs.h"
 #include "core/analysis/why_parts.h"
 #include "core/api/client_wait.h"
 #include "core/api/event.h"
@@ -15,6 +14,7 @@
 #include "core/cluster/world/causes.h"
 #include "core/cluster/world/controllers.h"
 #include "core/cluster/world/topic_rules.h"
+#include "core/explain/elections.h"
 
 namespace hw::history {
 namespace {
@@ -87,9 +87,11 @@ causes::Causes faults_of_partition(const World& world, Slot slot) {
 void add_offline_rule(const World& world, const Event* offline, Slot slot, WhySteps& steps) {
   const Partition& partition = world.meta.partition(slot);
   const auto* election = offline == nullptr ? nullptr : offline->knows<fact::Election>();
-  add_step(steps, WhyRole::rule, offline == nullptr ? world.now() : offline->time, "why.offline.no_replica_left"_msg,
-           {world.meta.name_of(partition.tp), join(election == nullptr ? partition.now().replicas : election->replicas)})
-      .partition = partition.tp;
+  WhyStep& step =
+      add_step(steps, WhyRole::rule, offline == nullptr ? world.now() : offline->time, "why.offline.no_replica_left"_msg,
+               {world.meta.name_of(partition.tp), join(election == nullptr ? partition.now().replicas : election->replicas)});
+  step.partition = partition.tp;
+  step.finding = Finding::offline;
 }
 
 /// The brokers without a replica of the partition that no fault has touched since that time.
@@ -109,7 +111,7 @@ std::vector<BrokerId> spare_brokers(const World& world, const PartitionState& st
 }
 
 void add_replication_fix(const World& world, WhySteps& steps) {
-  const auto offline = std::ranges::find(steps, "why.offline.no_replica_left"_msg, &WhyStep::text);
+  const auto offline = std::ranges::find(steps, Finding::offline, &WhyStep::finding);
   const bool went_offline = offline != steps.end();
   const auto failure = std::ranges::find_if(steps, &WhyStep::is_action);
   const Slot slot = world.meta.live_slot_of(went_offline ? offline->partition : subject_of(steps).partition);
@@ -121,7 +123,8 @@ void add_replication_fix(const World& world, WhySteps& steps) {
   if (state.is_reassigning() || (!went_offline && (has_all_in_sync || !subject_of(steps).client.any()))) return;
   // A replica that is slowed or cut off stays in the ISR only as the leader, which it might not be with more replicas.
   const auto serves = [&](BrokerId id) {
-    return can_serve(world, id) && !causes::has_link_fault(world) && repairs_of_slowdowns(world, slot, *world.broker(id)).empty();
+    return can_serve(world, id) && !causes::has_link_fault(world) &&
+           causes::faults_of_follower(world, slot, state.leader, *world.broker(id), world.now()).all().empty();
   };
   const std::int64_t missing = min_isr_of(world, topic) - (went_offline ? 0 : count_if(state.isr, serves));
   std::vector<BrokerId> spare = spare_brokers(world, state, failure->at);
@@ -166,6 +169,17 @@ causes::Causes faults_of_replica(const World& world, Slot slot, const Broker& br
   return faults;
 }
 
+std::vector<BrokerId> brokers_to_elect(const World& world, const PartitionState& state) {
+  explain::LeaderlessPartition leaderless{state.isr, state.elr, state.last_known_elr, {}};
+  for (const BrokerId id : state.replicas)
+    if (world.preset.has(Rule::elr) && world.broker(id)->had_unclean_shutdown()) leaderless.unclean_shutdowns.push_back(id);
+  const explain::AwaitedBrokers awaited = explain::awaited_brokers(leaderless);
+  if (!awaited.clean.empty()) return {*awaited.clean.begin()};
+  std::vector<BrokerId> ids(awaited.unclean.begin(), awaited.unclean.end());
+  std::erase_if(ids, [&state](BrokerId id) { return !contains(state.replicas, id); });
+  return ids;
+}
+
 void explain_offline(const World& world, Slot slot, WhySteps& steps) {
   const Partition& partition = world.meta.partition(slot);
   const PartitionState& state = partition.now();
@@ -178,9 +192,7 @@ void explain_offline(const World& world, Slot slot, WhySteps& steps) {
   const bool is_clean = (contains(state.isr, first) || contains(state.elr, first)) &&
                         !(world.preset.has(Rule::elr) && world.broker(first)->had_unclean_shutdown());
   if (!is_clean) std::erase_if(awaited, [&world](BrokerId id) { return can_serve(world, id); });
-  if (awaited.empty() || (is_clean && has_step(steps, "why.leader.election_waits"_msg)) ||
-      has_step(steps, "why.leader.elected_on_return"_msg))
-    return;
+  if (awaited.empty() || (is_clean && has_finding(steps, Finding::awaited_election))) return;
   add_step(steps, WhyRole::rule, world.now(), is_clean ? "why.offline.waits_for_replica"_msg : "why.offline.waits_for_elr"_msg,
            {join(awaited), join(state.last_known_elr)});
 }
@@ -197,11 +209,15 @@ void explain_lost_quorum(const World& world, WhySteps& steps) {
     return;
   }
   const std::size_t voters = controllers::newest_log(world).voters.size();
-  add_step(steps, WhyRole::rule, world.now(), "why.quorum.lost"_msg, {std::to_string(voters / 2 + 1), std::to_string(voters)});
+  add_step(steps, WhyRole::rule, world.now(), "why.quorum.lost"_msg, {std::to_string(voters / 2 + 1), std::to_string(voters)})
+      .finding = Finding::lost_quorum;
 }
 
 void explain_last_known_leader(const World& world, WhySteps& steps) {
-  const auto found = std::ranges::find(steps, "election.last_known_leader_elected"_msg, &WhyStep::text);
+  const auto found = std::ranges::find_if(steps, [&world](const WhyStep& step) {
+    const auto* election = step.event.v > 0 ? world.event(step.event)->knows<fact::Election>() : nullptr;
+    return election != nullptr && election->last_known_leader && election->to.v >= 0;
+  });
   if (found == steps.end()) return;
   const Event& event = *world.event(found->event);
   add_step(steps, WhyRole::rule, event.time, "why.offline.last_known_leader"_msg,
@@ -227,7 +243,7 @@ void complete_event(const World& world, const Event& event, WhySteps& steps) {
 void add_lasting_fixes(const World& world, WhySteps& steps) {
   if (steps.empty()) return;
   add_replication_fix(world, steps);
-  if (!has_step(steps, "why.quorum.lost"_msg)) return;
+  if (!has_finding(steps, Finding::lost_quorum)) return;
   const auto voters = std::ssize(controllers::newest_log(world).voters);
   const auto runs = [](const ControllerNode& controller) { return controller.state == ProcessState::running; };
   if (voters < 3 && count_if(world.quorum.controllers, runs) == voters - 1)

@@ -16,7 +16,7 @@
 #include "core/cluster/top/obstacles.h"
 #include "core/cluster/world/causes.h"
 #include "core/analysis/consumer_causes.h"
-#include "core/analysis/repairs.h"
+
 #include "core/analysis/stuck.h"
 #include "core/analysis/why.h"
 
@@ -25,22 +25,22 @@ namespace {
 
 /// `rule` and `remedies` count the same arguments.
 /// Of a producer: {0} the broker that said it, {1} the partition, {2} its ISR then, {3} min.insync.replicas, {4} the producer,
-/// {5} the leader now, {6} delivery.timeout.ms, {7} request.timeout.ms, {8} missing replicas whose brokers are down, {9} see values_of.
+/// {5} the leader now, {6} delivery.timeout.ms, {7} request.timeout.ms,  {9} see values_of.
 /// `possible`: whether it could be done, and would change something; null: always. What cannot be done is no advice.
 /// `cost`: what the advice gives up. Advice that weakens a delivery guarantee has one, unless its own text says so.
 struct Advice {
   TextId text;
   bool (*possible)(const World&, const ToldError&) = nullptr;
   TextId cost;
-  FixScope scope = FixScope::none;
+  Finding finding = Finding::none;
   constexpr Advice() = default;
-  constexpr Advice(TextId what, bool (*when)(const World&, const ToldError&) = nullptr, TextId price = {}, FixScope does = FixScope::none)
-      : text(what), possible(when), cost(price), scope(does) {}
+  constexpr Advice(TextId what, bool (*when)(const World&, const ToldError&) = nullptr, TextId price = {}, Finding what_it_finds = Finding::none)
+      : text(what), possible(when), cost(price), finding(what_it_finds) {}
 };
 struct Explanation {
   ErrorCode error;
   TextId rule;
-  std::array<Advice, 7> remedies;
+  std::array<Advice, 3> remedies;
   bool (*applies)(const World&, const ToldError&) = nullptr;  // Null: always. The first row of an error that applies is used.
 };
 
@@ -55,43 +55,14 @@ bool has_too_few_replicas(const World& world, const ToldError& told) {
   return std::ssize(state->replicas) < effective_min_isr(world, world.meta.topic(told.partition.topic), state->replicas.size()) &&
          (state->isr.size() == state->replicas.size()) == kAllInSync;
 }
-enum class Absence : std::uint8_t { down, being_added, behind };
-/// The replicas that were not in the ISR when the client was told, for this reason. Only a broker that is down can be restored.
-std::vector<BrokerId> missing_because(const World& world, const ToldError& told, Absence reason) {
-  if (state_of(world, told) == nullptr) return {};
-  const PartitionState& now = *state_of(world, told);
-  const std::vector<BrokerId> isr_then = isr_at(world, told.partition, told.at);
-  std::vector<BrokerId> out = now.replicas;
-  std::erase_if(out, [&](BrokerId id) {
-    if (contains(isr_then, id)) return true;
-    if (!world.broker(id)->working()) return reason != Absence::down;
-    return contains(now.isr, id) || reason != (contains(now.adding, id) ? Absence::being_added : Absence::behind);
-  });
-  return out;
-}
-template <Absence kReason>
-bool some_are(const World& world, const ToldError& told) { return !missing_because(world, told, kReason).empty(); }
-/// A change of min.insync.replicas clears the ELR, which an offline partition needs for its next election.
-bool can_lower_min_isr(const World& world, const ToldError& told) {
-  const PartitionState* state = state_of(world, told);
-  if (state == nullptr || state->leader.v < 0) return false;
-  // The advice names the value at the time of the error.
-  const Topic& topic = world.meta.topic(told.partition.topic);
-  return min_isr_of(world, topic) >= std::max(2, min_isr_at(world, topic, told.at));
-}
+bool adds_replicas(const World& world, const ToldError& told) { return state_of(world, told) != nullptr && !state_of(world, told)->adding.empty(); }
+
 bool has_others(const World& world, const ToldError& told) {
   const PartitionState* state = state_of(world, told);
   return state != nullptr && state->replicas.size() > 1;
 }
-bool may_not_lead_uncleanly(const World& world, const ToldError& told) {
-  return has_others(world, told) && !unclean_enabled(world, world.meta.topic(told.partition.topic));
-}
 const ProducerSettings* settings_of(const ToldError& told) {
   return told.producer == nullptr || told.producer->real ? nullptr : told.producer->settings.get();
-}
-bool can_use_acks_1(const World&, const ToldError& told) {
-  const ProducerSettings* settings = settings_of(told);
-  return settings == nullptr || (settings->acks == -1 && settings->transactional_id.empty());
 }
 bool is_not_idempotent(const World&, const ToldError& told) {
   const ProducerSettings* settings = settings_of(told);
@@ -102,7 +73,8 @@ bool does_not_try_again(const World&, const ToldError& told) {
   return settings == nullptr || settings->retries == 0;
 }
 bool may_retry(const World&, const ToldError& told) { return settings_of(told) == nullptr || settings_of(told)->retries != 0; }
-constexpr Advice kRefreshesMetadata{"why.producer.fix.refreshes_metadata"_msg, may_retry};
+constexpr Advice kRefreshesMetadata{"why.producer.fix.refreshes_metadata"_msg, may_retry, "", Finding::self_recovery};
+constexpr Advice kBumpsEpoch{"why.producer.fix.bumps_epoch"_msg, nullptr, "", Finding::self_recovery};
 constexpr Advice kNeedsRetries{"why.producer.fix.enable_retries"_msg,
                                [](const World& world, const ToldError& told) { return !may_retry(world, told); }, "why.cost.retries"_msg};
 /// Whether the records expired only because delivery.timeout.ms is shorter than the failover of one broker.
@@ -119,12 +91,9 @@ bool fails_during_failover(const World& world, const ToldError& told) {
 bool timeout_covers_failover(const World& world, const ToldError& told) {
   return settings_of(told) != nullptr && settings_of(told)->delivery_timeout > world.config.session_timeout + secs(1);
 }
-bool outlasts_failover(const World& world, const ToldError& told) { return !fails_during_failover(world, told) && !timeout_covers_failover(world, told); }
-/// A producer that retries a rejected write sees only that it has expired.
-bool lacks_stopped_replicas(const World& world, const ToldError& told) {
-  const PartitionState* state = state_of(world, told);
-  return state != nullptr && state->leader.v >= 0 && can_use_acks_1(world, told) && some_are<Absence::down>(world, told) &&
-         std::ssize(state->isr) < min_isr_of(world, world.meta.topic(told.partition.topic));
+bool outlasts_failover(const World& world, const ToldError& told) {
+  const auto is_failover = [](const WhyStep& step) { return step.kind == EventKind::broker_state || step.kind == EventKind::broker_fenced; };
+  return !fails_during_failover(world, told) && !timeout_covers_failover(world, told) && any_of(chain_of(world, told.producer->error_event), is_failover);
 }
 bool lacks_producer_id(const World& world, const ToldError& told) {
   const ProducerSettings* settings = settings_of(told);
@@ -146,49 +115,40 @@ bool has_no_committed_offset(const World&, const ToldError& told) { return told.
 constexpr Explanation kProducer[] = {
     {ErrorCode::NOT_ENOUGH_REPLICAS,
      "why.producer.not_enough_replicas"_msg,
-     {Advice{"why.producer.fix.restore_brokers_for_min_isr"_msg, some_are<Absence::down>, "", FixScope::stopped_replicas},
-      Advice{"why.producer.fix.finish_reassignment"_msg, some_are<Absence::being_added>},
-      Advice{"why.producer.fix.let_followers_catch_up"_msg, some_are<Absence::behind>, "", FixScope::running_replicas},
+     {Advice{"why.producer.fix.finish_reassignment"_msg, adds_replicas},
       Advice{"why.producer.fix.add_replicas"_msg, has_too_few_replicas<true>},
-      Advice{"why.producer.fix.add_replicas_too"_msg, has_too_few_replicas<false>},
-      Advice{"why.producer.fix.lower_min_isr"_msg, can_lower_min_isr, "why.cost.lower_min_isr"_msg, FixScope::lower_min_isr},
-      Advice{"why.producer.fix.use_acks_1"_msg, can_use_acks_1, "why.cost.acks_1"_msg, FixScope::acks_1}}},
+      Advice{"why.producer.fix.add_replicas_too"_msg, has_too_few_replicas<false>}}},
     {ErrorCode::NOT_ENOUGH_REPLICAS_AFTER_APPEND,
      "why.producer.not_enough_replicas_after_append"_msg,
-     {Advice{"why.producer.fix.restore_brokers"_msg, some_are<Absence::down>, "", FixScope::stopped_replicas},
-      Advice{"why.producer.fix.finish_reassignment"_msg, some_are<Absence::being_added>},
-      Advice{"why.producer.fix.let_followers_catch_up"_msg, some_are<Absence::behind>, "", FixScope::running_replicas},
-      Advice{"why.producer.fix.idempotence_no_duplicates"_msg, is_not_idempotent}}},
+     {Advice{"why.producer.fix.finish_reassignment"_msg, adds_replicas},
+      Advice{"why.producer.fix.idempotence_no_duplicates"_msg, is_not_idempotent, "", Finding::advises_idempotence}}},
     {ErrorCode::NOT_LEADER_OR_FOLLOWER, "why.producer.not_leader_or_follower"_msg, {kRefreshesMetadata, kNeedsRetries}},
     {ErrorCode::KAFKA_STORAGE_ERROR, "why.log_dir_offline"_msg, {kRefreshesMetadata, kNeedsRetries}},
     {ErrorCode::LEADER_NOT_AVAILABLE,
      "why.producer.leader_not_available"_msg,
-     {Advice{"why.producer.fix.restore_isr_or_elr_broker"_msg, nullptr, "", FixScope::eligible_replica},
-      Advice{"why.producer.fix.enable_unclean_election"_msg, may_not_lead_uncleanly, "", FixScope::unclean_election}}},
+     {}},
     {ErrorCode::REQUEST_TIMED_OUT,
      "why.producer.no_producer_id"_msg,
-     {"why.producer.fix.restore_quorum"_msg,
-      Advice{"why.producer.fix.restore_brokers_for_min_isr"_msg, lacks_stopped_replicas, "", FixScope::stopped_replicas}},
+     {},
      lacks_producer_id},
     {ErrorCode::REQUEST_TIMED_OUT,
      "why.producer.request_timeout"_msg,
-     {"why.producer.fix.raise_request_timeout"_msg},
+     {Advice{"why.producer.fix.raise_request_timeout"_msg, nullptr, "", Finding::expiry}},
      has_no_delivery_timeout},
     {ErrorCode::REQUEST_TIMED_OUT,
      "why.producer.delivery_timeout"_msg,
-     {Advice{"why.producer.fix.restore_brokers_for_min_isr"_msg, lacks_stopped_replicas, "", FixScope::stopped_replicas},
-      Advice{"why.producer.fix.raise_delivery_timeout"_msg, fails_during_failover},
-      Advice{"why.producer.fix.cover_outage"_msg, timeout_covers_failover},
-      Advice{"why.producer.fix.raise_delivery_timeout"_msg, outlasts_failover, "why.cost.longer_outage"_msg}}},
+     {Advice{"why.producer.fix.raise_delivery_timeout"_msg, fails_during_failover, "", Finding::expiry},
+      Advice{"why.producer.fix.cover_outage"_msg, timeout_covers_failover, "", Finding::expiry},
+      Advice{"why.producer.fix.raise_delivery_timeout"_msg, outlasts_failover, "why.cost.longer_outage"_msg, Finding::expiry}}},
     {ErrorCode::NETWORK_EXCEPTION,
      "why.producer.network_exception"_msg,
      {Advice{"why.producer.fix.enable_retries"_msg, does_not_try_again, "why.cost.retries"_msg},
-      Advice{"why.producer.fix.idempotence_discards_retry"_msg, is_not_idempotent}}},
+      Advice{"why.producer.fix.idempotence_discards_retry"_msg, is_not_idempotent, "", Finding::advises_idempotence}}},
     {ErrorCode::OUT_OF_ORDER_SEQUENCE_NUMBER,
      "why.producer.out_of_order_sequence"_msg,
-     {"why.producer.fix.bumps_epoch"_msg,
+     {kBumpsEpoch,
       Advice{"why.producer.fix.acks_all_min_isr"_msg, has_others}}},
-    {ErrorCode::UNKNOWN_PRODUCER_ID, "why.producer.unknown_producer_id"_msg, {"why.producer.fix.bumps_epoch"_msg}},
+    {ErrorCode::UNKNOWN_PRODUCER_ID, "why.producer.unknown_producer_id"_msg, {kBumpsEpoch}},
     {ErrorCode::INVALID_PRODUCER_EPOCH, "why.producer.transaction_timed_out"_msg, {"why.producer.fix.raise_transaction_timeout"_msg}, has_no_rival},
     {ErrorCode::INVALID_PRODUCER_EPOCH,
      "why.producer.invalid_producer_epoch"_msg,
@@ -236,7 +196,7 @@ constexpr Explanation kProducer[] = {
 constexpr Explanation kHeldUp{
     ErrorCode::REQUEST_TIMED_OUT,
     "why.producer.waiting_for_isr"_msg,
-    {Advice{"why.producer.fix.restore_stalled_follower"_msg, nullptr, "", FixScope::isr_followers}}};
+    {}};
 
 /// What a consumer does without help, unless it has been stopped. A real one may only have lost its connection.
 constexpr Advice automatic(TextId recovery) {
@@ -258,8 +218,7 @@ constexpr Explanation kConsumer[] = {
      {kFindsAgain}},
     {ErrorCode::COORDINATOR_NOT_AVAILABLE,
      "why.consumer.coordinator_not_available"_msg,
-     {"why.consumer.fix.restore_offsets_replica"_msg,
-      kFindsAgain}},
+     {kFindsAgain}},
     {ErrorCode::COORDINATOR_LOAD_IN_PROGRESS,
      "why.consumer.coordinator_load_in_progress"_msg,
      {kFindsAgain}},
@@ -313,7 +272,7 @@ constexpr Explanation kConsumer[] = {
      {automatic("why.fix.consumer_reconnects"_msg)}},
     {ErrorCode::REQUEST_TIMED_OUT,
      "why.consumer.request_timed_out"_msg,
-     {"why.fix.resume_or_kill_broker"_msg}},
+     {}},
     {ErrorCode::NOT_LEADER_OR_FOLLOWER,
      "why.consumer.not_leader_or_follower"_msg,
      {automatic("why.fix.consumer_refreshes_metadata"_msg)}},
@@ -370,7 +329,7 @@ Texts producer_values(const World& world, const ToldError& told) {
     v[2] = brokers_or_none(isr_at(world, told.partition, told.at));
     v[3] = std::to_string(min_isr_at(world, *topic, told.at));
     v[5] = now.leader.v < 0 ? "why.value.no_leader"_msg : Text::of("why.value.leader_broker"_msg, now.leader.v);
-    v[8] = join(missing_because(world, told, Absence::down));
+
   }
   v[9] = special_value(world, told, topic);
   v[4] = told.producer->name;
@@ -419,6 +378,11 @@ Result<WhySteps> why_producer(const World& world, const Producer& p) {
 }
 
 Result<WhySteps> why_consumer(const World& world, const Consumer& c) {
+  if (const Event* stop = world.event(c.event); !c.running && !c.real && stop != nullptr && stop->kind != EventKind::client_started && stop->outside && stop->time > c.last_error_at) {
+    WhySteps stopped = chain_of(world, c.event);
+    stopped.push_back({.role = WhyRole::rule, .at = world.now(), .client = c.index, .text = "why.consumer.not_running"_msg, .args = {c.name, c.group}});
+    return stopped;
+  }
   if (WhySteps stalled = why_processing(world, c); !stalled.empty()) return stalled;
   const bool lacks_brokers = c.last_error == ErrorCode::COORDINATOR_NOT_AVAILABLE && home_of(world, c).v < 0 && !why_stuck(world, c.group).empty();
   if (WhySteps waits = why_waits(world, c); !waits.empty() && !lacks_brokers) return waits;
@@ -453,12 +417,13 @@ WhySteps explain(const World& world, const ToldError& told) {
   WhySteps out;
   const auto say = [&](const Explanation& row) {
     out.push_back(sentence(told, WhyRole::rule, row.rule, values));
+    if (row.error == ErrorCode::REQUEST_TIMED_OUT && row.applies != lacks_producer_id && &row != &kHeldUp) out.back().finding = Finding::expiry;
     add_effective_min_isr(world, told, out);
     for (const Advice& remedy : row.remedies) {
       if (remedy.text.empty() || (remedy.possible != nullptr && !remedy.possible(world, told))) continue;
       out.push_back(sentence(told, WhyRole::remedy, remedy.text, values));
       out.back().because = remedy.cost;
-      if (told.producer != nullptr) add_further_repairs(world, *told.producer, remedy.scope, out);
+      out.back().finding = remedy.finding;
     }
   };
   const auto fits = [&](const Explanation& row) { return row.error == told.error && (row.applies == nullptr || row.applies(world, told)); };

@@ -1,5 +1,5 @@
 // Why a broker does not lead a partition, and what would let it.
-#include "core/analysis/repairs.h"
+
 #include "core/analysis/why.h"
 #include "core/analysis/why_parts.h"
 #include "core/cluster/broker/broker.h"
@@ -16,18 +16,18 @@ class LeaderQuestion {
 
   WhySteps answer() && {
     if (!contains(state_.replicas, broker_.id)) {
-      say(WhyRole::rule, "why.leader.no_replica"_msg);
-      say(WhyRole::remedy, "why.leader.fix.reassign"_msg);
+      say("why.leader.no_replica"_msg);
+
     } else if (is_available() && state_.leader == broker_.id) {
       steps_ = chain_of(world_, partition_.leader_event);
-      say(WhyRole::rule, "why.leader.leads"_msg);
+      say("why.leader.leads"_msg, Finding::leads);
     } else if (is_available() && contains(state_.isr, broker_.id)) {
       steps_ = chain_of(world_, partition_.leader_event);
       explain_candidate();
     } else {
       explain_obstacles();
     }
-    if (!has_step(steps_, "why.leader.leads"_msg)) add_further_causes();
+    if (!has_finding(steps_, Finding::leads)) add_further_causes();
     return std::move(steps_);
   }
 
@@ -46,22 +46,17 @@ class LeaderQuestion {
       add_step(steps_, WhyRole::rule, world_.now(), "why.leader.no_leader_to_copy"_msg);
   }
 
-  void suggest_repairs() {
-    if (!quorum::can_elect(world_) || (world_.zookeeper.exists && !world_.zookeeper.runs))
-      say(WhyRole::rule, "why.leader.no_controller"_msg);
-    if (!repairs_of_replica(world_, slot_, broker_).empty()) say(WhyRole::remedy, "why.leader.fix.restore"_msg);
+  void note_missing_controller() {
+    if (!quorum::can_elect(world_) || (world_.zookeeper.exists && !world_.zookeeper.runs)) say("why.leader.no_controller"_msg);
   }
 
   void explain_candidate() {
     const Broker* leader = world_.broker(state_.leader);
     const bool leader_is_down = leader != nullptr && !leader->working();
     if (leader_is_down) merge(steps_, chain_of(world_, leader->state_event));
-    say(WhyRole::rule, leader_is_down ? "why.leader.can_succeed"_msg : "why.leader.can_lead"_msg);
-    if (!leader_is_down && state_.leader != state_.replicas.front()) say(WhyRole::rule, "why.leader.replica_order"_msg);
-    suggest_repairs();
-    if (leader_is_down) return;
-    say(WhyRole::remedy,
-        state_.replicas.front() == broker_.id ? "why.leader.fix.elect_preferred"_msg : "why.leader.fix.reorder"_msg);
+    say(leader_is_down ? "why.leader.can_succeed"_msg : "why.leader.can_lead"_msg);
+    if (!leader_is_down && state_.leader != state_.replicas.front()) say("why.leader.replica_order"_msg);
+    note_missing_controller();
   }
 
   void explain_obstacles() {
@@ -75,38 +70,37 @@ class LeaderQuestion {
     explain_availability();
     const bool follows = state_.leader.v >= 0 && !contains(state_.isr, broker_.id);
     if (state_.leader.v < 0) explain_offline_partition();
-    if (follows) say(WhyRole::rule, "why.leader.not_in_isr"_msg);
-    suggest_repairs();
-    if (follows) say(WhyRole::remedy, "why.leader.fix.catch_up"_msg);
-    if (state_.leader.v < 0 && (is_available() || !is_eligible())) say(WhyRole::remedy, "why.leader.fix.elect_unclean"_msg);
+    if (follows) say("why.leader.not_in_isr"_msg);
+    note_missing_controller();
   }
 
   void explain_availability() {
     if (has_offline_dir()) {
-      say(WhyRole::rule, "why.leader.log_dir_offline"_msg);
+      say("why.leader.log_dir_offline"_msg);
     } else if (broker_.state != ProcessState::running) {
-      say(WhyRole::rule, "why.leader.not_running"_msg);
+      say("why.leader.not_running"_msg);
     } else if (!is_available()) {
-      say(WhyRole::rule, "why.leader.fenced"_msg);
+      say("why.leader.fenced"_msg);
     }
   }
 
   void explain_offline_partition() {
     const bool crashed = world_.preset.has(Rule::elr) && broker_.had_unclean_shutdown();
-    if (is_eligible() && !crashed) return say(WhyRole::rule, "why.leader.elected_on_return"_msg);
-    say(WhyRole::rule, is_eligible() ? "why.leader.unclean_shutdown"_msg : "why.leader.not_eligible"_msg);
-    if (!brokers_to_elect(world_, state_).empty()) say(WhyRole::rule, "why.leader.election_waits"_msg);
+    if (is_eligible() && !crashed) return say("why.leader.elected_on_return"_msg, Finding::awaited_election);
+    say(is_eligible() ? "why.leader.unclean_shutdown"_msg : "why.leader.not_eligible"_msg);
+    if (!brokers_to_elect(world_, state_).empty()) say("why.leader.election_waits"_msg, Finding::awaited_election);
   }
 
-  void say(WhyRole role, TextId text) {
-    steps_.push_back({.role = role,
+  void say(TextId text, Finding finding = Finding::none) {
+    steps_.push_back({.role = WhyRole::rule,
                       .at = world_.now(),
                       .broker = broker_.id,
                       .partition = partition_.tp,
                       .text = text,
                       .args = {std::to_string(broker_.id.v), world_.meta.name_of(partition_.tp), brokers_or_none(state_.replicas),
                                brokers_or_none(state_.isr), brokers_or_none(state_.elr), state_text(broker_.state),
-                               repairs_of_replica(world_, slot_, broker_), brokers_or_none(brokers_to_elect(world_, state_))}});
+                               brokers_or_none(brokers_to_elect(world_, state_))},
+                      .finding = finding});
   }
 
   const World& world_;

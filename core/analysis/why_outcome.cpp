@@ -20,6 +20,7 @@
 #include "core/cluster/world/causes.h"
 #include "core/cluster/world/client_records.h"
 #include "core/cluster/world/controllers.h"
+#include "core/explain/flapping.h"
 
 namespace hw::history {
 namespace {
@@ -111,12 +112,14 @@ void explain_unreachable_controller(const World& world, const std::vector<Partit
     const Replica* replica = leader->replica(slot);
     const bool knows = replica != nullptr && replica->role == Replica::Role::leader;
     const bool must_shrink = wait.obstacle.detail == api::StallReason::follower && world.preset.has(Rule::isr_through_controller);
+    const Finding finding = knows ? Finding::unreachable_controller : Finding::unheard_election;
     const TextId text = knows ? "why.wait.controller_unreachable"_msg : "why.wait.election_unheard"_msg;
-    if ((knows && !must_shrink) || has_step(steps, text)) continue;
+    if ((knows && !must_shrink) || has_finding(steps, finding)) continue;
     const causes::Causes faults = faults_to_controller(world, *leader);
     if (faults.all().empty()) continue;
     add_causes(world, faults, steps);
-    add_step(steps, WhyRole::rule, world.now(), text, {std::to_string(leader->id.v), world.meta.name_of(wait.obstacle.partition)});
+    add_step(steps, WhyRole::rule, world.now(), text, {std::to_string(leader->id.v), world.meta.name_of(wait.obstacle.partition)})
+        .finding = finding;
   }
 }
 
@@ -145,7 +148,7 @@ void explain_obstacles(const World& world, ClientIndex client, std::vector<Parti
   explain_other_waits(world, client, waits, steps);
   if (const Producer* producer = producer_of(world, client)) explain_shared_connection(world, *producer, waits, steps);
   if (needs_quorum) explain_lost_quorum(world, steps);
-  if (!has_step(steps, "why.quorum.lost"_msg)) explain_unreachable_controller(world, waits, steps);
+  if (!has_finding(steps, Finding::lost_quorum)) explain_unreachable_controller(world, waits, steps);
 }
 
 // --- Delays ---
@@ -184,7 +187,8 @@ void explain_queue(const World& world, const Producer& producer, const std::vect
   }
   if (requests < 2) return;
   add_step(steps, WhyRole::rule, world.now(), "why.delay.queue"_msg,
-           {std::to_string(requests), std::to_string(busiest.v), std::to_string(producer.settings->max_in_flight)});
+           {std::to_string(requests), std::to_string(busiest.v), std::to_string(producer.settings->max_in_flight)})
+      .finding = Finding::request_queue;
 }
 
 void explain_delay(const World& world, ClientIndex client, WhySteps& steps) {
@@ -194,20 +198,19 @@ void explain_delay(const World& world, ClientIndex client, WhySteps& steps) {
   const std::vector<Slot> slots = delayed_partitions(world, client);
   if (slots.empty() || latency < linger + kNoticeableLatency) return;
   // A consumer that exceeds its poll interval is slow for a reason of its own.
-  if (has_step(steps, "why.consumer.overran"_msg) || has_step(steps, "why.consumer.overran_after_commit"_msg)) return;
+  if (has_finding(steps, Finding::overrun)) return;
   SlowFollowers slow;
   for (const Slot slot : slots) slow.add(world, slot);
   // An earlier error says nothing about the present delay.
-  const auto is_wait = [](const WhyStep& step) { return step.text.name().starts_with("why.wait."); };
-  if (none_of(steps, is_wait)) steps.clear();
-  std::erase_if(
-      steps, [](const WhyStep& step) { return step.text == "why.wait.obstacle"_msg && step.args[1].id() == "stall.unknown"_msg; });
+  if (!has_finding(steps, Finding::wait) && !has_finding(steps, Finding::blocked_commits)) steps.clear();
+  std::erase_if(steps, [](const WhyStep& step) { return step.finding == Finding::unknown_obstacle; });
   const bool is_first = steps.empty();
   const std::string name = producer != nullptr ? producer->name : world.consumers[static_cast<std::size_t>(client.consumer.v)].name;
   WhyStep& told =
       add_step(steps, WhyRole::told, world.now(), producer != nullptr ? "why.delay.producer"_msg : "why.delay.consumer"_msg,
                {name, duration_text(latency, Precision::rounded)});
   told.client = client;
+  told.finding = Finding::delay;
   if (is_first) told.partition = world.meta.partition(slots.front()).tp;
   add_causes(world, slow.faults, steps);
   add_step(steps, WhyRole::rule, world.now(), producer != nullptr ? "why.delay.replication"_msg : "why.delay.high_watermark"_msg,
@@ -215,11 +218,44 @@ void explain_delay(const World& world, ClientIndex client, WhySteps& steps) {
   if (producer != nullptr) explain_queue(world, *producer, slots, steps);
 }
 
+/// A broker that copies whole logs fills its link, which was wide enough before.
+void explain_copies(const World& world, WhySteps& steps) {
+  for (const Broker& broker : world.brokers) {
+    const auto is_its_limit = [&broker](const WhyStep& step) { return step.event.v > 0 && step.event == broker.fault_event; };
+    if (broker.faults.bandwidth.v == 0 || !broker.working() || none_of(steps, is_its_limit)) continue;
+    const auto copies = count_if(world.meta.partitions(), [&broker](const Partition& each) {
+      return !each.deleted && each.now().leader.v >= 0 && contains(each.now().replicas, broker.id) &&
+             !contains(each.now().isr, broker.id);
+    });
+    if (copies == 0) continue;
+    causes::Causes events = broker.start_event;
+    const auto emptied = std::find_if(world.events.rbegin(), world.events.rend(), [&broker](const auto& event) {
+      return event->broker == broker.id && event->reason == EventReason::disk_replaced;
+    });
+    if (emptied != world.events.rend() && (*emptied)->seq > broker.fault_event) events.add((*emptied)->seq);
+    add_causes(world, events, steps);
+    add_step(steps, WhyRole::rule, world.now(), "why.delay.copy"_msg, {std::to_string(broker.id.v), std::to_string(copies)});
+  }
+}
+
+void explain_flapping(const World& world, WhySteps& steps) {
+  const auto action = std::find_if(world.events.rbegin(), world.events.rend(), [](const auto& event) { return event->outside; });
+  std::vector<const Event*> events;
+  for (auto event = action.base(); event != world.events.end(); ++event) events.push_back(event->get());
+  const auto leader_of = [&world](TopicPartition id) {
+    return world.meta.live_slot_of(id).v < 0 ? kNoBroker : world.meta.state(id).leader;
+  };
+  if (const auto found = explain::flapping_in(events, world.now(), world.config.lag_time_max, leader_of))
+    add_step(steps, WhyRole::rule, world.now(),
+             found->common == kNoBroker ? "why.delay.flapping"_msg : "why.delay.flapping_at_broker"_msg,
+             {std::to_string(found->shrinks.size()), std::to_string(found->common.v)});
+}
+
 // --- Records ---
 
 void add_failures(const World& world, const Producer& producer, std::int64_t failed, WhySteps& steps) {
   const auto newest = std::find_if(world.events.rbegin(), world.events.rend(), [&producer](const auto& event) {
-    return event->client.producer == producer.index && event->title == "producer.send_failed"_msg;
+    return event->client.producer == producer.index && event->kind == EventKind::produce_error && event->tone == EventTone::trouble;
   });
   if (newest == world.events.rend()) return;
   const Event& event = **newest;
@@ -230,19 +266,36 @@ void add_failures(const World& world, const Producer& producer, std::int64_t fai
   if (!refusal.is_expiry()) return;
   // The other sentences about an expiry repeat what the answer says of the partition.
   const Result<WhySteps> expiry = why_event(world, event.seq);
-  for (const WhyStep& step : expiry.value()) {
-    const bool is_about_timeout = step.text.name().ends_with("_timeout") || step.text == "why.producer.fix.cover_outage"_msg;
-    if (step.role != WhyRole::event && is_about_timeout && !has_step(steps, step.text))
-      add_step(steps, step.role, step.at, step.text, step.args).because = step.because;
-  }
+  if (has_finding(steps, Finding::expiry)) return;
+  for (const WhyStep& step : expiry.value())
+    if (step.finding == Finding::expiry) add_step(steps, step.role, step.at, step.text, step.args).because = step.because;
 }
 
-void add_duplicates(const World& world, const Producer& producer, std::int64_t duplicated, WhySteps& steps) {
+std::vector<OddRun> odd_runs_of(const World& world, const Producer& producer, OddRun::Kind kind) {
   std::vector<OddRun> runs;
   if (world.ledger.resends() != nullptr) runs = world.ledger.resends()->odd_runs(producer.index);
   std::ranges::copy_if(world.ledger.odd_runs(), std::back_inserter(runs),
                        [&](const OddRun& run) { return run.producer == producer.index && world.ledger.holds(run); });
-  std::erase_if(runs, [](const OddRun& run) { return run.kind != OddRun::Kind::twice; });
+  std::erase_if(runs, [kind](const OddRun& run) { return run.kind != kind; });
+  return runs;
+}
+
+void add_reordering(const World& world, const Producer& producer, WhySteps& steps) {
+  const std::vector<OddRun> runs = odd_runs_of(world, producer, OddRun::Kind::late);
+  if (runs.empty()) return;
+  const OddRun& run = runs.back();
+  const Time at = world.event(run.event) == nullptr ? world.now() : world.event(run.event)->time;
+  add_causes(world, run.event, steps);
+  add_step(steps, WhyRole::told, at, "why.outcome.reordered"_msg,
+           {producer.name, std::to_string(world.ledger.sums(producer.index).out_of_order), world.meta.name_of(run.tp),
+            std::to_string(run.first.v), std::to_string(run.other.v)});
+  if (producer.settings == nullptr || producer.settings->idempotence) return;
+  add_step(steps, WhyRole::rule, at, "why.outcome.overtaken"_msg, {std::to_string(producer.settings->max_in_flight)});
+  add_step(steps, WhyRole::remedy, at, "why.outcome.fix.order"_msg);
+}
+
+void add_duplicates(const World& world, const Producer& producer, std::int64_t duplicated, WhySteps& steps) {
+  const std::vector<OddRun> runs = odd_runs_of(world, producer, OddRun::Kind::twice);
   if (runs.empty()) return;
   for (std::size_t i = runs.size() - std::min(runs.size(), kDuplicatesTraced); i < runs.size(); ++i)
     add_causes(world, runs[i].event, steps);
@@ -253,11 +306,11 @@ void add_duplicates(const World& world, const Producer& producer, std::int64_t d
            {producer.name, std::to_string(duplicated), world.meta.name_of(run.tp), std::to_string(run.first.v),
             std::to_string(run.other.v)});
   const bool is_idempotent = producer.settings != nullptr && producer.settings->idempotence;
-  if (run.error != ErrorCode::NONE)
+  if (may_follow_append(run.error))
     add_step(steps, WhyRole::rule, at, is_idempotent ? "why.outcome.resent"_msg : "why.outcome.resent_without_idempotence"_msg,
              {std::string(error_name(run.error))});
   if (is_idempotent) return;
-  std::erase_if(steps, [](const WhyStep& step) { return step.text.name().starts_with("why.producer.fix.idempotence_"); });
+  std::erase_if(steps, [](const WhyStep& step) { return step.finding == Finding::advises_idempotence; });
   add_step(steps, WhyRole::remedy, at, "why.outcome.fix.idempotence"_msg);
 }
 
@@ -313,6 +366,9 @@ void complete_wait(const World& world, ClientIndex client, WhySteps& steps) {
   } else if (!steps.empty()) {
     explain_obstacles(world, client, std::move(waits), steps);
   }
+  if (!has_finding(steps, Finding::wait) && !has_finding(steps, Finding::delay)) return;
+  explain_copies(world, steps);
+  explain_flapping(world, steps);
 }
 
 void add_outcomes(const World& world, const Producer& producer, WhySteps& steps) {
@@ -322,11 +378,7 @@ void add_outcomes(const World& world, const Producer& producer, WhySteps& steps)
   if (sums.duplicated > 0) add_duplicates(world, producer, sums.duplicated, steps);
   // Without an error, `why lost` is the question to ask.
   if (sums.acked_then_lost > 0 && !steps.empty()) add_losses(world, producer, sums.acked_then_lost, steps);
-  // These sentences deny any error, but mean only the present wait.
-  for (WhyStep& step : steps) {
-    const bool denies_error = step.text == "why.wait.cannot_send"_msg || step.text == "why.wait.awaiting_response"_msg;
-    if (denies_error && producer.error_event.v > 0) step.text = "why.wait.producer"_msg;
-  }
+  if (sums.out_of_order > 0) add_reordering(world, producer, steps);
 }
 
 }  // namespace hw::history

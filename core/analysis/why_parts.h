@@ -20,13 +20,15 @@ void add_causes(const World& world, const causes::Causes& events, WhySteps& step
 const WhyStep& subject_of(const WhySteps& steps);
 /// Appends a fix, and inserts any other step before the fixes. The step has the subject of the answer.
 WhyStep& add_step(WhySteps& steps, WhyRole role, Time at, TextId text, Texts args = {});
-bool has_step(const WhySteps& steps, TextId text);
+bool has_finding(const WhySteps& steps, Finding finding);
 
 // --- why_elections.cpp ---
 /// What kept each other replica from leading when the partition went offline or elected an unclean leader. Other events have none.
 causes::Causes causes_of_election(const World& world, const Event& event);
 /// The faults that keep a broker from leading or following the partition now.
 causes::Causes faults_of_replica(const World& world, Slot slot, const Broker& broker);
+/// The brokers that must return before an offline partition elects a leader. Of several alternatives, it is the first.
+std::vector<BrokerId> brokers_to_elect(const World& world, const PartitionState& state);
 /// Why the partition is offline now, and for which brokers it waits.
 void explain_offline(const World& world, Slot slot, WhySteps& steps);
 /// Adds nothing while a controller can be elected.

@@ -21,6 +21,7 @@ WhySteps explain_overrun(const World& world, const Consumer& c) {
   const Texts args{c.name, shown(s.max_poll_interval), std::to_string(fitting), shown(s.work), std::to_string(s.max_poll_records)};
   add_processing_step(out, c, WhyRole::rule,
                       s.commit == CommitMode::before ? "why.consumer.overran_after_commit"_msg : "why.consumer.overran"_msg, args);
+  out.back().finding = Finding::overrun;
   if (fitting >= s.max_poll_records) {
     add_processing_step(out, c, WhyRole::remedy, "why.consumer.fix.batches_fit"_msg, args);
     return out;

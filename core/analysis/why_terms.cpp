@@ -18,9 +18,7 @@ struct OlderSentence {
 constexpr auto kOlderSentences = std::to_array<OlderSentence>({
     {Rule::elr, "why.leader.not_eligible"_msg, "why.older.not_eligible"_msg},
     {Rule::elr, "why.lost.elected_unclean"_msg, "why.older.elected_unclean"_msg},
-    {Rule::elr, "why.producer.fix.restore_isr_or_elr_broker"_msg, "why.older.restore_isr_broker"_msg},
     {Rule::elr, "why.producer.leader_not_available"_msg, "why.older.leader_not_available"_msg},
-    {Rule::holds_hw_below_min_isr, "why.producer.fix.use_acks_1"_msg, "why.older.use_acks_1"_msg},
     {Rule::holds_hw_below_min_isr, "why.wait.under_min_isr"_msg, "why.older.under_min_isr"_msg},
     {Rule::kraft, "why.leader.can_succeed"_msg, "why.older.can_succeed"_msg},
     {Rule::kraft, "why.leader.elected_on_return"_msg, "why.older.elected_on_return"_msg},
@@ -37,6 +35,8 @@ constexpr auto kOlderSentences = std::to_array<OlderSentence>({
     {Rule::delivery_timeout, "why.wait.outlook.request_timeout_then_retry"_msg, "why.older.timeout_then_retry"_msg},
     {Rule::idempotent_producer, "why.cost.retries"_msg, "why.older.cost_of_retries"_msg},
     {Rule::idempotent_producer, "why.outcome.fix.idempotence"_msg, "why.older.tolerate_duplicates"_msg},
+    {Rule::idempotent_producer, "why.outcome.fix.order"_msg, "why.older.one_request"_msg},
+    {Rule::idempotent_producer, "why.outcome.overtaken"_msg, "why.older.overtaken"_msg},
     {Rule::idempotent_producer, "why.outcome.resent_without_idempotence"_msg, "why.outcome.resent"_msg},
     {Rule::idempotent_producer, "why.producer.fix.idempotence_discards_retry"_msg, "why.older.retry_after_disconnect"_msg},
     {Rule::idempotent_producer, "why.producer.fix.idempotence_no_duplicates"_msg, "why.older.retry_after_append"_msg},

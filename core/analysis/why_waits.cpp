@@ -16,7 +16,7 @@
 #include "core/cluster/controller/controller.h"
 #include "core/cluster/clients/producer_parts.h"
 #include "core/cluster/replica/replica.h"
-#include "core/analysis/repairs.h"
+
 #include "core/analysis/why.h"
 
 namespace hw::history {
@@ -84,14 +84,8 @@ std::optional<HeldUp> find(const World& world, const Producer& p, TopicPartition
 
 // {0} producer, {1} partition, {2} records, {3} broker, {4} ISR, {5} min.insync.replicas, {6} who is waited for, {7} request.timeout.ms,
 // {8} until when the client tries
-struct Sentences {
-  TextId rule;
-  TextId instead;
-  FixScope scope = FixScope::none;
-};
-
-/// The rule is empty if the obstacle has no sentence of its own.
-Sentences sentences_of(const World& world, const HeldUp& held, const api::Obstacle& obstacle, Texts& args) {
+/// It is empty if the obstacle has no sentence of its own.
+TextId rule_of(const World& world, const HeldUp& held, const api::Obstacle& obstacle, Texts& args) {
   const Partition& partition = world.meta.partition(world.meta.slot_of(held.tp));
   const PartitionState& state = partition.now();
   const auto missing = [&](auto away) {
@@ -100,25 +94,24 @@ Sentences sentences_of(const World& world, const HeldUp& held, const api::Obstac
     return join(out);
   };
   if (obstacle.reason == StallReason::stale_leader || obstacle.reason == StallReason::earlier_request) return {};
-  if (obstacle.detail == StallReason::no_leader) return {"why.wait.no_leader"_msg, "why.producer.fix.restore_isr_or_elr_broker"_msg, FixScope::eligible_replica};
+  if (obstacle.detail == StallReason::no_leader) return "why.wait.no_leader"_msg;
   if (held.broker.v < 0) return {};
-  if (obstacle.detail == StallReason::link) return {"why.wait.link_slow_or_cut"_msg, "why.wait.fix.heal_link"_msg, FixScope::links};
+  if (obstacle.detail == StallReason::link) return "why.wait.link_slow_or_cut"_msg;
   const Broker& broker = *world.broker(held.broker);
   const Replica* leader = held.needs.v < 0 ? nullptr : broker.replica(world.meta.slot_of(held.tp));
   if (leader == nullptr || !broker.working()) {
     args[6] = state_text(broker.state);
     if (broker.working()) return {};
-    return {"why.wait.broker_not_responding"_msg, "why.wait.fix.restore_broker"_msg, FixScope::leader};
+    return "why.wait.broker_not_responding"_msg;
   }
   const std::int32_t least = broker_settings::min_isr(world, broker, *leader);
   args[4] = join(leader->isr);
   args[5] = std::to_string(least);
   if (obstacle.detail == StallReason::min_isr) {
     args[6] = missing([&](BrokerId id) { return !contains(leader->isr, id); });
-    return {"why.wait.under_min_isr"_msg,
-            "why.wait.fix.restore_isr"_msg, FixScope::missing_replicas};
+    return "why.wait.under_min_isr"_msg;
   }
-  if (obstacle.detail == StallReason::high_watermark) return {"why.wait.stale_high_watermark"_msg, "why.wait.fix.append"_msg};
+  if (obstacle.detail == StallReason::high_watermark) return "why.wait.stale_high_watermark"_msg;
   const auto lacks = [&](BrokerId id) {
     const auto remote = std::find_if(leader->remotes.begin(), leader->remotes.end(), [id](const RemoteReplica& r) { return r.broker == id; });
     return remote != leader->remotes.end() && remote->end < held.needs;
@@ -127,13 +120,11 @@ Sentences sentences_of(const World& world, const HeldUp& held, const api::Obstac
   if (args[6].empty()) {
     args[6] = missing([&](BrokerId id) { return lacks(id) && contains(replica::maximal_isr(*leader), id); });
     if (!args[6].empty())
-      return {"why.wait.isr_expansion_pending"_msg,
-              "why.wait.fix.heal_link"_msg, FixScope::links};
+      return "why.wait.isr_expansion_pending"_msg;
   }
   if (args[6].empty()) return {};
-  if (!obstacle.blocks) return {"why.wait.replication_pending"_msg};
-  return {"why.wait.replication_pending"_msg,
-          "why.producer.fix.restore_stalled_follower"_msg, FixScope::isr_followers};
+
+  return "why.wait.replication_pending"_msg;
 }
 
 TextId outlook_of(const Producer& p, const HeldUp& held) {
@@ -144,7 +135,7 @@ TextId outlook_of(const Producer& p, const HeldUp& held) {
 }
 
 /// The causes of a wait, and its obstacle. The arguments of `headline` are the client and the partition.
-WhySteps why_obstacle(const World& world, ClientIndex client, const api::ClientWait& wait, TextId headline) {
+WhySteps why_obstacle(const World& world, ClientIndex client, const api::ClientWait& wait, TextId headline, Finding finding = Finding::wait) {
   const api::Obstacle& obstacle = wait.obstacle;
   const Producer* p = client.producer.v < 0 ? nullptr : &world.producers[static_cast<std::size_t>(client.producer.v)];
   const Consumer* c = p != nullptr ? nullptr : &world.consumers[static_cast<std::size_t>(client.consumer.v)];
@@ -155,32 +146,28 @@ WhySteps why_obstacle(const World& world, ClientIndex client, const api::ClientW
   const std::string topics = p != nullptr ? p->topic : fmt::format("{}", fmt::join(c->topics, ", "));
   const auto name_of = [&](TopicPartition tp) { return world.meta.slot_of(tp).v < 0 ? topics : world.meta.name_of(tp); };
   add(WhyRole::told, wait.since, headline, {p != nullptr ? p->name : c->name, name_of(wait.partition)});
+  out.back().finding = finding;
   if (obstacle.reason == StallReason::offsets_topic && obstacle.detail != obstacle.reason)
     add(WhyRole::rule, world.now(), "why.wait.offsets_partition"_msg, {name_of(obstacle.partition), api::obstacle_text(obstacles::behind(obstacle.detail, obstacle))});
   else
     add(WhyRole::rule, world.now(), "why.wait.obstacle"_msg, {name_of(obstacle.is_known() ? obstacle.partition : wait.partition), api::obstacle_text(obstacle)});
+  if (!obstacle.is_known()) out.back().finding = Finding::unknown_obstacle;
+  if (const Broker* host = c != nullptr && (obstacle.reason == StallReason::offsets_topic || obstacle.reason == StallReason::coordinator) ? world.broker(obstacle.leader) : nullptr; host != nullptr && !host->working())
+    add(WhyRole::rule, world.now(), "why.wait.dead_coordinator"_msg, {std::to_string(host->id.v), c->group});
   if (obstacle.detail == StallReason::no_topic) add(WhyRole::remedy, world.now(), "why.fix.create_missing_topic"_msg, {});
   if (p != nullptr && producer::is_transactional(*p) && obstacle.detail == StallReason::coordinator && std::ssize(world.brokers) < world.config.txn_replication)
     add(WhyRole::rule, world.now(), "why.wait.transaction_topic"_msg, {std::to_string(world.config.txn_replication)});
   if (world.meta.slot_of(obstacle.partition).v < 0) return out;
   const Topic& topic = world.meta.topic(obstacle.partition.topic);
   const PartitionState& state = world.meta.state(obstacle.partition);
-  for (const Producer& writer : world.producers) {
-    if (obstacle.detail != StallReason::open_transaction || !writer.transaction.open || writer.topic != topic.name) continue;
-    add(WhyRole::remedy, world.now(), "why.fix.run"_msg, {"producer commit " + writer.name});
-    out.back().commands = fmt::format("producer commit \"{}\"", writer.name);
-  }
+  if (const std::vector<BrokerId> outside = all_except(obstacle.brokers, state.isr); obstacle.detail == StallReason::follower && !outside.empty())
+    add(WhyRole::rule, world.now(), "why.wait.follower_outside_isr"_msg, {join(outside), shown(world.config.lag_time_max)});
   if (topic.internal && state.replicas.size() == 1) add(WhyRole::rule, world.now(), "why.wait.one_offsets_replica"_msg, {});
   if (obstacle.detail == StallReason::min_isr)
     add(WhyRole::rule, world.now(), "why.wait.isr_size"_msg, {join(state.isr), std::to_string(min_isr_of(world, topic))});
   const bool lacks_replicas = obstacle.detail == StallReason::min_isr && state.isr.size() == state.replicas.size();
-  if (topic.internal && lacks_replicas) {
-    const std::string command = fmt::format("set topic {} min.insync.replicas={}", topic.name, state.isr.size());
-    add(WhyRole::remedy, world.now(), "why.wait.fix.offsets_min_isr"_msg, {command});
-    out.back().commands = command;
-    if (std::ssize(world.brokers) >= min_isr_of(world, topic))
-      add(WhyRole::remedy, world.now(), "why.lasting.offsets_replicas"_msg, {std::to_string(min_isr_of(world, topic))});
-  }
+  if (topic.internal && lacks_replicas && std::ssize(world.brokers) >= min_isr_of(world, topic))
+    add(WhyRole::remedy, world.now(), "why.lasting.offsets_replicas"_msg, {std::to_string(min_isr_of(world, topic))});
   return out;
 }
 
@@ -198,23 +185,24 @@ WhySteps why_waits(const World& world, const Producer& p) {
   Texts args{p.name, world.meta.name_of(held->tp), std::to_string(held->records), std::to_string(held->broker.v), "", "", "",
                                 p.real ? "" : shown(p.settings->request_timeout),
                                 held->fails_at == kNever ? "" : fmt::format("{:.3f}s", held->fails_at.seconds())};
-  const Sentences say = sentences_of(world, *held, obstacle, args);
-  if (say.rule.empty()) return why_obstacle(world, p.index, *wait, "why.wait.producer"_msg);
+  const TextId rule = rule_of(world, *held, obstacle, args);
+  if (rule.empty()) return why_obstacle(world, p.index, *wait, "why.wait.producer"_msg);
   WhySteps out = chain_of(world, causes::produce_error(world, p, held->tp, held->broker, ErrorCode::REQUEST_TIMED_OUT));
   const auto add = [&](WhyRole role, Time at, TextId text) {
     out.push_back({.role = role, .at = at, .broker = held->broker, .partition = held->tp, .client = p.index, .text = text, .args = args});
   };
-  if (p.error_event.v > 0 && p.last_error_at >= wait->since) add(WhyRole::told, wait->since, "why.wait.producer"_msg);
+  // The other two sentences deny any error.
+  if (p.error_event.v > 0) add(WhyRole::told, p.last_error_at >= wait->since ? wait->since : held->since, "why.wait.producer"_msg);
   else add(WhyRole::told, held->since, held->broker.v < 0 ? "why.wait.cannot_send"_msg : "why.wait.awaiting_response"_msg);
-  add(WhyRole::rule, world.now(), say.rule);
+  out.back().finding = Finding::wait;
+  add(WhyRole::rule, world.now(), rule);
   if (const client_waits::Backlog backlog = client_waits::backlog_of(world, p); backlog.records > held->records) {
     add(WhyRole::rule, world.now(), backlog.blocked > 0 ? "why.wait.full_buffer"_msg : "why.wait.backlog"_msg);
     out.back().args = {std::to_string(backlog.records)};
   }
   add(WhyRole::told, held->told_at, outlook_of(p, *held));
-  if (say.instead.empty()) return out;
-  add(WhyRole::remedy, world.now(), say.instead);
-  add_further_repairs(world, p, say.scope, out);
+  out.back().finding = Finding::coming_timeout;
+  if (obstacle.detail == StallReason::high_watermark) add(WhyRole::remedy, world.now(), "why.wait.fix.append"_msg);
   return out;
 }
 
@@ -244,7 +232,7 @@ WhySteps why_waits(const World& world, const Consumer& c) {
   if (wait && (wait->is_stall || (wait->obstacle.is_known() && wait->obstacle.reason != StallReason::rebalance)))
     return why_obstacle(world, c.index, *wait, "why.wait.consumer"_msg);
   const api::Obstacle obstacle = c.running ? obstacles::to_group(world, c) : api::Obstacle{};
-  if (obstacle.blocks) return why_obstacle(world, c.index, {.since = world.now(), .obstacle = obstacle}, "why.wait.commits"_msg);
+  if (obstacle.blocks) return why_obstacle(world, c.index, {.since = world.now(), .obstacle = obstacle}, "why.wait.commits"_msg, Finding::blocked_commits);
   const Text reason = own_reason(world, c);
   if (reason.empty()) return {};
   return {{.role = WhyRole::rule, .at = world.now(), .client = c.index, .text = reason.id(), .args = reason.args()}};

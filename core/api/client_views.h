@@ -44,6 +44,8 @@ struct LingeringMemberView {
   std::optional<Time> session_ends;
   Duration session_timeout;
   bool killed = false;
+  /// The event that ended its process. A real client has none.
+  EventSeq event;
   bool is_static = false;
   /// What the coordinator has assigned to it. Only `partition` and `name` are set.
   std::vector<AssignedPartition> partitions;

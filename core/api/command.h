@@ -1,7 +1,8 @@
 // Everything that can be asked of a cluster, by a click, a console line, a scenario line or a journal entry. Values.
 // This is the table of the language too: the rows of a command are the forms it is typed in and what it does. Reader, writer, help,
 // completion and docs/language.md come from them. A new word is its struct here, its place in Command, and the function that carries it
-// out (core/cluster for an act, core/scenario/session for a question): without one it does not compile. Questions stand in command_questions.h.
+// out (core/cluster for an act, core/scenario/session for a question): without one it does not compile.
+// Questions stand in command_questions.h.
 // Errors of executing are Result/Error with Kafka's texts.
 #pragma once
 
@@ -204,6 +205,13 @@ struct BrokerRemove {
   static constexpr Row rows[] = {{"broker remove N", "",
                                   "kafka-cluster.sh unregister --bootstrap-server localhost:9092 --id {}"}};
   BrokerId broker;
+};
+/// What `docker rm` does to a broker that is down.
+struct ContainerRemove {
+  static constexpr Sort sort = Sort::act;
+  static constexpr Row rows[] = {{"broker remove-container N [disk=empty]", "", "docker rm <container of broker {}>"}};
+  BrokerId broker;
+  std::string disk;  // "empty" if no volume holds the logs.
 };
 struct KillLeader {
   static constexpr Sort sort = Sort::act;
@@ -451,7 +459,7 @@ struct Help {
 /// All commands, in the order of help.
 struct Commands
     : Types<CreateCluster, TopicCreate, TopicAlter, TopicReplication, TopicDelete, SetTopic, SetBroker, SetGroup, DeleteRecords, ResetOffsets, BrokerAction, ControllerAction, ControllerAdd, ControllerRemove,
-            ZookeeperStop, ZookeeperStart, RackAction, BrokerAdd, BrokerRemove, RollingRestart, Balance,
+            ZookeeperStop, ZookeeperStart, RackAction, BrokerAdd, BrokerRemove, ContainerRemove, RollingRestart, Balance,
             KillLeader, Drain, BringBack, DropBelowMinIsr, LagBroker, SlowDisk, SlowController, DiskSize, FailDisk, Bandwidth,
             LinkDelay, LinkJitter, LinkLoss, LinkCut, Heal, RackLink, ClientLink, ReplicaFreeze, ReplicaSlow, DropPacket, HoldPacket, Inject, Injections, Uninject,
             Produce, ProducerStart, ProducerSet, ProducerSend, ProducerQueue, ProducerCommit, ProducerAbort, ProducerStop,

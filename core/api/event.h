@@ -157,8 +157,12 @@ struct Refusal {
 struct FormerMinIsr {
   std::optional<std::int32_t> value;
 };
+/// group_member of a simulated consumer: the partitions that it has now.
+struct Assignment {
+  std::vector<TopicPartition> partitions;
+};
 struct Nothing {};
-struct Kinds : Types<Nothing, Election, Isr, Cut, Loss, Link, Refusal, FormerMinIsr> {};
+struct Kinds : Types<Nothing, Election, Isr, Cut, Loss, Link, Refusal, FormerMinIsr, Assignment> {};
 }  // namespace fact
 using Facts = Choice<fact::Kinds>;
 extern template struct choice::Table<fact::Kinds>;

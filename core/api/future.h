@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -55,20 +56,28 @@ struct Caption {
   bool waits = false;                // for a person to let it happen; else it has happened, and time goes on by itself
   std::int32_t step = 0, steps = 0;  // of a record's way, from 1; 0: it is about none
   Offset offset{-1};                 // Of that record, once a leader has appended it.
+  std::int64_t batch = -1;           // Of that record, once it has left its producer.
+  std::int64_t place_in_batch = 0;
+  std::optional<Time> until;         // The step is a wait, which lasts until then.
+  bool is_endless = false;           // That wait was still going on where the copy stopped.
+  bool is_scripted = false;          // A lesson has sent that record, and decides the view and the waits.
   bool operator==(const Caption&) const = default;
 };
 
 /// An act that was tried on a copy of the cluster, and made what comes better.
 struct Remedy {
-  std::string command;               // as the console takes it
+  struct Step {
+    std::string line;                // as the console takes it
+    Text label;                      // The command in words.
+    bool operator==(const Step&) const = default;
+  };
+  std::vector<Step> commands;
   std::vector<Coming::Phrase> saves; // what is better than if nobody acts
   std::vector<Coming::Phrase> costs; // what is worse; empty: nothing
-  Text label;                        // The command in words.
   bool operator==(const Remedy&) const = default;
 };
 
 struct Remedies {
-  bool done = false;                 // all that there is to try was
   std::vector<Remedy> found;         // the best first
   bool operator==(const Remedies&) const = default;
 };

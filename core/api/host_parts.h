@@ -40,11 +40,16 @@ class Forecasts {
   virtual void go_to_before(Time when) = 0;
   /// Runs as fast as possible to a second before that moment, and plays on from there.
   virtual void skip_to(Time when) = 0;
+  /// Ends the steps of a followed record. Time goes on as it did before them.
+  virtual void stop_following() = 0;
   /// Time then pauses before each decisive event, with Snapshot::caption, and long waits before it are skipped. Host::resume lets
   /// the event happen in slow motion. It has no effect while the history is shown.
   virtual void set_stops(bool on) = 0;
   /// A lesson chooses its own speed and pauses. This does not change Snapshot::stops.
   virtual void set_pacing(Pacing pacing) = 0;
+  /// At speed 1, time then waits at a failover while the window animates the new leaders, and passes slowly while the producers
+  /// recover. It is off until a window turns it on.
+  virtual void set_beats(bool on) = 0;
   /// Calculates this broker's row of Snapshot::what_if first, or the rack's if the broker is -1.
   virtual void look_first(BrokerId broker, std::string rack) = 0;
 };
@@ -63,8 +68,8 @@ class Branches {
   /// Restores the action that was removed last, at its moment, unless there has been another action since.
   virtual void redo() = 0;
   /// Replaces the run with a healthy cluster that has the layout, settings and clients of the moment shown. undo() restores the
-  /// run.
-  virtual CommandId start_over() = 0;
+  /// run. `controllers` is the size of the quorum that a cluster without one gets.
+  virtual CommandId start_over(std::int32_t controllers) = 0;
   /// That branch continues from its newest state. Nothing happens if it does not exist.
   virtual void switch_branch(BranchId branch) = 0;
   /// Shows that branch beside the current one, at the same moment. -1 closes it.

@@ -45,6 +45,10 @@ struct RecordView {
   Time written;             // when its leader appended it
   std::string headers;      // "trace=7, source=web"; empty without any
   Acks acks = Acks::all;    // What its producer asked for.
+  std::int64_t batch = -1;  // With its place there, it names the same record in every copy.
+  std::int64_t place_in_batch = 0;
+  Offset duplicate_of{-1};  // The earlier copy of the same record.
+  bool is_reordered = false;  // It is after records that its producer created later.
 };
 
 /// A replica of the partition, in the order of PartitionView::replicas.

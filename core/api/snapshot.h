@@ -15,6 +15,7 @@
 #include "core/api/if_died.h"
 #include "core/api/incident_views.h"
 #include "core/api/ledger_view.h"
+#include "core/api/packet_view.h"
 #include "core/api/rack_links.h"
 #include "core/api/replica_status.h"
 #include "core/api/time_view.h"
@@ -241,8 +242,6 @@ struct TopicView {
   std::vector<std::shared_ptr<const PartitionView>> partitions;
 };
 
-enum class Acks : std::int8_t { all = -1, none = 0, leader = 1 };
-
 struct PendingRecordsView;  // client_views.h
 struct SentRecordView;
 struct LingeringMemberView;
@@ -261,7 +260,8 @@ struct ProducerView {
   std::string last_error;            // Kafka's name of the newest error, empty if none
   Time last_error_at;
   std::optional<Time> acked_at;      // the newest answer that took records as written; nothing: there was none, or it is a real client
-  std::optional<Time> waits_since;   // the oldest record of which it has heard nothing was made then; nothing: it waits for none. Of a real client, only unanswered requests count
+  /// When its oldest record without an outcome was made, if it has one. Of a real client, only unanswered requests count.
+  std::optional<Time> waits_since;
   std::int64_t unanswered = 0;       // how many such records it has, sent or not; 0 too where that is not known
   LedgerView ledger;
   std::vector<LostView> lost;        // the newest 20
@@ -274,7 +274,8 @@ struct ProducerView {
   std::shared_ptr<const PendingRecordsView> pending;  // Its records that are overdue for replication. Null if there are none.
   std::shared_ptr<const SentRecordView> single;       // Set if `produce` made it for exactly one record.
   bool duplicates_known = true;                       // False if some retries of a real client could not be told from new records.
-  Duration longest_ack_wait;                          // From send(). A record that still waits counts. A lower bound for a real client.
+  /// From send(). A record that still waits counts. It is a lower bound for a real client.
+  Duration longest_ack_wait;
   Duration ack_latency;                               // The recent mean of that time. Zero if it is not known.
   std::string rack;                                   // client.rack
   std::int64_t undelivered = 0;                       // Records of `unanswered` that were sent with acks=0, and have reached no broker.
@@ -286,6 +287,9 @@ struct ProducerView {
   bool takes_input = false;                           // It is a console producer at its prompt.
   std::shared_ptr<const ClientRecordView> record;     // Only a simulation has it.
   bool has_offered_all = false;                       // It has reached its count, and only waits for responses.
+  std::int64_t load_test_records = 0;                 // The --num-records of a kafka-producer-perf-test that runs.
+  std::int64_t keys = 0;                              // How many different keys a simulated producer uses. 0: none, or ever new ones.
+  std::optional<Time> learns_partitions_at;           // Its topic has partitions that it hears of only with this metadata refresh.
 
   /// Without sequences, only the reordering that retries cause can be seen, so a count of 0 says nothing.
   bool order_known() const { return !real || idempotent || ledger.out_of_order > 0; }
@@ -313,6 +317,7 @@ struct ConsumerView {
   Text state;                       // "joining", "stable", "idle" (no partitions), "no coordinator", "stopped"
   ConsumerState standing = ConsumerState::stable;
   bool running = true;
+  bool killed = false;              // A simulated one did not stop cleanly.
   std::int64_t records_read = 0, lag = 0;
   std::string last_error;
   std::vector<AssignedPartition> assigned;
@@ -362,35 +367,6 @@ struct GroupView {
   bool starting = false;             // No coordinator has the group yet, and nothing prevents one from taking it.
 };
 
-enum class PacketKind : std::uint8_t { produce, produce_answer, fetch, fetch_answer, consume, consume_answer, metadata, group, heartbeat, control, vote, disconnect, other };
-
-/// The records of one partition that a message carries, or that a produce response reports on.
-struct PacketPart {
-  TopicPartition partition;
-  std::int64_t batch = -1;           // RecordBatch::id of a produce request. A retry has the same id.
-  Offset first{-1};                  // The offset of the first record. -1 until a leader has assigned it.
-  std::int64_t records = 0;          // 0 in a produce response.
-  std::int32_t error = 0;            // Kafka's code in a response.
-  std::int32_t attempt = 0;          // Of a produce request: 1 for the first send, 2 for the first retry. 0 if it is not known.
-};
-
-/// A message. `delivered`: it has arrived; the window may still let it glide to its end so that an eye can follow.
-struct PacketView {
-  MessageId id;
-  PacketKind kind = PacketKind::other;
-  NodeId from, to;
-  Time sent, arrives;
-  bool delivered = false;
-  bool held = false;                 // stuck at a cut
-  TopicPartition partition;          // the first partition with records in it, before others the one whose records are shown; or {-1,-1}
-  std::int64_t records = 0;
-  std::int32_t error = 0;            // Kafka's code in an answer
-  ClientIndex client;                // the producer or consumer at one end
-  std::int64_t correlation = 0;      // A response has the same number as its request.
-  Acks acks = Acks::all;             // Of a produce request.
-  std::vector<PacketPart> parts;     // Filled for produce requests, their responses, and fetch responses with records.
-};
-
 /// A fault of a link; only links that have one are listed.
 struct LinkView {
   NodeId from, to;
@@ -399,6 +375,7 @@ struct LinkView {
   bool cut = false;
   EventSeq event{0};  // The newest event about it. Only a simulation knows it.
   bool is_distance = false;  // It is only the delay between two racks, which explains no failure.
+  bool is_total_loss = false;  // The loss lets nothing pass. Only a simulation knows it.
   LinkFaults faults() const { return {delay, jitter, loss, cut}; }
   bool operator==(const LinkView&) const = default;
 };

@@ -34,6 +34,14 @@ Status check_history_version(const std::string& path) {
   return Done{};
 }
 
+/// A rename would replace the history that was moved aside before.
+std::string unused_old_name(const std::string& path) {
+  std::string name = path + ".old";
+  std::error_code ignored;
+  for (int number = 2; std::filesystem::exists(name, ignored); ++number) name = path + ".old." + std::to_string(number);
+  return name;
+}
+
 Error history_not_writable(const std::string& path, const Text& cause) {
   return {ErrorCode::UNKNOWN_SERVER_ERROR, Text::of("file.error.cannot_write_reason"_msg, path, cause)};
 }
@@ -46,7 +54,10 @@ Result<StoredHistory> read_history(const std::string& path) {
   (void)os::make_folder_private(std::filesystem::path(path).parent_path().string());
   if (const Status known = check_history_version(path); !known) return known.error();
   std::error_code error;
-  if (std::filesystem::file_size(path, error) > kLongestFile && !error) std::filesystem::rename(path, path + ".old", error);
+  if (std::filesystem::file_size(path, error) > kLongestFile && !error) {
+    (void)os::make_file_private(path);
+    std::filesystem::rename(path, unused_old_name(path), error);
+  }
   if (std::filesystem::exists(path + ".old", error)) (void)os::make_file_private(path + ".old");
   StoredHistory history;
   std::ifstream file(path, std::ios::binary);

@@ -157,4 +157,11 @@ std::optional<ErrorCode> error_by_name(std::string_view name);
 /// Whether a client may try the same request again (RetriableException in Kafka's clients).
 bool is_retriable(ErrorCode code);
 
+/// Whether a produce request that got this error may have been appended all the same. A leader that is deposed or loses its disk
+/// while it waits for the ISR has already appended the records.
+constexpr bool may_follow_append(ErrorCode error) {
+  return error == ErrorCode::REQUEST_TIMED_OUT || error == ErrorCode::NETWORK_EXCEPTION || error == ErrorCode::KAFKA_STORAGE_ERROR ||
+         error == ErrorCode::NOT_ENOUGH_REPLICAS_AFTER_APPEND || error == ErrorCode::NOT_LEADER_OR_FOLLOWER;
+}
+
 }  // namespace hw

@@ -1,9 +1,10 @@
 #include "core/base/printable.h"
 
 #include <fmt/format.h>
-#include <unicode/utf8.h>
 
 #include <algorithm>
+
+#include "core/base/text_lines.h"
 
 namespace hw {
 namespace {
@@ -33,10 +34,9 @@ std::string escape_except(std::string_view text, std::string_view kept) {
 }  // namespace
 
 std::size_t utf8_length(std::string_view text) {
-  std::size_t length = 0;
-  UChar32 code_point = 0;
-  U8_NEXT(text, length, text.size(), code_point);  // NOLINT(bugprone-inc-dec-in-conditions): The macro is ICU's.
-  return code_point < 0 ? 0 : length;
+  // A valid character of one byte is ASCII, so it is never the replacement character.
+  const Character first = first_character(text);
+  return first.length == 1 && first.code_point >= 0x80 ? 0 : first.length;
 }
 
 std::string printable(std::string_view name) { return escape_except(name, ""); }

@@ -103,7 +103,7 @@ void Aside::follow_remedies(const Travel& travel, const Course& course, Clock::t
   // A healthy cluster without events needs a new look only when the last one no longer reaches this far.
   const auto& events = travel.shown().world().events;
   const bool quiet = !wrong && (events.empty() || events.back()->time <= remedies_from_);
-  if (same && quiet && at - remedies_from_ < scenario::RemedySearch::kAhead) return;
+  if (same && quiet && at - remedies_from_ < scenario::kRemedyTime) return;
   remedies_of_ = course;
   remedies_from_ = at;
   remedies_given_ = now;

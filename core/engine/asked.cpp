@@ -34,6 +34,7 @@ void Engine::seek_to(const api::Moment& moment) {
 
 void Engine::step_back() {
   arrive();
+  if (guide_.shows_way()) return step_back_along_way();
   travel_.step_back();
   follow_turn();
 }
@@ -41,6 +42,7 @@ void Engine::step_back() {
 void Engine::go_live() {
   if (!travel_.in_past()) return;
   catch_up();
+  guide_.end_beats();
   travel_.go_live();
 }
 
@@ -172,7 +174,15 @@ void Engine::end_comparison() {
 // --- files ----------------------------------------------------------------------------------------------------------------
 
 void Engine::save_session(api::CommandId id, const std::string& path) {
-  if (std::optional<scenario::SessionContents> contents = begin_saving(id)) end_saving(id, scenario::save_session(path, std::move(*contents)));
+  std::optional<scenario::SessionContents> contents = begin_saving(id);
+  if (!contents) return;
+  const Text omitted = scenario::cut_at_history_limit(*contents);
+  end_saving(id, scenario::save_session(path, std::move(*contents)), omitted);
+}
+
+void Engine::end_saving(api::CommandId id, const Status& saved, const Text& omitted) {
+  if (saved) return answer(id, "save session", {.warning = omitted});
+  say(id, "save session", saved);
 }
 
 std::optional<scenario::SessionContents> Engine::begin_saving(api::CommandId id) {
@@ -206,13 +216,19 @@ std::optional<scenario::SessionContents> Engine::what_is_left() {
 
 void Engine::keep(std::optional<scenario::SessionContents> left) {
   if (!left) return;
+  const Text omitted = scenario::cut_at_history_limit(*left);
   if (const Status kept = scenario::save_session(left_path_, std::move(*left)); !kept) say(0, "save session", kept);
+  else if (!omitted.empty()) say(0, "save session", refused(omitted));
 }
 
 Status Engine::rescue_session(const std::string& path) const {
   if (!records()) return not_recorded();
-  return scenario::save_session(
-      path, {.timeline = *travel_.timeline(), .made_by = session_.made_by(), .access = os::FileAccess::owner_only});
+  scenario::SessionContents contents{
+      .timeline = *travel_.timeline(), .made_by = session_.made_by(), .access = os::FileAccess::owner_only};
+  const Text omitted = scenario::cut_at_history_limit(contents);
+  Status saved = scenario::save_session(path, std::move(contents));
+  if (!saved || omitted.empty()) return saved;
+  return refused(Text::of("{0}: {1}"_msg, path, omitted));
 }
 
 void Engine::take_over(scenario::Session session, std::optional<history::Timeline> timeline) {
@@ -224,6 +240,7 @@ void Engine::take_over(scenario::Session session, std::optional<history::Timelin
   if (timeline) travel_.begin(std::move(timeline));
   else travel_.begin();
   guide_.acted(wall());  // A key moment of the previous run must not slow this one down.
+  guide_.forget_failovers();
   pace_.pause();
   travel_.anchor();
   publisher_.begin(travel_);

@@ -7,7 +7,6 @@
 
 #include "core/base/search.h"
 #include "core/base/words.h"
-#include "core/analysis/record_way.h"
 #include "core/cluster/clients/producer.h"
 #include "core/console/lines/parse_line.h"
 #include "core/console/terminal/terminal.h"
@@ -47,6 +46,7 @@ void Engine::publish_now() {
 
 void Engine::begin_cluster() {
   passed_.reset();
+  guide_.forget_failovers();
   drop_rerun("session.cancelled.run_replaced"_msg);
   travel_.begin();
   aside_.follow(travel_, pace_.paused(), wall());
@@ -62,7 +62,10 @@ void Engine::execute_line(api::CommandId id, const std::string& line) {
 }
 
 void Engine::execute_all(api::CommandId id, std::vector<Command> commands, std::string text) {
-  if (commands.size() == 1) return execute(id, std::move(commands.front()));
+  if (commands.size() == 1) {
+    arrive();
+    return carry_out(id, commands.front(), As::asked);
+  }
   if (text.empty())
     for (const Command& command : commands) text += (text.empty() ? "" : ", ") + scenario::format_command(command);
   if (any_of(commands, takes_time))
@@ -75,7 +78,7 @@ void Engine::execute_all(api::CommandId id, std::vector<Command> commands, std::
 
 void Engine::execute(api::CommandId id, Command command) {
   arrive();
-  carry_out(id, command, As::asked);
+  carry_out(id, command, As::asked, true);
 }
 
 scenario::Answer Engine::perform(const Command& command) {
@@ -98,7 +101,7 @@ void Engine::run(api::CommandId id, std::vector<Command> line, bool watched) {
   } else {
     std::string text;
     for (const Command& command : line) text += (text.empty() ? "" : ", ") + scenario::format_command(command);
-    answer(id, std::move(text), line.empty() ? scenario::Answer{} : act([&] { return session_.execute(line); }));
+    answer(id, std::move(text), line.empty() ? scenario::Answer{} : act([&] { return session_.execute(line); }, As::scenario));
   }
   if (!travel_.has_cluster()) return;
   UndoState& undo = travel_.undo_state();
@@ -106,7 +109,7 @@ void Engine::run(api::CommandId id, std::vector<Command> line, bool watched) {
   if (changes) undo.setup_inputs = undo.scripted_until.inputs;  // Undo removes only the user's own actions.
 }
 
-void Engine::carry_out(api::CommandId id, const Command& command, As as) {
+void Engine::carry_out(api::CommandId id, const Command& command, As as, bool is_click) {
   std::string text = scenario::format_command(command);
   const bool there = travel_.has_cluster(), own_time = as != As::asked && pace_.paused();
   if (there && scenario::is_question(command)) {
@@ -121,6 +124,7 @@ void Engine::carry_out(api::CommandId id, const Command& command, As as) {
     return resume_terminal(id, line->line);
   }
   if (there && scenario::is_time(command)) {
+    if (as != As::watched) guide_.end_beats();
     if (as != As::watched || !own_time || !holds_alternative<cmd::Advance>(command)) return jobs_.add(id, std::move(text), command, own_time);
     return watch(id, std::move(text), scenario::Wait(command, travel_.shown()));
   }
@@ -132,21 +136,25 @@ void Engine::carry_out(api::CommandId id, const Command& command, As as) {
                                               : scenario::Answer{false, "", opened.error()});
   }
   const bool fresh = holds_alternative<cmd::CreateCluster>(command);
+  const auto* produce = get_if<cmd::Produce>(&command);
+  const bool typed = produce != nullptr && produce->count == 1 && produce->settings.contains("value");
+  if (fresh || typed || holds_alternative<cmd::ProducerSend>(command) || holds_alternative<cmd::ProducerQueue>(command)) stop_following();
   std::optional<ProducerIndex> waits;
   const auto begin = [&] { return session_.begin(command, &waits); };
-  const scenario::Answer given = fresh ? replace_cluster(command) : act(begin);
+  const scenario::Answer given = fresh ? replace_cluster(command) : act(begin, as);
   publisher_.touch();
   if (given.ok && !fresh && as == As::asked) travel_.count_act();
   // Of one record, whose way somebody wants to see, each step is shown.
-  std::vector<history::Caption> way;
-  const auto* produce = get_if<cmd::Produce>(&command);
-  const bool typed = produce != nullptr && produce->count == 1 && produce->settings.contains("value");
   std::optional<ProducerIndex> followed = typed || holds_alternative<cmd::ProducerSend>(command) ? waits : std::nullopt;
   if (const auto* queue = get_if<cmd::ProducerQueue>(&command); queue != nullptr && given.ok)
     followed = producer::find(travel_.live().world(), queue->name)->index;
+  Guide::Way way;
   if (followed && as != As::scenario && aside_.looks_ahead() && !travel_.clients())
-    way = history::record_way(travel_.live(), *followed);
-  const bool stands = pace_.paused();
+    way.steps = record_way_.emplace(travel_.live(), *followed).steps();
+  way.is_scripted = as == As::watched;
+  // A typed line may come from a program, which would wait for ever.
+  way.by_hand = is_click && !waits;
+  way.stood = pace_.paused() && (waits || !way.is_scripted);
   if (!waits)
     answer(id, std::move(text), given);
   else if (!own_time)
@@ -155,12 +163,10 @@ void Engine::carry_out(api::CommandId id, const Command& command, As as) {
     watch(id, std::move(text), scenario::Wait(command, *waits));
   else
     jobs_.add(id, std::move(text), scenario::Wait(command, *waits), true);
-  if (way.empty()) return;
+  if (way.steps.empty()) return;
   // A script's queued record travels during the waits that follow, so the script keeps its times.
-  if (as == As::watched && !waits) return guide_.show(std::move(way), false, wall());
-  resume();
-  guide_.show(std::move(way), stands, wall());
-  follow_guide(wall());
+  if (way.is_scripted && !waits) return guide_.show(std::move(way), wall());
+  go_along(std::move(way));
 }
 
 scenario::Answer Engine::replace_cluster(const Command& command) {
@@ -183,7 +189,8 @@ void Engine::resume_terminal(api::CommandId id, std::string text) {
     if (holds_alternative<cmd::CreateCluster>(line.front())) return replace_cluster(line.front());
     session_.show_topic_ids(as == As::asked);
     const bool asks = scenario::is_question(line.front());
-    const scenario::Answer given = asks ? session_.ask(travel_.shown(), line.front()) : act([&] { return session_.execute(line); });
+    const scenario::Answer given =
+        asks ? session_.ask(travel_.shown(), line.front()) : act([&] { return session_.execute(line); }, as);
     session_.show_topic_ids(true);
     if (!asks && given.ok && as == As::asked) travel_.count_act();
     return given;
@@ -201,9 +208,13 @@ void Engine::resume_terminal(api::CommandId id, std::string text) {
   else jobs_.add(id, std::move(text), std::move(*wait), pace_.paused());
 }
 
-scenario::Answer Engine::act(const std::function<scenario::Answer()>& do_it) {
+scenario::Answer Engine::act(const std::function<scenario::Answer()>& do_it, As as) {
   publisher_.touch();
+  if (as != As::asked || !is_way_unsettled()) stop_following();
+  Guide::Way way = guide_.way();
   guide_.acted(wall());
+  if (as == As::asked) guide_.forget_failovers();
+  const EventSeq first = travel_.next_event();
   const std::int64_t inputs = travel_.has_cluster() ? history::place_of(travel_.shown().world()).inputs : 0;
   scenario::Answer given = travel_.act(do_it);
   if (given.ok) {
@@ -212,6 +223,8 @@ scenario::Answer Engine::act(const std::function<scenario::Answer()>& do_it) {
     undo.setup_inputs = std::min(undo.setup_inputs, inputs);  // An action in the past leaves the later lines of a script behind.
   }
   follow_turn();
+  if (!way.steps.empty()) revise_way(std::move(way));
+  if (plays_beats()) begins_beat(travel_.shown().world(), first);
   follow_guide(wall());  // what follows at once may matter
   return given;
 }
@@ -232,6 +245,7 @@ void Engine::pause() {
   // Whoever presses pause wants things to stand still, also when they were running ahead.
   answer(jobs_.end("command.cancelled.paused"_msg));
   pace_.pause();
+  guide_.end_beats();
   travel_.anchor();  // A run that was behind the clock would go on asking for turns.
   publisher_.touch();
 }
@@ -246,10 +260,7 @@ void Engine::resume() {
 }
 
 void Engine::step() {
-  if (guide_.shows_way()) {
-    guide_.hurry(wall());
-    return resume();
-  }
+  if (guide_.shows_way()) return step_along_way();
   if (!pace_.paused()) pause();
   if (travel_.has_cluster()) jobs_.add_notice();
 }
@@ -279,54 +290,9 @@ void Engine::set_speed(double factor) {
   catch_up();
   if (factor < 0 && !travel_.turn_back()) return;
   pace_.set_speed(factor);
+  guide_.end_beats();
   publisher_.touch();
   travel_.anchor();
-}
-
-void Engine::set_stops(bool on) {
-  guide_.set_stops(on);
-  publisher_.touch();
-}
-
-// --- lines that are watched -----------------------------------------------------------------------------------------------
-
-/// Time passes by the clock until that is over. A person may pause it, and change the speed.
-void Engine::watch(api::CommandId id, std::string text, scenario::Wait wait) {
-  if (const std::optional<scenario::Answer> given = wait.over(travel_.shown())) return answer(id, std::move(text), *given);
-  if (!wait.stretch(travel_.shown().now())) travel_.stop_when([wait](const Cluster& cluster) { return wait.over(cluster).has_value(); });
-  watched_.emplace(Watched{id, std::move(text), std::move(wait), travel_.cluster_number()});
-  aim_watched();
-  pace_.turn_forward();
-  resume();
-}
-
-/// Whoever went to another moment meanwhile took the end of the wait away.
-void Engine::aim_watched() {
-  if (watched_ && !pace_.stop_at && travel_.has_cluster()) pace_.stop_at = watched_->wait.stretch(travel_.shown().now());
-}
-
-void Engine::follow_watched() {
-  if (!watched_) return;
-  if (watched_->cluster != travel_.cluster_number()) return end_watched("command.cancelled.cluster_replaced"_msg);
-  if (travel_.seeking() || runs_ahead() || pace_.behind()) return;
-  if (guide_.shows_way() && !watched_->wait.stretch(travel_.shown().now())) return;
-  watched_->wait.ran();
-  const std::optional<scenario::Answer> given = watched_->wait.over(travel_.shown());
-  if (!given) return;
-  const Watched done = std::move(*watched_);
-  watched_.reset();
-  pace_.pause();
-  publisher_.touch();
-  answer(done.id, done.text, *given);
-}
-
-void Engine::end_watched(const Text& because) {
-  if (!watched_) return;
-  const Watched ended = std::move(*watched_);
-  watched_.reset();
-  pace_.stop_at.reset();
-  travel_.stop_when(nullptr);
-  answer(ended.id, ended.text, scenario::Answer{false, "", refused(because)});
 }
 
 // --- answers --------------------------------------------------------------------------------------------------------------
@@ -352,6 +318,7 @@ void Engine::follow_turn() {
   const std::optional<Travel::Turn> turn = travel_.take_turn();
   if (!turn) return;
   guide_.acted(wall());
+  guide_.forget_failovers();
   answer(jobs_.end_all(turn->because));
   publisher_.follow(*turn, travel_.branch());
 }
@@ -363,7 +330,7 @@ void Engine::catch_up() {
   const Clock::time_point now = wall();
   if (travel_.in_past()) return travel_.follow_live(now);
   if (!travel_.has_cluster() || pace_.paused() || runs_ahead() || pace_.behind()) return;
-  travel_.follow_clock(now);
+  follow_clock(now);
   publisher_.touch();
 }
 
@@ -376,11 +343,13 @@ void Engine::arrive() {
 
 void Engine::run_jobs(Clock::time_point deadline) {
   publisher_.touch();
+  guide_.end_beats();
   while (jobs_.any()) {
     const std::optional<Jobs::Finished> done = jobs_.run(travel_, deadline);
     if (!done) return;
     answer({*done});
     if (done->noticed) guide_.stepped(*done->noticed, travel_.shown().now());
+    if (done->id != 0 && guide_.shows_way()) pass_way();
   }
   travel_.anchor();
 }
@@ -406,9 +375,13 @@ void Engine::follow_guide(Clock::time_point now) {
   if (pace_.halted()) guide_.halted();
   if (pace_.paused() || !travel_.has_cluster()) return;
   pace_.halt_at.reset();
-  if (!guide_.active() || !aside_.looks_ahead() || travel_.clients() || travel_.in_past() || pace_.back()) return pace_.guide({}, now, travel_.shown().now());
+  if (!plays_beats()) guide_.end_beats();
+  if (!guide_.active() || !aside_.looks_ahead() || travel_.clients() || travel_.in_past() || pace_.back())
+    return pace_.guide(guide_.in_beat({}, now), now, travel_.shown().now());
+  if (const auto* wait = guide_.way().wait(); wait != nullptr && wait->is_endless && is_way_unsettled() && travel_.shown().now() >= *wait->until)
+    return revise_way(guide_.way());
   const Guide::Advice advice = guide_.advise({travel_.shown().now(), watched_ ? pace_.stop_at : std::nullopt, pace_.speed(), aside_.future_of(travel_), now});
-  pace_.guide(advice.how, now, travel_.shown().now());
+  pace_.guide(guide_.in_beat(advice.how, now), now, travel_.shown().now());
   pace_.halt_at = advice.halt;
   if (advice.ends) pace_.pause();
 }
@@ -437,7 +410,7 @@ void Engine::run_what_is_due(Clock::time_point now) {
   } else if (runs_ahead()) {
     run_jobs(now + kSlice);
   } else if (!pace_.paused() && travel_.has_cluster()) {
-    travel_.follow_clock(now);
+    follow_clock(now);
     tell_passed(now);
     follow_guide(now);
     publisher_.touch();

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "core/analysis/record_way.h"
 #include "core/engine/aside.h"
 #include "core/engine/guide.h"
 #include "core/engine/jobs.h"
@@ -61,8 +62,13 @@ class Engine {
   void step();
   void go_to_before(Time when);
   void skip_to(Time when);
+  void stop_following();
   void set_speed(double factor);
-  void set_stops(bool on);
+  void set_stops(bool on) {
+    guide_.set_stops(on);
+    publisher_.touch();
+  }
+  void set_beats(bool on) { beats_ = on; }
   void set_pacing(api::Pacing pacing) { guide_.set_pacing(pacing); }
   void set_detail(std::vector<TopicPartition> partitions) { publisher_.set_detail(std::move(partitions)); }
   void look_first(BrokerId broker, std::string rack) { aside_.look_first(broker, std::move(rack)); }
@@ -76,7 +82,7 @@ class Engine {
   void go_live();
   void undo();
   void redo();
-  void start_over(api::CommandId id);
+  void start_over(api::CommandId id, std::int32_t controllers = 0);
   void switch_branch(BranchId branch);
   void compare_with(BranchId branch);
   void rename_branch(BranchId branch, std::string name);
@@ -88,7 +94,8 @@ class Engine {
   void open_session(api::CommandId id, const std::string& path, bool rerun = false);
   /// The same two in steps, for an owner that reads and writes on another thread. A first step that refuses has answered the command.
   std::optional<scenario::SessionContents> begin_saving(api::CommandId id);
-  void end_saving(api::CommandId id, const Status& saved) { say(id, "save session", saved); }
+  /// `omitted` is what scenario::cut_at_history_limit() has returned. It becomes the result's warning.
+  void end_saving(api::CommandId id, const Status& saved, const Text& omitted = {});
   bool begin_opening(api::CommandId id);
   void end_opening(api::CommandId id, Result<scenario::OpenedSession> opened, bool rerun);
   /// What was read aside; `open`: it takes the place of what is there.
@@ -113,7 +120,10 @@ class Engine {
   /// Ports are open: Advance and Settle keep pace with the clock, as the clients do.
   void set_paced(bool on) { paced_ = on; }
   /// Real clients are connected: what is due is run when it is due, not at the next tick.
-  void set_precise(bool on) { travel_.set_clients(on); }
+  void set_precise(bool on) {
+    travel_.set_clients(on);
+    if (on) stop_following();
+  }
   /// The ports, for the next picture.
   void set_listeners(std::vector<api::ListenerView> listeners) { publisher_.set_listeners(std::move(listeners)); }
   /// The cluster that goes on, whatever is shown; null if there is none.
@@ -138,7 +148,7 @@ class Engine {
   void take_over(scenario::Session session, std::optional<history::Timeline> timeline);
   /// The same for Start over and its Undo: time goes on as before, and Undo and Redo keep their lists.
   void switch_run(scenario::Session session, std::optional<history::Timeline> timeline, UndoState state);
-  Status start_fresh_run();
+  Status start_fresh_run(std::int32_t controllers);
   /// Of a run that a person has acted in, where another is to take its place; empty: there is nothing to keep.
   std::optional<scenario::SessionContents> what_is_left();
   void keep(std::optional<scenario::SessionContents> left);
@@ -151,6 +161,22 @@ class Engine {
   bool runs_ahead() const { return jobs_.any() && !keeps_pace(); }
   void run_jobs(Clock::time_point deadline);
   void follow_guide(Clock::time_point now);
+  // The steps of a followed record are in following.cpp.
+  void go_along(Guide::Way way);
+  /// Finds the remaining steps again, and goes on with them.
+  void revise_way(Guide::Way way);
+  /// The user follows a record whose fate an action could still change.
+  bool is_way_unsettled() const;
+  void step_along_way();
+  void step_back_along_way();
+  /// A command has let time pass.
+  void pass_way();
+  // The beats of a failover are in beats.cpp.
+  bool plays_beats() const;
+  /// Tells the guide of the events from `first` on, and returns whether a beat begins at the moment of `world`.
+  bool begins_beat(const World& world, EventSeq first);
+  /// Travel::follow_clock, which stops at the moment at which a beat begins.
+  void follow_clock(Clock::time_point now);
   void tell_passed(Clock::time_point now);
   /// Pauses a window's run while it can still be saved. Without a window nobody could resume it, so that run ends with bad_alloc.
   void guard_memory();
@@ -161,7 +187,7 @@ class Engine {
   /// Whose command it is: a person's, for whom time goes on as it does; or a line of a scenario, which takes exactly its own time, at once or
   /// by the clock.
   enum class As : std::uint8_t { asked, scenario, watched };
-  void carry_out(api::CommandId id, const Command& command, As as);
+  void carry_out(api::CommandId id, const Command& command, As as, bool is_click = false);
   /// Runs a terminal line up to its next wait, whose answer calls this again.
   scenario::Answer replace_cluster(const Command& command);
   void resume_terminal(api::CommandId id, std::string text);
@@ -169,7 +195,7 @@ class Engine {
   void aim_watched();
   void follow_watched();
   void end_watched(const Text& because);
-  scenario::Answer act(const std::function<scenario::Answer()>& do_it);
+  scenario::Answer act(const std::function<scenario::Answer()>& do_it, As as = As::asked);
   void begin_rerun(api::CommandId id, std::string text, const std::function<Result<Rerun>()>& plan);
   void end_rerun(EndedRerun ended);
   void drop_rerun(const Text& because);
@@ -184,6 +210,7 @@ class Engine {
   Jobs jobs_;
   Aside aside_;
   Guide guide_;
+  std::optional<history::RecordWay> record_way_;
   std::optional<history::Digest> passed_;  // what happened lately in the cluster that is shown, in the words of what comes
   std::uint64_t passed_view_ = 0;
   Publisher publisher_;
@@ -205,6 +232,7 @@ class Engine {
   std::function<bool()> ends_;
   std::string left_path_;
   bool paced_ = false;
+  bool beats_ = false;
 };
 
 }  // namespace hw::engine

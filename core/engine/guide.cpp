@@ -8,9 +8,6 @@
 namespace hw::engine {
 namespace {
 
-// Who comes a little too soon waits; who comes late would be waited for.
-constexpr double kSooner = 1.1;
-
 double seconds(std::chrono::milliseconds span) { return std::chrono::duration<double>(span).count(); }
 
 }  // namespace
@@ -18,15 +15,7 @@ double seconds(std::chrono::milliseconds span) { return std::chrono::duration<do
 void Guide::set_stops(bool on) {
   stops_ = on;
   before_.reset();
-  if (!on && way_.empty()) caption_.reset();
-}
-
-void Guide::show(std::vector<history::Caption> way, bool stands, Clock::time_point now) {
-  acted(now);
-  way_ = std::move(way);
-  step_ = 0;
-  move_on_ = now;
-  stands_ = stands;
+  if (!on && !shows_way()) caption_.reset();
 }
 
 void Guide::acted(Clock::time_point now) {
@@ -39,7 +28,8 @@ void Guide::acted(Clock::time_point now) {
   slow_until_ = {};
   unknown_since_.reset();
   hurries_ = false;
-  way_.clear();
+  way_ = {};
+  end_beats();
   calm_until_ = now + kCalm;
 }
 
@@ -62,6 +52,7 @@ void Guide::let_pass(const history::Coming& what) {
 
 void Guide::resumed(Clock::time_point now) {
   calm_until_ = now + kCalm;
+  way_.by_hand = false;
   if (!caption_ || !caption_->waits) return;
   let_pass(caption_->what);
   slow_until_ = caption_->what.at + kAfter;
@@ -91,7 +82,7 @@ void Guide::stepped(const history::Coming& what, Time shown) {
 }
 
 bool Guide::look(Time shown, Clock::time_point now) {
-  if (!caption_ || !way_.empty()) return false;
+  if (!caption_ || shows_way()) return false;
   if (stepped_to_) {
     if (shown == *stepped_to_) return false;
     caption_.reset();
@@ -111,36 +102,8 @@ bool Guide::look(Time shown, Clock::time_point now) {
 }
 
 Guide::Advice Guide::advise(const Seen& seen) {
-  if (!way_.empty()) return follow_way(seen);
+  if (shows_way()) return follow_way(seen);
   return stops_ && pacing_ != api::Pacing::scripted ? watch_out(seen) : Advice{};
-}
-
-// --- one record's way -----------------------------------------------------------------------------------------------------
-
-/// Time comes to a step in about kMove, and waits there until it is read.
-Guide::Advice Guide::follow_way(const Seen& seen) {
-  const Advice waits{{0.0, std::nullopt}, std::nullopt, false};
-  const bool over = step_ >= way_.size();
-  if (seen.now < move_on_) {
-    const Duration left = over ? Duration{} : way_[step_].what.at - seen.shown;
-    const double real = std::chrono::duration<double>(move_on_ - seen.now).count();
-    if (left.us <= 0 || real > seconds(kMove)) return waits;
-    const double tempo = std::max(kSooner * left.seconds() / real, 1e-5);
-    // A script has chosen the speed of its wait, so a record that is held up does not hurry it.
-    return {{seen.awaited ? std::min(tempo, seen.speed) : tempo, way_[step_].what.at}, std::nullopt, false};
-  }
-  if (over) {
-    way_.clear();
-    gone_at_ = seen.now;
-    return {{}, std::nullopt, std::exchange(stands_, false) && !seen.awaited};
-  }
-  if (seen.shown < way_[step_].what.at) {
-    move_on_ = seen.now + kMove;
-  } else {
-    caption_ = std::make_shared<const history::Caption>(way_[step_++]);
-    move_on_ = seen.now + (step_ == way_.size() ? kReadLast : kRead + kMove);
-  }
-  return waits;
 }
 
 // --- what matters ---------------------------------------------------------------------------------------------------------

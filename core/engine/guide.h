@@ -1,5 +1,6 @@
 // How fast time should go so that nobody misses what matters: it stands still just before it, lets it pass slowly, and hurries through long
-// waits. And one record's way, step by step. A value; knows no cluster, and no clock but the times it is given.
+// waits. And one record's way, step by step (following.cpp), and a failover in beats (beats.cpp). A value; knows no cluster, and no clock but the
+// times it is given.
 #pragma once
 
 #include <memory>
@@ -17,9 +18,26 @@ class Guide {
   /// Stands still before what matters, from now on or no longer.
   void set_stops(bool on);
   bool stops() const { return stops_; }
-  void set_pacing(api::Pacing pacing) { pacing_ = pacing; }
-  /// Shows these, rising by time, one after the other. `stands`: time stood before, and stands again after the last one.
-  void show(std::vector<history::Caption> way, bool stands, Clock::time_point now);
+  /// A lesson calls this at each step, so each step may have its beats.
+  void set_pacing(api::Pacing pacing) {
+    pacing_ = pacing;
+    forget_failovers();
+  }
+  /// The steps of one record, and how far they were shown.
+  struct Way {
+    std::vector<history::Caption> steps;
+    std::size_t next = 0;
+    bool is_scripted = false;
+    bool by_hand = false;  // Time pauses at each step.
+    bool stood = false;    // Time was paused before, and pauses again after the last step.
+    Clock::time_point shown_at, read_until;
+    std::optional<Clock::time_point> arrives;  // At the next step.
+    /// The step that is shown, if it is a wait.
+    const history::Caption* wait() const { return next > 0 && steps[next - 1].until ? &steps[next - 1] : nullptr; }
+  };
+  /// Moves on to the next step of `way` at once.
+  void show(Way way, Clock::time_point now);
+  const Way& way() const { return way_; }
 
   /// Somebody did something, or went to another moment: what was said is void.
   void acted(Clock::time_point now);
@@ -31,15 +49,13 @@ class Guide {
   void happened(const history::Coming& what, Clock::time_point now);
   /// Somebody went one step on, to that moment: what it was is said for as long as time stands there.
   void stepped(const history::Coming& what, Time shown);
-  /// To the next step of a record's way, at once.
-  void hurry(Clock::time_point now) { move_on_ = now; }
   /// What was said goes when its time is over. True: it is another one, or none, than before.
   bool look(Time shown, Clock::time_point now);
 
   /// What stands on the picture; null: nothing.
   const std::shared_ptr<const history::Caption>& caption() const { return caption_; }
   bool active() const { return stops_ || shows_way(); }
-  bool shows_way() const { return !way_.empty(); }
+  bool shows_way() const { return !way_.steps.empty(); }
 
   struct Seen {
     Time shown;
@@ -52,9 +68,27 @@ class Guide {
   struct Advice {
     Pace::Guidance how;
     std::optional<Time> halt;     // it stands still there
-    bool ends = false;            // and here, at once: a record's way is over, and time stood before
+    bool ends = false;            // and here, at once: at a step of a record's way, or at its end
   };
   Advice advise(const Seen& seen);
+
+  /// The broker to which a producer still sends the records of a partition that has a new leader.
+  struct OutdatedRoute {
+    ProducerIndex producer;
+    TopicPartition partition;
+    BrokerId broker;
+  };
+  /// Lost leaders were replaced at `at`. Returns whether the beats begin, which they do only for the first failover of a series.
+  bool failed_over(std::vector<OutdatedRoute> routes, Time at, Clock::time_point now);
+  /// The next beat begins when one of these changes. It is empty if no beat is left.
+  const std::vector<OutdatedRoute>& outdated_routes(Time shown);
+  /// A producer has learned of a new leader.
+  void rerouted(Clock::time_point now);
+  /// `how`, but no faster than the present beat.
+  Pace::Guidance in_beat(Pace::Guidance how, Clock::time_point now) const;
+  void end_beats() { beats_ = {}; }
+  /// The next failover is the first of its series.
+  void forget_failovers() { series_until_ = {}; }
 
   /// Slow motion; it lasts so long after what was let happen.
   static constexpr double kSlow = 0.01;
@@ -70,7 +104,7 @@ class Guide {
   /// So long time waits until it is known what comes. Of a very large cluster that is not known soon enough.
   static constexpr std::chrono::milliseconds kPatience{300};
   /// Of a record's way: from one step to the next, at a step, and at the last one.
-  static constexpr std::chrono::milliseconds kMove{900}, kRead{800}, kReadLast{3000};
+  static constexpr std::chrono::milliseconds kMove{900}, kRead{1100}, kReadLast{3000};
   /// What has happened is said for so long.
   static constexpr std::chrono::milliseconds kSaid{6000};
 
@@ -96,10 +130,15 @@ class Guide {
   std::optional<Clock::time_point> unknown_since_;
   bool hurries_ = false;
 
-  std::vector<history::Caption> way_;
-  std::size_t step_ = 0;                          // shown next
-  Clock::time_point move_on_;                     // from the step shown
-  bool stands_ = false;
+  Way way_;
+
+  struct Beats {
+    Clock::time_point waits_until, slow_until;
+    std::vector<OutdatedRoute> routes;
+    Time routes_until;
+  };
+  Beats beats_;
+  Clock::time_point series_until_;                // A failover before then belongs to the same series as the last one.
 };
 
 }  // namespace hw::engine

@@ -95,7 +95,7 @@ void Publisher::publish(Travel& travel, const Pace& pace, Clock::time_point now)
   look_at(travel);
   dirty_ = false;
   last_built_ = now;
-  api::Pace told{pace.speed(), pace.achieved(), pace.paused(), travel.cluster_number(), listeners_, nullptr};
+  api::Pace told{pace.speed(), pace.achieved(), pace.paused(), travel.cluster_number(), listeners_, nullptr, travel.fast_until()};
   if (!travel.has_cluster()) {
     auto empty = std::make_shared<api::Snapshot>();
     empty->speed = told.speed;

@@ -9,11 +9,11 @@ std::optional<Clock::time_point> Remedier::work() {
     search_.reset();
     if (!way) return std::nullopt;
     Cluster start = *way->from;
-    if (history::follow(start, *way, [] { return false; }) == way->to) search_.emplace(start);
+    if (history::follow(start, *way, [] { return false; }) == way->to) search_ = scenario::cluster_fix_finder(start);
   }
   if (!search_) return std::nullopt;
   if (search_->work(kSlice)) return Clock::time_point::min();
-  auto found = search_->all_well() ? nullptr : std::make_shared<const history::Remedies>(search_->known());
+  history::RemediesRef found = scenario::remedies_of(*search_);
   search_.reset();
   // The same again is no news.
   const history::RemediesRef before = told();

@@ -20,7 +20,7 @@ class Remedier final : public Desk<history::Way, history::RemediesRef> {
   std::optional<Clock::time_point> work() override;
   void fail(const Text&) override { search_.reset(); }
 
-  std::optional<scenario::RemedySearch> search_;  // of the thread that works
+  std::optional<scenario::FixFinder> search_;  // of the thread that works
 };
 
 }  // namespace hw::engine

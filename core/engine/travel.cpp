@@ -14,6 +14,7 @@ Travel::Travel(scenario::Session& session, Pace& pace, Options options) : sessio
 void Travel::begin() {
   ++cluster_;
   acts_ = opened_writes_ = 0;
+  fast_until_ = Time{INT64_MIN / 2};
   pace_.stop_at.reset();
   enough_ = nullptr;
   past_.reset();
@@ -136,9 +137,15 @@ void Travel::set_clients(bool on) {
   clients_ = on;
 }
 
-bool Travel::run_live(Time target, Clock::time_point deadline) {
+EventSeq Travel::next_event() const {
+  return has_cluster() ? EventSeq{shown().world().first_event + std::ssize(shown().world().events)} : EventSeq{1};
+}
+
+bool Travel::run_live(Time target, Clock::time_point deadline, const Watcher& watcher) {
   Cluster& cluster = session_.cluster();
   std::int64_t looked = cluster.world().steps;
+  const Pace& pace = past_ ? past_->live : pace_;
+  const bool is_fast = target > cluster.now() && (pace.paused() || pace.speed() > 1 || target > pace.due(wall()));
   bool there = true, enough = false;
   while (there && !enough && cluster.world().timers.next_time() <= target) {
     const bool looks = cluster.world().steps - looked >= kStepsBetweenLooks;
@@ -146,13 +153,17 @@ bool Travel::run_live(Time target, Clock::time_point deadline) {
     if (looks && wall() >= deadline) {
       there = false;
     } else {
+      const EventSeq first = watcher ? next_event() : EventSeq{0};
       cluster.next_moment();
       if (timeline_) gauges_.look(*timeline_, cluster.world());
       record_story();
       enough = enough_ && enough_(cluster);
+      there = enough || !watcher || !watcher(cluster.world(), first);
     }
   }
   if (there && !enough && target > cluster.now()) cluster.advance_to(target);
+  // Undo can take the cluster back to before that moment.
+  if (is_fast || fast_until_ > cluster.now()) fast_until_ = cluster.now();
   if (enough) {
     enough_ = nullptr;
     pace_.pause();
@@ -164,19 +175,21 @@ bool Travel::run_live(Time target, Clock::time_point deadline) {
 }
 
 /// `before_inputs`: what was done at `target` itself is left for later.
-bool Travel::run_until(Time target, Clock::time_point deadline, bool before_inputs) {
-  if (!past_) return run_live(target, deadline);
+bool Travel::run_until(Time target, Clock::time_point deadline, bool before_inputs, const Watcher& watcher) {
+  if (!past_) return run_live(target, deadline, watcher);
   int steps = 0;
   history::Replay& replay = past_->replay;
   while (replay.next_time() <= target) {
     if (before_inputs && replay.next_time() == target && replay.next_is_input()) break;
     if (++steps % kStepsBetweenLooks == 0 && wall() >= deadline) return false;
+    const EventSeq first = next_event();
     replay.next_moment();
+    if (watcher && watcher(replay.cluster().world(), first)) return false;
   }
   replay.move_clock(target);
   if (!past_is_over()) return true;
   leave_past();
-  return run_live(target, deadline);
+  return run_live(target, deadline, watcher);
 }
 
 bool Travel::step() {
@@ -200,7 +213,7 @@ void Travel::moved() {
   if (timeline_ && !past_) timeline_->moved(session_.cluster());
 }
 
-void Travel::follow_clock(Clock::time_point now) {
+void Travel::follow_clock(Clock::time_point now, const Watcher& watcher) {
   if (!has_cluster()) return;
   const Time target = pace_.due(now);
   if (pace_.back()) {
@@ -213,7 +226,8 @@ void Travel::follow_clock(Clock::time_point now) {
     return move_to(std::max(target, begin));
   }
   const std::optional<Time> stop = pace_.next_stop(target);
-  if (!run_until(stop ? std::max(*stop, shown().now()) : target, wall() + kSlice, stop.has_value())) return pace_.slip(now, shown().now());
+  if (!run_until(stop ? std::max(*stop, shown().now()) : target, wall() + kSlice, stop.has_value(), watcher))
+    return pace_.slip(now, shown().now());
   pace_.kept_up();
   if (stop) pace_.stop(*stop);
 }

@@ -77,15 +77,22 @@ class Travel {
   /// Real clients are connected: their cluster goes on whatever is shown, and nobody takes it from them.
   void set_clients(bool on);
   bool clients() const { return clients_; }
+  /// Called after each moment, with the number of that moment's first event. If it returns true, time goes no further in this turn.
+  using Watcher = std::function<bool(const World&, EventSeq first)>;
   /// Brings what is shown to where its pace says that it should be, for about a slice.
-  void follow_clock(Clock::time_point now);
+  void follow_clock(Clock::time_point now, const Watcher& watcher = {});
+  /// The number that the next event of the cluster shown will have.
+  EventSeq next_event() const;
   /// The same for the cluster of real clients while a window looks at its past.
   void follow_live(Clock::time_point now);
   /// When the cluster that goes on comes to that moment.
   Clock::time_point real_time_of(Time moment, Clock::time_point now) const { return (past_ ? past_->live : pace_).real_time_of(moment, now); }
+  /// See api::Pace::fast_until.
+  Time fast_until() const { return fast_until_; }
   bool live_paused() const { return past_ ? past_->live.paused() : pace_.paused(); }
-  /// Runs what is shown; where the recorded past ends, the cluster that goes on takes over. False: `deadline` came first.
-  bool run_until(Time target, Clock::time_point deadline, bool before_inputs = false);
+  /// Runs what is shown; where the recorded past ends, the cluster that goes on takes over. False: `deadline` came first,
+  /// or `watcher` ended the turn.
+  bool run_until(Time target, Clock::time_point deadline, bool before_inputs = false, const Watcher& watcher = {});
   /// Runs the next moment of what is shown at which there is something.
   bool step();
   /// Time stands still after the first moment of the cluster that goes on with which this holds. None: it runs on.
@@ -151,7 +158,7 @@ class Travel {
   };
 
   static history::Place place_of(const Goal& goal);
-  bool run_live(Time target, Clock::time_point deadline);
+  bool run_live(Time target, Clock::time_point deadline, const Watcher& watcher = {});
   bool can_travel();
   void enter_past(Time moment);
   void leave_past();
@@ -179,6 +186,7 @@ class Travel {
   std::int64_t acts_ = 0;
   std::int64_t opened_writes_ = 0;  // Those that the timeline had when it was opened.
   bool clients_ = false;
+  Time fast_until_{INT64_MIN / 2};
   std::optional<history::Timeline> timeline_;
   std::optional<Past> past_;
   Beside beside_;

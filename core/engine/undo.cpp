@@ -64,6 +64,7 @@ void Travel::redo(const UndoneAction& action) {
 
 void Engine::undo() {
   arrive();
+  stop_following();
   if (travel_.clients()) return;
   if (travel_.undo()) return follow_turn();
   if (travel_.undo_state().replaced_runs.empty()) return;
@@ -72,7 +73,7 @@ void Engine::undo() {
   UndoState state = std::move(travel_.undo_state());
   ReplacedRun run = std::move(state.replaced_runs.back());
   state.replaced_runs.pop_back();
-  state.undone.emplace_back();
+  state.undone.push_back({.controllers = run.controllers});
   switch_run(std::move(run.session), std::move(run.timeline), std::move(state));
   travel_.undo_state().setup_inputs = run.setup_inputs;
 }
@@ -85,30 +86,31 @@ void Engine::redo() {
   undone.pop_back();
   if (action.commands.empty()) {
     travel_.go_live();
-    if (const Status started = start_fresh_run(); !started) say(0, api::kStartOver, started);
+    if (const Status started = start_fresh_run(action.controllers); !started) say(0, api::kStartOver, started);
     return;
   }
   travel_.redo(action);
   follow_turn();
 }
 
-void Engine::start_over(api::CommandId id) {
+void Engine::start_over(api::CommandId id, std::int32_t controllers) {
   arrive();
-  const Status started = start_fresh_run();
+  stop_following();
+  const Status started = start_fresh_run(controllers);
   if (started) travel_.undo_state().undone.clear();
   say(id, api::kStartOver, started);
 }
 
-Status Engine::start_fresh_run() {
+Status Engine::start_fresh_run(std::int32_t controllers) {
   std::optional<history::Timeline>& timeline = travel_.timeline();
   if (!timeline) return refused("timeline.error.not_recorded"_msg);
   if (travel_.clients()) return refused("session.error.real_clients_connected"_msg);
   timeline->moved(session_.cluster());
-  Result<scenario::Session> fresh = scenario::fresh_start(travel_.shown().world(), *timeline, session_.made_by());
+  Result<scenario::Session> fresh = scenario::fresh_start(travel_.shown().world(), *timeline, session_.made_by(), controllers);
   if (!fresh) return fresh.error();
   UndoState state = std::move(travel_.undo_state());
   if (state.replaced_runs.size() == kReplacedRunsMax) state.replaced_runs.erase(state.replaced_runs.begin());
-  state.replaced_runs.push_back({session_, *timeline, state.setup_inputs});
+  state.replaced_runs.push_back({session_, *timeline, state.setup_inputs, controllers});
   switch_run(std::move(fresh.value()), std::nullopt, std::move(state));
   return Done{};
 }

@@ -13,6 +13,8 @@ struct UndoneAction {
   Time at;
   /// Empty for Start over.
   std::vector<Command> commands;
+  /// The quorum that Start over was asked for.
+  std::int32_t controllers = 0;
 };
 
 /// A run that Start over has replaced.
@@ -20,6 +22,7 @@ struct ReplacedRun {
   scenario::Session session;
   history::Timeline timeline;
   std::int64_t setup_inputs = 0;
+  std::int32_t controllers = 0;
 };
 
 struct UndoState {

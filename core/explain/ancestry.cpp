@@ -26,8 +26,11 @@ Ancestry ancestry_of(std::vector<EventSeq> events, const FindEvent& find, Follow
       break;
     }
     if (out.events.size() == kAncestryMax) {
-      out.omission = {
-          .role = history::WhyRole::rule, .at = event->time, .text = "why.causes_omitted"_msg, .args = {std::to_string(next.v)}};
+      out.omission = {.role = history::WhyRole::rule,
+                      .at = event->time,
+                      .text = "why.causes_omitted"_msg,
+                      .args = {std::to_string(next.v)},
+                      .finding = history::Finding::gap};
       break;
     }
     out.events.push_back(event);

@@ -4,36 +4,39 @@
 
 #include <array>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
+#include <variant>
 #include <vector>
 
 #include "core/api/client_wait.h"
 #include "core/explain/client_cost.h"
+#include "core/explain/recent_events.h"
 
 namespace hw::explain {
 
-/// In the order of priority. The comments name the fields of Claim that a kind uses, besides `causes` and `event`.
+/// In the order of priority. A comment names the kind's facts in brackets, and the lists of Claim that it uses.
 enum class ClaimKind : std::uint8_t {
-  /// `clients` are stalled on `partitions`, for up to `duration`. A single client has the share `count` of `total`, and `obstacle`.
+  /// [Stall] `clients` are stalled on `partitions`.
   stalled,
-  /// No running member of a group owns `partitions`. The share is `count` of `total`.
+  /// [Share] No running member of a group owns `partitions`.
   unowned,
-  /// `count` records that producers took as written are gone from `partitions`. `total` is set if the run has lost more.
+  /// [Records] Records that producers took as written are gone from `partitions`.
   lost,
-  /// Each of `brokers` has truncated up to `count` records of `partitions`.
+  /// [Truncation] `brokers` have truncated their logs of `partitions`.
   truncated,
-  /// `count` records of `clients` have failed during their present stalls. `total` is set if more have failed in the run.
+  /// [Records] Records of `clients` have failed during their present stalls.
   failed,
   /// `clients` still use `brokers`, which no longer lead `partitions`.
   old_leader,
-  /// The producer in `clients` has just received the error in `names`.
+  /// [Error] The producer in `clients` has just received it.
   error,
-  /// The producer in `clients` waits `duration` for acknowledgements.
+  /// [Latency] The producer in `clients` waits for acknowledgements.
   slow_writes,
-  /// The consumer in `clients` reads records that are up to `duration` old.
+  /// [Latency] The consumer in `clients` reads records up to that long after their leader appended them.
   late_reads,
-  /// The lag of the group in `names` grows.
+  /// [Group] Its lag grows.
   growing_lag,
   /// The user has just acted. It has no words but its causes.
   new_action,
@@ -48,33 +51,41 @@ enum class ClaimKind : std::uint8_t {
   awaited_brokers,
   /// No replica of `partitions` can be elected without an unclean election.
   none_eligible,
-  /// A consumer's fault has caused `count` rebalances.
+  /// [Rebalances] A consumer's fault has caused them.
   rebalance_storm,
   /// `event` reports a failed log directory, or trouble of a client.
   incident,
-  /// A rolling restart has done `count` of `total` brokers, and is at `brokers`.
+  /// [Moves] A rebalance has ended.
+  moved_partitions,
+  /// [Keys] Partitions were added to the topic of a producer that repeats its keys.
+  moved_keys,
+  /// [Progress] A rolling restart is at `brokers`.
   rolling_restart,
-  /// A balancing has moved `count` of `total` partitions.
+  /// [Progress] It counts partitions.
   balancing,
   /// The last known leader of `partitions` was elected.
   last_known_leader,
   /// The leaders of `partitions` were elected uncleanly.
   unclean_elections,
+  /// `brokers` still act as the leaders of `partitions`.
+  stale_leaders,
   /// The records that `partitions` lost were not sent with acks=all.
   lost_without_acks_all,
+  /// [Flapping] The ISRs of `partitions` shrink and expand again and again. `brokers` has their common factor, if there is one.
+  flapping,
   /// The high watermarks of `partitions` wait for `brokers`.
   commits_wait,
-  /// `count` acknowledged records exist on only one of `brokers`.
+  /// [Records] Acknowledged records exist on only one of `brokers`.
   sole_copies,
-  /// These three have `partitions`. The last two also have `brokers`, and `count` replicas.
+  /// It has `partitions`.
   new_leaders,
+  /// [Replicas] These two have `partitions` and `brokers`.
   left_isr,
   joined_isr,
   /// `event` reports the election of a controller.
   new_controller,
-  /// `brokers` still act as the leaders of `partitions`.
-  stale_leaders,
-  /// Only the controllers in the racks in `names` reach a majority.
+
+  /// [Racks] Only their controllers reach a majority.
   quorum_side,
   /// `event` reports that retention or compaction removed records.
   log_cleanup,
@@ -86,21 +97,21 @@ enum class ClaimKind : std::uint8_t {
   reassignment_waits,
   /// `brokers` lag beyond the limit, and stay in the ISRs of `partitions` because they lack no record.
   caught_up_despite_lag,
-  /// As `slow_writes`, for a latency below one second.
+  /// [Latency] As `slow_writes`, below one second.
   higher_latency,
-  /// A stall of up to `duration` has ended. Unless everything stopped, the share is `count` of `total` partitions or clients.
+  /// [Stall] These two say that it has ended.
   writes_resumed,
   reads_resumed,
   /// No producer has stalled since the leaders began to move.
   uninterrupted,
-  /// `totals` are the losses and duplicates of the whole run.
+  /// [DeliveryTotals] They are of the whole run.
   totals,
-  /// Preferred leaders could be elected. If `count` is 1, they wait for the controller's periodic check.
+  /// [PreferredElection] It could be held.
   preferred_check,
   /// These two have `partitions`.
   under_replicated,
   unknown_state,
-  /// Every replica of the `total` user partitions is in sync. `count` internal partitions lack a replica.
+  /// [InSync] Every replica of the user's partitions is in sync.
   in_sync
 };
 
@@ -146,18 +157,22 @@ inline constexpr auto kClaimRows = std::to_array<ClaimRow>({
     {ClaimKind::none_eligible, "none_eligible", Place::line, Mood::notice},
     {ClaimKind::rebalance_storm, "rebalance_storm", Place::own_headline, Mood::alarm},
     {ClaimKind::incident, "incident", Place::headline, Mood::notice},
+    {ClaimKind::moved_partitions, "moved_partitions", Place::either, Mood::notice},
+    {ClaimKind::moved_keys, "moved_keys", Place::line, Mood::notice},
     {ClaimKind::rolling_restart, "rolling_restart", Place::own_headline, Mood::notice},
     {ClaimKind::balancing, "balancing", Place::own_headline, Mood::notice},
     {ClaimKind::last_known_leader, "last_known_leader", Place::line, Mood::notice},
     {ClaimKind::unclean_elections, "unclean_elections", Place::either, Mood::notice},
+    {ClaimKind::stale_leaders, "stale_leaders", Place::line, Mood::notice},
     {ClaimKind::lost_without_acks_all, "lost_without_acks_all", Place::line, Mood::notice},
+    {ClaimKind::flapping, "flapping", Place::either, Mood::notice},
     {ClaimKind::commits_wait, "commits_wait", Place::either, Mood::notice},
     {ClaimKind::sole_copies, "sole_copies", Place::line, Mood::notice},
     {ClaimKind::new_leaders, "new_leaders", Place::headline, Mood::notice},
     {ClaimKind::left_isr, "left_isr", Place::headline, Mood::notice},
     {ClaimKind::joined_isr, "joined_isr", Place::headline, Mood::notice},
     {ClaimKind::new_controller, "new_controller", Place::either, Mood::notice},
-    {ClaimKind::stale_leaders, "stale_leaders", Place::line, Mood::notice},
+
     {ClaimKind::quorum_side, "quorum_side", Place::either, Mood::notice},
     {ClaimKind::log_cleanup, "log_cleanup", Place::own_headline, Mood::calm},
     {ClaimKind::action, "action", Place::none, Mood::calm},
@@ -183,8 +198,86 @@ static_assert(
     }(),
     "each kind has its row");
 
+/// What only some kinds of claim know.
+namespace claim {
+
+struct Share {
+  enum class Of : std::uint8_t { partitions, producers, consumers };
+  std::int64_t part = 0;
+  std::int64_t whole = 0;
+  Of of = Of::partitions;
+};
+struct Stall {
+  Duration longest;
+  /// It is not set if everything stopped, or if no one share fits all its clients.
+  std::optional<Share> share;
+  /// Those of its clients that still work on some partitions.
+  std::vector<ClientIndex> partial;
+  /// The partitions on which a single producer's records wait, if those are more than the stalled ones. The gates show these.
+  std::optional<Share> waiting;
+  api::Obstacle obstacle;
+};
+struct Records {
+  std::int64_t records = 0;
+  /// It is set if the whole run has more of them.
+  std::optional<std::int64_t> in_run;
+};
+struct Truncation {
+  std::int64_t most_records = 0;
+};
+struct Error {
+  std::string name;
+};
+struct Latency {
+  Duration duration;
+  /// It is several times the delay of any follower, because requests wait for each other.
+  bool is_queued = false;
+};
+struct Group {
+  std::string id;
+  /// The only member that is too slow, or -1.
+  ConsumerIndex slow_member{-1};
+};
+struct Rebalances {
+  int count = 0;
+};
+struct Moves {
+  std::vector<OwnerChange> changes;
+  /// Without any change, no partition was left for this new member.
+  std::string idle_member;
+};
+struct Keys {
+  bool have_moved = false;
+};
+struct Progress {
+  std::int64_t done = 0;
+  std::int64_t total = 0;
+};
+struct Flapping {
+  int shrinks = 0;
+};
+struct Replicas {
+  std::int64_t count = 0;
+};
+struct Racks {
+  std::vector<std::string> names;
+};
+struct PreferredElection {
+  bool awaits_check = false;
+};
+struct InSync {
+  std::int64_t partitions = 0;
+  bool has_internal_trouble = false;
+};
+
+using Facts = std::variant<std::monostate, Share, Stall, Records, Truncation, Error, Latency, Group, Rebalances, Moves, Keys,
+                           Progress, Flapping, Replicas, Racks, PreferredElection, InSync, DeliveryTotals>;
+
+}  // namespace claim
+
 struct Claim {
   ClaimKind kind = ClaimKind::action;
+  claim::Facts facts;
   /// These four are sorted.
   std::vector<ClientIndex> clients;
   std::vector<TopicPartition> partitions;
@@ -193,15 +286,11 @@ struct Claim {
   std::vector<EventSeq> causes;
   /// The event that **Why?** explains, or 0.
   EventSeq event{0};
-  std::int64_t count = 0;
-  /// It is 0 if the claim has no share.
-  std::int64_t total = 0;
-  /// The share counts clients, and not partitions.
-  bool counts_clients = false;
-  Duration duration;
-  api::Obstacle obstacle;
-  std::vector<std::string> names;
-  DeliveryTotals totals;
+
+  template <class Fact>
+  const Fact& as() const {
+    return std::get<Fact>(facts);
+  }
 };
 
 using Claims = std::vector<Claim>;

@@ -1,5 +1,6 @@
 #include "core/explain/claim_causes.h"
 
+#include "core/api/snapshot_lookup.h"
 #include "core/api/source.h"
 #include "core/base/search.h"
 
@@ -15,6 +16,9 @@ bool is_repair(const Event& event) {
 
 bool is_setting(const Event& event) { return event.kind == EventKind::config_changed || event.kind == EventKind::topic_created; }
 
+// One failure has an event for each of thousands of partitions, and the caption is made several times per second.
+constexpr std::size_t kEventsBehindCaption = 5000;
+
 /// Whether both set the same fault or setting, so that only the later value applies.
 bool replaces(const Event& later, const Event& earlier) {
   if (later.seq <= earlier.seq || later.title != earlier.title || later.broker != earlier.broker) return false;
@@ -28,8 +32,22 @@ bool replaces(const Event& later, const Event& earlier) {
 
 }  // namespace
 
+bool is_harmful_action(const Event& event) {
+  return event.outside && !is_repair(event) &&
+         (is_fault(event) || event.kind == EventKind::broker_state || event.kind == EventKind::controller);
+}
+
+bool concerns(const Event& event, BrokerId broker) {
+  const auto* link = event.knows<fact::Link>();
+  return broker != kNoBroker &&
+         (event.broker == broker || (link != nullptr && (link->from == node(broker) || link->to == node(broker))));
+}
+
 ClaimEvidence::ClaimEvidence(const api::Snapshot& shown, const RecentEvents& events)
     : snapshot(shown), recent(events), chain(most_serious_chain(events)) {
+  const std::size_t end = recent.log.position_of(EventSeq{snapshot.events + 1});
+  for (std::size_t at = end - std::min(end, kEventsBehindCaption); at < end; ++at)
+    if (const Event& event = recent.log.at(at); event.outside && event.time > Time{}) actions_.push_back(&event);
   std::vector<EventSeq> present;
   const auto add = [&present](const std::vector<EventSeq>& causes) { present.insert(present.end(), causes.begin(), causes.end()); };
   const auto add_client = [&add](const auto& client) {
@@ -103,6 +121,62 @@ std::vector<EventSeq> ClaimEvidence::chain_roots() const {
   roots.reserve(chain.roots.size());
   for (const Event* root : chain.roots) roots.push_back(root->seq);
   return roots;
+}
+
+std::vector<EventSeq> ClaimEvidence::needed_for(const Event& change) const {
+  std::vector<EventSeq> events;
+  std::set<BrokerId> seen;
+  const std::size_t end = recent.log.position_of(change.seq);
+  for (std::size_t back = 1; back <= std::min(end, kEventsBehindCaption); ++back) {
+    const Event& event = recent.log.at(end - back);
+    if (event.partition != change.partition) continue;
+    const auto* cut = event.knows<fact::Cut>();
+    if (event.kind == EventKind::leader_none || (cut != nullptr && cut->power_loss && change.kind == EventKind::records_lost))
+      events.push_back(event.seq);
+    const auto* isr = event.knows<fact::Isr>();
+    if (isr == nullptr) continue;
+    for (const BrokerId id : isr->from)
+      if (!is_among(isr->to, id) && seen.insert(id).second) events.push_back(event.seq);
+    // What happened before the ISR was last whole has no part in it.
+    const api::PartitionView* partition = api::partition_in(snapshot, change.partition);
+    if (partition == nullptr || isr->from.size() >= partition->replicas.size()) break;
+    for (const BrokerId id : isr->to)
+      if (!is_among(isr->from, id)) seen.insert(id);
+  }
+  return roots_of(std::move(events));
+}
+
+std::vector<const Event*> ClaimEvidence::other_faults(const std::vector<EventSeq>& causes) const {
+  // Leaders stay where a fault has moved them until the controller's next check.
+  constexpr Duration kAfterEffects = secs(310);
+  std::vector<const Event*> others;
+  for (const Event* action : actions_) {
+    const auto is_same_click = [&](EventSeq cause) {
+      return find(cause) != nullptr && find(cause)->time == action->time && find(cause)->title == action->title;
+    };
+    const auto ended_it = [&](const Event* later) {
+      return later->seq > action->seq && snapshot.now - later->time > kAfterEffects && is_repair(*later) &&
+             later->kind == action->kind && (later->broker == action->broker || later->broker == kNoBroker);
+    };
+    if (is_harmful_action(*action) && none_of(causes, is_same_click) && none_of(actions_, ended_it)) others.push_back(action);
+  }
+  return others;
+}
+
+EventSeq ClaimEvidence::needed_min_isr() const {
+  EventSeq needed{0};
+  api::for_each_user_partition(snapshot, [&](const api::TopicView&, const api::PartitionView& partition) {
+    if (!partition.under_min_isr || partition.leader == kNoBroker) return;
+    const auto is_change = [&partition](const Event* action) {
+      return action->reason == EventReason::min_isr_changed &&
+             (action->partition.topic.v < 0 || action->partition.topic == partition.id.topic);
+    };
+    const auto first = std::ranges::find_if(actions_, is_change);
+    const auto* former = first == actions_.end() ? nullptr : (*first)->knows<fact::FormerMinIsr>();
+    if (former != nullptr && std::ssize(partition.isr) >= former->value.value_or(1))
+      needed = (*std::find_if(actions_.rbegin(), actions_.rend(), is_change))->seq;
+  });
+  return needed;
 }
 
 std::vector<NamedCause> ClaimEvidence::named(const std::vector<EventSeq>& causes) const {

@@ -29,6 +29,10 @@ struct NamedCause {
   bool is_current = false;
 };
 
+/// Whether the action or fault is about that broker, or about a link at it.
+bool concerns(const Event& event, BrokerId broker);
+bool is_harmful_action(const Event& event);
+
 /// What claims are made from. It refers to the snapshot and the events.
 class ClaimEvidence {
  public:
@@ -49,11 +53,20 @@ class ClaimEvidence {
   std::vector<EventSeq> chain_roots() const;
   /// The lags and other replication faults of a broker that began before that event and still hold.
   std::vector<EventSeq> faults_of(BrokerId broker, EventSeq before) const;
+  /// The first causes of what else an election or a loss needed: each replica that had left the ISR, or lost its records.
+  std::vector<EventSeq> needed_for(const Event& change) const;
+  /// The user's faults that are not among `causes`, and that hold or have ended too recently to be ruled out.
+  std::vector<const Event*> other_faults(const std::vector<EventSeq>& causes) const;
+  /// Oldest first. Those of the setup are left out.
+  const std::vector<const Event*>& actions() const { return actions_; }
+  /// The change of min ISR without which some partition would not be under it, or 0.
+  EventSeq needed_min_isr() const;
   /// Leaves out the faults that a later one has replaced, and the start of a broker whose failure is named.
   std::vector<NamedCause> named(const std::vector<EventSeq>& causes) const;
 
  private:
   std::set<EventSeq> holding_;
+  std::vector<const Event*> actions_;
 };
 
 }  // namespace hw::explain

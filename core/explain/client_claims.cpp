@@ -5,6 +5,7 @@
 #include "core/api/client_views.h"
 #include "core/api/snapshot_lookup.h"
 #include "core/base/search.h"
+#include "core/explain/partition_flow.h"
 
 namespace hw::explain {
 namespace {
@@ -27,31 +28,37 @@ void add_wait(Claim& claim, const api::WaitView& wait) {
   append(claim.causes, wait.obstacle.causes);
 }
 
-/// Sets the share to the claim's partitions among all partitions of their topics.
-void count_partitions(Claim& claim, const api::Snapshot& snapshot) {
+/// These partitions among all partitions of their topics.
+claim::Share share_of(const std::vector<TopicPartition>& partitions, const api::Snapshot& snapshot) {
   std::set<TopicIndex> topics;
-  for (const TopicPartition partition : claim.partitions) topics.insert(partition.topic);
-  claim.count = std::ssize(claim.partitions);
+  for (const TopicPartition partition : partitions) topics.insert(partition.topic);
+  claim::Share share{std::ssize(partitions)};
   for (const TopicIndex index : topics)
-    if (const api::TopicView* topic = api::topic_in(snapshot, index)) claim.total += std::ssize(topic->partitions);
+    if (const api::TopicView* topic = api::topic_in(snapshot, index)) share.whole += std::ssize(topic->partitions);
+  return share;
 }
 
 template <class Client>
 std::optional<Claim> stall_in_record(const api::Snapshot& snapshot, const Client& client) {
   if (!client.record || !client.wait || none_of(client.record->waits, is_own_stall)) return std::nullopt;
-  Claim claim{.kind = ClaimKind::stalled, .clients = {client.index}, .obstacle = client.wait->obstacle};
+  Claim claim{.kind = ClaimKind::stalled, .clients = {client.index}};
+  claim::Stall stall{.obstacle = client.wait->obstacle};
   bool as_a_whole = false;
   for (const api::WaitView& wait : client.record->waits) {
     if (!is_own_stall(wait)) continue;
     as_a_whole = as_a_whole || wait.partition.partition.v < 0;
-    claim.duration = std::max(claim.duration, snapshot.now - wait.since);
+    stall.longest = std::max(stall.longest, snapshot.now - wait.since);
     add_wait(claim, wait);
   }
   if (claim.causes.empty()) claim.causes = client.record->stall_causes;
   sort_unique(claim.partitions);
-  if (!as_a_whole) count_partitions(claim, snapshot);
-  if (claim.count >= claim.total && !client.wait->is_partial) claim.count = claim.total = 0;
-  if (claim.total == 0 && !client.wait->is_partial) claim.duration = snapshot.now - client.wait->stalled_since;
+  const claim::Share share = as_a_whole ? claim::Share{} : share_of(claim.partitions, snapshot);
+  if (share.whole > 0 && (share.part < share.whole || client.wait->is_partial)) stall.share = share;
+  if (!stall.share && !client.wait->is_partial) stall.longest = snapshot.now - client.wait->stalled_since;
+  // A client has no wait where it has no records, so only a record that got through shows that it still works.
+  const bool still_works = client.wait->is_partial || client.record->progressed_at > client.wait->stalled_since;
+  if (share.part < share.whole && still_works) stall.partial = claim.clients;
+  claim.facts = std::move(stall);
   return claim;
 }
 
@@ -81,16 +88,30 @@ void add_stalls(const ClaimEvidence& evidence, Claims& claims) {
       all = own;
       return;
     }
-    all->count = all->total = 0;
-    all->duration = std::max(all->duration, own->duration);
-    if (all->obstacle.reason != own->obstacle.reason) all->obstacle = {};
+    auto& stall = std::get<claim::Stall>(all->facts);
+    const auto& more = own->as<claim::Stall>();
+    if (own->partitions != all->partitions || !more.share) stall.share.reset();
+    append(stall.partial, more.partial);
+    stall.longest = std::max(stall.longest, more.longest);
+    if (stall.obstacle.reason != more.obstacle.reason) stall.obstacle = {};
     append(all->clients, own->clients);
     append(all->partitions, own->partitions);
     append(all->causes, own->causes);
   };
   for (const api::ProducerView& producer : evidence.snapshot.producers) add(producer.index);
   for (const api::ConsumerView& consumer : evidence.snapshot.consumers) add(consumer.index);
-  if (all) finish(std::move(*all), evidence, claims);
+  if (!all) return;
+  const api::ProducerView* producer =
+      all->clients.size() == 1 ? api::producer_in(evidence.snapshot, all->clients.front().producer) : nullptr;
+  if (auto& stall = std::get<claim::Stall>(all->facts); producer != nullptr && stall.share) {
+    const auto is_closed = [&](const api::WireView& wire) {
+      const api::PartitionView* partition = api::partition_in(evidence.snapshot, wire.partition);
+      return partition != nullptr && gate_of(evidence.snapshot, *partition, producer).is_closed;
+    };
+    if (const auto closed = count_if(producer->record->wires, is_closed); closed > stall.share->part)
+      stall.waiting = {closed, stall.share->whole};
+  }
+  finish(std::move(*all), evidence, claims);
 }
 
 bool uses_old_leader(const api::WaitView& wait, const api::Snapshot& snapshot) {
@@ -100,10 +121,25 @@ bool uses_old_leader(const api::WaitView& wait, const api::Snapshot& snapshot) {
   return partition != nullptr && obstacle.partition == wait.partition && partition->leader != obstacle.leader;
 }
 
+/// A running member reports the partitions of a killed one as its wait. Without such a member, their unread records show it.
+void add_partitions_of_dead_groups(Claim& unowned, const ClaimEvidence& evidence) {
+  const api::Snapshot& snapshot = evidence.snapshot;
+  for (const api::ConsumerView& dead : snapshot.consumers) {
+    const auto runs = [&dead](const api::ConsumerView& each) { return each.group == dead.group && each.running; };
+    if (dead.real || !dead.lingering || !dead.lingering->killed || any_of(snapshot.consumers, runs)) continue;
+    const std::size_t before = unowned.partitions.size();
+    for (const auto& [partition, reading] : readings_of(snapshot, dead.group))
+      if (reading.unread > 0) unowned.partitions.push_back(partition);
+    if (unowned.partitions.size() > before) unowned.causes.push_back(dead.lingering->event);
+  }
+}
+
 void add_details_of_waits(const ClaimEvidence& evidence, Claims& claims) {
   Claim unowned{ClaimKind::unowned};
   Claim failed{ClaimKind::failed};
   Claim old_leader{ClaimKind::old_leader};
+  std::int64_t failed_now = 0;
+  std::int64_t failed_in_run = 0;
   for_each_record(evidence.snapshot, [&](const auto& client) {
     for (const api::WaitView& wait : client.record->waits) {
       if (!wait.is_stall) continue;
@@ -111,7 +147,7 @@ void add_details_of_waits(const ClaimEvidence& evidence, Claims& claims) {
       if (wait.failed > 0) {
         add_wait(failed, wait);
         failed.clients.emplace_back(client.index);
-        failed.count += wait.failed;
+        failed_now += wait.failed;
       }
       if (!uses_old_leader(wait, evidence.snapshot)) continue;
       add_wait(old_leader, wait);
@@ -121,10 +157,11 @@ void add_details_of_waits(const ClaimEvidence& evidence, Claims& claims) {
   });
   // The cards count the failures of the whole run.
   for (const api::ProducerView& producer : evidence.snapshot.producers)
-    if (is_among(failed.clients, ClientIndex(producer.index))) failed.total += producer.ledger.failed;
-  if (failed.total <= failed.count) failed.total = 0;
+    if (is_among(failed.clients, ClientIndex(producer.index))) failed_in_run += producer.ledger.failed;
+  failed.facts = claim::Records{failed_now, failed_in_run > failed_now ? std::optional(failed_in_run) : std::nullopt};
+  add_partitions_of_dead_groups(unowned, evidence);
   sort_unique(unowned.partitions);
-  count_partitions(unowned, evidence.snapshot);
+  unowned.facts = share_of(unowned.partitions, evidence.snapshot);
   if (!unowned.partitions.empty()) finish(std::move(unowned), evidence, claims);
   if (!failed.clients.empty()) finish(std::move(failed), evidence, claims);
   if (!old_leader.clients.empty()) finish(std::move(old_leader), evidence, claims);
@@ -138,13 +175,20 @@ void add_error(const ClaimEvidence& evidence, Claims& claims) {
            (each.acked_at <= each.last_error_at || (each.wait && each.wait->is_stall));
   });
   if (producer == nullptr) return;
-  Claim claim{.kind = ClaimKind::error, .clients = {producer->index}, .names = {producer->last_error}};
+  Claim claim{.kind = ClaimKind::error, .facts = claim::Error{producer->last_error}, .clients = {producer->index}};
   if (producer->record) claim.causes = {producer->record->error_event};
   finish(std::move(claim), evidence, claims);
 }
 
+bool is_queued(const api::ProducerView& producer, Duration latency, const api::Snapshot& snapshot) {
+  Duration delay;
+  for (const auto& broker : snapshot.brokers) delay = std::max(delay, broker->lag);
+  return producer.acks == api::Acks::all && delay.us > 0 && latency > delay * 3 && snapshot.links.empty();
+}
+
 void add_slow_writes(const ClaimEvidence& evidence, Claims& claims) {
   Claim slowest;
+  Duration longest;
   for (const api::ProducerView& producer : evidence.snapshot.producers) {
     if (!producer.record || any_of(producer.record->waits, is_own_stall)) continue;
     Claim claim{.clients = {producer.index}, .causes = producer.record->latency_causes};
@@ -153,30 +197,36 @@ void add_slow_writes(const ClaimEvidence& evidence, Claims& claims) {
     // Without a present fault, a high mean comes from a few late retries, and the other records do not wait.
     const bool has_latency =
         producer.acks != api::Acks::none && !claim.causes.empty() && producer.record->latency > millis(producer.linger_ms * 2);
-    claim.duration = std::max(waited, has_latency ? producer.record->latency : Duration{});
+    const Duration duration = std::max(waited, has_latency ? producer.record->latency : Duration{});
     for (const api::WaitView& wait : producer.record->waits) append(claim.causes, wait.obstacle.causes);
-    claim.kind = claim.duration >= api::kUsualWait ? ClaimKind::slow_writes : ClaimKind::higher_latency;
-    if (claim.kind == ClaimKind::higher_latency && producer.record->latency_causes.empty()) continue;
-    if (claim.duration > slowest.duration) slowest = std::move(claim);
+    claim.kind = duration >= api::kUsualWait ? ClaimKind::slow_writes : ClaimKind::higher_latency;
+    if (duration <= longest || (claim.kind == ClaimKind::higher_latency && producer.record->latency_causes.empty())) continue;
+    claim.facts = claim::Latency{duration, is_queued(producer, duration, evidence.snapshot)};
+    slowest = std::move(claim);
+    longest = duration;
   }
-  if (slowest.duration.us > 0) finish(std::move(slowest), evidence, claims);
+  if (longest.us > 0) finish(std::move(slowest), evidence, claims);
 }
 
 void add_late_reads(const ClaimEvidence& evidence, Claims& claims) {
   Claim latest;
+  Duration longest = api::kUsualWait;
   for (const api::ConsumerView& consumer : evidence.snapshot.consumers) {
     // The records of a consumer that is slow itself are late without any fault.
     const bool is_slow = consumer.poll_loop && consumer.poll_loop->work.us > 0;
     if (!consumer.record || !consumer.running || is_slow || any_of(consumer.record->waits, is_own_stall)) continue;
-    Claim claim{.kind = ClaimKind::late_reads, .clients = {consumer.index}, .causes = consumer.record->latency_causes};
-    if (!claim.causes.empty()) claim.duration = consumer.record->latency;
+    std::vector<EventSeq> causes = consumer.record->latency_causes;
+    Duration duration = causes.empty() ? Duration{} : consumer.record->latency;
     for (const api::WaitView& wait : consumer.record->waits) {
       // An open transaction holds records back on purpose.
       if (wait.obstacle.reason == StallReason::open_transaction || wait.obstacle.reason == StallReason::unowned) continue;
-      claim.duration = std::max(claim.duration, secs((evidence.snapshot.now - wait.since).ms() / 1000));
-      append(claim.causes, wait.obstacle.causes);
+      duration = std::max(duration, secs((evidence.snapshot.now - wait.since).ms() / 1000));
+      append(causes, wait.obstacle.causes);
     }
-    if (claim.duration >= std::max(latest.duration, api::kUsualWait)) latest = std::move(claim);
+    if (duration < longest) continue;
+    latest = {
+        .kind = ClaimKind::late_reads, .facts = claim::Latency{duration}, .clients = {consumer.index}, .causes = std::move(causes)};
+    longest = duration;
   }
   if (!latest.clients.empty()) finish(std::move(latest), evidence, claims);
 }
@@ -215,9 +265,10 @@ void add_aftermath(const ClaimEvidence& evidence, Claims& claims) {
   const api::StallPeriod* writes = stall_of_chain(experience->writes, evidence);
   const api::StallPeriod* stall = writes != nullptr ? writes : stall_of_chain(experience->reads, evidence);
   if (stall == nullptr && !writes_went_on(evidence)) return;
-  claims.push_back(stall != nullptr ? claim_of(*stall) : Claim{ClaimKind::uninterrupted});
+  const ClaimKind kind = writes != nullptr ? ClaimKind::writes_resumed : ClaimKind::reads_resumed;
+  claims.push_back(stall != nullptr ? Claim{kind, extent_of(*stall)} : Claim{ClaimKind::uninterrupted});
   claims.back().causes = evidence.chain_roots();
-  claims.push_back({.kind = ClaimKind::totals, .causes = evidence.chain_roots(), .totals = delivery_totals_of(evidence.snapshot)});
+  claims.push_back({.kind = ClaimKind::totals, .facts = delivery_totals_of(evidence.snapshot), .causes = evidence.chain_roots()});
 }
 
 }  // namespace
@@ -230,19 +281,19 @@ std::optional<Claim> stall_of(const api::Snapshot& snapshot, ClientIndex client)
   // A lab measures only the oldest record of its producers.
   const Duration waited = time_overdue(*producer, snapshot.now);
   if (waited <= api::kUsualWait) return std::nullopt;
-  return Claim{.kind = ClaimKind::stalled, .clients = {client}, .duration = waited};
+  return Claim{.kind = ClaimKind::stalled, .facts = claim::Stall{waited}, .clients = {client}};
 }
 
-Claim claim_of(const api::StallPeriod& stall) {
-  Claim claim{.kind = stall.client.consumer.v >= 0 ? ClaimKind::reads_resumed : ClaimKind::writes_resumed,
-              .duration = stall.end - stall.start};
-  if (stall.extent == api::StallPeriod::Extent::total) return claim;
-  if (stall.topic_partitions == 0 && stall.stalled_clients == stall.active_clients) return claim;
-  claim.duration = std::min(claim.duration, stall.longest_gap);
-  claim.counts_clients = stall.stalled_clients < stall.active_clients;
-  claim.count = claim.counts_clients ? stall.stalled_clients : stall.stalled_partitions;
-  claim.total = claim.counts_clients ? stall.active_clients : stall.topic_partitions;
-  return claim;
+claim::Stall extent_of(const api::StallPeriod& stall) {
+  using Of = claim::Share::Of;
+  const Duration length = stall.end - stall.start;
+  if (stall.extent == api::StallPeriod::Extent::total) return {length};
+  if (stall.topic_partitions == 0 && stall.stalled_clients == stall.active_clients) return {length};
+  const claim::Share share =
+      stall.stalled_clients < stall.active_clients
+          ? claim::Share{stall.stalled_clients, stall.active_clients, stall.client.consumer.v >= 0 ? Of::consumers : Of::producers}
+          : claim::Share{stall.stalled_partitions, stall.topic_partitions};
+  return {std::min(length, stall.longest_gap), share.whole > 0 ? std::optional(share) : std::nullopt};
 }
 
 void add_client_claims(const ClaimEvidence& evidence, Claims& claims) {

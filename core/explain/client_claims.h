@@ -12,7 +12,7 @@ namespace hw::explain {
 /// The present stall of one client. Its `causes` are the events themselves, and not their first causes.
 std::optional<Claim> stall_of(const api::Snapshot& snapshot, ClientIndex client);
 /// The length and the share of a stall on the timeline, as a claim of kind `writes_resumed` or `reads_resumed`.
-Claim claim_of(const api::StallPeriod& stall);
+claim::Stall extent_of(const api::StallPeriod& stall);
 
 void add_client_claims(const ClaimEvidence& evidence, Claims& claims);
 

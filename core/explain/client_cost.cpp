@@ -19,6 +19,7 @@ DeliveryTotals delivery_totals_of(const api::Snapshot& snapshot) {
   DeliveryTotals totals;
   totals.lost = records.acked_then_lost + records.unconfirmed_lost;
   totals.duplicated = records.duplicated;
+  totals.reordered = records.out_of_order;
   totals.failed = records.failed;
   for (const api::ProducerView& producer : snapshot.producers) {
     totals.undelivered += producer.undelivered;

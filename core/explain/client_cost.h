@@ -12,6 +12,7 @@ namespace hw::explain {
 struct DeliveryTotals {
   std::int64_t lost = 0;
   std::int64_t duplicated = 0;
+  std::int64_t reordered = 0;
   std::int64_t failed = 0;
   std::int64_t processed_twice = 0;
   std::int64_t skipped = 0;

@@ -51,6 +51,9 @@ std::optional<Countdown> countdown_of(const api::Snapshot& snapshot, const std::
     if (until && !next) next = {*until, event->at};
   }
   if (next) return next;
+  if (const std::optional<Time> sent = end_of_load_test(snapshot); sent && !failure) return Countdown{Until::load_test, *sent};
+  if (const std::optional<Time> refresh = next_metadata_refresh(snapshot); refresh && !failure)
+    return Countdown{Until::metadata_refresh, *refresh};
   // The controller's check can lie beyond the end of the forecast.
   if (election && election->check)
     return Countdown{election->kind == cmd::ElectionKind::unclean ? Until::unclean_election : Until::preferred_election,

@@ -24,7 +24,9 @@ struct Countdown {
     rebalance,
     full_disk,
     loss,
-    failure
+    failure,
+    load_test,
+    metadata_refresh
   };
   Until until = Until::election;
   Time at;

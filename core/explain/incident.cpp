@@ -65,11 +65,7 @@ Incident incident_of(const api::Snapshot& snapshot, const RecentEvents& recent) 
     if (const Event* event = latest_of_kind(kind, recent)) return {event};
   for (const api::GroupView& group : snapshot.groups)
     if (lag_grows(group, snapshot)) return {.growing_lag = &group};
-  // Groups also rebalance when a cluster starts or a coordinator moves, which is not what the user asked about.
-  if (recent.actions.empty() || recent.actions.back()->client.consumer.v < 0) return {};
-  return {recent.latest([&recent](const Event& event) {
-    return event.kind == EventKind::group_rebalance && root_of(event, recent).client.consumer.v >= 0;
-  })};
+  return {};
 }
 
 }  // namespace hw::explain

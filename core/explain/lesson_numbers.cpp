@@ -4,6 +4,7 @@
 
 #include "core/api/snapshot_lookup.h"
 #include "core/base/search.h"
+#include "core/explain/partition_flow.h"
 
 namespace hw::explain {
 namespace {
@@ -24,7 +25,17 @@ LessonNumber producer_number(std::string_view word, std::string_view name, const
   return std::nullopt;
 }
 
+LessonNumber group_number(std::string_view word, std::string_view name, const api::Snapshot& snapshot) {
+  const auto group = std::ranges::find(snapshot.groups, name, &api::GroupView::id);
+  if (group == snapshot.groups.end() || !group->processing) return std::nullopt;
+  if (word == "twice") return group->processing->processed_twice;
+  std::int64_t unread = 0;
+  for (const auto& [partition, reading] : readings_of(snapshot, group->id)) unread += reading.unread;
+  return unread;
+}
+
 LessonNumber number_in(std::string_view word, std::string_view subject, const api::Snapshot& snapshot) {
+  if (word == "unread" || word == "twice") return group_number(word, subject, snapshot);
   const std::string_view first = subject.substr(0, subject.find(' '));
   const std::string_view rest = subject.substr(std::min(first.size() + 1, subject.size()));
   if (const LessonNumber own = producer_number(word, subject, snapshot)) return own;

@@ -69,28 +69,6 @@ LogLandmarks landmarks_of(const PartitionView& partition, std::vector<GroupOffse
   return out;
 }
 
-AxisRequest axis_request_of(const PartitionView& partition, const LogLandmarks& landmarks) {
-  AxisRequest request;
-  request.start = landmarks.start;
-  request.end = landmarks.end;
-  const auto add = [](std::vector<std::int64_t>& list, std::int64_t offset) {
-    if (offset > 0) list.push_back(offset);
-  };
-  add(request.landmarks, landmarks.high_watermark);
-  for (const ReplicaView& replica : partition.replicas) {
-    add(request.landmarks, replica.leo.v);
-    add(request.landmarks, replica.divergent_from.v);
-    add(request.boundaries, replica.log_start.v);
-  }
-  add(request.boundaries, partition.last_stable.v);
-  for (const GroupOffsets& group : landmarks.groups) {
-    add(request.boundaries, group.position.v);
-    // After an unclean election, a group can be beyond the end of every log.
-    request.end = std::max({request.end, group.position.v, group.group_offset.v});
-  }
-  return request;
-}
-
 std::int64_t first_on_leader_only(const PartitionView& partition, const LogLandmarks& landmarks) {
   if (partition.replicas.size() < 2) return -1;
   const auto longer = [](const ReplicaView& a, const ReplicaView& b) {

@@ -1,4 +1,4 @@
-// The offsets of a partition that its axis must contain (offset_axis.h), collected from a snapshot.
+// The offsets of a partition that every view of its logs needs, collected from a snapshot.
 #pragma once
 
 #include <cstddef>
@@ -7,7 +7,6 @@
 #include <vector>
 
 #include "core/api/snapshot.h"
-#include "core/explain/offset_axis.h"
 
 namespace hw::api {
 
@@ -40,9 +39,6 @@ struct LogLandmarks {
 };
 
 LogLandmarks landmarks_of(const PartitionView& partition, std::vector<GroupOffsets> groups = {});
-
-/// Returns a request with the replicas' landmarks and the groups' positions. The caller adds the widths.
-AxisRequest axis_request_of(const PartitionView& partition, const LogLandmarks& landmarks);
 
 /// Returns the first of the leader's records that no follower has. It is -1 if there is none, or a log end offset is unknown.
 std::int64_t first_on_leader_only(const PartitionView& partition, const LogLandmarks& landmarks);

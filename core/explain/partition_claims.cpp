@@ -98,7 +98,8 @@ class PartitionSurvey {
   void visit_sole_copies(const api::PartitionView& partition) {
     const auto holder = std::ranges::find(partition.replicas, 0, &api::ReplicaView::behind);
     if (holder == partition.replicas.end()) return;
-    note(ClaimKind::sole_copies, partition, holder->broker).count += partition.acked_on_leader_only;
+    sole_copies_ += partition.acked_on_leader_only;
+    note(ClaimKind::sole_copies, partition, holder->broker).facts = claim::Records{sole_copies_};
     // A healthy follower has each record a few milliseconds later, which alone is not worth a sentence.
     const auto fetches_soon = [](const api::ReplicaView& replica) {
       return replica.status() == api::ReplicaStatus::in_sync && replica.replication.fault == api::ReplicaFault::none;
@@ -154,14 +155,12 @@ class PartitionSurvey {
   }
 
   Claim in_sync() const {
-    Claim claim{.kind = ClaimKind::in_sync, .causes = evidence_.chain_roots(), .total = partitions_};
-    for (const auto& topic : snapshot_.topics) {
-      if (!topic->internal) continue;
-      claim.count += count_if(topic->partitions, [](const auto& partition) {
-        return status_of(*partition) >= PartitionStatus::under_replicated || any_of(partition->replicas, is_awaited);
-      });
-    }
-    return claim;
+    const auto is_troubled = [](const auto& partition) {
+      return status_of(*partition) >= PartitionStatus::under_replicated || any_of(partition->replicas, is_awaited);
+    };
+    const bool has_internal_trouble =
+        any_of(snapshot_.topics, [&](const auto& topic) { return topic->internal && any_of(topic->partitions, is_troubled); });
+    return {ClaimKind::in_sync, claim::InSync{partitions_, has_internal_trouble}};
   }
 
   const ClaimEvidence& evidence_;
@@ -169,6 +168,7 @@ class PartitionSurvey {
   std::set<TopicPartition> shrinking_;
   std::map<ClaimKind, Claim> found_;
   std::int64_t partitions_ = 0;
+  std::int64_t sole_copies_ = 0;
   bool has_slow_member_ = false;
   bool has_overdue_copy_ = false;
   bool has_uncounted_copy_ = false;
@@ -182,10 +182,10 @@ void add_quorum_claims(const ClaimEvidence& evidence, Claims& claims) {
       claims.push_back({.kind = ClaimKind::no_controller, .causes = std::move(causes)});
     return;
   }
-  Claim side{.kind = ClaimKind::quorum_side, .names = quorum_side_of(snapshot)};
-  if (side.names.empty()) return;
+  Claim side{ClaimKind::quorum_side, claim::Racks{quorum_side_of(snapshot)}};
+  if (side.as<claim::Racks>().names.empty()) return;
   for (const api::LinkView& link : snapshot.links)
-    if ((link.cut || link.loss >= 1) && (link.from.kind == NodeKind::controller || link.from.kind == NodeKind::broker))
+    if ((link.cut || link.is_total_loss) && (link.from.kind == NodeKind::controller || link.from.kind == NodeKind::broker))
       side.causes.push_back(link.event);
   side.causes = evidence.roots_of(std::move(side.causes));
   claims.push_back(std::move(side));
@@ -202,11 +202,11 @@ void add_registration(const ClaimEvidence& evidence, Claims& claims) {
 
 void add_operations(const api::Snapshot& snapshot, Claims& claims) {
   if (const std::optional<api::OperationView>& restart = snapshot.rolling_restart) {
-    claims.push_back({.kind = ClaimKind::rolling_restart, .count = restart->done, .total = restart->total});
+    claims.push_back({ClaimKind::rolling_restart, claim::Progress{restart->done, restart->total}});
     if (restart->broker != kNoBroker) claims.back().brokers = {restart->broker};
   }
   if (const std::optional<api::OperationView>& balancing = snapshot.balancing)
-    claims.push_back({.kind = ClaimKind::balancing, .count = balancing->done, .total = balancing->total});
+    claims.push_back({ClaimKind::balancing, claim::Progress{balancing->done, balancing->total}});
 }
 
 }  // namespace
@@ -220,7 +220,9 @@ void add_partition_claims(const ClaimEvidence& evidence, const std::optional<Pen
   if (election->kind == cmd::ElectionKind::preferred) {
     // After a restart, the question is why the broker leads nothing.
     if (evidence.chain.latest(EventKind::isr_expanded) != nullptr)
-      claims.push_back({.kind = ClaimKind::preferred_check, .causes = evidence.chain_roots(), .count = election->check ? 1 : 0});
+      claims.push_back({.kind = ClaimKind::preferred_check,
+                        .facts = claim::PreferredElection{election->check.has_value()},
+                        .causes = evidence.chain_roots()});
   } else if (const Claim* offline = first_where(claims, [](const Claim& claim) { return claim.kind == ClaimKind::offline; })) {
     claims.push_back(Claim{.kind = ClaimKind::unclean_check, .causes = offline->causes});
   }

@@ -5,6 +5,7 @@
 #include "core/api/snapshot_lookup.h"
 #include "core/api/source.h"
 #include "core/base/search.h"
+#include "core/base/sort.h"
 
 namespace hw::explain {
 namespace {
@@ -80,6 +81,36 @@ RecentEvents recent_events_of(EventLog log, const api::Snapshot& snapshot) {
   std::ranges::reverse(recent.actions);
   std::ranges::reverse(recent.all);
   return recent;
+}
+
+std::vector<OwnerChange> owner_changes_of(const RecentEvents& recent, const api::Snapshot& snapshot) {
+  constexpr std::size_t kEventsSearched = 5000;
+  std::set<std::string> groups;
+  for (const Event* event : recent.all)
+    if (const api::ConsumerView* member = api::consumer_in(snapshot, event->client.consumer);
+        member && event->knows<fact::Assignment>())
+      groups.insert(member->group);
+  if (groups.empty() || recent.actions.empty()) return {};
+  std::map<std::pair<std::string, TopicPartition>, ConsumerIndex> owners;
+  for (const api::GroupView& group : snapshot.groups)
+    for (const api::GroupPartitionView& row : group.partitions)
+      if (row.owner.v >= 0 && groups.contains(group.id)) owners[{group.id, row.partition}] = row.owner;
+  std::vector<OwnerChange> changes;
+  const std::size_t end = recent.log.position_of(recent.actions.front()->seq);
+  for (std::size_t back = 1; back <= std::min(end, kEventsSearched) && !owners.empty(); ++back) {
+    const Event& event = recent.log.at(end - back);
+    const auto* assignment = event.knows<fact::Assignment>();
+    const api::ConsumerView* member = assignment != nullptr ? api::consumer_in(snapshot, event.client.consumer) : nullptr;
+    if (member == nullptr) continue;
+    for (const TopicPartition partition : assignment->partitions) {
+      const auto now = owners.extract({member->group, partition});
+      if (now && now.mapped() != member->index) changes.push_back({partition, member->index, now.mapped()});
+    }
+  }
+  stable_sort(changes, [](const OwnerChange& a, const OwnerChange& b) {
+    return std::pair(a.to, a.partition) < std::pair(b.to, b.partition);
+  });
+  return changes;
 }
 
 RecentChanges changes_of(const std::vector<const Event*>& events) {

@@ -52,10 +52,23 @@ struct LeaderChange {
 
 enum class IsrChange : std::uint8_t { left, joined };
 
+/// A partition that another member of its group has read until the last action.
+struct OwnerChange {
+  TopicPartition partition;
+  ConsumerIndex from{-1};
+  ConsumerIndex to{-1};
+
+  bool operator==(const OwnerChange&) const = default;
+};
+
+/// They are sorted by new owner, and then by partition. Only simulated members report their assignments.
+std::vector<OwnerChange> owner_changes_of(const RecentEvents& recent, const api::Snapshot& snapshot);
+
 struct RecentChanges {
   std::map<TopicPartition, LeaderChange> leaders;
   /// The latest change of each replica.
   std::map<std::pair<TopicPartition, BrokerId>, IsrChange> isr;
+  std::vector<OwnerChange> owners;
 
   bool operator==(const RecentChanges&) const = default;
 };

@@ -1,12 +1,15 @@
 #include "core/explain/situation.h"
 
 #include <algorithm>
+#include <array>
 
+#include "core/api/source.h"
 #include "core/base/search.h"
 #include "core/base/sort.h"
 #include "core/explain/change_claims.h"
 #include "core/explain/client_claims.h"
 #include "core/explain/partition_claims.h"
+#include "core/explain/sure_causes.h"
 
 namespace hw::explain {
 namespace {
@@ -38,6 +41,8 @@ class Selection {
 
  private:
   bool fits(const Claim& claim, Place place) const {
+    // Its count would be a second figure for the queues that the line counts.
+    if (claim.kind == ClaimKind::commits_wait && lead_.kind == ClaimKind::stalled && lead_.as<claim::Stall>().waiting) return false;
     return (row_of(claim.kind).place == place || row_of(claim.kind).place == Place::either) && belong_together(lead_, claim);
   }
 
@@ -48,6 +53,10 @@ class Selection {
     if (now_.headline && !claim.clients.empty() && !belong_together(*now_.headline, claim)) return false;
     // A calm claim must not play down a client's trouble.
     if (row_of(claim.kind).mood == Mood::calm) return lead_.clients.empty() && lead_.kind != ClaimKind::unowned;
+    // The headline's brokers are the ones that the commits wait for.
+    if (claim.kind == ClaimKind::commits_wait && shown_first().kind == ClaimKind::unreachable_leaders &&
+        std::ranges::includes(shown_first().brokers, claim.brokers))
+      return false;
     // It says less than a worse status of the same partitions.
     if (claim.kind == ClaimKind::under_replicated && (!now_.line.empty() || row_of(shown_first().kind).mood == Mood::alarm))
       return false;
@@ -92,6 +101,34 @@ void choose_subject(Situation& now, const ClaimEvidence& evidence) {
   if (now.event.v == 0 && row_of(claim.kind).mood > Mood::calm) now.event = event_of_state(claim, evidence);
 }
 
+/// These say what has happened, and not what is the case.
+constexpr std::array kNews{ClaimKind::lost,
+                           ClaimKind::truncated,
+                           ClaimKind::moved_partitions,
+                           ClaimKind::last_known_leader,
+                           ClaimKind::unclean_elections,
+                           ClaimKind::lost_without_acks_all,
+                           ClaimKind::new_leaders,
+                           ClaimKind::left_isr,
+                           ClaimKind::joined_isr,
+                           ClaimKind::new_controller,
+                           ClaimKind::action,
+                           ClaimKind::writes_resumed,
+                           ClaimKind::reads_resumed,
+                           ClaimKind::uninterrupted,
+                           ClaimKind::totals};
+
+/// The damage stays beside the caption, and the timeline keeps the rest.
+bool is_old_news(const ClaimEvidence& evidence) {
+  constexpr Duration kNewsLifetime = secs(120);
+  const Event* newest = evidence.recent.latest([](const Event& event) {
+    return event.outside || changes_partition(event) || event.kind == EventKind::truncated ||
+           event.kind == EventKind::group_rebalance || event.kind == EventKind::controller || event.kind == EventKind::operation;
+  });
+  return api::has(evidence.snapshot, api::Capability::simulation_commands) && newest != nullptr &&
+         evidence.snapshot.now - newest->time > kNewsLifetime;
+}
+
 Mood mood_of(const Claim& claim, const ClaimEvidence& evidence) {
   if (claim.kind != ClaimKind::incident) return row_of(claim.kind).mood;
   const Event& event = *evidence.find(claim.event);
@@ -108,6 +145,7 @@ Situation situation_of(const api::Snapshot& snapshot, const RecentEvents& recent
   add_client_claims(evidence, now.claims);
   add_partition_claims(evidence, now.election, now.claims);
   add_change_claims(evidence, now.claims);
+  if (is_old_news(evidence)) std::erase_if(now.claims, [](const Claim& claim) { return is_among(kNews, claim.kind); });
   stable_sort(now.claims, [](const Claim& a, const Claim& b) { return a.kind < b.kind; });
 
   const bool is_blocked = has_claim(now.claims, {stalled, offline, unreachable_leaders, under_min_isr, commits_wait, quorum_side});
@@ -115,13 +153,15 @@ Situation situation_of(const api::Snapshot& snapshot, const RecentEvents& recent
   if (is_blocked && now.election && now.election->kind == cmd::ElectionKind::preferred) now.election.reset();
   if (is_blocked) std::erase_if(now.claims, [](const Claim& claim) { return claim.kind == preferred_check; });
   const bool acted_on_consumer = !recent.actions.empty() && recent.actions.back()->client.consumer.v >= 0;
-  now.countdown = countdown_of(snapshot, now.election,
-                               {.is_blocked = is_blocked,
-                                .lacks_leader = has_claim(now.claims, {offline, unreachable_leaders}),
-                                .concerns_group = acted_on_consumer || has_claim(now.claims, {unowned, incident})});
+  now.countdown =
+      countdown_of(snapshot, now.election,
+                   {.is_blocked = is_blocked,
+                    .lacks_leader = has_claim(now.claims, {offline, unreachable_leaders}),
+                    .concerns_group = acted_on_consumer || has_claim(now.claims, {unowned, incident, moved_partitions})});
+  now.damage = damage_of(snapshot, recent.log, now.claims);
   if (now.claims.empty()) return now;
 
-  now.causes = evidence.named(Selection(now).causes());
+  name_causes(now, evidence, Selection(now).causes());
   if (now.headline) now.mood = mood_of(*now.headline, evidence);
   for (const Claim& claim : now.line) now.mood = std::max(now.mood, mood_of(claim, evidence));
   choose_subject(now, evidence);

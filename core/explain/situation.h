@@ -7,6 +7,7 @@
 #include "core/explain/claim.h"
 #include "core/explain/claim_causes.h"
 #include "core/explain/countdown.h"
+#include "core/explain/damage.h"
 #include "core/explain/waits.h"
 
 namespace hw::explain {
@@ -31,6 +32,7 @@ struct Situation {
   /// An election that the user can run now.
   std::optional<PendingElection> election;
   RecentChanges changes;
+  std::vector<Damage> damage;
 };
 
 Situation situation_of(const api::Snapshot& snapshot, const RecentEvents& recent);

@@ -44,6 +44,21 @@ std::optional<PendingElection> pending_election_of(const api::Snapshot& snapshot
   return pending_election(cmd::ElectionKind::preferred, snapshot);
 }
 
+std::optional<Time> end_of_load_test(const api::Snapshot& snapshot) {
+  for (const api::ProducerView& producer : snapshot.producers) {
+    const std::int64_t left = producer.load_test_records - producer.ledger.sent;
+    if (left > 0 && producer.rate_per_s > 0 && !(producer.wait && producer.wait->is_stall))
+      return snapshot.now + micros(static_cast<std::int64_t>(std::min(static_cast<double>(left) / producer.rate_per_s, 1e7) * 1e6));
+  }
+  return std::nullopt;
+}
+
+std::optional<Time> next_metadata_refresh(const api::Snapshot& snapshot) {
+  for (const api::ProducerView& producer : snapshot.producers)
+    if (producer.learns_partitions_at > snapshot.now) return producer.learns_partitions_at;
+  return std::nullopt;
+}
+
 std::optional<Time> end_of_long_wait(const api::Snapshot& snapshot, const std::optional<PendingElection>& election) {
   if (snapshot.time.real_clients) return std::nullopt;
   std::optional<Time> end;
@@ -51,6 +66,8 @@ std::optional<Time> end_of_long_wait(const api::Snapshot& snapshot, const std::o
     if (at - snapshot.now > kLongWait) end = std::min(end.value_or(at), at);
   };
   if (election && election->check) consider(election->check->next);
+  for (const std::optional<Time> at : {end_of_load_test(snapshot), next_metadata_refresh(snapshot)})
+    if (at) consider(*at);
   const Outlook outlook = outlook_of(snapshot);
   // The records that expire meanwhile would each be a stop on the way to the election.
   if (election && election->kind == cmd::ElectionKind::unclean) {

@@ -22,6 +22,12 @@ bool lacks_controller(const api::Snapshot& snapshot);
 /// An unclean election comes before a preferred one. Only a simulation knows them.
 std::optional<PendingElection> pending_election_of(const api::Snapshot& snapshot);
 
+/// When the first running load test will have sent its records, if it keeps its rate.
+std::optional<Time> end_of_load_test(const api::Snapshot& snapshot);
+
+/// When the first producer that lacks an added partition refreshes its metadata.
+std::optional<Time> next_metadata_refresh(const api::Snapshot& snapshot);
+
 /// The end of the first announced wait that is worth skipping. Real clients cannot skip time.
 std::optional<Time> end_of_long_wait(const api::Snapshot& snapshot, const std::optional<PendingElection>& election);
 

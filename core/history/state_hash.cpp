@@ -182,7 +182,8 @@ class Hash : public ValueHash<Hash> {
   HW_FIELDS(ProduceContext, items, acks)
   HW_FIELDS(ProduceContext::Item, topic, part, tp, error, text, faults, batch, count, idempotent, append_ms)
   HW_FIELDS(Producer, index, name, topic, running, one_shot, real, software, connections, started, given, settings, net,
-            partitions, active, unparked, parked, random, next_number, made, pace_from, paced, blocked_since, extra_sends, sticky, sticky_bytes, buffered, producer_id,
+            partitions, active, unparked, parked, random, next_number, made, pace_from, paced, blocked_since, extra_sends,
+            sticky, sticky_bytes, buffered, producer_id,
             producer_epoch, init_not_before, transaction, last_error, last_error_text, last_error_at, event, error_event, told_acked,
             told_failed, failures, wake, tool)
   HW_FIELDS(ProducerBatch, id, numbers, size_bytes, memory, created, first_send, later_sends, closed, settings, sealed, sequence_reset, attempts, not_before,
@@ -207,6 +208,7 @@ class Hash : public ValueHash<Hash> {
   HW_FIELDS(WaitingAck, needs, produce, part)
   HW_FIELDS(WaitingFetch, from, corr, request, parts, bytes, until)
   HW_FIELDS(WaitingFetch::Part, place, bytes)
+  HW_FIELDS(fact::Assignment, partitions)
   HW_FIELDS(fact::Cut, from, to, power_loss)
   HW_FIELDS(fact::Election, from, to, epoch, replicas, isr, elr, last_known_leader)
   HW_FIELDS(fact::FormerMinIsr, value)
@@ -430,7 +432,8 @@ class Hash : public ValueHash<Hash> {
   HW_FIELDS(PartitionMove, slot, from, to)
   HW_FIELDS(FaultPeriod, event, until)
   HW_FIELDS(FaultPeriods, recent)
-  HW_FIELDS(Broker, id, rack, state, paused_from, state_since, generation, clean_shutdown, start_again, lose_on_start, state_event, fault_event,
+  HW_FIELDS(Broker, id, rack, state, paused_from, state_since, generation, clean_shutdown, start_again,
+            is_container_removed, lose_on_start, state_event, fault_event,
             power_loss, start_event, outages, fault_periods, replica_faults, registered, fenced, epoch, applied, settings_applied, next_corr, next_wait, controller, controller_epoch, controllers_tried, asked_controller,
             heartbeat_corr, heartbeat_sent, config, faults, disk_free, hears_controller_at, replicas, replica_of_slot, fetchers, waiting_fetches, purgatory,
             purgatory_watched, inbox, blocked_produces, deferred, topics_asked, groups, transactions, shares, sessions, deletes, logger_levels,

@@ -134,6 +134,14 @@ void Timeline::forget_oldest(Branch& b, const Cluster& tip) {
   std::size_t entries = 0;
   while (entries < b.journal.size() && freed < limits_.journal_bytes / 4) freed += bytes_of(b.journal[entries++].input);
   if (freed < limits_.journal_bytes / 8) return;  // it is in branches that stand still
+  if (at_limit_ == nullptr) {
+    auto whole = std::make_shared<Timeline>(*this);
+    whole->passed_.clear();
+    Branch& current = whole->branches_.at(b.id);
+    current.tip = shared(tip);
+    current.checkpoints.resize(1);  // Only a save reads it.
+    at_limit_ = std::move(whole);
+  }
   const Place upto = b.journal[entries - 1].before;
   auto first = std::find_if(b.checkpoints.begin(), b.checkpoints.end(), [&](const Checkpoint& c) { return c.place > upto; });
   if (first == b.checkpoints.end()) first = b.checkpoints.insert(first, {b.end, shared(tip)});
@@ -141,6 +149,7 @@ void Timeline::forget_oldest(Branch& b, const Cluster& tip) {
   b.checkpoints.erase(b.checkpoints.begin(), first);
   while (!b.journal.empty() && b.journal.front().before < begin) {
     journal_bytes_ -= bytes_of(b.journal.front().input);
+    if (holds_alternative<Command>(b.journal.front().input)) b.early_commands.push_back(b.journal.front());
     b.journal.pop_front();
     ++b.forgotten;
   }
@@ -187,7 +196,17 @@ const cmd::CreateCluster* Timeline::made_by(BranchId id) const {
   return nullptr;
 }
 
-bool Timeline::rewind(const Cluster& at) { return at.world().inputs == branch(current_).end.inputs && truncate(at); }
+bool Timeline::rewind(const Cluster& at) {
+  // The ports are told again after each return to the past, so a branch is not worth keeping for them.
+  const Branch& b = branch(current_);
+  const Place place = place_of(at.world());
+  const auto is_ports = [](const Entry& e) {
+    const auto* outside = get_if<external::Input>(&e.input);
+    return outside != nullptr && holds_alternative<external::Ports>(*outside);
+  };
+  const auto first = std::partition_point(b.journal.begin(), b.journal.end(), [&](const Entry& e) { return e.before < place; });
+  return std::all_of(first, b.journal.end(), is_ports) && truncate(at);
+}
 
 bool Timeline::truncate(const Cluster& at) {
   Branch& b = branches_.at(current_);
@@ -303,11 +322,19 @@ const Entry* Timeline::command_from(BranchId id, Place place) const {
 }
 
 void Timeline::for_each_input(BranchId id, const std::function<void(const Entry&)>& visit) const {
-  for (const Stretch& s : line_of(id))
+  for (const Stretch& s : line_of(id)) {
+    for (const Entry& e : s.branch->early_commands)
+      if (e.before < s.upto) visit(e);
     for (const Entry& e : s.branch->journal) {
       if (e.before >= s.upto) break;
       visit(e);
     }
+  }
+}
+
+void Timeline::raise_journal_limit() {
+  constexpr std::int64_t kRoomBytes = 32 << 20;
+  limits_.journal_bytes = std::max(limits_.journal_bytes, journal_bytes_ + kRoomBytes);
 }
 
 std::int64_t Timeline::bytes_to_save(const Cluster& tip) const {

@@ -86,6 +86,7 @@ class Timeline {
     EventSeq first_event{1};            // the first event that is its own
     SharedDeque<Entry> journal;         // its own inputs, from `fork` on
     std::int64_t forgotten = 0;         // so many older ones are gone
+    std::vector<Entry> early_commands;  // The commands among them. They are small, and a scenario of the run needs them.
     std::deque<std::int64_t> commands;  // which entries are commands, counted from the first ever
     std::vector<Checkpoint> checkpoints;  // rising; the first is where it can be shown from
     std::int64_t steps_between = 0, seldom = 1;  // events between two checkpoints, and that many times as many for the cluster's size
@@ -148,14 +149,17 @@ class Timeline {
   /// The entry of the whole line of `id` (its own and its ancestors') that came last before `place`, or first at or after it.
   const Entry* command_before(BranchId id, Place place) const;
   const Entry* command_from(BranchId id, Place place) const;
-  /// All inputs of the line of `id`, oldest first. Calls visit(entry).
+  /// All inputs of the line of `id`, oldest first. Of a forgotten past, only the commands are left. Calls visit(entry).
   void for_each_input(BranchId id, const std::function<void(const Entry&)>& visit) const;
 
   std::int64_t journal_bytes() const { return journal_bytes_; }
   /// How many Produce requests were ever recorded. The logs may still hold the records of one that the journal has lost.
   std::int64_t client_writes() const { return client_writes_; }
-  /// Keeps what is in the journal now, even above the limit. A saved run must open whole.
-  void raise_journal_limit() { limits_.journal_bytes = journal_bytes_ > limits_.journal_bytes ? journal_bytes_ : limits_.journal_bytes; }
+  /// Keeps what is in the journal now, even above the limit, and leaves room to go on. A saved run must open whole.
+  void raise_journal_limit();
+  /// The run just before its oldest past was first forgotten, which is the longest part that can be replayed from the start.
+  /// All its branches have a `tip`. It is null while nothing is forgotten.
+  const Timeline* at_limit() const { return at_limit_.get(); }
   std::size_t checkpoint_count() const;
   /// An estimate of the memory that the next checkpoint and a save take together. `tip` is the cluster that goes on.
   std::int64_t bytes_to_save(const Cluster& tip) const;
@@ -185,6 +189,7 @@ class Timeline {
     Checkpoint checkpoint;
   };
   std::deque<Passed> passed_;
+  std::shared_ptr<const Timeline> at_limit_;
 };
 
 /// A cluster that goes once more through what a branch has recorded.

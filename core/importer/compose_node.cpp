@@ -121,7 +121,10 @@ class NodeReader {
 
   /// A command that does more than start the server, or a script that the image runs, can change any setting.
   void check_scripts() {
-    if (has_own_command()) warn(hw::Text::of("import.compose.own_command"_msg, service_.name));
+    if (has_own_command()) {
+      warn(hw::Text::of("import.compose.own_command"_msg, service_.name));
+      found_.remarks.back().hides_settings = true;
+    }
     for (const Value& volume : service_.items("volumes"))
       if (const std::string target = mount_of(volume).second; target.starts_with("/docker-entrypoint-initdb.d"))
         unused_.warned.insert(target);

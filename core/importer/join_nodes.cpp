@@ -73,8 +73,7 @@ class NodeJoin {
       const std::optional<bool> down = is_known_down(id);
       // A healthy broker is in the ISR of the partitions that it hosts.
       one.broker.down = down.value_or(evidence_.expected_in_isr.contains(id));
-      // A filtered listing hides the ISRs that a broker is in.
-      one.broker.state_known = down || started_.contains(id) || (one.broker.down && !layout_.is_filtered);
+      one.broker.state_known = down.has_value() || started_.contains(id);
       if (!down && one.broker.down) guessed.push_back(id);
       if (down == true) known_down.push_back(id);
       layout_.brokers.push_back(one.broker);
@@ -172,8 +171,8 @@ class NodeJoin {
       const LayoutBroker* broker = layout_.broker(id);
       if (!nodes_.contains(id)) layout_.dedicated_controllers.push_back(id);
       const bool is_seen = silent_.contains(id) || started_.contains(id) || (reported_voters_.contains(id) && !voter_lags_at_);
-      layout_.voters.push_back({id, node(id).broker.rack, broker != nullptr ? broker->down : silent_.contains(id),
-                                is_seen || (broker != nullptr && broker->state_known)});
+      const bool is_known = broker == nullptr ? is_seen : broker->state_known || (is_seen && !broker->down);
+      layout_.voters.push_back({id, node(id).broker.rack, broker != nullptr ? broker->down : silent_.contains(id), is_known});
     }
   }
 

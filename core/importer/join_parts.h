@@ -22,7 +22,6 @@ struct TopicEvidence {
   std::vector<Place> reassigning;
   std::vector<Place> without_isr;
   std::vector<Place> without_order;
-  std::vector<Place> without_header;
   std::vector<Place> marked_for_deletion;
   /// Topics that only a definition describes.
   std::vector<Place> not_running;
@@ -51,5 +50,7 @@ void report_problems(const TopicEvidence& evidence, bool has_all_settings, Layou
 /// States what is assumed of controllers that the input does not describe. `of_rack` says that a rack's loss is simulated.
 void add_quorum_assumption(Layout& layout, bool of_rack);
 void add_rack_assumption(Layout& layout);
+/// The highest of several min ISR values hides a loss where it blocks a partition already, and a lower one does not.
+void check_differing_min_isr(Layout& layout);
 
 }  // namespace hw::importer

@@ -86,6 +86,12 @@ void warn_of_difference(const std::string& key, const std::map<BrokerId, const c
   }
   // take_riskiest() has reported two values that are both set.
   if (by_value.size() < 2 || (decides_verdict(key) && written.size() > 1)) return;
+  // If every node sets a value, the default is one that no node has.
+  if (!by_value.contains("") && !decides_verdict(key)) {
+    const std::string& commonest =
+        std::ranges::max_element(by_value, {}, [](const auto& each) { return each.second.size(); })->first;
+    if (is_simulated_setting(key, commonest)) layout.settings[key] = commonest;
+  }
   const auto& [first_value, first_ids] = *by_value.rbegin();
   const auto& [other_value, other_ids] = *by_value.begin();
   layout.warn(hw::Text::of("import.nodes_differ"_msg, key, shown_value(first_value), hw::join(first_ids), shown_value(other_value),
@@ -129,6 +135,15 @@ void take_riskiest_of_files(const std::vector<const Account*>& accounts, cmd::Se
     take_riskiest(key, files, layout);
     shared[key] = layout.settings.at(key);
   }
+  for (const auto& [id, file] : files) {
+    for (const auto& [key, value] : file) {
+      std::int64_t own = 0;
+      std::int64_t chosen = 0;
+      if (!read_number(value, own) || !read_number(shared[key], chosen)) continue;
+      if ((key.ends_with(".replication.factor") && own < chosen) || (key.ends_with(".min.isr") && own > chosen))
+        shared[key] = value;
+    }
+  }
 }
 
 /// Whether a new cluster of the input's version has ELR. It is empty if no image or resource tells the version.
@@ -158,6 +173,22 @@ std::vector<BrokerId> voters_with_files(const std::vector<const Account*>& accou
   return voters;
 }
 
+/// A broker names the counts of a topic that it creates automatically. From Kafka 4.3, it leaves a count that its file does not set
+/// to the controller (KAFKA-19655).
+void keep_for_automatic_topics(const std::string& key, const std::string& on_controllers, NodeSettings& nodes, Layout& layout) {
+  const auto first_with = [&](const std::string& name) {
+    return first_where(layout.brokers, [&](const LayoutBroker& broker) { return nodes[broker.id].contains(name); });
+  };
+  const LayoutBroker* broker = first_with(key);
+  // The same release brought cordoned log directories.
+  const bool is_before_4_3 = !find_preset(layout.preset).value_or(Preset{}).has(Rule::speaks_of_cordons);
+  const bool sends_default = is_before_4_3 && first_with("process.roles") != nullptr;
+  if (broker == nullptr && !sends_default) return;
+  const std::string value = broker == nullptr ? "1" : nodes[broker->id].at(key);
+  if (value == (on_controllers.empty() ? "1" : on_controllers) || !is_simulated_setting(key, value)) return;
+  layout.settings[key == "num.partitions" ? "highwater.auto.create.partitions" : "highwater.auto.create.replicas"] = value;
+}
+
 /// Gives every node the controllers' value of a setting that only the active controller reads. If the controllers differ, any of
 /// their values may apply, so nothing is changed.
 void apply_controller_setting(const std::string& key, const std::vector<BrokerId>& voters, NodeSettings& nodes, Layout& layout) {
@@ -171,13 +202,14 @@ void apply_controller_setting(const std::string& key, const std::vector<BrokerId
       overruled.push_back(broker.id);
   }
   if (value.empty() && overruled.empty()) return;
+  const bool is_topic_default = key == "num.partitions" || key == "default.replication.factor";
+  if (is_topic_default) keep_for_automatic_topics(key, value, nodes, layout);
   layout.settings.erase(key);
   for (auto& [id, settings] : nodes) {
     settings.erase(key);
     if (!value.empty()) settings[key] = value;
   }
   if (overruled.empty()) return;
-  const bool is_topic_default = key == "num.partitions" || key == "default.replication.factor";
   const TextId text = is_topic_default ? "import.controller_decides.topic_default"_msg : "import.controller_decides"_msg;
   layout.warn(hw::Text::of(text, key, hw::join(overruled), hw::join(voters), shown_value(value)));
 }

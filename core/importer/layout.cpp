@@ -57,17 +57,20 @@ class Joining {
     for (const Account* account : accounts) add(*account);
     for (const auto& [name, topic] : topics_) finish(name, topic);
     for (auto& [order, topic] : ordered_) out_.topics.push_back(std::move(topic));
+    if (any_of(found_.remarks, [](const Remark& r) { return r.text.id() == "import.piped"_msg; })) out_.is_filtered = true;
     std::erase_if(accounts, [](const Account* account) { return account->is_plan; });
     join_nodes(accounts, evidence_, options_, out_);
     join_deployment(accounts, out_);
     join_broker_settings(accounts, evidence_, out_);
-    report_problems(evidence_, any_of(accounts, [](const Account* account) { return account->has_all_settings; }), out_);
+    const bool has_unread_part = std::ranges::any_of(found_.remarks, &Remark::hides_settings);
+    const bool has_all_settings = !has_unread_part && std::ranges::any_of(accounts, &Account::has_all_settings);
+    report_problems(evidence_, has_all_settings, out_);
     place_wanted();
     out_.listed_topics = out_.topics.size();
     out_.listed_partitions = out_.partition_count();
     // Only these inputs can show that a cluster has no topics.
-    out_.topics_known = !out_.topics.empty() || any_of(accounts, [](const Account* a) {
-      return a->has_all_settings || is_among(std::array{Format::running_cluster, Format::kcat, Format::kcat_json}, a->format);
+    out_.topics_known = !out_.topics.empty() || has_all_settings || any_of(accounts, [](const Account* a) {
+      return is_among(std::array{Format::running_cluster, Format::kcat, Format::kcat_json}, a->format);
     });
     split_at_gaps();
     return std::move(out_);
@@ -112,7 +115,8 @@ class Joining {
       for (const auto& [key, value] : t.settings) settings[key] = value;
     const TopicAccount before = std::move(topic.last);
     if (t.placement.empty() && t.partitions.empty()) topic.announced = std::max(topic.announced, t.partition_count.value_or(0));
-    topic.has_header = topic.has_header || t.partition_count || (!needs_header && !t.partitions.empty());
+    // A definition says how many partitions are wanted, and not that the rows are all there are.
+    topic.has_header = topic.has_header || (t.partition_count && t.placement.empty()) || (!needs_header && !t.partitions.empty());
     topic.beside_headers = topic.beside_headers || beside_headers;
     for (const PartitionAccount& p : t.partitions) {
       PartitionAccount row = p;
@@ -156,7 +160,9 @@ class Joining {
       out.partitions.push_back({row.replicas, row.leader, row.isr, row.elr, row.last_known_elr, row.adding, row.removing, bytes_of(name, number), row.order_known});
     }
     const std::size_t gap = first_gap(out);
-    const bool is_filtered = !topic.has_header && !topic.rows.empty() && (topic.is_filtered || gap < out.numbers.size());
+    // kafka-topics leaves out the headers exactly if it filters the rows.
+    const bool lacks_header = !topic.has_header && !topic.rows.empty();
+    const bool is_filtered = lacks_header && (topic.is_filtered || !topic.beside_headers || gap < out.numbers.size());
     out_.is_filtered = out_.is_filtered || is_filtered;
     if (is_filtered)
       remark(Remark::Kind::missing, topic.last.line, hw::Text::of("import.describe.filtered"_msg, name, topic.rows.size()),
@@ -166,9 +172,7 @@ class Joining {
              place_of(name));
     if (std::ssize(topic.rows) < topic.announced)
       remark(Remark::Kind::missing, topic.last.line, hw::Text::of("import.describe.partition_count_mismatch"_msg, name, topic.rows.size(), topic.announced), place_of(name));
-    if (!is_filtered && !topic.beside_headers && !topic.has_header && !topic.rows.empty())
-      evidence_.without_header.push_back(place_of(name));
-    if (!is_filtered && topic.beside_headers && !topic.has_header && !topic.rows.empty())
+    if (lacks_header && !is_filtered)
       remark(Remark::Kind::missing, topic.last.line, hw::Text::of("import.describe.no_header"_msg, name), place_of(name));
     if (topic.rows.empty() && !out.wanted) out.wanted = 1;  // Kafka's default for num.partitions
     if (out.partitions.empty() && !out.wanted) return;

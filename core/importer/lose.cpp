@@ -8,9 +8,11 @@
 
 #include "core/base/search.h"
 #include "core/cluster/quorum/quorum.h"
+#include "core/cluster/settings/config_catalog.h"
 #include "core/cluster/world/controllers.h"
 #include "core/cluster/world/topic_rules.h"
 #include "core/analysis/failure_run.h"
+#include "core/importer/pieces.h"
 #include "core/language/reader.h"
 
 namespace hw::importer {
@@ -31,26 +33,88 @@ bool is_controller(const World& world, BrokerId id) {
   return any_of(world.quorum.controllers, [&](const ControllerNode& c) { return c.id == id.v; });
 }
 
-/// Whether Kafka can place a partition of the topic so that the loss leaves it offline or under min ISR.
-bool some_placement_fails(const World& world, const Topic& topic, const std::vector<BrokerId>& lost) {
-  const std::int64_t factor = std::ssize(world.meta.partition(topic.slots.front()).now().replicas);
+struct ReplicasLeft {
+  std::int64_t fewest = 0, most = 0;
+};
+
+/// The running replicas that the loss leaves to a partition, over every placement that Kafka can choose.
+ReplicasLeft replicas_left(const World& world, std::int64_t factor, const std::vector<BrokerId>& lost) {
+  if (none_of(world.brokers, [&](const Broker& b) { return b.process_alive() && contains(lost, b.id); })) return {factor, factor};
   const bool uses_racks = none_of(world.brokers, [](const Broker& b) { return b.rack.empty(); });
-  std::map<std::string, std::pair<std::int64_t, std::int64_t>> racks;  // The brokers of each rack, and its lost ones.
+  std::map<std::string_view, std::pair<std::int64_t, std::int64_t>> racks;  // The brokers of each rack, and its lost ones.
   for (const Broker& b : world.brokers) {
-    auto& [brokers, lost_brokers] = racks[uses_racks ? b.rack : ""];
+    auto& [brokers, lost_brokers] = racks[uses_racks ? std::string_view(b.rack) : std::string_view()];
     ++brokers;
-    lost_brokers += contains(lost, b.id) ? 1 : 0;
+    lost_brokers += contains(lost, b.id) || !b.process_alive() ? 1 : 0;
   }
   // Kafka gives each rack one replica in turn, and passes over a rack that has no broker left.
   std::int64_t per_rack = 0;
   for (std::int64_t placed = 0; placed < factor && per_rack < factor; ++per_rack)
     placed += count_if(racks, [per_rack](const auto& rack) { return rack.second.first > per_rack; });
-  std::int64_t hit = 0;
-  for (const auto& [name, rack] : racks) hit += std::min(per_rack, rack.second);
-  return factor - hit < std::min<std::int64_t>(factor, min_isr_of(world, topic));
+  std::int64_t hit = 0, spared = 0;
+  for (const auto& [name, rack] : racks) {
+    hit += std::min(per_rack, rack.second);
+    spared += std::min(per_rack, rack.first - rack.second);
+  }
+  return {std::max<std::int64_t>(0, factor - hit), std::min(factor, spared)};
+}
+
+/// Whether the simulated failure of the topic would be the same with every other placement.
+bool fails_with_any_placement(const Loss& loss, const UnplacedTopic& topic, ReplicasLeft left) {
+  const auto is_of_topic = [&](const std::string& name) { return name.substr(0, name.rfind('-')) == topic.name; };
+  const bool has_failed =
+      any_of(loss.offline, is_of_topic) || any_of(loss.refuse, is_of_topic) || any_of(loss.blocked, is_of_topic);
+  return has_failed && left.most < std::min(topic.factor, topic.min_isr) && (left.fewest > 0 || left.most == 0);
+}
+
+/// The values that the input gives to a broker setting, for all brokers or for single ones.
+std::set<std::int64_t> values_of(const std::string& key, const Layout& layout) {
+  std::set<std::int64_t> values;
+  const auto add = [&](const cmd::Settings& settings) {
+    if (std::int64_t value = 0; settings.contains(key) && read_number(settings.at(key), value) && value > 0) values.insert(value);
+  };
+  add(layout.settings);
+  for (const LayoutBroker& broker : layout.brokers) add(broker.settings);
+  return values;
+}
+
+/// Any broker may have created such a topic with its own settings, so the riskiest ones count.
+void add_internal_topics(const World& world, const Layout& layout, std::vector<UnplacedTopic>& out) {
+  // A listing that shows this topic would show the other internal ones too.
+  const auto is_listed = [](const LayoutTopic& topic) { return topic.name == "__consumer_offsets" && !topic.partitions.empty(); };
+  if (any_of(layout.topics, is_listed)) return;
+  for (const auto& [name, prefix] : {std::pair("__consumer_offsets", "offsets.topic."),
+                                     std::pair("__transaction_state", "transaction.state.log."),
+                                     std::pair("__share_group_state", "share.coordinator.state.topic.")}) {
+    const bool is_offsets = std::string_view(name) == "__consumer_offsets";
+    const std::string factor_key = prefix + std::string("replication.factor");
+    const std::string min_isr_key = prefix + std::string("min.isr");
+    const std::set<std::int64_t> factors = values_of(factor_key, layout);
+    // Nearly every cluster has consumer groups. Only its setting suggests that one of the other topics is in use.
+    if (world.meta.find(name) != nullptr || (factors.empty() && !is_offsets)) continue;
+    const std::int64_t factor = factors.empty() ? config_number(broker_configs(), {}, factor_key) : *factors.begin();
+    const std::set<std::int64_t> own = values_of(min_isr_key, layout);
+    const std::int64_t inherited = is_offsets ? world.min_isr_default : config_number(broker_configs(), {}, min_isr_key);
+    if (factor <= std::ssize(world.brokers)) out.push_back({name, factor, own.empty() ? inherited : *own.rbegin()});
+  }
 }
 
 }  // namespace
+
+std::vector<UnplacedTopic> unplaced_topics(const World& world, const Layout& layout) {
+  std::vector<UnplacedTopic> out;
+  for (const LayoutTopic& topic : layout.topics) {
+    const Topic* placed = topic.partitions.empty() ? world.meta.find(topic.name) : nullptr;
+    if (placed == nullptr) continue;
+    out.push_back({topic.name, std::ssize(world.meta.partition(placed->slots.front()).now().replicas), min_isr_of(world, *placed)});
+  }
+  add_internal_topics(world, layout, out);
+  return out;
+}
+
+bool some_placement_fails(const World& world, const UnplacedTopic& topic, const std::vector<BrokerId>& lost) {
+  return replicas_left(world, topic.factor, lost).fewest < std::min(topic.factor, topic.min_isr);
+}
 
 bool lacks_quorum_without(const World& world, const std::vector<BrokerId>& lost) {
   std::vector<std::int32_t> ids;
@@ -113,7 +177,10 @@ Loss lose(Cluster& cluster, std::vector<BrokerId> brokers, std::string what) {
 void relate_to_input(Loss& loss, const World& world, const Layout& layout, const std::map<std::string, std::string>& real_names) {
   const bool of_rack = loss.what.find("rack=") != std::string::npos;
   const auto may_be_lost = [&](const LayoutVoter& voter) { return of_rack && voter.rack.empty() && !voter.down; };
-  loss.quorum_known = loss.quorum_lost || (!layout.voters.empty() && none_of(layout.voters, may_be_lost));
+  const auto may_run = [&](const LayoutVoter& voter) { return voter.down && !voter.state_known && !contains(loss.lost, voter.id); };
+  const std::size_t most_voters_left = loss.voters_left + static_cast<std::size_t>(count_if(layout.voters, may_run));
+  loss.quorum_known = loss.quorum_lost ? most_voters_left == loss.voters_left || 2 * most_voters_left <= loss.voters
+                                       : !layout.voters.empty() && none_of(layout.voters, may_be_lost);
   std::set<std::string> offline_topics;
   for (const std::string& name : loss.offline) offline_topics.insert(name.substr(0, name.rfind('-')));
   const auto is_hit = [&](const LayoutPartition& p) {
@@ -122,10 +189,17 @@ void relate_to_input(Loss& loss, const World& world, const Layout& layout, const
   for (const LayoutTopic& topic : layout.topics) {
     if (topic.min_isr_assumed && (topic.partitions.empty() || any_of(topic.partitions, is_hit))) loss.min_isr_known = false;
     if (topic.unclean_assumed && offline_topics.contains(topic.name)) loss.unclean_known = false;
-    const Topic* placed = topic.partitions.empty() && !loss.is_failure() ? world.meta.find(topic.name) : nullptr;
-    if (placed != nullptr && some_placement_fails(world, *placed, loss.lost)) loss.unplaced.push_back(topic.name);
   }
-  loss.min_isr_known = loss.min_isr_known && loss.unplaced.empty();
+  for (const UnplacedTopic& topic : unplaced_topics(world, layout)) {
+    const ReplicasLeft left = replicas_left(world, topic.factor, loss.lost);
+    if (!some_placement_fails(world, topic, loss.lost) || fails_with_any_placement(loss, topic, left)) continue;
+    loss.unplaced.push_back(topic.name);
+    if (left.fewest == 0) loss.offline_known = false;
+  }
+  const auto lacks_rack = [&](const LayoutBroker& b) { return b.rack.empty() && !b.down && !contains(loss.lost, b.id); };
+  loss.racks_known = !of_rack || none_of(layout.brokers, lacks_rack);
+  loss.min_isr_known = loss.min_isr_known && loss.is_decided();
+  loss.unclean_known = loss.unclean_known && loss.racks_known;
   const auto rename = [&](std::string& name) {
     if (const auto real = real_names.find(name); real != real_names.end()) name = real->second;
   };

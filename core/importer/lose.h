@@ -35,11 +35,30 @@ struct Loss {
   bool quorum_lost = false;
   /// Whether the input has the facts that decide `quorum_lost` and `blocked`, `refuse` and `at_floor`, and `unclean`.
   bool quorum_known = true, min_isr_known = true, unclean_known = true;
-  /// The topics whose placement is only simulated, and which this loss would harm with another placement.
+  /// The topics whose placement is unknown, and which this loss would harm with some placement.
   std::vector<std::string> unplaced;
+  /// False if one of those can go offline.
+  bool offline_known = true;
+  /// False if a rack is lost, and a running broker has no known rack.
+  bool racks_known = true;
+  /// False if the cluster may have partitions or settings that were not read.
+  bool input_whole = true;
+  /// Whether a loss that is no failure is a pass.
+  bool is_decided() const { return unplaced.empty() && racks_known; }
   /// Whether `import` exits with status 1.
   bool is_failure() const { return quorum_lost || !offline.empty() || !unclean.empty() || !refuse.empty() || !blocked.empty(); }
 };
+
+/// A topic that the input defines, or that Kafka creates for its coordinators, but whose replicas the input does not list.
+struct UnplacedTopic {
+  std::string name;
+  std::int64_t factor = 0;
+  std::int64_t min_isr = 0;
+};
+
+std::vector<UnplacedTopic> unplaced_topics(const World& world, const Layout& layout);
+/// Whether Kafka can place a partition of the topic so that the loss leaves it offline or under min ISR.
+bool some_placement_fails(const World& world, const UnplacedTopic& topic, const std::vector<BrokerId>& lost);
 
 /// They are killed at the same moment, in a copy of what they have to do with. `cluster` is as it was afterwards.
 Loss lose(Cluster& cluster, std::vector<BrokerId> brokers, std::string what);

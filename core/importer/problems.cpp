@@ -6,6 +6,7 @@
 #include "core/base/search.h"
 #include "core/cluster/world/world.h"
 #include "core/importer/join_parts.h"
+#include "core/importer/pieces.h"
 
 namespace hw::importer {
 namespace {
@@ -158,7 +159,9 @@ void report_problems(const TopicEvidence& evidence, bool has_all_settings, Layou
   }
   if (!voters_down.empty()) {
     const TextId text = layout.is_without_quorum() ? "import.problem.no_quorum"_msg : "import.problem.voters_down"_msg;
-    layout.remarks.push_back({Kind::problem, {}, hw::Text::of(text, hw::join(voters_down), layout.voters.size())});
+    const hw::Text problem = hw::Text::of(text, hw::join(voters_down), layout.voters.size());
+    const bool is_guess = any_of(layout.voters, [](const LayoutVoter& voter) { return voter.down && !voter.state_known; });
+    layout.remarks.push_back({Kind::problem, {}, is_guess ? hw::Text::of("import.problem.probably"_msg, problem) : problem});
   }
   remark_on(evidence.offline, Kind::problem, "import.problem.offline"_msg, layout);
   remark_on(under_min_isr(layout), Kind::problem, "import.problem.under_min_isr"_msg, layout);
@@ -168,7 +171,6 @@ void report_problems(const TopicEvidence& evidence, bool has_all_settings, Layou
   report_frozen_rows(layout);
   remark_on(evidence.reassigning, Kind::warning, "import.reassignment_in_progress"_msg, layout);
   remark_on(evidence.without_order, Kind::warning, "import.replica_order_unknown"_msg, layout);
-  remark_on(evidence.without_header, Kind::assumption, "import.assumption.no_header"_msg, layout);
   remark_on(evidence.without_isr, Kind::assumption, "import.assumption.isr"_msg, layout);
   remark_on(evidence.not_running, Kind::assumption, "import.assumption.placement"_msg, layout);
   if (!has_all_settings) report_assumed_settings(evidence, layout);
@@ -200,6 +202,27 @@ void add_rack_assumption(Layout& layout) {
   }
   if (without_rack.empty() || without_rack.size() == layout.brokers.size()) return;
   layout.assume(hw::Text::of("import.assumption.broker_racks"_msg, hw::join(without_rack)));
+}
+
+void check_differing_min_isr(Layout& layout) {
+  std::set<std::int64_t> values;
+  for (const LayoutBroker& broker : layout.brokers) {
+    const auto own = broker.settings.find(setting::kMinIsr);
+    if (std::int64_t value = 0; own != broker.settings.end() && read_number(own->second, value) && value > 1) values.insert(value);
+  }
+  const bool is_capped = find_preset(layout.preset).value_or(Preset{}).has(Rule::min_isr_within_replicas);
+  std::vector<Place> places;
+  for (const auto* topics : {&layout.topics, &layout.after_gaps}) {
+    for (const LayoutTopic& topic : *topics) {
+      if (values.empty() || topic.settings.contains(setting::kMinIsr)) continue;
+      const auto is_in_doubt = [&](const LayoutPartition& p) {
+        const std::int64_t in_sync = std::ssize(p.isr ? *p.isr : p.replicas);
+        return *values.begin() <= in_sync && in_sync < layout.min_isr(topic) && (!is_capped || in_sync < std::ssize(p.replicas));
+      };
+      if (any_of(topic.partitions, is_in_doubt)) places.push_back(place_of(topic.name));
+    }
+  }
+  remark_on(places, Remark::Kind::missing, "import.min_isr_in_doubt"_msg, layout);
 }
 
 }  // namespace hw::importer

@@ -228,6 +228,43 @@ class ProjectReader {
     std::erase_if(account_.deployment.services, [](const cmd::Service& each) { return each == cmd::Service{.name = each.name}; });
   }
 
+  static bool names_topic_setup(const std::string& name) {
+    static const RE2 kName(
+        R"((?i)(?:init|setup|create|provision).?(?:kafka|topic)|(?:kafka|topics?).?(?:init|setup|creat|provision))");
+    return RE2::PartialMatch(name, kName);
+  }
+
+  /// A script in a file of its own cannot be read, so its name is the evidence. A mounted script has two names.
+  static bool runs_topic_script(const Service& service) {
+    static const RE2 kFile(R"((?:^|[\s"';&|])(?:[\w./-]*/([\w.-]+)|([\w.-]+\.(?:sh|bash|py|js))))");
+    const auto is_topic_script = [](const std::string& name) {
+      return name != "kafka-topics.sh" && (names_topic_setup(name) || RE2::FullMatch(name, R"((?i).*topics?\.(?:ba)?sh)"));
+    };
+    const std::string line = command_line_of(service);
+    re2::StringPiece rest(line);
+    for (std::string in_folder, alone; RE2::FindAndConsume(&rest, kFile, &in_folder, &alone);)
+      if (is_topic_script(in_folder + alone)) return true;
+    return any_of(service.items("volumes"), [&](const Value& volume) {
+      const auto [source, target] = mount_of(volume);
+      const bool is_run = has_substring(line, target) || target.starts_with("/docker-entrypoint-initdb.d");
+      return is_run && is_topic_script(source.substr(source.rfind('/') + 1));
+    });
+  }
+
+  /// A name such as setup.sh counts only in a service that has Kafka's tools or waits for a node.
+  bool is_init_service(const Service& service) const {
+    const std::string image = service.text("image");
+    if (names_topic_setup(service.name) || names_topic_setup(image)) return true;
+    const std::string line = command_line_of(service);
+    if (has_substring(line, "kafka-topics")) return false;
+    if (RE2::PartialMatch(image, R"((?:^|/)(?:cp-)?(?:kafka|server)(?:[:@]|$))"))
+      return RE2::PartialMatch(line, R"((?:init|setup|topic|create|entry|bootstrap|provision)[\w.-]*\.sh)");
+    const auto is_needed_node = [&service](const Service& other) {
+      return std::ranges::count(service.items("depends_on"), other.name, &Value::text) > 0 && is_kafka_service(other);
+    };
+    return RE2::PartialMatch(line, R"((?:^|[\s/])(?:init|setup|provision)\.sh)") && any_of(project_.services, is_needed_node);
+  }
+
   void add_topics(const Service& service) {
     const bool is_node = is_kafka_service(service);
     const Variables variables = service.variables();
@@ -238,26 +275,24 @@ class ProjectReader {
       add_wanted(service, topics_of_variable(variables));
     }
     WantedTopics wanted = topics_of_command(service);
-    // A script in a file of its own cannot be read.
-    const bool runs_script =
-        !is_node && RE2::PartialMatch(service.text("image"), R"((?:^|/)(?:cp-)?(?:kafka|server)(?:[:@]|$))") &&
-        RE2::PartialMatch(command_line_of(service), R"((?:^|[\s/])[\w.-]*(?:init|setup|topic|create|entry)[\w.-]*\.sh)") &&
-        !has_substring(command_line_of(service), "kafka-topics");
-    const bool is_named_so =
-        !is_node && RE2::FullMatch(service.name,
-                                   R"((?i).*(?:(?:init|setup|create).?(?:kafka|topic)|(?:kafka|topics?).?(?:init|setup|creat)).*)");
-    if (wanted.topics.empty() && wanted.skipped_tools.empty() && (runs_script || is_named_so)) wanted.is_complete = false;
+    const bool runs_tools = !wanted.topics.empty() || !wanted.skipped_tools.empty();
+    if (runs_topic_script(service) || (!is_node && !runs_tools && is_init_service(service))) wanted.is_complete = false;
     add_wanted(service, wanted);
   }
 
   void add_wanted(const Service& service, const WantedTopics& wanted) {
     for (const cmd::TopicCreate& topic : wanted.topics) add_topic_of(service, topic);
-    if (!wanted.is_complete)
+    if (!wanted.is_complete) {
       remark(Remark::Kind::warning, service.line, hw::Text::of("import.compose.topics_not_read"_msg, service.name));
+      found_.remarks.back().hides_settings = true;
+    }
     if (wanted.skipped_tools.empty()) return;
     remark(
         Remark::Kind::warning, service.line,
         hw::Text::of("import.compose.tools_not_run"_msg, service.name, fmt::format("{}", fmt::join(wanted.skipped_tools, ", "))));
+    found_.remarks.back().hides_settings = any_of(wanted.skipped_tools, [](const std::string& tool) {
+      return RE2::FullMatch(tool, "kafka-(?:configs|reassign-partitions|topics)");
+    });
   }
 
   std::int64_t broker_default(const char* key) const {

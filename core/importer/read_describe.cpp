@@ -77,12 +77,11 @@ class Describe {
   /// A pasted command line tells whether the listing below it is the whole.
   bool take_command_line(std::string_view line, std::size_t i) {
     if (line.find("kafka-topics") == std::string_view::npos || line.find("--describe") == std::string_view::npos) return false;
-    static const RE2 kFilter(R"(--(?:under-replicated|unavailable|under-min-isr|at-min-isr)-partitions)"), kCut(R"(\|\s*(?:head|tail)\b)");
+    static const RE2 kFilter(R"(--(?:under-replicated|unavailable|under-min-isr|at-min-isr)-partitions)");
     filtered_ = RE2::PartialMatch(text_.lines[i], kFilter);
     uses_zookeeper_ = has_substring(line, "--zookeeper");
     // With several filters, a row need match only one.
     only_unavailable_ = has_substring(line, "--unavailable-partitions") && !has_substring(line, "-replicated-") && !has_substring(line, "-min-isr-");
-    if (RE2::PartialMatch(text_.lines[i], kCut)) add_damage(found_, text_.at(i), "import.describe.shortened"_msg);
     last_ = Last::other;
     return true;
   }

@@ -101,11 +101,16 @@ void add_brokers(const Text& text, const std::vector<JavaProperty>& pairs, Accou
   }
 }
 
+bool is_of_internal_topic(const std::string& key) {
+  return RE2::FullMatch(key, R"((?:offsets\.topic|transaction\.state\.log|share\.coordinator\.state\.topic)\.)"
+                             R"((?:replication\.factor|min\.isr))");
+}
+
 /// A file without an id is a template that all brokers share. It cannot say whose rack or role it sets.
 void add_defaults(const Text& text, const std::vector<JavaProperty>& pairs, Account& account, Found& found) {
   for (const JavaProperty& pair : pairs) {
     if (pair.key == "broker.rack" || pair.key == "process.roles") add_damage(found, text.at(pair.first_line), hw::Text::of("import.properties.no_broker_id"_msg, pair.key));
-    else if (decides_verdict(pair.key)) account.defaults[pair.key] = pair.value;
+    else if (decides_verdict(pair.key) || is_of_internal_topic(pair.key)) account.defaults[pair.key] = pair.value;
   }
 }
 

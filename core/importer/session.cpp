@@ -73,7 +73,7 @@ Looked look(const api::ImportWanted& wanted) {
     add_about(place_of(one.partition.topic, one.partition.partition), Kind::plan, hw::Text::of("import.plan.target_replicas"_msg, hw::join(one.replicas)), told.remarks);
   add_differences(out.found, told);
   stable_sort(told.remarks, [](const auto& a, const auto& b) { return a.kind < b.kind; });
-  told.can_be_opened = told.brokers > 0 && (told.choices.empty() || wanted.take > 0);
+  told.can_be_opened = told.brokers > 0 && out.layout.after_gaps.empty() && (told.choices.empty() || wanted.take > 0);
   return out;
 }
 

@@ -32,12 +32,15 @@ const char* word(Remark::Kind kind) {
 }  // namespace
 
 std::string told(const Found& found, const Layout& layout) {
-  std::vector<BrokerId> down;
-  for (const LayoutBroker& b : layout.brokers)
-    if (b.down) down.push_back(b.id);
+  std::string down;
+  for (const bool is_known : {true, false}) {
+    std::vector<BrokerId> ids;
+    for (const LayoutBroker& b : layout.brokers)
+      if (b.down && b.state_known == is_known) ids.push_back(b.id);
+    if (!ids.empty()) down += fmt::format(" ({} {}: {})", ids.size(), is_known ? "down" : "assumed down", hw::join(ids));
+  }
   const std::string topics = counted(layout.listed_topics, "topic") + ", " + counted(layout.listed_partitions, "partition");
-  std::string out = fmt::format("{}{}, {}{}{}\n", counted(layout.brokers.size(), "broker"),
-                                down.empty() ? "" : fmt::format(" ({} down: {})", down.size(), hw::join(down)),
+  std::string out = fmt::format("{}{}, {}{}{}\n", counted(layout.brokers.size(), "broker"), down,
                                 layout.topics_known ? topics : "topics unknown", layout.is_filtered ? " (a filtered listing)" : "",
                                 layout.voters.empty() ? "" : ", " + counted(layout.voters.size(), "controller"));
   std::string problems, rest;
@@ -78,7 +81,8 @@ std::string told(const std::vector<Advice>& advice) {
 std::string told(const LossSearch& search) {
   const std::string what = counted(search.checked, search.at_once == 1 ? "broker" : "pair");
   return fmt::format("Checked {}. {} of them would take a partition offline, risk data loss, reject acks=all writes "
-                     "or lose the quorum.{}\n", what, search.failing,
+                     "or lose the quorum.{}{}\n", what, search.failing,
+                     search.unknown > 0 ? fmt::format(" The result is unknown for {} more.", search.unknown) : "",
                      search.simulated < search.checked ? fmt::format(" The worst {} follow.", search.simulated) : "");
 }
 
@@ -95,9 +99,13 @@ std::string told(const Loss& loss, bool complete) {
   std::string out = fmt::format("Without {}:\n", loss.heading.empty() ? loss.what : loss.heading);
   if (loss.quorum_lost)
     out += fmt::format("Controller quorum lost: {} of {} left, {} needed. No leader can be elected.\n", loss.voters_left, counted(loss.voters, "voter"), loss.voters / 2 + 1);
+  if (loss.quorum_lost && !loss.quorum_known)
+    out += "This result rests on a voter that is only assumed to be down. Add the output of kafka-metadata-quorum describe "
+           "--replication.\n";
   if (!loss.unplaced.empty())
-    return printable_lines(out + fmt::format("Unknown: depending on where its replicas are, {} can go offline or under min ISR.\n",
-                                             scenario::first_few(loss.unplaced, kNamesShown)));
+    out += fmt::format("Unknown: {} can go {}under min ISR, depending on replicas that the input does not list.\n",
+                       scenario::first_few(loss.unplaced, kNamesShown), loss.offline_known ? "" : "offline or ");
+  if (!loss.racks_known) out += "Unknown: a broker whose rack is not in the input may be lost too.\n";
   std::vector<std::vector<std::string>> effects{{"EFFECT", "COUNT", "PARTITIONS"}};
   const auto add_effect = [&](std::string effect, const std::vector<std::string>& list) {
     if (!list.empty()) effects.push_back({std::move(effect), std::to_string(list.size()), scenario::first_few(list, kNamesShown)});
@@ -117,7 +125,7 @@ std::string told(const Loss& loss, bool complete) {
   }
   add_effect("Leader moves between other brokers", other_moves);
   if (effects.size() > 1) out += scenario::table(effects) + '\n';
-  else if (!loss.quorum_lost) out += told_without_effects(loss, complete);
+  else if (!loss.quorum_lost && loss.is_decided()) out += told_without_effects(loss, complete);
   std::vector<std::vector<std::string>> leaders{{"BROKER", "LEADERS BEFORE", "LEADERS AFTER"}};
   std::size_t more = 0;
   for (const auto& [id, counts] : loss.brokers) {
@@ -155,10 +163,6 @@ std::string as_json(const Layout& layout, const std::vector<Remark>& remarks, co
   using OrderedJson = nlohmann::ordered_json;
   const auto if_known = [](bool is_known, const auto& value) { return is_known ? OrderedJson(value) : OrderedJson(); };
   const auto if_given = [&](const std::string& text) { return if_known(!text.empty(), text); };
-  // A partition that is named needs no further evidence, but an empty list says that there is none.
-  const auto effect = [&](bool is_known, const std::vector<std::string>& names) {
-    return if_known(is_known || !names.empty(), names);
-  };
   OrderedJson out;
   out["complete"] = none_of(remarks, [](const Remark& r) { return r.is_damage(); });
   for (const char* list : {"problems", "errors", "warnings", "assumptions", "ignored"}) out[list] = OrderedJson::array();
@@ -179,15 +183,22 @@ std::string as_json(const Layout& layout, const std::vector<Remark>& remarks, co
   out["advice"] = OrderedJson::array();
   for (const Advice& a : advice_on(layout)) out["advice"].push_back({{"text", a.text}, {"partition", a.place.topic.empty() ? "" : shown(a.place)}, {"partitions", a.count}});
   out["searches"] = OrderedJson::array();
-  for (const LossSearch& s : searches) out["searches"].push_back({{"any", s.at_once}, {"checked", s.checked}, {"failing", s.failing}, {"listed", s.simulated}});
+  for (const LossSearch& s : searches)
+    out["searches"].push_back(
+        {{"any", s.at_once}, {"checked", s.checked}, {"failing", s.failing}, {"unknown", s.unknown}, {"listed", s.simulated}});
   out["losses"] = OrderedJson::array();
   for (const Loss& l : losses) {
-    OrderedJson one{{"without", l.what}, {"brokers", OrderedJson::array()}, {"offline", effect(l.unplaced.empty(), l.offline)},
+    // A partition that is named needs no further evidence, but an empty list says that there is none.
+    const auto effect = [&](bool is_known, const std::vector<std::string>& names) {
+      return if_known((is_known && l.input_whole) || !names.empty(), names);
+    };
+    OrderedJson one{{"without", l.what}, {"brokers", OrderedJson::array()},
+                    {"offline", effect(l.offline_known && l.racks_known, l.offline)},
                     {"under_min_isr", effect(l.min_isr_known, l.refuse)}, {"at_min_isr", effect(l.min_isr_known, l.at_floor)},
-                    {"leaders_moved", OrderedJson::array()}};
+                    {"leaders_moved", if_known(l.input_whole, OrderedJson::array())}};
     one["possible_data_loss"] = effect(l.unclean_known, l.unclean);
     one["quorum_lost"] = if_known(l.quorum_known, l.quorum_lost);
-    one["writes_time_out"] = effect(l.quorum_known, l.blocked);
+    one["writes_time_out"] = l.quorum_known && l.quorum_lost ? effect(true, l.blocked) : if_known(l.quorum_known, l.blocked);
     for (const BrokerId id : l.lost) one["brokers"].push_back(id.v);
     for (const Moved& m : l.moved) one["leaders_moved"].push_back({{"partition", m.partition}, {"from", m.from.v}, {"to", m.to.v}});
     one["counts"] = OrderedJson::array();

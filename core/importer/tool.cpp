@@ -118,6 +118,7 @@ class Tool {
     const bool of_rack = any_of(options_.lose, [](const std::string& what) { return what.find("rack=") != std::string::npos; });
     add_quorum_assumption(layout_, of_rack);
     if (of_rack) add_rack_assumption(layout_);
+    check_differing_min_isr(layout_);
   }
 
   /// Returns the number of things that are damaged or unread. Where the output is for programs, remarks go to the error stream.
@@ -151,7 +152,8 @@ class Tool {
     Result<scenario::Session> session = session_of(then);
     if (!session.ok()) return fail(session.error().text);
     if (!options_.out.empty() && !keep(complete)) return kFaulty;
-    const int code = options_.as.empty() ? lose_all(then, session.value().cluster(), complete) : print(then, session.value());
+    const int code =
+        options_.as.empty() ? lose_all(then, session.value().cluster(), complete) : print(then, session.value(), complete);
     return std::max(code, goal_missed_ ? kNotGood : 0);
   }
 
@@ -222,6 +224,7 @@ class Tool {
   }
 
   bool keep(bool complete) {
+    if (!layout_.after_gaps.empty()) return refuse(english("console.import.scenario_has_gap"_msg, options_.out));
     if (!complete && scenario::has_content(options_.out)) return refuse(english("console.import.scenario_not_replaced"_msg, options_.out));
     std::string text = complete ? "" : "# Incomplete: part of the imported input was damaged or was not read.\n";
     for (const Command& command : commands_of(layout_)) text += scenario::format_with_preset(command) + '\n';
@@ -231,12 +234,15 @@ class Tool {
   }
 
   /// What there is, or would be after the plan: in the form it came in where that can be.
-  int print(const Layout& then, scenario::Session& session) {
+  int print(const Layout& then, scenario::Session& session, bool complete) {
     const bool only_targets = options_.as == "reassignment" && is_reassigning(then);
     if (const std::optional<std::string> same = only_targets ? std::nullopt : in_same_form(found_, options_.as, layout_, then)) {
       out_ << *same;
     } else if (options_.as == "original") {
       return fail("--as original: the input format cannot express every change. Use --as describe, kcat or reassignment");
+    } else if (!complete) {
+      // The new text would have counts of its own, and no sign of what is missing.
+      return fail(english("console.import.not_converted"_msg, options_.as));
     } else if (options_.as == "kcat") {
       out_ << metadata_json(then) << '\n';
     } else if (options_.as == "reassignment") {
@@ -253,14 +259,19 @@ class Tool {
   int lose_all(const Layout& then, Cluster& cluster, bool complete) {
     if (options_.lose.empty()) return 0;
     if (then.topics.empty()) return fail("--lose: the input describes no topics. Add the output of kafka-topics --describe");
-    if (std::ranges::any_of(remarks_, &Remark::hides_settings)) return fail("--lose: no loss was simulated, because settings that decide the result are unknown");
+    if (any_of(remarks_, [](const Remark& r) { return r.hides_settings && r.is_damage(); }))
+      return fail("--lose: no loss was simulated, because settings that decide the result are unknown");
     cluster.advance_to(cluster.now() + secs(2));  // every broker has its replicas
+    const bool is_whole = complete && !has_unread_script(then);
     std::string report;
     for (const std::string& what : options_.lose) {
       const std::size_t first = losses_.size();
       if (what == "any=1" || what == "any=2") {
-        searches_.push_back(find_worst_losses(cluster, what == "any=1" ? 1 : 2, kWorstLossesListed, losses_, [this](const LossSearch& s, std::size_t done) { show_progress(s, done); }));
+        const auto progress = [this](const LossSearch& s, std::size_t done) { show_progress(s, done); };
+        searches_.push_back(find_worst_losses(cluster, what == "any=1" ? 1 : 2, kWorstLossesListed, losses_, progress,
+                                              unplaced_topics(cluster.world(), then)));
         if (searches_.back().checked == 0) return fail("--lose " + what + ": too few brokers are running");
+        if (!is_whole) searches_.back().unknown = searches_.back().checked - searches_.back().failing;
         report += '\n' + told(searches_.back());
       } else {
         const Result<std::vector<BrokerId>> victims = read_victims(cluster.world(), what);
@@ -271,14 +282,28 @@ class Tool {
       }
       for (std::size_t i = first; i < losses_.size(); ++i) {
         relate_to_input(losses_[i], cluster.world(), then, real_names_);
-        report += '\n' + told(losses_[i], complete);
+        losses_[i].input_whole = is_whole;
+        report += '\n' + told(losses_[i], is_whole);
       }
     }
     if (!options_.json) out_ << report;
     if (any_of(losses_, [](const Loss& l) { return !l.settled; })) return fail("the simulation did not settle, so the result is not reliable");
     if (any_of(losses_, [](const Loss& l) { return l.is_failure(); })) return kNotGood;
-    if (all_of(losses_, [](const Loss& l) { return l.unplaced.empty(); })) return 0;
-    return fail("--lose: the result depends on where the replicas are. Add the output of kafka-topics --describe");
+    return check_pass(then);
+  }
+
+  /// No simulated loss has failed. That is a pass only if nothing that the input lacks could fail one.
+  int check_pass(const Layout& then) {
+    if (const Loss* loss = first_where(losses_, [](const Loss& l) { return !l.unplaced.empty(); }))
+      return fail(english("console.import.placement_unknown"_msg, loss->unplaced.front()));
+    if (!std::ranges::all_of(losses_, &Loss::racks_known)) return fail(english("console.import.racks_unknown"_msg));
+    return has_unread_script(then) ? fail(english("console.import.script_unknown"_msg)) : 0;
+  }
+
+  /// What a script has done shows in a listing of the running cluster.
+  bool has_unread_script(const Layout& then) const {
+    const auto has_run = [](const LayoutTopic& topic) { return !topic.partitions.empty() && topic.partitions.front().leader; };
+    return std::ranges::any_of(remarks_, &Remark::hides_settings) && none_of(then.topics, has_run);
   }
 
   void show_progress(const LossSearch& search, std::size_t done) {

@@ -2,6 +2,7 @@
 #include <re2/re2.h>
 #include <unicode/utf8.h>
 
+#include "core/base/search.h"
 #include "core/base/secrets.h"
 #include "core/base/strings.h"
 #include "core/importer/pieces.h"
@@ -68,9 +69,53 @@ class SecretFilter {
   std::size_t indent_ = 0;
 };
 
+/// The first program in the pipeline that can drop lines, or nothing. `command` starts after the name of the tool.
+std::string filter_in(const std::string& command) {
+  static const RE2 kStage(R"((?:^|[^|])\|&?\s*(?:[\w./]*/)?([A-Za-z?][\w-]*))");
+  static const RE2 kKeepsLines("(?i)cat|tee|sort|column|expand|less|more|pbcopy|xclip|clip|Out-File|Set-Content|Tee-Object");
+  re2::StringPiece rest(command);
+  for (std::string program; RE2::FindAndConsume(&rest, kStage, &program);)
+    if (!RE2::FullMatch(program, kKeepsLines)) return program;
+  return {};
+}
+
+/// Whether a listing that does not count its entries has one between the two lines.
+bool has_listing_between(const Found& found, const Line& first, const Line& last) {
+  const auto is_between = [&](const auto& each) { return each.line.number > first.number && each.line.number <= last.number; };
+  return any_of(found.accounts, [&](const Account& account) {
+    const bool is_listing =
+        account.format == Format::describe || account.format == Format::rpk || account.format == Format::metadata_quorum;
+    return is_listing && account.line.file == first.file && (is_between(account) || any_of(account.topics, is_between));
+  });
+}
+
+/// A pasted command line shows that its output went through a filter. What is left of a listing can look whole.
+void report_pipes(const Text& text, Found& found) {
+  static const RE2 kListing(R"((?:kafka-topics|kafka-metadata-quorum|\brpk )(.*))");
+  static const RE2 kWhole(R"(--describe|--replication\b|topic describe|cluster (?:info|metadata))");
+  const auto names_tool = [](const std::string& line) {
+    return (has_substring(line, "kafka-") || has_substring(line, "rpk ")) && RE2::PartialMatch(line, kListing);
+  };
+  for (std::size_t i = 0; i < text.lines.size(); ++i) {
+    // A row of a Markdown table has bars too.
+    if (!names_tool(text.lines[i]) || text.lines[i].starts_with('|')) continue;
+    const Line first = text.at(i);
+    std::string command;
+    RE2::PartialMatch(text.lines[i], kListing, &command);
+    while (i + 1 < text.lines.size() && RE2::PartialMatch(text.lines[i], R"((?:[\\|]|\s[`^])\s*$)"))
+      command += ' ' + text.lines[++i];
+    RE2::GlobalReplace(&command, R"([\\`^]\s+>?)", " ");
+    while (i + 1 < text.lines.size() && !names_tool(text.lines[i + 1])) ++i;
+    const std::string filter = filter_in(command);
+    if (!filter.empty() && RE2::PartialMatch(command, kWhole) && has_listing_between(found, first, text.at(i)))
+      add_damage(found, first, hw::Text::of("import.piped"_msg, filter));
+  }
+}
+
 }  // namespace
 
 void report_unread(const Text& text, bool recognized, Found& found) {
+  report_pipes(text, found);
   // A Compose file that uses this file takes the remark back.
   if (!recognized && RE2::PartialMatch(text.file, R"(\.env(?:\.(?:local|dev|prod|test|example|sample))?$)"))
     return add_damage(found, {text.file, 0}, "import.env_file_unused"_msg);

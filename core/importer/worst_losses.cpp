@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <map>
+#include <tuple>
 
 #include "core/base/search.h"
 #include "core/base/sort.h"
@@ -21,6 +22,10 @@ struct RankedLoss {
   std::vector<BrokerId> brokers;
   bool quorum_lost = false;
   Harm harm{};
+  bool is_unknown = false;
+
+  bool fails() const { return quorum_lost || harm[kOfflineOrUnclean] > 0 || harm[kUnderMinIsr] > 0; }
+  auto rank() const { return std::tuple(quorum_lost, harm[kOfflineOrUnclean], harm[kUnderMinIsr], is_unknown, harm[kAtMinIsr]); }
 };
 
 /// Adds `weight` to the count that the partition falls under when brokers `a` and `b` are lost. They may be the same.
@@ -72,7 +77,7 @@ struct HarmTable {
   }
 };
 
-std::vector<RankedLoss> rank_losses(const World& world, std::size_t at_once) {
+std::vector<RankedLoss> rank_losses(const World& world, std::size_t at_once, const std::vector<UnplacedTopic>& unplaced) {
   std::vector<BrokerId> running;
   for (const Broker& broker : world.brokers) {
     if (broker.process_alive()) running.push_back(broker.id);
@@ -84,21 +89,28 @@ std::vector<RankedLoss> rank_losses(const World& world, std::size_t at_once) {
     if (at_once == 1) out.push_back({{*a}, false, table.alone[*a]});
     for (auto b = a + 1; at_once == 2 && b != running.end(); ++b) out.push_back({{*a, *b}, false, table.of_pair(*a, *b)});
   }
-  for (RankedLoss& loss : out) loss.quorum_lost = lacks_quorum_without(world, loss.brokers);
-  stable_sort(out, [](const RankedLoss& x, const RankedLoss& y) {
-    return std::pair(x.quorum_lost, x.harm) > std::pair(y.quorum_lost, y.harm);
-  });
+  // Topics with the same two numbers have the same result.
+  std::map<std::pair<std::int64_t, std::int64_t>, const UnplacedTopic*> kinds;
+  for (const UnplacedTopic& topic : unplaced) kinds[{topic.factor, topic.min_isr}] = &topic;
+  for (RankedLoss& loss : out) {
+    loss.quorum_lost = lacks_quorum_without(world, loss.brokers);
+    loss.is_unknown =
+        !loss.fails() && any_of(kinds, [&](const auto& kind) { return some_placement_fails(world, *kind.second, loss.brokers); });
+  }
+  stable_sort(out, [](const RankedLoss& x, const RankedLoss& y) { return x.rank() > y.rank(); });
   return out;
 }
 
 }  // namespace
 
 LossSearch find_worst_losses(Cluster& cluster, std::size_t at_once, std::size_t most, std::vector<Loss>& losses,
-                             const LossProgress& progress) {
-  const std::vector<RankedLoss> ranked = rank_losses(cluster.world(), at_once);
+                             const LossProgress& progress, const std::vector<UnplacedTopic>& unplaced) {
+  const std::vector<RankedLoss> ranked = rank_losses(cluster.world(), at_once, unplaced);
   LossSearch search{.at_once = at_once, .checked = ranked.size(), .simulated = std::min(most, ranked.size())};
-  for (const RankedLoss& loss : ranked)
-    search.failing += loss.quorum_lost || loss.harm[kOfflineOrUnclean] > 0 || loss.harm[kUnderMinIsr] > 0 ? 1 : 0;
+  for (const RankedLoss& loss : ranked) {
+    search.failing += loss.fails() ? 1 : 0;
+    search.unknown += loss.is_unknown ? 1 : 0;
+  }
   if (progress) progress(search, 0);
   for (std::size_t i = 0; i < search.simulated; ++i) {
     losses.push_back(lose(cluster, ranked[i].brokers, names_of_nodes(cluster.world(), ranked[i].brokers)));

@@ -15,6 +15,8 @@ struct LossSearch {
   std::size_t checked = 0;
   /// How many of the checked losses are failures, as Loss::is_failure defines them.
   std::size_t failing = 0;
+  /// How many of the others would fail with some placement of a topic whose replicas are not listed.
+  std::size_t unknown = 0;
   std::size_t simulated = 0;
 };
 
@@ -25,6 +27,6 @@ using LossProgress = std::function<void(const LossSearch&, std::size_t)>;
 /// simulates the worst `most` and appends them to `losses`, worst first. Simulating all 4,950 pairs of 100 brokers would take many
 /// minutes.
 LossSearch find_worst_losses(Cluster& cluster, std::size_t at_once, std::size_t most, std::vector<Loss>& losses,
-                             const LossProgress& progress = {});
+                             const LossProgress& progress = {}, const std::vector<UnplacedTopic>& unplaced = {});
 
 }  // namespace hw::importer

@@ -17,6 +17,7 @@
 #include "core/protocol/reader.h"
 #include "core/remote/coroutines.h"
 #include "core/server/address.h"
+#include "core/sim/links.h"
 
 namespace hw::lab {
 namespace {
@@ -155,7 +156,9 @@ struct Proxies::Impl {
     Piece piece;
     piece.came = Clock::now();
     piece.luck = static_cast<double>(random.below(1001)) / 1000;
-    const double loss = fault_on(stream.way).loss;
+    // A total loss holds the piece as a cut does, so it is not also late afterwards.
+    const double given = fault_on(stream.way).loss;
+    const double loss = sim::Links().is_total_loss(given) ? 0 : given;
     for (int times = 0; times < kSentAgainMost && random.chance(loss); ++times) piece.again = piece.again + millis(200) * (std::int64_t{1} << times);
     stream.held_bytes += bytes.size();
     piece.bytes = std::move(bytes);
@@ -194,7 +197,7 @@ struct Proxies::Impl {
   /// When it arrives; max: not as things are.
   Clock::time_point due(const Stream& stream, const Piece& piece) const {
     const Fault fault = fault_on(stream.way);
-    if (fault.cut) return Clock::time_point::max();
+    if (fault.cut || sim::Links().is_total_loss(fault.loss)) return Clock::time_point::max();
     Duration late = fault.delay + piece.again + Duration{static_cast<std::int64_t>(piece.luck * static_cast<double>(fault.jitter.us))};
     const std::lock_guard lock(mutex);
     if (const auto lag = lags.find(stream.fetcher); lag != lags.end()) late = late + lag->second;

@@ -9,6 +9,7 @@
 #include "core/api/client_views.h"
 #include "core/base/search.h"
 #include "core/cluster/apis/shared/real_traffic.h"
+#include "core/cluster/clients/client_network.h"
 #include "core/cluster/clients/producer.h"
 #include "core/cluster/model/resends.h"
 #include "core/cluster/model/share_partition.h"
@@ -59,7 +60,7 @@ std::shared_ptr<const SentRecordView> single_record_picture(const Producer& p) {
   return view;
 }
 
-ProducerView producer_picture(const World& world, const Producer& p) {
+ProducerView producer_picture(const World& world, const Producer& p, Time fast_until) {
   ProducerView v;
   v.index = p.index;
   v.name = p.name;
@@ -67,6 +68,10 @@ ProducerView producer_picture(const World& world, const Producer& p) {
   v.running = p.running;
   v.one_shot = p.one_shot;
   v.takes_input = p.running && p.tool.takes_input;
+  const msg::TopicMetadata* known = p.running && !p.real ? client::topic(p.net, p.topic) : nullptr;
+  if (const Topic* topic = world.meta.find(p.topic); known != nullptr && topic != nullptr && !known->parts.empty() && known->parts.size() < topic->slots.size())
+    v.learns_partitions_at = p.net.refreshed + p.net.metadata_max_age;
+  if (p.running && p.tool.kind == ToolProcess::Kind::perf_test) v.load_test_records = p.settings->count.value_or(0);
   v.has_offered_all = p.settings != nullptr && p.settings->count && p.made >= *p.settings->count;
   v.real = p.real;
   v.software = p.software;
@@ -80,7 +85,7 @@ ProducerView producer_picture(const World& world, const Producer& p) {
   if (p.one_shot && !p.tool && p.settings->count == 1) v.single = single_record_picture(p);
   v.ledger = ledger_picture(world.ledger.sums(p.index));
   v.duplicates_known = world.ledger.resends() == nullptr || !world.ledger.resends()->is_uncertain(p.index);
-  if (p.real) show_real_producer(world, p, v);
+  if (p.real) show_real_producer(world, p, fast_until, v);
   return v;
 }
 
@@ -164,7 +169,8 @@ void fill_share(const World& world, const Consumer& c, ConsumerView& v) {
   v.rejected = c.reading.rejected;
 }
 
-GroupView group_picture(const World& world, const coordinator::Group& g, BrokerId coordinator, const std::vector<RealMember>& real) {
+GroupView group_picture(const World& world, const coordinator::Group& g, BrokerId coordinator,
+                        const std::vector<RealMember>& real) {
   GroupView v;
   v.id = g.id;
   v.standing = static_cast<GroupState>(coordinator::state_of(g));
@@ -211,6 +217,7 @@ void show_settings(const ProducerSettings& s, ProducerView& v) {
   v.record_size = s.record_size;
   v.idempotent = s.idempotence;
   v.key_mode = s.key_mode;
+  if (s.recipe != nullptr && s.key_mode != "none" && s.key_mode != "sequence") v.keys = std::max<std::int64_t>(1, s.recipe->key_count);
   v.serializer = s.serializer;
   v.transactional_id = s.transactional_id;
   v.partition = s.partition.value_or(-1);
@@ -234,7 +241,7 @@ static std::vector<ProducerIndex> recent_one_shots(const World& world) {
   return out;
 }
 
-void show_producers(const World& world, bool keeps_departed, Snapshot& snapshot) {
+void show_producers(const World& world, bool keeps_departed, Time fast_until, Snapshot& snapshot) {
   const std::vector<ProducerIndex> recent = recent_one_shots(world);
   std::vector<ProducerView>& out = snapshot.producers;
   out.reserve(world.producers.size());
@@ -242,8 +249,10 @@ void show_producers(const World& world, bool keeps_departed, Snapshot& snapshot)
     // Its ledger decides for most; the rest of a one-shot producer is not worth the copy.
     LedgerView ledger = ledger_picture(world.ledger.sums(p.index));
     if (p.real) ledger.failed = 0;  // see show_real_producer()
-    if ((p.real && keeps_departed) || is_among(recent, p.index) || worth_showing(world, p, ledger)) out.push_back(producer_picture(world, p));
-    else snapshot.other_producers += ledger;
+    if ((p.real && keeps_departed) || is_among(recent, p.index) || worth_showing(world, p, ledger))
+      out.push_back(producer_picture(world, p, fast_until));
+    else
+      snapshot.other_producers += ledger;
   }
   fill_lost(world, out);
 }
@@ -280,6 +289,7 @@ std::vector<ConsumerView> consumer_pictures(const World& world) {
     }
     show_poll_loop(world, c, v);
     v.lingering = lingering_picture(world, c);
+    v.killed = !c.running && was_killed(world, c);
     show_waits(world, v);
     out.push_back(std::move(v));
   }

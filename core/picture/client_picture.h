@@ -18,7 +18,7 @@ void show_settings(const ProducerSettings& settings, ProducerView& view);
 bool is_clean(const LedgerView& ledger);
 
 /// Sets `producers` and `other_producers` of a new snapshot.
-void show_producers(const World& world, bool keeps_departed, Snapshot& snapshot);
+void show_producers(const World& world, bool keeps_departed, Time fast_until, Snapshot& snapshot);
 std::vector<ConsumerView> consumer_pictures(const World& world);
 /// What the groups' coordinators have in memory; a group whose coordinator is gone shows none.
 std::vector<GroupView> group_pictures(const World& world);

@@ -10,14 +10,10 @@
 #include "core/picture/obstacle_picture.h"
 
 namespace hw::api {
-namespace {
-
 bool was_killed(const World& world, const Consumer& consumer) {
   const Event* event = world.event(consumer.event);
   return event != nullptr && event->reason == EventReason::killed;
 }
-
-}  // namespace
 
 const coordinator::Group* coordinated_group(const World& world, const std::string& group) {
   const Broker* broker = coordinator_of(world, group);
@@ -53,6 +49,7 @@ std::shared_ptr<const LingeringMemberView> lingering_picture(const World& world,
   if (member == nullptr) return nullptr;
   const auto view = lingering_picture(world, *member);
   view->killed = was_killed(world, consumer);
+  view->event = consumer.event;
   return view;
 }
 

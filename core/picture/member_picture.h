@@ -15,6 +15,7 @@ const Broker* coordinator_of(const World& world, const std::string& group);
 /// The group as its coordinator has it in memory, or null.
 const coordinator::Group* coordinated_group(const World& world, const std::string& group);
 
+bool was_killed(const World& world, const Consumer& consumer);
 /// A simulated consumer's earlier process if the coordinator still counts it as a member, or null.
 const coordinator::Member* lingering_member(const coordinator::Group& group, const Consumer& consumer);
 std::shared_ptr<const LingeringMemberView> lingering_picture(const World& world, const Consumer& consumer);

@@ -1,5 +1,7 @@
 #include "core/picture/real_client_picture.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <set>
 #include <utility>
@@ -8,6 +10,7 @@
 #include "core/base/search.h"
 #include "core/cluster/apis/shared/real_traffic.h"
 #include "core/cluster/top/client_waits.h"
+#include "core/picture/client_picture.h"
 #include "core/picture/lag_picture.h"
 #include "core/picture/member_picture.h"
 
@@ -79,6 +82,26 @@ void show_partitions(const World& world, const Consumer& consumer, const coordin
   }
 }
 
+/// What a card says in place of its library if it counts other client ids too. It is empty otherwise.
+std::string merged_label(const World& world, ClientIndex client) {
+  const auto found = real_traffic::of(world).merged_ids.find(node(client));
+  if (found == real_traffic::of(world).merged_ids.end()) return {};
+  const std::size_t others = found->second.size();
+  return fmt::format("{}{} client.id", others < RealTraffic::kMergedIdsMax ? "" : "≥ ", others + 1);
+}
+
+/// Producers with one client id share a card. It promises no more than the weakest of them, and names only a common library.
+void show_common_settings(const World& world, const Producer& producer, ProducerView& view) {
+  for (const auto& [id, traffic] : real_traffic::of(world).connections) {
+    const auto open = world.external.connections.find(id);
+    if (!traffic.acks || open == world.external.connections.end() || open->second.producer != producer.index) continue;
+    if (traffic.acks == 0 || (traffic.acks == 1 && view.acks == Acks::all))
+      view.acks = acks_picture(static_cast<std::int8_t>(*traffic.acks));
+    if (open->second.software != producer.software) view.software.clear();
+  }
+  if (std::string label = merged_label(world, producer.index); !label.empty()) view.software = std::move(label);
+}
+
 void set_standing(ConsumerState standing, ConsumerView& view) {
   view.standing = standing;
   view.state = state_word(static_cast<hw::ConsumerState>(standing));
@@ -96,6 +119,11 @@ void show_own_record(const World& world, RealClientView real, ConsumerView& view
 }
 
 ConsumerView member_card(const World& world, const RealMember& real, bool shares_client_id, ConsumerView view) {
+  if (!merged_label(world, real.client->index).empty()) {
+    shares_client_id = true;
+    view.software.clear();
+    if (!real.member->client.empty()) view.name = real.member->client;
+  }
   view.group = real.group->id;
   view.running = real.running;
   view.share = real.group->type == coordinator::GroupType::share;
@@ -122,6 +150,7 @@ ConsumerView client_card(const World& world, const Consumer& consumer, ConsumerV
   const auto is_recent = [&world](const auto& request) { return world.now() - request.second.second <= kUsualWait; };
   if (view.running && group != nullptr && any_of(client_records::of(world, consumer.index).requested, is_recent))
     view.group.clear();
+  if (std::string label = merged_label(world, consumer.index); !label.empty()) view.software = std::move(label);
   view.lag_known = false;
   if (!view.running) {
     set_standing(ConsumerState::stopped, view);
@@ -198,7 +227,8 @@ void assign_packets_to_members(Snapshot& snapshot) {
   }
 }
 
-void show_real_producer(const World& world, const Producer& producer, ProducerView& view) {
+void show_real_producer(const World& world, const Producer& producer, Time fast_until, ProducerView& view) {
+  show_common_settings(world, producer, view);
   const ProducerTraffic& traffic = real_traffic::of(world, producer.index);
   auto record = std::make_shared<ClientRecordView>(*view.record);
   record->real.is_cut_off = !producer.running && real_traffic::is_cut_off(world, producer.index);
@@ -208,11 +238,21 @@ void show_real_producer(const World& world, const Producer& producer, ProducerVi
   record->real.latency_is_lower_bound = real_traffic::understates_latency(world, producer);
   if (view.running && world.now() - traffic.blocked_at <= client_waits::kCheckInterval) record->real.blocker = traffic.blocker;
   view.linger_ms = 0;
-  for (const real_traffic::UnansweredBatch& batch : real_traffic::unanswered(world, producer, world.now()))
-    view.waits_since = std::min(view.waits_since.value_or(batch.since), batch.since);
+  // Virtual time that ran ahead of the producer's clock is no time that it has waited.
+  const auto is_distorted = [&](Time at) { return fast_until >= real_traffic::clocks_assumed_from(traffic, at); };
+  for (const real_traffic::UnansweredBatch& batch : real_traffic::unanswered(world, producer, world.now())) {
+    const Time since = is_distorted(batch.arrived) ? std::clamp(fast_until, batch.arrived, world.now()) : batch.since;
+    view.waits_since = std::min(view.waits_since.value_or(since), since);
+  }
   view.longest_ack_wait = std::max(traffic.longest_wait, world.now() - view.waits_since.value_or(world.now()));
-  // The records that get through say nothing about those that may wait for a blocked partition.
-  if (!record->real.blocker.blocks) view.ack_latency = client_records::of(world, producer.index).recent_latency.mean;
+  if (fast_until < traffic.unchecked_from) view.longest_ack_wait = std::max(view.longest_ack_wait, traffic.unchecked_wait);
+  const auto& recent = client_records::of(world, producer.index).recent_latency;
+  if (is_distorted(recent.mean_from)) {
+    record->latency = {};
+  } else if (!record->real.blocker.blocks) {
+    // The records that get through say nothing about those that may wait for a blocked partition.
+    view.ack_latency = recent.mean;
+  }
   view.record = std::move(record);
 }
 

@@ -31,7 +31,7 @@ void add_real_consumers(const World& world, const std::vector<RealMember>& membe
 /// A fetch belongs to the member that has its partition.
 void assign_packets_to_members(Snapshot& snapshot);
 
-/// Completes the view of a real producer, which must have its ledger and its waits.
-void show_real_producer(const World& world, const Producer& producer, ProducerView& view);
+/// Completes the view of a real producer, which must have its ledger and its waits. See Pace for `fast_until`.
+void show_real_producer(const World& world, const Producer& producer, Time fast_until, ProducerView& view);
 
 }  // namespace hw::api

@@ -139,9 +139,21 @@ class Picture {
       if (cell.offset >= end) break;
       const auto n = static_cast<std::size_t>(cell.offset - entry.base);
       out_->records.push_back({std::move(cell), told_of(fate), entry.appended, n < headers.size() ? headers[n] : std::string(),
-                               !fate ? Acks::all : acks_asked(world_, *fate)});
+                               !fate ? Acks::all : acks_asked(world_, *fate), entry.batch->id, static_cast<std::int64_t>(n)});
+      mark_oddity(out_->records.back(), fate);
     }
     return known->second;
+  }
+
+  void mark_oddity(RecordView& record, const std::optional<BatchFate>& fate) const {
+    if (!fate) return;
+    record.is_reordered = fate->late;
+    if (fate->copies < 2) return;
+    const Offset offset = record.cell.offset;
+    for (const OddRun& run : world_.ledger.odd_runs())
+      if (run.kind == OddRun::Kind::twice && run.tp == partition_.tp && run.producer == fate->producer && offset >= run.first &&
+          offset < run.first + run.count && world_.ledger.holds(run))
+        record.duplicate_of = run.other + (offset - run.first);
   }
 
   /// What the leader knows of who holds what.

@@ -110,6 +110,7 @@ std::vector<LinkView> link_pictures(const World& world) {
     const auto event = world.link_events.find(key);
     out.push_back({key.first, key.second, fault.delay, fault.jitter, fault.loss, fault.cut, event == world.link_events.end() ? EventSeq{0} : event->second});
     out.back().is_distance = !world.rack_links.rules.empty() && !causes::link_is_faulty(world, key.first, key.second);
+    out.back().is_total_loss = world.links.is_total_loss(fault.loss);
   }
   return out;
 }
@@ -442,7 +443,7 @@ std::shared_ptr<Snapshot> SnapshotBuilder::build(World& world, const Detail& det
   out->zookeeper = zookeeper_picture(world);
   out->topics = topic_list_;
   // A run without ports is only looked back on, as in a report, which must name every producer.
-  show_producers(world, pace.listeners.empty(), *out);
+  show_producers(world, pace.listeners.empty(), pace.fast_until, *out);
   pending_.show(world, out->producers);
   out->consumers = consumer_pictures(world);
   out->groups = group_pictures(world);

@@ -29,6 +29,8 @@ struct Pace {
   std::uint64_t cluster = 1;
   std::vector<ListenerView> listeners;  // ports of the brokers, if there are any
   std::shared_ptr<const WhatIfTable> what_if;  // null: nobody finds it out
+  /// The newest moment at which virtual time ran faster than the wall clock, by which real clients live.
+  Time fast_until{INT64_MIN / 2};
 };
 
 class SnapshotBuilder {

@@ -113,6 +113,8 @@ struct Observation {
     // The kinds below are no state of the partition.
     assignment,
     isr_shrink_proposal,
+    /// Such a proposal whose result the history shows, so that only its high watermark is still of use.
+    settled_proposal,
     /// A broker that starts has found a high watermark in its checkpoint.
     log_loaded,
     recovering,
@@ -281,6 +283,17 @@ struct FileFacts {
   bool rejected = false;
 };
 
+/// The failures without a known broker that share one note.
+struct UnplacedFailure {
+  /// An index into Incident::notes.
+  std::size_t note = 0;
+  /// The sentence about the first of them, without its cause.
+  Text text;
+  std::string cause;
+  UnixMs last_ms = 0;
+  std::int64_t repeats = 0;
+};
+
 struct Collected {
   /// It has the files, quotes, lists and notes so far.
   Incident incident;
@@ -337,12 +350,9 @@ struct Collected {
 
   void add_note(Text text) { incident.notes.push_back({false, std::move(text)}); }
   void add_clock_doubt(Text text) { incident.notes.push_back({false, std::move(text), true}); }
-  /// Notes the first failure of each kind that belongs to no known broker. The message takes its time, its place and its node.
-  void add_unplaced_failure(TextId failure, UnixMs ms, const Source& source, std::int32_t node) {
-    if (!unplaced_failures.emplace(Text(failure).english(), node).second) return;
-    const Text text = Text::of(failure, wall_time_text(ms), incident.place_of(source), node);
-    incident.notes.push_back({.text = incident.with_cause(text, source), .is_failure = true});
-  }
+  /// Notes a failure that belongs to no known broker. The message takes its time, its place and its node. A failure with the kind,
+  /// node and cause of an earlier one is counted in that one's note. Those of one kind must come in order of time.
+  void add_unplaced_failure(TextId failure, UnixMs ms, const Source& source, std::int32_t node);
   void add_damage(Text text) { incident.notes.push_back({true, std::move(text)}); }
   /// Reports the first problems of a file in full, and then says that there are more. The message takes the file's name, and then
   /// `details`.
@@ -367,7 +377,8 @@ struct Collected {
     return true;
   }
 
-  std::set<std::pair<std::string, std::int32_t>> unplaced_failures;
+  /// By message and node, oldest first.
+  std::map<std::pair<std::string, std::int32_t>, std::vector<UnplacedFailure>> unplaced_failures;
   std::int64_t partition_count = 0;
   bool has_too_many_partitions = false;
 };

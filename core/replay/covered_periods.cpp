@@ -99,18 +99,35 @@ class CoverageBuilder {
     }
   }
 
-  /// An idle node writes little, so a log covers the time between its lines, unless it lacks a start that another input has.
+  /// Kafka rotates its logs every hour, so a longer silence between two files can be a missing file. If it ends with a start, the
+  /// epochs that follow show whether anything is missing.
+  bool may_lack_file(const NodeLines& lines, const std::map<std::int32_t, Period>& files, Period silence) const {
+    const auto has_it = [silence](const auto& file) { return file.second.has(silence.from) && file.second.has(silence.to); };
+    const auto ends_it = [&](const LogMark* start) {
+      return Period{silence.from, silence.to + kMinuteMs}.has(earliest_time_of(*start));
+    };
+    return silence.length() > kHourMs && none_of(files, has_it) && none_of(lines.starts, ends_it);
+  }
+
+  /// An idle node writes little, so a log covers the time between its lines, unless it lacks a start that another input has, or may
+  /// lack a file.
   void add_periods(std::int32_t node, const NodeLines& lines, LogKind log) {
     std::vector<Period> periods;
-    for (const LineSpan* span : lines.spans)
-      if (log == LogKind::any_level || span->log == log) periods.push_back(span->period);
+    std::map<std::int32_t, Period> files;
+    for (const LineSpan* span : lines.spans) {
+      if (log != LogKind::any_level && span->log != log) continue;
+      periods.push_back(span->period);
+      Period& file = files.try_emplace(span->source.file, span->period).first->second;
+      file = {std::min(file.from, span->period.from), std::max(file.to, span->period.to)};
+    }
     std::vector<CoveredPeriod>& out = collected_.incident.coverage;
     const std::size_t first = out.size();
     for (const Period& period : merged(std::move(periods))) {
       const auto is_missed = [&](UnixMs start) {
         return Period{out.back().period.to + kCoverageSlackMs, period.from - kMinuteMs}.has(start);
       };
-      if (out.size() == first || (log == LogKind::server_log && any_of(seen_starts_[node], is_missed)))
+      if (out.size() == first || (log == LogKind::server_log && any_of(seen_starts_[node], is_missed)) ||
+          (log != LogKind::any_level && may_lack_file(lines, files, {out.back().period.to, period.from})))
         out.push_back({log, node, period});
       out.back().period.to = period.to;
     }

@@ -118,11 +118,21 @@ void Timeline::add_broker_step(const BrokerChange& change, std::int32_t index) {
 }
 
 void Timeline::add_partition_steps(const std::vector<PartitionState>& states, std::int32_t topic, std::int32_t partition) {
-  for (std::int32_t i = !states.empty() && states.front().initial ? 1 : 0; i < std::ssize(states); ++i) {
+  std::int32_t known_leader = kUnknownLeader;
+  for (std::int32_t i = 0; i < std::ssize(states); ++i) {
+    const PartitionState& state = states[static_cast<std::size_t>(i)];
+    const bool has_other_leader = known_leader != kUnknownLeader && known_leader != state.leader;
+    if (state.leader != kUnknownLeader) known_leader = state.leader;
+    if (i == 0 && state.initial) continue;
     const explain::Transition transition = transition_of({.index = i, .topic = topic, .partition = partition});
-    for (const Step::Kind kind : {Step::Kind::leader, Step::Kind::isr, Step::Kind::reassignment})
-      if (const std::optional<explain::ObservedChange> change = explain::change_of(transition, aspect_of(kind)))
-        steps_.push_back({states[static_cast<std::size_t>(i)].ms, i, topic, partition, -1, kind, change->kind, change->tone});
+    for (const Step::Kind kind : {Step::Kind::leader, Step::Kind::isr, Step::Kind::reassignment}) {
+      const std::optional<explain::ObservedChange> change = explain::change_of(transition, aspect_of(kind));
+      if (!change) continue;
+      // A leader that only becomes known, for the first time or again, is no new leader.
+      const bool is_no_election = change->kind == EventKind::leader_changed && !has_other_leader;
+      steps_.push_back(
+          {state.ms, i, topic, partition, -1, kind, is_no_election ? EventKind::topic_changed : change->kind, change->tone});
+    }
   }
 }
 
@@ -159,6 +169,7 @@ Event Timeline::event(std::size_t index) const {
     case Step::Kind::isr:
     case Step::Kind::reassignment:
       explain::describe_change(transition_of(step), aspect_of(step.kind), event);
+      event.kind = step.event_kind;
       if (step.kind == Step::Kind::isr && state_of(step).lagging) event.because = "replay.cause.lagging"_msg;
       break;
     case Step::Kind::symptom:

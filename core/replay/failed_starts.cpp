@@ -76,7 +76,7 @@ class FailedStarts {
       for (const FailedStart& failure : lines.failures)
         if (!failure.is_second) add_change(*failure.error, BrokerHappening::failed_start, cause_of(lines, failure));
     }
-    report_anonymous_failure();
+    report_anonymous_failures();
     drop_lines();
   }
 
@@ -211,14 +211,13 @@ class FailedStarts {
     changes_.push_back({{error.ms, error.source, error.writer, happening, BrokerStatus::stopped, cause}, error.writer});
   }
 
-  void report_anonymous_failure() {
+  void report_anonymous_failures() {
     const auto is_unexplained = [this](const LogMark* mark) {
       const auto has_it = [mark](const auto& node) { return node.second.failure_at(mark->ms) != nullptr; };
       return mark->is_error() && none_of(nodes_, has_it);
     };
-    const std::vector<const LogMark*>& marks = nodes_[-1].marks;
-    if (const auto mark = std::ranges::find_if(marks, is_unexplained); mark != marks.end())
-      collected_.add_unplaced_failure("replay.input.anonymous_failure"_msg, (*mark)->ms, (*mark)->source, -1);
+    for (const LogMark* mark : nodes_[-1].marks)
+      if (is_unexplained(mark)) collected_.add_unplaced_failure("replay.input.anonymous_failure"_msg, mark->ms, mark->source, -1);
   }
 
   void drop_lines() {

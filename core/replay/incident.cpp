@@ -55,6 +55,10 @@ std::int32_t setting_value(std::string_view text) {
   return number > 0 ? number : -1;
 }
 
+bool Incident::has_findings() const {
+  return !is_empty() || any_of(notes, [](const Note& note) { return note.is_failure; });
+}
+
 bool Incident::is_damaged() const {
   return any_of(notes, [](const Note& note) { return note.is_damage; });
 }

@@ -297,6 +297,8 @@ struct Incident {
   std::vector<Note> notes;
 
   bool is_empty() const { return broker_changes.empty() && topics.empty(); }
+  /// A failure that belongs to no known broker is worth a summary, although it gives no history.
+  bool has_findings() const;
   bool is_damaged() const;
   /// It is true if nothing shows ZooKeeper.
   bool is_kraft() const;

@@ -162,6 +162,21 @@ void InputLimits::add_unseen_partitions(Texts& limits) const {
     limits.emplace_back("replay.limit.unseen_partitions"_msg);
 }
 
+/// A broker logs all its settings at each start, so a log that has a start without them lacks other lines too.
+void InputLimits::add_filtered_logs(Texts& limits) const {
+  if (std::ranges::count(incident_.static_settings, Setting::min_isr, &SettingChange::setting) > 0) return;
+  BrokerList filtered;
+  for (const auto& [broker, rack] : incident_.brokers) {
+    const std::span<const BrokerChange> changes = coverage_.changes(broker, {-1, kLatestTime});
+    const auto is_logged_start = [&](const BrokerChange& change, const BrokerChange& next) {
+      return change.status == BrokerStatus::starting && next.status == BrokerStatus::running &&
+             coverage_.covers(LogKind::server_log, change.node, change.ms);
+    };
+    if (std::ranges::adjacent_find(changes, is_logged_start) != changes.end()) filtered.emplace_back(broker);
+  }
+  if (!filtered.empty()) limits.push_back(Text::of("replay.limit.filtered"_msg, list_text(filtered)));
+}
+
 /// A replica that no line names truncates on a broker whose log may be missing. The first ISR of a partition has all replicas.
 void InputLimits::add_unseen_replicas(Period period, Texts& limits) const {
   std::size_t count = 0;
@@ -250,6 +265,8 @@ Texts InputLimits::of(Knowledge knowledge, Period period) const {
   if (limits.empty() && knowledge == Knowledge::truncations) add_unseen_replicas(period, limits);
   if (limits.empty() && (knowledge == Knowledge::states || knowledge == Knowledge::min_isr)) add_failed_log_dirs(period, limits);
   if (limits.empty()) add_unseen_partitions(limits);
+  if (limits.empty() && (knowledge == Knowledge::truncations || coverage_.periods(LogKind::metadata_log, -1).empty()))
+    add_filtered_logs(limits);
   if (incident_.is_damaged()) limits.emplace_back("replay.limit.damaged"_msg);
   return limits;
 }

@@ -39,6 +39,7 @@ class InputLimits {
   void add_state_change_logs(Texts& limits) const;
   void add_partitions(Period period, Texts& limits) const;
   void add_unseen_partitions(Texts& limits) const;
+  void add_filtered_logs(Texts& limits) const;
   void add_unseen_replicas(Period period, Texts& limits) const;
   void add_failed_log_dirs(Period period, Texts& limits) const;
   void add_min_isr(Period period, Texts& limits) const;

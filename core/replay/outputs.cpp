@@ -23,9 +23,10 @@ class JsonWriter {
       : replay_(replay), timeline_(replay.timeline), incident_(timeline_.incident()), out_(out) {}
 
   void write() {
+    const auto time = [this](UnixMs ms) { return json_text(incident_.is_empty() ? json() : json(ms)); };
     out_ << fmt::format(R"({{"complete":{},"cluster_id":{},"begin_ms":{},"end_ms":{})", !incident_.is_damaged(),
-                        json_text(incident_.cluster_id.empty() ? json() : json(incident_.cluster_id)), timeline_.begin(),
-                        timeline_.end());
+                        json_text(incident_.cluster_id.empty() ? json() : json(incident_.cluster_id)), time(timeline_.begin()),
+                        time(timeline_.end()));
     out_ << ",\n\"summary\":[";
     for (const api::Statement& statement : replay_.summary) put_statement(statement);
     next_list("incidents");

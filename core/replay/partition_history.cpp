@@ -194,11 +194,12 @@ class PartitionJoiner {
                     std::vector<PartitionState>& history) {
     std::vector<Observation> about_replicas;
     for (const Observation& line : all_lines) {
-      const bool is_open_proposal =
-          line.kind == Observation::Kind::isr_shrink_proposal && !place_proposal(history, line, coverage_, incident_.lists);
-      if (is_open_proposal || line.log_end >= 0 || line.kind == Observation::Kind::log_loaded ||
+      const bool is_proposal = line.kind == Observation::Kind::isr_shrink_proposal;
+      if (is_proposal || line.log_end >= 0 || line.kind == Observation::Kind::log_loaded ||
           line.kind > Observation::Kind::log_deleted)
         about_replicas.push_back(line);
+      if (is_proposal && place_proposal(history, line, coverage_, incident_.lists))
+        about_replicas.back().kind = Observation::Kind::settled_proposal;
     }
     const auto is_trouble = [](const Observation& line) {
       return line.kind == Observation::Kind::isr_shrink_proposal ||

@@ -214,6 +214,7 @@ std::optional<PartitionLine> read_isr_line(const LogLine& line, BrokerLists& lis
   state.isr = fields.list(" to ");
   state.under_min_isr = fields.has(kUnderMinIsr);
   if (!is_update) state.replicas = fields.list(" from ");
+  if (fields.has("highWatermark: ")) fields.line.observation.high_watermark = fields.offset("highWatermark: ");
   if (is_update)
     state.partition_epoch = fields.number(fields.has("ersion updated to [") ? "ersion updated to [" : "ersion updated to ");
   return fields.line;

@@ -1,6 +1,9 @@
 // Reads server.log, state-change.log and controller.log. partition_lines.h and node_lines.h know the messages.
+#include <re2/re2.h>
+
 #include <algorithm>
 #include <cstdlib>
+#include <map>
 
 #include "core/base/search.h"
 #include "core/base/strings.h"
@@ -58,13 +61,16 @@ class BrokerLogReader {
       if (const std::optional<LogLine> line = read_log_line(text->text)) {
         lines_end_with_logger = text->text.ends_with(')');
         read_timed(*line, *text);
+        if (line->is_warning) count_jvm_error(text->text, text->number);
       } else {
         is_cut = is_cut && !has_substring(text->text, "Exception") && !trim(text->text).starts_with("at ");
         read_untimed(*text);
+        count_jvm_error(text->text, text->number);
       }
     }
     for (Log& log : logs_) release_held(log, log.previous);
     tracker_.finish();
+    report_jvm_errors();
     if (is_cut && in_.failure().empty()) report_bad_line(in_.line_number());
     if (unread_lines_ > understood_lines_) collected_.add_problem(file_, "replay.input.unknown_layout"_msg, first_unread_line_);
     return collected_.file(file_).has_log_lines || collected_.file(file_).problems > 0;
@@ -94,6 +100,10 @@ class BrokerLogReader {
     std::string message;
     std::string cause;
   };
+  struct JvmError {
+    std::int64_t first_line = 0;
+    std::int64_t lines = 0;
+  };
   struct Log {
     Header previous;
     UnixMs start_ms = -1;
@@ -109,6 +119,24 @@ class BrokerLogReader {
 
   void count_unread(std::int64_t number) {
     if (unread_lines_++ == 0) first_unread_line_ = number;
+  }
+
+  /// A JVM can survive such an error or die without another line, so it says nothing about the broker's state.
+  void count_jvm_error(std::string_view text, std::int64_t number) {
+    static const RE2 kError(R"(java\.lang\.(?:OutOfMemory|StackOverflow|Internal)Error\b)", RE2::Latin1);
+    re2::StringPiece name;
+    if (!has_substring(text, "java.lang.") || !kError.Match(text, 0, text.size(), RE2::UNANCHORED, &name, 1)) return;
+    JvmError& error = jvm_errors_.try_emplace(std::string(name), JvmError{number}).first->second;
+    ++error.lines;
+  }
+
+  void report_jvm_errors() {
+    if (!collected_.file(file_).has_log_lines) return;
+    for (const auto& [name, error] : jvm_errors_) {
+      ++collected_.file(file_).facts;
+      const Text text = Text::of("replay.input.jvm_error"_msg, collected_.file_name(file_), error.first_line, name, error.lines);
+      collected_.incident.notes.push_back({.text = text, .is_failure = true});
+    }
   }
 
   Log& select(std::string_view stream, std::string_view container) {
@@ -338,6 +366,8 @@ class BrokerLogReader {
   std::vector<Log> logs_;
   std::vector<PartitionLine> scratch_;
   std::int64_t bad_line_ = 0;
+  /// By the name of their class.
+  std::map<std::string, JvmError> jvm_errors_;
 
   bool may_be_cut_ = false;
   /// Lines with one of Kafka's tags, by whether their layout was read.

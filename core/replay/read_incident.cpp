@@ -229,7 +229,7 @@ class IncidentReader {
     if (std::ranges::any_of(collected_.files, &FileFacts::is_before_1_0)) collected_.add_damage("replay.input.before_1_0"_msg);
     if (!irrelevant.empty()) collected_.add_note(Text::of("replay.input.nothing_relevant"_msg, some_names(irrelevant)));
     if (!skipped_.empty()) collected_.add_note(Text::of("replay.input.skipped"_msg, some_names(skipped_)));
-    if (collected_.incident.is_empty()) collected_.add_damage("replay.input.nothing_to_replay"_msg);
+    if (!collected_.incident.has_findings()) collected_.add_damage("replay.input.nothing_to_replay"_msg);
   }
 
   Text some_names(const std::vector<std::int32_t>& files) const {

@@ -203,11 +203,13 @@ std::string events_html(const Replay& replay) {
 
 std::string report_page(const Replay& replay, const std::string& title) {
   const std::string day = wall_time_text(replay.told_period().from).substr(0, 10);
-  const std::string heading = title.empty() ? "Kafka incident of " + day : title;
+  const bool has_history = !replay.timeline.incident().is_empty();
+  const std::string heading = !title.empty() ? title : has_history ? "Kafka incident of " + day : "Kafka incident";
+  const std::string history = has_history ? LaneChart(replay).html() + events_html(replay) : "";
   return html_page(
       heading, fmt::format("<main><h1>{}</h1>\n<p class=dim>Read from the cluster's logs by Highwater. Nothing here is simulated. "
-                           "Times are in UTC, or as the logs have them if there is no metadata log.</p>\n{}{}{}</main>\n",
-                           html_text(heading), summary_html(replay), LaneChart(replay).html(), events_html(replay)));
+                           "Times are in UTC, or as the logs have them if there is no metadata log.</p>\n{}{}</main>\n",
+                           html_text(heading), summary_html(replay), history));
 }
 
 }  // namespace hw::replay

@@ -38,8 +38,7 @@ class SummaryWriter {
       add_story();
       if (number_ == 0) add_incidents();
       add_first_failure();
-      for (const Note& note : incident_.notes)
-        if (tells_as_failure(note)) out_.add(Section::first_failure, EventTone::trouble, note.text);
+      add_unplaced_failures();
       add_controller_gaps();
       add_episodes(Episode::Condition::offline);
       add_episodes(Episode::Condition::under_min_isr);
@@ -48,6 +47,9 @@ class SummaryWriter {
       add_truncations();
       add_most_involved();
       add_coverage();
+    } else if (incident_.has_findings()) {
+      add_unplaced_failures();
+      out_.add(Section::inputs, EventTone::notice, "replay.input.only_failures"_msg);
     }
     for (const Note& note : incident_.notes)
       if (!note.is_damage && !tells_as_failure(note)) out_.add(Section::inputs, EventTone::notice, note.text);
@@ -55,7 +57,12 @@ class SummaryWriter {
   }
 
  private:
-  bool tells_as_failure(const Note& note) const { return note.is_failure && number_ == 0 && !incident_.is_empty(); }
+  bool tells_as_failure(const Note& note) const { return note.is_failure && number_ == 0; }
+
+  void add_unplaced_failures() {
+    for (const Note& note : incident_.notes)
+      if (tells_as_failure(note)) out_.add(Section::first_failure, EventTone::trouble, note.text);
+  }
 
   Texts limits_of(Knowledge knowledge) {
     const auto [place, is_new] = known_limits_.try_emplace(knowledge);

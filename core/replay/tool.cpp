@@ -58,6 +58,7 @@ Result<UnixMs> moment_named(const Replay& replay, const std::string& text) {
 Status write_files(const Replay& replay, const ToolOptions& options, std::ostream& out) {
   std::vector<os::FileContent> files;
   if (!options.simulate.empty()) {
+    if (replay.timeline.incident().is_empty()) return Error{ErrorCode::INVALID_REQUEST, "replay.input.nothing_to_replay"_msg};
     const Result<UnixMs> moment = moment_named(replay, options.at);
     const Result<std::string> scenario = moment ? scenario_from(replay.timeline, moment.value()) : moment.error();
     if (!scenario) return scenario.error();
@@ -109,15 +110,15 @@ int run_tool(const ToolOptions& options, std::ostream& out, std::ostream& errors
 
   Replay replay(read_with_progress(input.value(), errors));
   const Incident& incident = replay.timeline.incident();
-  if (options.incident > replay.incidents.size() && !incident.is_empty())
+  if (options.incident > replay.incidents.size() && incident.has_findings())
     return fail(english("console.replay.no_such_incident"_msg, options.incident, replay.incidents.size()));
   if (options.incident > 0 && !incident.is_empty()) replay.choose(options.incident);
   if (options.json) write_json(replay, out);
-  if (options.text && !incident.is_empty()) write_text(replay, out);
-  const Status written = incident.is_empty() ? Status(Done{}) : write_files(replay, options, out);
+  if (options.text && incident.has_findings()) write_text(replay, out);
+  const Status written = incident.has_findings() ? write_files(replay, options, out) : Status(Done{});
   // The text has these already, but a long list of events hides them.
   for (const Note& note : incident.notes)
-    if (note.is_damage || incident.is_empty()) fail(note.text);
+    if (note.is_damage || !incident.has_findings()) fail(note.text);
   if (!written) return fail(written.error().text);
   return incident.is_damaged() ? kBadInput : 0;
 }

@@ -23,6 +23,48 @@ struct ReplicaOffsets {
   Source source;
 };
 
+/// The highest logged high watermark that each replica is known to have reached. Unlike its checkpoint, it outlasts a restart.
+class CommittedOffsets {
+ public:
+  struct Mark {
+    std::int64_t offset = -1;
+    Source source;
+    /// It says nothing about a truncation before this time.
+    UnixMs from_ms = 0;
+  };
+
+  explicit CommittedOffsets(const Incident& incident) : incident_(incident) {}
+
+  void take(const Observation& line) {
+    if (line.writer < 0) return;
+    const bool is_start = line.kind == OffsetLineKind::leader_start || line.kind == OffsetLineKind::follower_start;
+    const bool is_shrink = line.kind == OffsetLineKind::isr_shrink_proposal || line.kind == OffsetLineKind::settled_proposal;
+    // Its log has become shorter in a way that no line shows, so later records at those offsets are other ones.
+    if (is_start && line.log_end < marks_[line.writer].offset) marks_.erase(line.writer);
+    if (is_start || is_shrink) raise(line.writer, {line.high_watermark, line.state.source, line.state.ms});
+    if (!is_shrink || incident_.has_uncertain_times()) return;
+    // Each member of the ISR has the records below the leader's high watermark. Its clock may differ a little.
+    for (const BrokerId member : incident_.lists[line.state.replicas])
+      raise(member.v, {line.high_watermark, line.state.source, line.state.ms + kCoverageSlackMs});
+  }
+
+  /// Returns the mark that the broker had before the truncation.
+  Mark truncate(const Truncation& truncation) {
+    Mark& mark = marks_[truncation.broker];
+    const Mark before = mark.from_ms <= truncation.ms ? mark : Mark();
+    mark.offset = std::min(mark.offset, truncation.first);
+    return before;
+  }
+
+ private:
+  void raise(std::int32_t broker, const Mark& mark) {
+    if (mark.offset > marks_[broker].offset) marks_[broker] = mark;
+  }
+
+  const Incident& incident_;
+  std::map<std::int32_t, Mark> marks_;
+};
+
 /// The lines that were written with the one at `at`, by the same broker.
 std::vector<const Observation*> lines_around(const std::vector<Observation>& lines, const Observation& at) {
   std::vector<const Observation*> nearby;
@@ -136,7 +178,9 @@ void add_truncations(const std::vector<Observation>& lines, std::int32_t topic, 
   const TruncationJudge judge(topic, partition, coverage, incident);
   const std::size_t first = incident.truncations.size();
   std::map<std::int32_t, ReplicaOffsets> replicas;
+  CommittedOffsets committed(incident);
   for (const Observation& line : lines) {
+    committed.take(line);
     ReplicaOffsets& offsets = replicas[line.writer];
     // "Truncating to offset" does not say how much goes. The follower logged its log end when it began to follow.
     // Older versions log only the high watermark with which a broker starts.
@@ -156,6 +200,9 @@ void add_truncations(const std::vector<Observation>& lines, std::int32_t topic, 
       offsets.high_watermark = nearby->high_watermark;
       offsets.source = nearby->state.source;
     }
+    if (const CommittedOffsets::Mark mark = committed.truncate(truncation);
+        mark.offset > std::max(offsets.high_watermark, truncation.first))
+      std::tie(offsets.high_watermark, offsets.source) = std::pair(mark.offset, mark.source);
     truncation.evidence_source = offsets.source;
     const std::int64_t high_watermark =
         truncation.end < 0 ? offsets.high_watermark : std::min(offsets.high_watermark, truncation.end);

@@ -97,10 +97,11 @@ struct CoreThread::Impl {
     return ask_files([this, path = std::move(path)](api::CommandId id) {
       std::optional<scenario::SessionContents> contents = engine.begin_saving(id);
       if (!contents) return session_files.forget(id);
-      session_files.start_saving(id, path, std::move(*contents), [this, id](const Status& saved) {
-        asio::post(io, [this, id, saved] {
+      const Text omitted = scenario::cut_at_history_limit(*contents);
+      session_files.start_saving(id, path, std::move(*contents), [this, id, omitted](const Status& saved) {
+        asio::post(io, [this, id, saved, omitted] {
           if (failed) refuse(id);
-          else engine.end_saving(id, saved);
+          else engine.end_saving(id, saved, omitted);
           request_work();
         });
       });
@@ -380,6 +381,8 @@ void CoreThread::resume() { impl_->post(&Engine::resume); }
 
 void CoreThread::step() { impl_->post(&Engine::step); }
 
+void CoreThread::stop_following() { impl_->post(&Engine::stop_following); }
+
 void CoreThread::go_to_before(Time when) { impl_->post(&Engine::go_to_before, when); }
 
 void CoreThread::skip_to(Time when) { impl_->post(&Engine::skip_to, when); }
@@ -387,6 +390,8 @@ void CoreThread::skip_to(Time when) { impl_->post(&Engine::skip_to, when); }
 void CoreThread::set_speed(double factor) { impl_->post(&Engine::set_speed, factor); }
 
 void CoreThread::set_pacing(api::Pacing pacing) { impl_->post(&Engine::set_pacing, pacing); }
+
+void CoreThread::set_beats(bool on) { impl_->post(&Engine::set_beats, on); }
 
 void CoreThread::set_stops(bool on) { impl_->post(&Engine::set_stops, on); }
 
@@ -404,7 +409,7 @@ void CoreThread::undo() { impl_->post(&Engine::undo); }
 
 void CoreThread::redo() { impl_->post(&Engine::redo); }
 
-api::CommandId CoreThread::start_over() { return impl_->ask(&Engine::start_over); }
+api::CommandId CoreThread::start_over(std::int32_t controllers) { return impl_->ask(&Engine::start_over, controllers); }
 
 void CoreThread::switch_branch(BranchId branch) { impl_->post(&Engine::switch_branch, branch); }
 

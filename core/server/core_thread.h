@@ -61,9 +61,11 @@ class CoreThread final : public api::SimulationHost {
   void resume() override;
   void step() override;
   void go_to_before(Time when) override;
+  void stop_following() override;
   void skip_to(Time when) override;
   void set_speed(double factor) override;
   void set_stops(bool on) override;
+  void set_beats(bool on) override;
   void set_pacing(api::Pacing pacing) override;
   void seek(Time when) override;
   void seek_to(api::Moment moment) override;
@@ -72,7 +74,7 @@ class CoreThread final : public api::SimulationHost {
   void go_live() override;
   void undo() override;
   void redo() override;
-  api::CommandId start_over() override;
+  api::CommandId start_over(std::int32_t controllers) override;
   void switch_branch(BranchId branch) override;
   void compare_with(BranchId branch) override;
   void rename_branch(BranchId branch, std::string name) override;

@@ -33,8 +33,10 @@ class Links {
   std::optional<Time> arrival(NodeId from, NodeId to, Time now);
   /// To be changed; a link that had none gets one that does nothing yet.
   LinkFault& fault(NodeId from, NodeId to);
-  /// Whether nothing passes. A link that loses every packet holds its messages as a cut does.
-  bool blocks(const LinkFault& fault) const { return fault.cut || (fault.loss >= 1 && !total_loss_delivers_); }
+  /// Whether a link with this share of lost packets holds its messages, as a cut does.
+  bool is_total_loss(double loss) const { return loss >= 1 && !total_loss_delivers_; }
+  /// Whether nothing passes.
+  bool blocks(const LinkFault& fault) const { return fault.cut || is_total_loss(fault.loss); }
   bool is_cut(NodeId from, NodeId to) const;
   /// Whether what is sent from now on takes base() and nothing else.
   bool is_plain(NodeId from, NodeId to, Time now) const;

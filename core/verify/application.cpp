@@ -7,6 +7,7 @@
 #include <fstream>
 
 #include "core/base/printable.h"
+#include "core/base/secrets.h"
 #include "core/base/strings.h"
 #include "core/server/ctl.h"
 #include "core/system/command_line.h"
@@ -21,8 +22,8 @@ constexpr const char* kRunVariable = "HIGHWATER_VERIFY_RUN";
 constexpr const char* kHelperVariable = "HIGHWATER_VERIFY_HELPER";
 constexpr const char* kBrokersVariable = "KAFKA_BROKERS";
 constexpr std::size_t kOutputChunkBytes = std::size_t{1} << 18;
-constexpr std::int64_t kLastWordsBytes = 300;
-constexpr std::int64_t kPanicBytes = 8192;
+constexpr std::size_t kLastWordsBytes = 300;
+constexpr std::int64_t kTailBytes = 8192;
 
 std::int64_t size_of_log(const std::string& path) {
   std::error_code error;
@@ -140,13 +141,16 @@ void Application::kill() {
 }
 
 std::string Application::last_words() const {
+  // Reports are shared more widely than logs. A line is cut only after its redaction, which needs the name before a secret.
+  const auto tail_of = [](const std::string& log) {
+    return '\n' + redact_secrets(read_log(log, std::max<std::int64_t>(0, size_of_log(log) - kTailBytes), kTailBytes));
+  };
   // Go prints the reason of a panic before the stacks.
-  const std::string errors =
-      '\n' + read_log(program_.error_log, std::max<std::int64_t>(0, size_of_log(program_.error_log) - kPanicBytes), kPanicBytes);
+  const std::string errors = tail_of(program_.error_log);
   if (const std::size_t panic = errors.rfind("\npanic: "); panic != std::string::npos)
-    return printable(errors.substr(panic + 1, std::min<std::size_t>(errors.find('\n', panic + 1) - panic - 1, kLastWordsBytes)));
-  for (const std::string& log : {program_.error_log, program_.log}) {
-    const std::string tail(trim(read_log(log, std::max<std::int64_t>(0, size_of_log(log) - kLastWordsBytes), kLastWordsBytes)));
+    return printable(errors.substr(panic + 1, std::min(errors.find('\n', panic + 1) - panic - 1, kLastWordsBytes)));
+  for (const std::string& text : {errors, tail_of(program_.log)}) {
+    const std::string tail(trim(std::string_view(text).substr(text.size() - std::min(text.size(), kLastWordsBytes))));
     if (!tail.empty()) return printable(tail.substr(tail.rfind('\n') + 1));
   }
   return {};

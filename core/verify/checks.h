@@ -15,6 +15,8 @@
 
 namespace hw::verify {
 
+inline constexpr std::string_view kShareGroupGap = "the application uses a share group, which verify cannot check";
+
 /// What the baseline has shown about the application's records. Checks that rely on it are off without it.
 struct RecordShape {
   /// No confirmed id is stored twice in a topic.

@@ -167,6 +167,7 @@ Finding early_commit_finding(const RunEvidence& evidence, Finding finding) {
 }
 
 bool check_consumer(const RunEvidence& evidence, const OutputCounts& outputs, RunResult& result) {
+  if (uses_share_group(evidence.world)) result.gaps.push_back({.reason = std::string(kShareGroupGap)});
   if (evidence.fed.empty()) {
     if (!Subject{}.consumers(evidence.world).empty())
       result.not_checked.insert(

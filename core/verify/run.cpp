@@ -19,6 +19,10 @@ constexpr Duration kBaselineTime = secs(3);
 constexpr Duration kBurstTime = secs(1);
 constexpr Duration kWarmUpTime = millis(300);
 constexpr Duration kStopGrace = secs(5);
+/// A smaller feed gives no burst that could fill a queue.
+constexpr std::size_t kRecordsOfABurst = 50;
+/// A commit hits a burst if it comes this soon after the last fetch, or within half that time after the last work.
+constexpr Duration kBurstReach = secs(1);
 /// The session opens this long before the fault.
 constexpr Duration kLeadIn = millis(50);
 
@@ -113,16 +117,19 @@ class Run {
     // With acks=0, a command can end before a broker has read its records.
     if (has_traffic() || bed_.wait_until(has_traffic, kWarmUpTime)) return true;
     bool ever_connected = false;
+    bool shares = false;
     std::string fetched_topic;
     bed_.on_core([&](engine::Engine& engine) {
       const World& world = engine.live_cluster()->world();
       ever_connected = last_request_time(world, std::nullopt).has_value();
+      shares = uses_share_group(world);
       for (const Consumer* consumer : Subject{}.consumers(world)) {
         if (!consumer->assigned.empty()) fetched_topic = world.meta.topic(consumer->assigned.front().tp.topic).name;
       }
     });
     outcome_.may_work_alone = bed_.problem().empty() && (has_crashed() || !has_ended());
-    give_up(bed_.problem().empty() ? why_no_traffic(ever_connected, fetched_topic) : bed_.problem());
+    const std::string why = shares ? std::string(kShareGroupGap) : why_no_traffic(ever_connected, fetched_topic);
+    give_up(bed_.problem().empty() ? why : bed_.problem());
     return false;
   }
 
@@ -168,6 +175,7 @@ class Run {
   /// Fills the consumer's queue just before its next commit.
   void burst() {
     FeedPace& pace = bed_.feed_pace();
+    aims_at_queue_ = has_feed();
     if (!has_feed() || plan_.feed_first) return fault_.burst_began({});
     pace.aim_at_commit(status_.now);
     bed_.wait_until([&] { return pace.share_before_commit() || has_ended(); });
@@ -179,8 +187,29 @@ class Run {
     fault_.burst_began(std::move(floor));
   }
 
+  bool can_burst() const { return !plan_.feed_first && plan_.feed.size() >= kRecordsOfABurst; }
+
+  /// Whether fed records were waiting for the consumer, or a burst had kept it busy until a moment ago.
+  bool was_busy() const {
+    const std::int64_t fed = count_if(bed_.fed_records(), [](const StoredRecord& record) { return record.offset.v >= 0; });
+    const ApplicationReports& reports = bed_.application().reports();
+    const std::int64_t usual_output = baseline_->traffic.written() * fed / std::ssize(plan_.feed);
+    if (status_.unfetched > 0 || status_.traffic.written() < usual_output) return true;
+    if (baseline_->reports_processed && reports.processed_distinct() < fed) return true;
+    // A few records are handled in no time, so only after a burst does recent work show that a queue could have formed.
+    if (!can_burst()) return false;
+    const auto is_within = [this](std::optional<Time> time, Duration reach) { return time && status_.now - *time <= reach; };
+    return is_within(status_.last_fetched, kBurstReach) ||
+           is_within(std::max(status_.last_processed, status_.last_written), millis(kBurstReach.ms() / 2));
+  }
+
   void kill_and_restart() {
     process_.killed = true;
+    if (std::exchange(aims_at_queue_, false) && !was_busy()) was_idle_ = true;
+    if (has_feed()) {
+      outcome_.result.not_checked.insert(
+          "The kills were timed by requests to the brokers, so a crash between two steps of processing one record was not tested.");
+    }
     bed_.application().kill();
     bed_.on_core([this](engine::Engine& engine) { fault_.killed(engine); });
     bed_.restart_application();
@@ -273,6 +302,18 @@ class Run {
     process_.lost_output = buffers && (process_.was_restarted() || bed_.application().exit_status() != 0);
   }
 
+  /// A consumer that commits too early loses nothing if its queue is empty.
+  void withdraw_pass() {
+    RunResult& result = outcome_.result;
+    // Only a burst that came at the wrong time can do better in another run.
+    outcome_.may_work_alone = can_burst();
+    result.verdict = can_burst() ? RunResult::Verdict::not_judged : RunResult::Verdict::not_exercised;
+    result.reason = fmt::format("no record was waiting for the consumer at its commit, so early commits were not tested. {}",
+                                can_burst()        ? "Raise --records, or run it on a less busy machine"
+                                : plan_.feed_first ? "Run it without --feed-first"
+                                                   : fmt::format("Feed at least {} records", kRecordsOfABurst));
+  }
+
   void choose_verdict() {
     RunResult& result = outcome_.result;
     const auto fails = [this](const Finding& finding) { return violates(finding.check, plan_.guarantee); };
@@ -290,6 +331,7 @@ class Run {
       give_up(doubt_);
     } else {
       result.pass_if_checked(plan_.guarantee);
+      if (was_idle_ && !result.unchecked) withdraw_pass();
       // The brokers cannot see whether the application reported the error to its caller.
       if (may_stop_ && result.unchecked) {
         result.verdict = RunResult::Verdict::not_exercised;
@@ -308,6 +350,7 @@ class Run {
     RunResult& result = outcome_.result;
     behaviour.shape = judge({world, process_, bed_.fed_records(), baseline_ == nullptr ? nullptr : &baseline_->shape}, result);
     behaviour.ends_by_itself = process_.ended_by_itself;
+    behaviour.reports_processed = process_.reports.processed_total > 0;
     behaviour.buffers_output = process_.buffers_output;
     behaviour.traffic = observe(world, {});
     behaviour.weakest_acks = weakest_acks(world, {});
@@ -332,6 +375,8 @@ class Run {
   const Baseline* baseline_;
   bool is_second_baseline_;
   bool may_stop_;
+  /// The next kill follows a `@burst`, and whether such a kill found the consumer without work.
+  bool aims_at_queue_ = false, was_idle_ = false;
   engine::RequestFilter first_request_;
   TestBed& bed_;
   const BedStatus& status_;

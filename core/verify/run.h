@@ -35,6 +35,7 @@ struct RunPlan {
 struct Baseline {
   Traffic traffic;
   RecordShape shape;
+  bool reports_processed = false;
   bool buffers_output = false;
   std::int16_t weakest_acks = -1;
   std::vector<std::string> warnings;

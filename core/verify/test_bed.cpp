@@ -56,6 +56,7 @@ void TestBed::note_traffic(const World& world) {
   status_.outages.update(world);
   status_.last_requests.update(world);
   if (status_.traffic.written() > before.written()) status_.last_written = status_.now;
+  if (status_.traffic.fetched > before.fetched) status_.last_fetched = status_.now;
   if (!status_.first_written) status_.first_written = status_.last_written;
   if (status_.traffic.failed_attempts > before.failed_attempts) status_.last_failure = status_.now;
 }
@@ -120,6 +121,7 @@ void TestBed::step_driver() {
 void TestBed::stop_driver() { driver_.reset(); }
 
 void TestBed::poll() {
+  const std::int64_t processed = application_->reports().processed_total;
   application_->poll();
   step_driver();
   on_core([this](engine::Engine& engine) {
@@ -128,6 +130,7 @@ void TestBed::poll() {
     status_.holds_request = engine.held_request() != nullptr;
     status_.has_dead_members = dead_members_.step(engine);
   });
+  if (application_->reports().processed_total > processed) status_.last_processed = status_.now;
   if (application_->has_flooded())
     problem_ =
         fmt::format("the command was killed because it wrote more than {} MiB of output. Make it log less", kOutputBytesMax >> 20);

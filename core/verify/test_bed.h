@@ -22,6 +22,8 @@ struct BedStatus {
   Traffic traffic;
   /// When the application first and last had new records acknowledged, and when an attempt last failed.
   std::optional<Time> first_written, last_written, last_failure;
+  /// When it last fetched records, and when it last reported one as processed.
+  std::optional<Time> last_fetched, last_processed;
   /// When the application was ready for the feed.
   std::optional<Time> feed_began;
   bool feed_complete = false;

@@ -217,6 +217,11 @@ std::optional<Time> last_request_time(const World& world, std::optional<protocol
   return last == nullptr ? std::nullopt : std::optional(last->asked);
 }
 
+bool uses_share_group(const World& world) {
+  return last_request_time(world, protocol::ApiKey::share_fetch) ||
+         last_request_time(world, protocol::ApiKey::share_group_heartbeat);
+}
+
 bool waits_for_transaction(const World& world) {
   const Exchange* last = last_offset_fetch(world);
   return last != nullptr && static_cast<ErrorCode>(last->error) == ErrorCode::UNSTABLE_OFFSET_COMMIT;

@@ -110,6 +110,8 @@ Variables variables_of(const World& world, const Subject& subject, const std::op
 
 /// When the application last sent a request, or one of this API.
 std::optional<Time> last_request_time(const World& world, std::optional<protocol::ApiKey> api);
+/// Whether it has asked for records as a member of a share group.
+bool uses_share_group(const World& world);
 /// Whether its consumer is kept from its offsets by a transaction that is still open.
 bool waits_for_transaction(const World& world);
 

@@ -169,13 +169,6 @@
 <context>
     <name>Narrator</name>
     <message numerus="yes">
-        <source>%1 (1 of %n cause(s)).</source>
-        <translation>
-            <numerusform>%1 (1 of %n cause).</numerusform>
-            <numerusform>%1 (1 of %n causes).</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%1 joined %n ISR(s).</source>
         <translation>
             <numerusform>%1 joined %n ISR.</numerusform>
@@ -187,6 +180,13 @@
         <translation>
             <numerusform>%1 left %n ISR.</numerusform>
             <numerusform>%1 left %n ISRs.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 stalled on %n partition(s).</source>
+        <translation>
+            <numerusform>%1 stalled on %n partition.</numerusform>
+            <numerusform>%1 stalled on %n partitions.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -225,6 +225,27 @@
         </translation>
     </message>
     <message numerus="yes">
+        <source>%n client(s) stalled on %1.</source>
+        <translation>
+            <numerusform>%n client stalled on %1.</numerusform>
+            <numerusform>%n clients stalled on %1.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n client(s) stalled, %1 completely.</source>
+        <translation>
+            <numerusform>%n client stalled, %1 completely.</numerusform>
+            <numerusform>%n clients stalled, %1 completely.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n client(s) stalled, none completely.</source>
+        <translation>
+            <numerusform>%n client stalled, none completely.</numerusform>
+            <numerusform>%n clients stalled, none completely.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>%n client(s) stalled.</source>
         <translation>
             <numerusform>%n client stalled.</numerusform>
@@ -257,6 +278,13 @@
         <translation>
             <numerusform>%n partition</numerusform>
             <numerusform>%n partitions</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n partition(s) moved to other members.</source>
+        <translation>
+            <numerusform>%n partition moved to other members.</numerusform>
+            <numerusform>%n partitions moved to other members.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -351,10 +379,24 @@
         </translation>
     </message>
     <message numerus="yes">
+        <source>Broker %1 has %n cut link(s).</source>
+        <translation>
+            <numerusform>Broker %1 has %n cut link.</numerusform>
+            <numerusform>Broker %1 has %n cut links.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>Commits wait on %n partition(s).</source>
         <translation>
             <numerusform>Commits wait on %n partition.</numerusform>
             <numerusform>Commits wait on %n partitions.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>ISRs flap: %n shrink(s).</source>
+        <translation>
+            <numerusform>ISRs flap: %n shrink.</numerusform>
+            <numerusform>ISRs flap: %n shrinks.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -648,13 +690,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%1 record(s) only here</source>
-        <translation>
-            <numerusform>%1 record only here</numerusform>
-            <numerusform>%1 records only here</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n broker(s)</source>
         <translation>
             <numerusform>%n broker</numerusform>
@@ -676,10 +711,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n group(s)</source>
+        <source>%n key(s)</source>
         <translation>
-            <numerusform>%n group</numerusform>
-            <numerusform>%n groups</numerusform>
+            <numerusform>%n key</numerusform>
+            <numerusform>%n keys</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -694,6 +729,20 @@
         <translation>
             <numerusform>%n leader unreachable</numerusform>
             <numerusform>%n leaders unreachable</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more consumer(s)</source>
+        <translation>
+            <numerusform>%n more consumer</numerusform>
+            <numerusform>%n more consumers</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more group(s)</source>
+        <translation>
+            <numerusform>%n more group</numerusform>
+            <numerusform>%n more groups</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -760,10 +809,45 @@
         </translation>
     </message>
     <message numerus="yes">
+        <source>%n record(s) not fetched</source>
+        <translation>
+            <numerusform>%n record not fetched</numerusform>
+            <numerusform>%n records not fetched</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>%n record(s) only on broker %1</source>
         <translation>
             <numerusform>%n record only on broker %1</numerusform>
             <numerusform>%n records only on broker %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n record(s) read</source>
+        <translation>
+            <numerusform>%n record read</numerusform>
+            <numerusform>%n records read</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n record(s) unread</source>
+        <translation>
+            <numerusform>%n record unread</numerusform>
+            <numerusform>%n records unread</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n record(s) wait</source>
+        <translation>
+            <numerusform>%n record waits</numerusform>
+            <numerusform>%n records wait</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Consumer %1 processes %n record(s) per second</source>
+        <translation>
+            <numerusform>Consumer %1 processes %n record per second</numerusform>
+            <numerusform>Consumer %1 processes %n records per second</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -788,10 +872,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>Lag %1 record(s)</source>
+        <source>Nothing lost: %n record(s) sent again</source>
         <translation>
-            <numerusform>Lag %1 record</numerusform>
-            <numerusform>Lag %1 records</numerusform>
+            <numerusform>Nothing lost: %n record sent again</numerusform>
+            <numerusform>Nothing lost: %n records sent again</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -841,13 +925,6 @@
         <translation>
             <numerusform>acks=all stalls on %n partition</numerusform>
             <numerusform>acks=all stalls on %n partitions</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>keeps %1 record(s)</source>
-        <translation>
-            <numerusform>keeps %1 record</numerusform>
-            <numerusform>keeps %1 records</numerusform>
         </translation>
     </message>
 </context>
@@ -994,12 +1071,32 @@
     </message>
 </context>
 <context>
+    <name>hw::ui::ConsolePanel</name>
+    <message numerus="yes">
+        <source>%n pasted line(s) will run next.</source>
+        <translation>
+            <numerusform>%n pasted line will run next.</numerusform>
+            <numerusform>%n pasted lines will run next.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>hw::ui::CreateTopicDialog</name>
     <message numerus="yes">
         <source>The cluster has %n broker(s)</source>
         <translation>
             <numerusform>The cluster has %n broker</numerusform>
             <numerusform>The cluster has %n brokers</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>hw::ui::DamageLine</name>
+    <message numerus="yes">
+        <source>%n broker(s) down</source>
+        <translation>
+            <numerusform>%n broker down</numerusform>
+            <numerusform>%n brokers down</numerusform>
         </translation>
     </message>
 </context>
@@ -1086,6 +1183,16 @@
         <translation>
             <numerusform>%1 older event not shown: too many at once</numerusform>
             <numerusform>%1 older events not shown: too many at once</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>hw::ui::GoalButton</name>
+    <message numerus="yes">
+        <source>Exercise with %n goal(s)</source>
+        <translation>
+            <numerusform>Exercise with %n goal</numerusform>
+            <numerusform>Exercise with %n goals</numerusform>
         </translation>
     </message>
 </context>

@@ -988,6 +988,10 @@
         <translation>重复处理 %1 条</translation>
     </message>
     <message>
+        <source>%1 reordered</source>
+        <translation>%1 条乱序</translation>
+    </message>
+    <message>
         <source>%1 retried</source>
         <translation>重试 %1 条</translation>
     </message>
@@ -1160,6 +1164,10 @@
         <translation>请求错误</translation>
     </message>
     <message>
+        <source>too few brokers for __consumer_offsets</source>
+        <translation>broker 太少，无法创建 __consumer_offsets</translation>
+    </message>
+    <message>
         <source>under min ISR</source>
         <translation>低于最小 ISR</translation>
     </message>
@@ -1222,20 +1230,24 @@
         <translation>演示：broker 故障后，Leader 转移到其他 broker</translation>
     </message>
     <message>
+        <source>Demo: a consumer dies, and the others take its partitions</source>
+        <translation>演示：一个消费者故障，其他成员接管它的分区</translation>
+    </message>
+    <message>
         <source>Demo: a slow follower leaves the ISR and joins it again</source>
         <translation>演示：滞后的 Follower 离开 ISR，追上后重新加入</translation>
     </message>
     <message>
-        <source>Demo: acks=all is rejected while acks=1 is accepted</source>
-        <translation>演示：acks=all 的写入被拒绝，acks=1 仍可写入</translation>
+        <source>Demo: acks=1 loses acknowledged records</source>
+        <translation>演示：acks=1 会丢失已确认的消息</translation>
+    </message>
+    <message>
+        <source>Demo: rejected writes cannot be lost</source>
+        <translation>演示：被拒绝的写入不会悄悄丢失</translation>
     </message>
     <message>
         <source>Demo: stay offline, or lose records</source>
         <translation>演示：宁可让分区离线，还是宁可丢失消息</translation>
-    </message>
-    <message>
-        <source>Demo: what each acks value gains, and what it loses</source>
-        <translation>演示：每一种 acks 的得与失</translation>
     </message>
     <message>
         <source>Failover</source>
@@ -1262,6 +1274,10 @@
         <translation>最小 ISR</translation>
     </message>
     <message>
+        <source>Rebalance</source>
+        <translation>再均衡</translation>
+    </message>
+    <message>
         <source>The leader fails and restarts</source>
         <translation>Leader 故障后重启</translation>
     </message>
@@ -1274,6 +1290,10 @@
         <translation>改用 %1</translation>
     </message>
     <message>
+        <source>Try a clean stop</source>
+        <translation>试试正常停止</translation>
+    </message>
+    <message>
         <source>Try a controlled shutdown</source>
         <translation>改用受控关闭</translation>
     </message>
@@ -1284,14 +1304,6 @@
     <message>
         <source>Try an unclean election</source>
         <translation>改用 Unclean 选举</translation>
-    </message>
-    <message>
-        <source>Try followers that keep up</source>
-        <translation>改为让 Follower 保持同步</translation>
-    </message>
-    <message>
-        <source>Try followers that lag</source>
-        <translation>改为让 Follower 滞后</translation>
     </message>
     <message>
         <source>Try waiting for broker 0</source>
@@ -1985,12 +1997,6 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
 </context>
 <context>
     <name>Narrator</name>
-    <message numerus="yes">
-        <source>%1 (1 of %n cause(s)).</source>
-        <translation>
-            <numerusform>%1（%n 个原因之一）。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>%1 asked to stop.</source>
         <translation>%1 曾收到停止请求。</translation>
@@ -2028,6 +2034,14 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>%1 断电。</translation>
     </message>
     <message>
+        <source>%1 moved from %2 to %3.</source>
+        <translation>%1 从 %2 移到了 %3。</translation>
+    </message>
+    <message>
+        <source>%1 moved to %2.</source>
+        <translation>%1 移到了 %2。</translation>
+    </message>
+    <message>
         <source>%1 paused earlier.</source>
         <translation>%1 先前曾挂起。</translation>
     </message>
@@ -2054,6 +2068,12 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message>
         <source>%1 stalled for up to %2.</source>
         <translation>%1曾停滞，最长 %2。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 stalled on %n partition(s).</source>
+        <translation>
+            <numerusform>%1 在 %n 个分区上停滞。</numerusform>
+        </translation>
     </message>
     <message>
         <source>%1 started earlier.</source>
@@ -2122,6 +2142,24 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         </translation>
     </message>
     <message numerus="yes">
+        <source>%n client(s) stalled on %1.</source>
+        <translation>
+            <numerusform>%n 个客户端在 %1上停滞。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n client(s) stalled, %1 completely.</source>
+        <translation>
+            <numerusform>%n 个客户端停滞，其中 %1 个完全停止。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n client(s) stalled, none completely.</source>
+        <translation>
+            <numerusform>%n 个客户端停滞，但都没有完全停止。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>%n client(s) stalled.</source>
         <translation>
             <numerusform>%n 个客户端停滞。</numerusform>
@@ -2149,6 +2187,12 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <source>%n partition(s)</source>
         <translation>
             <numerusform>%n 个分区</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n partition(s) moved to other members.</source>
+        <translation>
+            <numerusform>%n 个分区移给了其他成员。</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -2249,6 +2293,16 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
             <numerusform>均衡中：%n 个分区已完成 %1 个。</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>Broker %1 has %n cut link(s).</source>
+        <translation>
+            <numerusform>Broker %1 有 %n 条链路中断。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Broker %1 is cut off.</source>
+        <translation>Broker %1 的链路全部中断。</translation>
+    </message>
     <message>
         <source>Broker %1 lags by %2.</source>
         <translation>Broker %1 的拉取延迟 %2。</translation>
@@ -2276,6 +2330,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>消费者 %1 停滞：%2读不到消息。</translation>
     </message>
     <message>
+        <source>Consumer %1 is stalled on %2: %3.</source>
+        <translation>消费者 %1 在 %2上停滞：%3。</translation>
+    </message>
+    <message>
         <source>Consumer %1 is stalled.</source>
         <translation>消费者 %1 停滞。</translation>
     </message>
@@ -2284,8 +2342,12 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>消费者 %1 停滞：%2。</translation>
     </message>
     <message>
-        <source>Consumer %1 reads records up to %2 late.</source>
-        <translation>消费者 %1 的读取延迟最长 %2。</translation>
+        <source>Consumer %1 is up to %2 behind the leader.</source>
+        <translation>消费者 %1 最多比 Leader 晚 %2。</translation>
+    </message>
+    <message>
+        <source>Consumer %1 stopped.</source>
+        <translation>消费者 %1 已停止。</translation>
     </message>
     <message>
         <source>Controller change in %1</source>
@@ -2298,6 +2360,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message>
         <source>Election in %1</source>
         <translation>%1后选举 Leader</translation>
+    </message>
+    <message>
+        <source>Elections await the controller&apos;s check.</source>
+        <translation>控制器下次检查时才会选举。</translation>
     </message>
     <message>
         <source>Every known replica is in the ISR.</source>
@@ -2314,6 +2380,16 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message>
         <source>ISR shrinks in %1</source>
         <translation>%1后 ISR 缩小</translation>
+    </message>
+    <message>
+        <source>ISRs flap around broker %1.</source>
+        <translation>Broker %1 相关的 ISR 反复变动。</translation>
+    </message>
+    <message numerus="yes">
+        <source>ISRs flap: %n shrink(s).</source>
+        <translation>
+            <numerusform>ISR 反复变动：已缩小 %n 次。</numerusform>
+        </translation>
     </message>
     <message numerus="yes">
         <source>It joined %n ISR(s).</source>
@@ -2336,8 +2412,24 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>Kafka 正在等 %1 恢复。</translation>
     </message>
     <message>
+        <source>Keys can move at the producer&apos;s next metadata refresh.</source>
+        <translation>生产者下次刷新元数据时，有些键会换到别的分区。</translation>
+    </message>
+    <message>
+        <source>Keys can now hash to other partitions, which can break their order.</source>
+        <translation>有些键现在会对应到别的分区，同一个键的顺序可能因此打乱。</translation>
+    </message>
+    <message>
         <source>Leaders do not move back by themselves.</source>
         <translation>Leader 不会自动移回。</translation>
+    </message>
+    <message>
+        <source>Load test: %1 left</source>
+        <translation>负载测试还剩 %1</translation>
+    </message>
+    <message>
+        <source>Metadata refresh in %1</source>
+        <translation>%1后更新元数据</translation>
     </message>
     <message>
         <source>Min ISR set to %1.</source>
@@ -2354,6 +2446,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message>
         <source>No controller is active.</source>
         <translation>没有活跃控制器。</translation>
+    </message>
+    <message>
+        <source>No partition is left for %1.</source>
+        <translation>没有分区可以分给 %1。</translation>
     </message>
     <message>
         <source>No topics are known at this time.</source>
@@ -2408,12 +2504,20 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>生产者 %1 停滞：%2无法写入。</translation>
     </message>
     <message>
+        <source>Producer %1 is stalled or delayed on %2.</source>
+        <translation>生产者 %1 在 %2上停滞或延迟。</translation>
+    </message>
+    <message>
         <source>Producer %1 is stalled.</source>
         <translation>生产者 %1 停滞。</translation>
     </message>
     <message>
         <source>Producer %1 is stalled: %2.</source>
         <translation>生产者 %1 停滞：%2。</translation>
+    </message>
+    <message>
+        <source>Producer %1 waits %2 for acks, as requests queue up.</source>
+        <translation>请求排队，生产者 %1 要等 %2才收到确认。</translation>
     </message>
     <message>
         <source>Producer %1 waits %2 for acks.</source>
@@ -2428,10 +2532,6 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>机架 %1 和 %2 能形成仲裁。</translation>
     </message>
     <message>
-        <source>Reads are up to %1 late.</source>
-        <translation>读取延迟最长 %1。</translation>
-    </message>
-    <message>
         <source>Reads resumed after %1.</source>
         <translation>读取中断 %1，现已恢复。</translation>
     </message>
@@ -2442,6 +2542,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message>
         <source>Reads stalled up to %2 on %1.</source>
         <translation>%1曾无法读取，最长 %2。</translation>
+    </message>
+    <message>
+        <source>Reads trail the leader by %1.</source>
+        <translation>读取比 Leader 晚 %1。</translation>
     </message>
     <message numerus="yes">
         <source>Reassigning %n partition(s).</source>
@@ -2468,12 +2572,20 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>%1后消息丢失</translation>
     </message>
     <message>
+        <source>Records arrive faster than %1 processes them.</source>
+        <translation>消息到达的速度比 %1 处理得快。</translation>
+    </message>
+    <message>
         <source>Records arrive faster than its consumers process them.</source>
         <translation>消息到达的速度超过消费者的处理速度。</translation>
     </message>
     <message>
         <source>Records fail in %1</source>
         <translation>%1后写入失败</translation>
+    </message>
+    <message>
+        <source>Requests queue up, so writes wait %1.</source>
+        <translation>请求排队，写入要等 %1。</translation>
     </message>
     <message>
         <source>Requests still go to %1.</source>
@@ -2490,10 +2602,6 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message>
         <source>Shutdown ends in %1</source>
         <translation>%1后关闭完成</translation>
-    </message>
-    <message>
-        <source>Slow motion. Long waits are skipped.</source>
-        <translation>慢动作。较长的等待会跳过。</translation>
     </message>
     <message>
         <source>Step %1 of %2: %3</source>
@@ -2514,10 +2622,6 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message>
         <source>The copy is throttled to %1 per second.</source>
         <translation>复制限速为每秒 %1。</translation>
-    </message>
-    <message>
-        <source>The election awaits the controller&apos;s check.</source>
-        <translation>控制器下次检查时才会选举。</translation>
     </message>
     <message>
         <source>The lag of group %1 is growing.</source>
@@ -4034,6 +4138,14 @@ Type its name to continue: %1</source>
 <context>
     <name>hw::ui::ActionWords</name>
     <message>
+        <source>Add a broker.</source>
+        <translation>添加一个 broker。</translation>
+    </message>
+    <message>
+        <source>Click *Send one* on producer %1.</source>
+        <translation>点击生产者 %1 的“发送一条”。</translation>
+    </message>
+    <message>
         <source>Create %1 topics.</source>
         <translation>创建 %1 个主题。</translation>
     </message>
@@ -4052,6 +4164,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Kill broker %1.</source>
         <translation>强制终止 broker %1。</translation>
+    </message>
+    <message>
+        <source>Kill consumer %1.</source>
+        <translation>强制终止消费者 %1。</translation>
     </message>
     <message>
         <source>Pause broker %1.</source>
@@ -4078,12 +4194,20 @@ Type its name to continue: %1</source>
         <translation>执行 `%1`。</translation>
     </message>
     <message>
+        <source>Set %1 on consumer %2.</source>
+        <translation>为消费者 %2 设置 %1。</translation>
+    </message>
+    <message>
         <source>Set %1 on producer %2.</source>
         <translation>将生产者 %2 设为 %1。</translation>
     </message>
     <message>
         <source>Set %1 on topic %2.</source>
         <translation>将主题 %2 设为 %1。</translation>
+    </message>
+    <message>
+        <source>Set the replication factor of topic %1 to %2.</source>
+        <translation>把主题 %1 的副本因子设为 %2。</translation>
     </message>
     <message>
         <source>Start broker %1.</source>
@@ -4104,6 +4228,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Stop broker %1.</source>
         <translation>停止 broker %1。</translation>
+    </message>
+    <message>
+        <source>Stop consumer %1.</source>
+        <translation>停止消费者 %1。</translation>
     </message>
 </context>
 <context>
@@ -4715,6 +4843,10 @@ Type its name to continue: %1</source>
         <translation>重新开始</translation>
     </message>
     <message>
+        <source>Start over with 3 controllers that can fail</source>
+        <translation>以 3 个可故障的控制器重新开始</translation>
+    </message>
+    <message>
         <source>Step &amp;back</source>
         <translation>后退一步(&amp;B)</translation>
     </message>
@@ -4737,6 +4869,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Tables</source>
         <translation>表格</translation>
+    </message>
+    <message>
+        <source>The controllers of this cluster can already fail.</source>
+        <translation>这个集群的控制器已经可以故障。</translation>
     </message>
     <message>
         <source>Theme</source>
@@ -4879,8 +5015,8 @@ Type its name to continue: %1</source>
 <context>
     <name>hw::ui::Canvas</name>
     <message>
-        <source>%1 % loss</source>
-        <translation>丢包 %1 %</translation>
+        <source>%1 % of the writes</source>
+        <translation>写入占 %1%</translation>
     </message>
     <message>
         <source>%1 %2</source>
@@ -4897,14 +5033,6 @@ Type its name to continue: %1</source>
         <translation>
             <numerusform>%1（命中 %n 次，已用完）</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>%1 &gt; HW</source>
-        <translation>%1 &gt; HW</translation>
-    </message>
-    <message>
-        <source>%1 above HW</source>
-        <translation>%1 条高于高水位</translation>
     </message>
     <message>
         <source>%1 acked but lost</source>
@@ -4929,6 +5057,14 @@ Type its name to continue: %1</source>
         </translation>
     </message>
     <message>
+        <source>%1 acknowledged, but only on broker %2</source>
+        <translation>%1 条已确认的消息只存在于 broker %2 上</translation>
+    </message>
+    <message>
+        <source>%1 acknowledged, then lost</source>
+        <translation>%1 条已确认的消息丢失</translation>
+    </message>
+    <message>
         <source>%1 at min ISR</source>
         <translation>%1 个分区刚好等于最小 ISR</translation>
     </message>
@@ -4943,10 +5079,6 @@ Type its name to continue: %1</source>
     <message>
         <source>%1 being reassigned</source>
         <translation>%1 个分区正在重分配</translation>
-    </message>
-    <message>
-        <source>%1 deleted</source>
-        <translation>已删除 %1 条</translation>
     </message>
     <message>
         <source>%1 divergent</source>
@@ -4977,6 +5109,10 @@ Type its name to continue: %1</source>
         <translation>少了 %1 条</translation>
     </message>
     <message>
+        <source>%1 more</source>
+        <translation>另有 %1 条</translation>
+    </message>
+    <message>
         <source>%1 more acked but lost</source>
         <translation>另有 %1 条确认后丢失</translation>
     </message>
@@ -5003,6 +5139,10 @@ Type its name to continue: %1</source>
     <message>
         <source>%1 of %2</source>
         <translation>%1／%2</translation>
+    </message>
+    <message>
+        <source>%1 of %2 partitions</source>
+        <translation>%2 个分区中的 %1 个</translation>
     </message>
     <message>
         <source>%1 offline</source>
@@ -5048,19 +5188,9 @@ Type its name to continue: %1</source>
             <numerusform>丢失 %1 条消息</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>%1 record(s) only here</source>
-        <translation>
-            <numerusform>%1 条消息只在这里</numerusform>
-        </translation>
-    </message>
     <message>
         <source>%1 since %2</source>
         <translation>%1（自 %2 起）</translation>
-    </message>
-    <message>
-        <source>%1 since the last heartbeat</source>
-        <translation>距上次心跳 %1</translation>
     </message>
     <message>
         <source>%1 skipped</source>
@@ -5069,10 +5199,6 @@ Type its name to continue: %1</source>
     <message>
         <source>%1 to %2</source>
         <translation>%1 到 %2</translation>
-    </message>
-    <message>
-        <source>%1 uncommitted</source>
-        <translation>%1 条未提交</translation>
     </message>
     <message>
         <source>%1 under min ISR</source>
@@ -5085,6 +5211,10 @@ Type its name to continue: %1</source>
     <message>
         <source>%1 unknown</source>
         <translation>%1 个分区状态未知</translation>
+    </message>
+    <message>
+        <source>%1 unread</source>
+        <translation>%1 条未读</translation>
     </message>
     <message>
         <source>%1 waiting</source>
@@ -5140,10 +5270,6 @@ Type its name to continue: %1</source>
         <translation>%1，即将写满</translation>
     </message>
     <message>
-        <source>%1, needs %2</source>
-        <translation>%1，至少需 %2 个</translation>
-    </message>
-    <message>
         <source>%1, static member</source>
         <translation>%1，静态成员</translation>
     </message>
@@ -5164,16 +5290,8 @@ Type its name to continue: %1</source>
         <translation>%1：本次运行为 %2，另一次运行为 %3</translation>
     </message>
     <message>
-        <source>%1: ISR risk</source>
-        <translation>%1：可能离开 ISR</translation>
-    </message>
-    <message>
         <source>%1: from broker %2 to broker %3</source>
         <translation>%1：从 broker %2 移到 broker %3</translation>
-    </message>
-    <message>
-        <source>%1: may leave ISR</source>
-        <translation>%1：可能离开 ISR</translation>
     </message>
     <message>
         <source>%1: min.insync.replicas=%2</source>
@@ -5218,9 +5336,9 @@ Type its name to continue: %1</source>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n group(s)</source>
+        <source>%n key(s)</source>
         <translation>
-            <numerusform>%n 个组</numerusform>
+            <numerusform>%n 个键</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -5233,6 +5351,18 @@ Type its name to continue: %1</source>
         <source>%n leader(s) unreachable</source>
         <translation>
             <numerusform>%n 个 Leader 无法连接</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more consumer(s)</source>
+        <translation>
+            <numerusform>另有 %n 个消费者</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more group(s)</source>
+        <translation>
+            <numerusform>另有 %n 个组</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -5274,7 +5404,7 @@ Type its name to continue: %1</source>
     <message numerus="yes">
         <source>%n record(s) above the high watermark</source>
         <translation>
-            <numerusform>%n 条消息在高水位之上</numerusform>
+            <numerusform>%n 条消息高于高水位</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -5290,9 +5420,33 @@ Type its name to continue: %1</source>
         </translation>
     </message>
     <message numerus="yes">
+        <source>%n record(s) not fetched</source>
+        <translation>
+            <numerusform>%n 条消息尚未拉取</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>%n record(s) only on broker %1</source>
         <translation>
             <numerusform>%n 条消息仅在 broker %1 上</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n record(s) read</source>
+        <translation>
+            <numerusform>已读取 %n 条</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n record(s) unread</source>
+        <translation>
+            <numerusform>%n 条消息未读</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n record(s) wait</source>
+        <translation>
+            <numerusform>%n 条消息等待中</numerusform>
         </translation>
     </message>
     <message>
@@ -5304,8 +5458,8 @@ Type its name to continue: %1</source>
         <translation>读取已提交消息的客户端。</translation>
     </message>
     <message>
-        <source>A client that writes records. Its wires lead to the brokers that it takes for the leaders.</source>
-        <translation>写入消息的客户端。它认为哪个 broker 是 Leader，就连到哪个 broker。</translation>
+        <source>A client that writes records to the leaders of their partitions.</source>
+        <translation>把消息写入所属分区 Leader 的客户端。</translation>
     </message>
     <message>
         <source>A consumer never reads past the high watermark.</source>
@@ -5318,6 +5472,10 @@ Type its name to continue: %1</source>
     <message>
         <source>A named stream of records, split into partitions.</source>
         <translation>有名称的消息流，分成若干分区。</translation>
+    </message>
+    <message>
+        <source>A new key for each record</source>
+        <translation>每条消息用新的键</translation>
     </message>
     <message>
         <source>A newer record has the same key. Compaction keeps only the newest record of each key and does not change offsets.</source>
@@ -5336,8 +5494,16 @@ Type its name to continue: %1</source>
         <translation>复制限速限制了此副本追赶的速度。</translation>
     </message>
     <message>
-        <source>A request or response without records, at its place on the wire. Pause to inspect or drop it.</source>
-        <translation>不含消息的请求或响应，图标的位置就是它当前传到的地方。暂停后可以查看或丢弃它。</translation>
+        <source>A request or response without records, at its place on its path. Pause to inspect or drop it.</source>
+        <translation>不含消息的请求或响应，画在它当前在路径上的位置。暂停后可以检查或丢弃它。</translation>
+    </message>
+    <message>
+        <source>A retry wrote this record a second time.</source>
+        <translation>重试让这条消息被写入第二次。</translation>
+    </message>
+    <message>
+        <source>A retry wrote this record after records that were sent later.</source>
+        <translation>重试让这条消息排到了较晚发出的消息后面。</translation>
     </message>
     <message>
         <source>A static member that restarts within its session gets its partitions back without a rebalance.</source>
@@ -5396,12 +5562,12 @@ Type its name to continue: %1</source>
         <translation>确认耗时 %1</translation>
     </message>
     <message>
-        <source>Acked, above the HW</source>
-        <translation>已确认，高于高水位</translation>
-    </message>
-    <message>
         <source>Acked, not committed</source>
         <translation>已确认，未提交</translation>
+    </message>
+    <message>
+        <source>Acknowledged</source>
+        <translation>已确认</translation>
     </message>
     <message>
         <source>Add a broker</source>
@@ -5436,6 +5602,14 @@ Type its name to continue: %1</source>
         <translation>所有 broker 都在运行，也没有故障。</translation>
     </message>
     <message>
+        <source>All partitions</source>
+        <translation>所有分区</translation>
+    </message>
+    <message>
+        <source>All partitions: %1</source>
+        <translation>所有分区：%1</translation>
+    </message>
+    <message>
         <source>An error response. Hover over it to see the error.</source>
         <translation>错误响应。将鼠标悬停在上面可查看错误。</translation>
     </message>
@@ -5468,8 +5642,16 @@ Type its name to continue: %1</source>
         <translation>%1后成为 Leader</translation>
     </message>
     <message>
+        <source>Before Kafka 0.9, a follower left the ISR if it was more records behind than this.</source>
+        <translation>在 Kafka 0.9 之前，Follower 滞后的消息数超过这个上限就会离开 ISR。</translation>
+    </message>
+    <message>
         <source>Before processing (at most once)</source>
         <translation>处理之前（至多一次）</translation>
+    </message>
+    <message>
+        <source>Being removed</source>
+        <translation>移除中</translation>
     </message>
     <message>
         <source>Blocked by a cut link.</source>
@@ -5478,6 +5660,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Bring all back</source>
         <translation>全部恢复</translation>
+    </message>
+    <message>
+        <source>Broker</source>
+        <translation>Broker</translation>
     </message>
     <message>
         <source>Broker %1</source>
@@ -5490,6 +5676,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Broker %1 already has a replica of %2.</source>
         <translation>Broker %1 已有 %2 的副本。</translation>
+    </message>
+    <message>
+        <source>Broker %1 is the controller</source>
+        <translation>Broker %1 是控制器</translation>
     </message>
     <message>
         <source>Broker %1 is the controller, epoch %2</source>
@@ -5512,10 +5702,6 @@ Type its name to continue: %1</source>
         <translation>broker 的心跳</translation>
     </message>
     <message>
-        <source>Broker sessions</source>
-        <translation>Broker 会话</translation>
-    </message>
-    <message>
         <source>Calculated from the current state. Point at another broker to see the impact of losing it.</source>
         <translation>根据当前状态计算。指向另一个 broker 可查看失去它的影响。</translation>
     </message>
@@ -5526,6 +5712,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Click for the rack&apos;s actions and links.</source>
         <translation>点击可显示机架的操作和链路。</translation>
+    </message>
+    <message>
+        <source>Click to see the records. Drag to another broker to reassign this replica.</source>
+        <translation>单击可查看消息。拖动到另一个 broker 可重新分配这个副本。</translation>
     </message>
     <message>
         <source>Click to show these records.</source>
@@ -5540,6 +5730,10 @@ Type its name to continue: %1</source>
         <translation>点击可停止、强制终止或挂起这个控制器。</translation>
     </message>
     <message>
+        <source>Clients write only to the leader. Records wait here, with the reason, while it cannot acknowledge them.</source>
+        <translation>客户端只写入 Leader。Leader 无法确认时，消息在这里等待，并显示原因。</translation>
+    </message>
+    <message>
         <source>Commit offsets</source>
         <translation>提交位移</translation>
     </message>
@@ -5552,8 +5746,16 @@ Type its name to continue: %1</source>
         <translation>已提交</translation>
     </message>
     <message>
+        <source>Committed records that the group has not processed. For a real client, they count from its committed offset.</source>
+        <translation>消费者组尚未处理的已提交消息。真实客户端从它已提交的位移算起。</translation>
+    </message>
+    <message>
         <source>Committed: consumers can read</source>
         <translation>已提交：消费者可读取</translation>
+    </message>
+    <message>
+        <source>Compare</source>
+        <translation>比较</translation>
     </message>
     <message>
         <source>Compare settings</source>
@@ -5567,13 +5769,23 @@ Type its name to continue: %1</source>
         <source>Consumer %1</source>
         <translation>消费者 %1</translation>
     </message>
+    <message numerus="yes">
+        <source>Consumer %1 processes %n record(s) per second</source>
+        <translation>
+            <numerusform>消费者 %1 每秒处理 %n 条消息</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Consumer %1 reads at full speed</source>
+        <translation>消费者 %1 全速读取</translation>
+    </message>
+    <message>
+        <source>Consumer group</source>
+        <translation>消费者组</translation>
+    </message>
     <message>
         <source>Consumer protocol (KIP-848)</source>
         <translation>Consumer 协议（KIP-848）</translation>
-    </message>
-    <message>
-        <source>Consumers</source>
-        <translation>消费者</translation>
     </message>
     <message>
         <source>Consumers cannot read the record now. A new leader starts from the high watermark that it last fetched, so the former leader may have committed the record.</source>
@@ -5600,6 +5812,14 @@ Type its name to continue: %1</source>
         <translation>控制器的消息</translation>
     </message>
     <message>
+        <source>Controller notices in</source>
+        <translation>距控制器察觉还有</translation>
+    </message>
+    <message>
+        <source>Controller notices in %1</source>
+        <translation>距控制器察觉还有 %1</translation>
+    </message>
+    <message>
         <source>Controller vote</source>
         <translation>控制器投票</translation>
     </message>
@@ -5608,12 +5828,16 @@ Type its name to continue: %1</source>
         <translation>控制器：%1</translation>
     </message>
     <message>
-        <source>Controllers</source>
-        <translation>控制器</translation>
-    </message>
-    <message>
         <source>Cooperative rebalancing</source>
         <translation>协作式再均衡</translation>
+    </message>
+    <message>
+        <source>Coordinator</source>
+        <translation>协调器</translation>
+    </message>
+    <message>
+        <source>Coordinator of group %1</source>
+        <translation>组 %1 的协调器</translation>
     </message>
     <message>
         <source>Copied: %1</source>
@@ -5650,6 +5874,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Cuts every link to the outside. The rack&apos;s processes keep running.</source>
         <translation>切断所有对外链路。机架里的进程继续运行。</translation>
+    </message>
+    <message>
+        <source>Dead leader</source>
+        <translation>Leader 失效</translation>
     </message>
     <message>
         <source>Delay</source>
@@ -5708,10 +5936,6 @@ Type its name to continue: %1</source>
         <translation>宕机</translation>
     </message>
     <message>
-        <source>Drag to another broker to reassign this replica. Right-click for more options.</source>
-        <translation>拖到另一个 broker 可重分配这个副本。右键单击可显示更多选项。</translation>
-    </message>
-    <message>
         <source>Drop below min ISR</source>
         <translation>降到最小 ISR 以下</translation>
     </message>
@@ -5732,8 +5956,8 @@ Type its name to continue: %1</source>
         <translation>每个 broker 都有一个 ZooKeeper 会话。最先创建 /controller 的 broker 成为控制器。控制器故障后，要等它的会话过期，其他 broker 才能接管。新控制器加载所有分区的状态之前，不会选举 Leader。</translation>
     </message>
     <message>
-        <source>Each new leader starts a new epoch. A record&apos;s colour shows the epoch in which it was written.</source>
-        <translation>每个新 Leader 都会开始新的 epoch。消息的颜色表示写入时的 epoch。</translation>
+        <source>Each new leader starts a new epoch. A dotted line marks its first record.</source>
+        <translation>每个新 Leader 都会开始新的 epoch。点线标出它的第一条消息。</translation>
     </message>
     <message numerus="yes">
         <source>Each record takes %1. A poll returns at most %n record(s).</source>
@@ -5814,6 +6038,10 @@ Type its name to continue: %1</source>
         <translation>失败但已写入</translation>
     </message>
     <message>
+        <source>Fast</source>
+        <translation>全速</translation>
+    </message>
+    <message>
         <source>Fenced</source>
         <translation>已隔离</translation>
     </message>
@@ -5838,12 +6066,28 @@ Type its name to continue: %1</source>
         <translation>拉取响应（消费者）</translation>
     </message>
     <message>
+        <source>Fetches slowly</source>
+        <translation>拉取缓慢</translation>
+    </message>
+    <message>
         <source>Follower</source>
         <translation>Follower</translation>
     </message>
     <message>
+        <source>Follows the record to the consumer, step by step.</source>
+        <translation>一步步跟着消息走到消费者。</translation>
+    </message>
+    <message>
         <source>Freeze the fetcher</source>
         <translation>冻结拉取</translation>
+    </message>
+    <message>
+        <source>Frozen</source>
+        <translation>拉取冻结</translation>
+    </message>
+    <message>
+        <source>Group</source>
+        <translation>组</translation>
     </message>
     <message>
         <source>Group %1</source>
@@ -5878,10 +6122,6 @@ Type its name to continue: %1</source>
         <translation>Broker %1 的心跳</translation>
     </message>
     <message>
-        <source>High watermark %1</source>
-        <translation>高水位 %1</translation>
-    </message>
-    <message>
         <source>High watermark %1, last known to the new leader</source>
         <translation>高水位 %1（新 Leader 最后得知的值）</translation>
     </message>
@@ -5890,12 +6130,28 @@ Type its name to continue: %1</source>
         <translation>高水位未知</translation>
     </message>
     <message>
+        <source>High watermark: offset %1</source>
+        <translation>高水位：位移 %1</translation>
+    </message>
+    <message>
         <source>ISR</source>
         <translation>ISR</translation>
     </message>
     <message>
-        <source>ISR %1 of %2</source>
-        <translation>ISR %1/%2</translation>
+        <source>ISR (broker ids)</source>
+        <translation>ISR（broker 编号）</translation>
+    </message>
+    <message>
+        <source>ISR (in-sync replicas)</source>
+        <translation>ISR（同步副本集合）</translation>
+    </message>
+    <message>
+        <source>ISR has %1, needs %2</source>
+        <translation>ISR 有 %1 个，需 %2 个</translation>
+    </message>
+    <message>
+        <source>ISR: broker</source>
+        <translation>ISR：broker</translation>
     </message>
     <message>
         <source>Idempotence</source>
@@ -5930,6 +6186,10 @@ Type its name to continue: %1</source>
     <message>
         <source>In the ELR</source>
         <translation>在 ELR 中</translation>
+    </message>
+    <message>
+        <source>In the ISR</source>
+        <translation>在 ISR 中</translation>
     </message>
     <message>
         <source>In the log, waiting: %1. The leader has written them, but the producer has no acknowledgment.</source>
@@ -5986,12 +6246,12 @@ Type its name to continue: %1</source>
         <translation>Kafka 等它恢复，再选出最后已知的 Leader</translation>
     </message>
     <message>
-        <source>Key</source>
-        <translation>键</translation>
+        <source>Keeps its partitions for %1 s</source>
+        <translation>分区再保留 %1 秒</translation>
     </message>
     <message>
-        <source>Key: %1</source>
-        <translation>键：%1</translation>
+        <source>Key</source>
+        <translation>键</translation>
     </message>
     <message>
         <source>Kill</source>
@@ -6008,6 +6268,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Kill broker %1</source>
         <translation>强制终止 broker %1</translation>
+    </message>
+    <message>
+        <source>Kill consumer %1</source>
+        <translation>强制终止消费者 %1</translation>
     </message>
     <message>
         <source>Kill rack %1</source>
@@ -6045,16 +6309,6 @@ Type its name to continue: %1</source>
         <source>Lag</source>
         <translation>拉取延迟</translation>
     </message>
-    <message numerus="yes">
-        <source>Lag %1 record(s)</source>
-        <translation>
-            <numerusform>滞后 %1 条消息</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Lag delays only followers</source>
-        <translation>拉取延迟只影响 Follower</translation>
-    </message>
     <message>
         <source>Lag is the high watermark minus the position, which is the next record to process. kafka-consumer-groups.sh measures from the group offset, which changes only with a commit.</source>
         <translation>滞后量等于高水位减去读取位置（下一条要处理的消息）。kafka-consumer-groups.sh 则从组位移算起，而组位移只在提交时改变。</translation>
@@ -6070,6 +6324,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Lagging</source>
         <translation>滞后中</translation>
+    </message>
+    <message>
+        <source>Lagging, in ISR</source>
+        <translation>滞后，仍在 ISR</translation>
     </message>
     <message>
         <source>Lagging, still in the ISR</source>
@@ -6100,6 +6358,10 @@ Type its name to continue: %1</source>
         <translation>%1后当选</translation>
     </message>
     <message>
+        <source>Leader unreachable</source>
+        <translation>Leader 无法连接</translation>
+    </message>
+    <message>
         <source>Leader, unreachable</source>
         <translation>Leader，无法连接</translation>
     </message>
@@ -6120,6 +6382,10 @@ Type its name to continue: %1</source>
         <translation>已离开 ISR</translation>
     </message>
     <message>
+        <source>Limit: %1 behind</source>
+        <translation>上限：滞后 %1 条</translation>
+    </message>
+    <message>
         <source>Link %1 – %2</source>
         <translation>链路 %1 – %2</translation>
     </message>
@@ -6130,6 +6396,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Link to rack %1</source>
         <translation>通往机架 %1 的链路</translation>
+    </message>
+    <message>
+        <source>Link to the leader</source>
+        <translation>与 Leader 的链路</translation>
     </message>
     <message>
         <source>Log directory %1: %2</source>
@@ -6154,6 +6424,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Lost with its disk, or with a new leader</source>
         <translation>磁盘损坏或更换 Leader 时就会丢失</translation>
+    </message>
+    <message>
+        <source>Lost: the new leader does not have them</source>
+        <translation>已丢失：新 Leader 没有这些消息</translation>
     </message>
     <message>
         <source>Message</source>
@@ -6186,6 +6460,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Next</source>
         <translation>即将接任</translation>
+    </message>
+    <message>
+        <source>Next leader</source>
+        <translation>下任 Leader</translation>
     </message>
     <message>
         <source>No ack for %1 s</source>
@@ -6236,12 +6514,12 @@ Type its name to continue: %1</source>
         <translation>没有心跳</translation>
     </message>
     <message>
-        <source>No heartbeat for %1</source>
-        <translation>心跳已中断 %1</translation>
+        <source>No key</source>
+        <translation>不用键</translation>
     </message>
     <message>
-        <source>No key</source>
-        <translation>没有键</translation>
+        <source>No leader</source>
+        <translation>没有 Leader</translation>
     </message>
     <message>
         <source>No leader elections, ISR changes or session expiry</source>
@@ -6260,8 +6538,8 @@ Type its name to continue: %1</source>
         <translation>没有存活的副本可供选举。</translation>
     </message>
     <message>
-        <source>No member reads it</source>
-        <translation>没有成员读取</translation>
+        <source>No producer</source>
+        <translation>没有生产者</translation>
     </message>
     <message>
         <source>No quorum: metadata is frozen</source>
@@ -6282,6 +6560,16 @@ Type its name to continue: %1</source>
     <message>
         <source>Not known to be committed</source>
         <translation>无法确定是否已提交</translation>
+    </message>
+    <message>
+        <source>Not known yet</source>
+        <translation>尚未得知</translation>
+    </message>
+    <message numerus="yes">
+        <source>Nothing lost: %n record(s) sent again</source>
+        <translation>
+            <numerusform>没有丢失：已重发 %n 条消息</numerusform>
+        </translation>
     </message>
     <message>
         <source>Nothing new to read on %1: the high watermark is stalled</source>
@@ -6308,6 +6596,10 @@ Type its name to continue: %1</source>
         <translation>位移 %1 到 %2</translation>
     </message>
     <message>
+        <source>Old leader</source>
+        <translation>旧 Leader</translation>
+    </message>
+    <message>
         <source>On one broker only</source>
         <translation>只在一个 broker 上</translation>
     </message>
@@ -6332,8 +6624,12 @@ Type its name to continue: %1</source>
         <translation>共享组的一个成员正在处理这条消息。在该成员响应或锁到期之前，不会投递给其他成员。</translation>
     </message>
     <message>
-        <source>Only for followers</source>
-        <translation>仅限 Follower</translation>
+        <source>Other records now have these offsets</source>
+        <translation>这些位移现在是其他消息</translation>
+    </message>
+    <message>
+        <source>Out of ISR</source>
+        <translation>不在 ISR</translation>
     </message>
     <message>
         <source>Out of order</source>
@@ -6400,12 +6696,12 @@ Type its name to continue: %1</source>
         <translation>Produce 响应</translation>
     </message>
     <message>
-        <source>Producer %1</source>
-        <translation>生产者 %1</translation>
+        <source>Producer</source>
+        <translation>生产者</translation>
     </message>
     <message>
-        <source>Producers</source>
-        <translation>生产者</translation>
+        <source>Producer %1</source>
+        <translation>生产者 %1</translation>
     </message>
     <message>
         <source>Quorum at risk</source>
@@ -6426,6 +6722,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Rate</source>
         <translation>速率</translation>
+    </message>
+    <message>
+        <source>Read by %1</source>
+        <translation>%1 已读取</translation>
     </message>
     <message>
         <source>Reassign its replicas first.</source>
@@ -6462,6 +6762,14 @@ Type its name to continue: %1</source>
     <message>
         <source>Records that the producer holds for this partition until they are acknowledged.</source>
         <translation>生产者为这个分区保留、尚未得到确认的消息。</translation>
+    </message>
+    <message>
+        <source>Records that the producer takes for written, and that the leader does not have.</source>
+        <translation>生产者认为已写入，但 Leader 没有的消息。</translation>
+    </message>
+    <message>
+        <source>Records with the same key go to the same partition, until partitions are added.</source>
+        <translation>键相同的消息会进入同一个分区，直到分区增加为止。</translation>
     </message>
     <message>
         <source>Remove an injected fault</source>
@@ -6592,8 +6900,8 @@ Type its name to continue: %1</source>
         <translation>已发送</translation>
     </message>
     <message>
-        <source>Sent with acks=0</source>
-        <translation>以 acks=0 发送</translation>
+        <source>Sent again to the new leader</source>
+        <translation>已重发给新的 Leader</translation>
     </message>
     <message>
         <source>Sent, not acked</source>
@@ -6608,16 +6916,16 @@ Type its name to continue: %1</source>
         <translation>会话持续到再均衡结束</translation>
     </message>
     <message>
-        <source>Several records in the same state, drawn as one box with their number.</source>
-        <translation>多条状态相同的消息，画成一个方块并标注数量。</translation>
-    </message>
-    <message>
         <source>Share group %1: start offset %2</source>
         <translation>共享组 %1：起始位移 %2</translation>
     </message>
     <message>
         <source>Share group member. Each record is delivered to one member, which locks it while processing it.</source>
         <translation>共享组的成员。每条消息投递给一个成员，处理期间由该成员锁定。</translation>
+    </message>
+    <message>
+        <source>Shares a connection with %1</source>
+        <translation>与 %1 共用连接</translation>
     </message>
     <message>
         <source>Show fields</source>
@@ -6630,10 +6938,6 @@ Type its name to continue: %1</source>
     <message>
         <source>Shutting down</source>
         <translation>关闭中</translation>
-    </message>
-    <message>
-        <source>Silent %1</source>
-        <translation>无心跳 %1</translation>
     </message>
     <message>
         <source>Slow disk</source>
@@ -6650,10 +6954,6 @@ Type its name to continue: %1</source>
     <message>
         <source>Slowest record</source>
         <translation>最慢的消息</translation>
-    </message>
-    <message>
-        <source>Slows the clock and follows the record to the consumer.</source>
-        <translation>以慢动作跟踪这条消息，直到消费者读到它。</translation>
     </message>
     <message>
         <source>Stale</source>
@@ -6692,6 +6992,14 @@ Type its name to continue: %1</source>
         <translation>启动 broker %1</translation>
     </message>
     <message>
+        <source>Start consumer %1</source>
+        <translation>启动消费者 %1</translation>
+    </message>
+    <message>
+        <source>Start over with 3 controllers that can fail</source>
+        <translation>以 3 个可故障的控制器重新开始</translation>
+    </message>
+    <message>
         <source>Start rack %1</source>
         <translation>启动机架 %1</translation>
     </message>
@@ -6714,6 +7022,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Still a member of its group</source>
         <translation>仍是组的成员</translation>
+    </message>
+    <message>
+        <source>Still in ISR</source>
+        <translation>仍在 ISR</translation>
     </message>
     <message>
         <source>Still owns %1</source>
@@ -6744,6 +7056,10 @@ Type its name to continue: %1</source>
         <translation>停止 broker %1（受控关闭）</translation>
     </message>
     <message>
+        <source>Stop consumer %1</source>
+        <translation>停止消费者 %1</translation>
+    </message>
+    <message>
         <source>Stop it first.</source>
         <translation>请先停止它。</translation>
     </message>
@@ -6760,16 +7076,16 @@ Type its name to continue: %1</source>
         <translation>已停止</translation>
     </message>
     <message>
-        <source>Stopping</source>
-        <translation>停止中</translation>
-    </message>
-    <message>
         <source>Thaw the fetcher</source>
         <translation>恢复拉取</translation>
     </message>
     <message>
         <source>The ISR is already below min.insync.replicas.</source>
         <translation>ISR 已低于 min.insync.replicas。</translation>
+    </message>
+    <message>
+        <source>The ISR is too small</source>
+        <translation>ISR 成员不足</translation>
     </message>
     <message>
         <source>The active controller manages partition leaders, ISRs and topics. A metadata change is committed once a majority of the controllers has written it.</source>
@@ -6796,6 +7112,10 @@ Type its name to continue: %1</source>
         <translation>broker 会先将 Leader 转移到其他 broker，再关闭。</translation>
     </message>
     <message>
+        <source>The broker that keeps a consumer group&apos;s members and committed offsets.</source>
+        <translation>保存消费者组成员和已提交位移的 broker。</translation>
+    </message>
+    <message>
         <source>The broker&apos;s process is not running.</source>
         <translation>这个 broker 的进程没有在运行。</translation>
     </message>
@@ -6816,6 +7136,10 @@ Type its name to continue: %1</source>
         <translation>控制器已经在运行。</translation>
     </message>
     <message>
+        <source>The controller will elect this replica if nothing else happens.</source>
+        <translation>如果没有其他变化，控制器会选出这个副本。</translation>
+    </message>
+    <message>
         <source>The controller&apos;s process is not running.</source>
         <translation>控制器的进程没有运行。</translation>
     </message>
@@ -6834,6 +7158,10 @@ Type its name to continue: %1</source>
     <message>
         <source>The follower is still in the ISR, but is at least 1 s behind or held back that long. acks=all waits for it.</source>
         <translation>这个 Follower 仍在 ISR 中，但已滞后至少 1 秒，或拉取延迟达 1 秒。acks=all 的写入要等它。</translation>
+    </message>
+    <message>
+        <source>The high watermark is not known, so this record may or may not be committed.</source>
+        <translation>高水位未知，因此无法确定这条消息是否已提交。</translation>
     </message>
     <message>
         <source>The last voter cannot be removed.</source>
@@ -6866,6 +7194,14 @@ Type its name to continue: %1</source>
     <message>
         <source>The logs do not have the leader or the ISR at this time.</source>
         <translation>日志中没有此刻的 Leader 或 ISR。</translation>
+    </message>
+    <message>
+        <source>The new leader does not have them</source>
+        <translation>新 Leader 没有这些消息</translation>
+    </message>
+    <message>
+        <source>The new leader wrote this record at an offset where the former leader had another one.</source>
+        <translation>新 Leader 写入了这条消息，而前任 Leader 在同一位移上是另一条消息。</translation>
     </message>
     <message>
         <source>The number of brokers that store each partition.</source>
@@ -6934,6 +7270,10 @@ Type its name to continue: %1</source>
     <message>
         <source>The record is on the leader, but not yet on every in-sync replica. Consumers cannot read it, and it can still be lost.</source>
         <translation>消息已写入 Leader，但尚未复制到所有同步副本。消费者无法读取，而且仍可能丢失。</translation>
+    </message>
+    <message>
+        <source>The record that you sent, wherever it is.</source>
+        <translation>你发送的那条消息，无论它在哪里。</translation>
     </message>
     <message>
         <source>The record was rejected or reached the delivery limit. It is never delivered to this share group again.</source>
@@ -7022,6 +7362,10 @@ Type its name to continue: %1</source>
     <message>
         <source>This controller is not a voter. Stop it to remove it from the cluster.</source>
         <translation>这个控制器不是投票者。停止后即可从集群移除。</translation>
+    </message>
+    <message>
+        <source>This controller never fails</source>
+        <translation>这个控制器永远不会故障</translation>
     </message>
     <message>
         <source>This is a real client. Configure it in its own application.</source>
@@ -7124,6 +7468,10 @@ Type its name to continue: %1</source>
         <translation>未知</translation>
     </message>
     <message>
+        <source>Unknown to the producer</source>
+        <translation>生产者还不知道它</translation>
+    </message>
+    <message>
         <source>Unlike a killed process, a paused process keeps its connections open.</source>
         <translation>与强制终止不同，进程被挂起时连接仍保持打开。</translation>
     </message>
@@ -7154,8 +7502,12 @@ Type its name to continue: %1</source>
         <translation>已读到最新</translation>
     </message>
     <message>
-        <source>Value: %1</source>
-        <translation>值：%1</translation>
+        <source>Up to date, but %1 lost</source>
+        <translation>已追上，但丢失 %1 条</translation>
+    </message>
+    <message>
+        <source>Uses the old leader</source>
+        <translation>仍使用旧 Leader</translation>
     </message>
     <message>
         <source>Verify against a fault</source>
@@ -7210,12 +7562,20 @@ Type its name to continue: %1</source>
         <translation>等待注册</translation>
     </message>
     <message>
-        <source>Why does broker %1 not lead this partition?</source>
-        <translation>为什么 broker %1 不是此分区的 Leader？</translation>
+        <source>Waits for %1</source>
+        <translation>等待 %1</translation>
     </message>
     <message>
-        <source>With acks=0</source>
-        <translation>以 acks=0</translation>
+        <source>Waits until more is committed</source>
+        <translation>等待更多消息提交</translation>
+    </message>
+    <message>
+        <source>Was in sync</source>
+        <translation>原本同步</translation>
+    </message>
+    <message>
+        <source>Why does broker %1 not lead this partition?</source>
+        <translation>为什么 broker %1 不是此分区的 Leader？</translation>
     </message>
     <message>
         <source>With fewer in-sync replicas, acks=all writes are rejected.</source>
@@ -7228,6 +7588,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Writing, after a loss</source>
         <translation>已恢复，此前有丢失</translation>
+    </message>
+    <message>
+        <source>Written without acks=all</source>
+        <translation>写入时未使用 acks=all</translation>
     </message>
     <message>
         <source>Written, not acked</source>
@@ -7296,6 +7660,10 @@ Type its name to continue: %1</source>
         <translation>生产者 %2 使用 acks=%1</translation>
     </message>
     <message>
+        <source>acks=%1: not committed yet</source>
+        <translation>acks=%1：尚未提交</translation>
+    </message>
+    <message>
         <source>acks=0: no acknowledgement</source>
         <translation>acks=0：不会确认</translation>
     </message>
@@ -7314,6 +7682,10 @@ Type its name to continue: %1</source>
         </translation>
     </message>
     <message>
+        <source>acks=all waits for %1</source>
+        <translation>acks=all 等待 %1</translation>
+    </message>
+    <message>
         <source>acks=all: the producer waits for all in-sync replicas. Writes are rejected while the ISR is smaller than min.insync.replicas.</source>
         <translation>acks=all：生产者等待所有同步副本。ISR 小于 min.insync.replicas 时，写入会被拒绝。</translation>
     </message>
@@ -7328,10 +7700,6 @@ Type its name to continue: %1</source>
     <message>
         <source>acquired by %1, %2</source>
         <translation>由 %1 获取，%2</translation>
-    </message>
-    <message>
-        <source>adding</source>
-        <translation>加入中</translation>
     </message>
     <message>
         <source>archived</source>
@@ -7434,10 +7802,6 @@ Type its name to continue: %1</source>
         <translation>%1后追上</translation>
     </message>
     <message>
-        <source>client</source>
-        <translation>客户端</translation>
-    </message>
-    <message>
         <source>combined with broker %1</source>
         <translation>与 broker %1 合并部署</translation>
     </message>
@@ -7494,20 +7858,8 @@ Type its name to continue: %1</source>
         <translation>复制</translation>
     </message>
     <message>
-        <source>cut</source>
-        <translation>已切断</translation>
-    </message>
-    <message>
-        <source>cut </source>
-        <translation>已切断 </translation>
-    </message>
-    <message>
         <source>dead letter pending</source>
         <translation>等待写入死信</translation>
-    </message>
-    <message>
-        <source>delay %1 </source>
-        <translation>延迟 %1 </translation>
     </message>
     <message>
         <source>deleted</source>
@@ -7550,6 +7902,14 @@ Type its name to continue: %1</source>
         <translation>放到另一个 broker 上</translation>
     </message>
     <message>
+        <source>duplicate</source>
+        <translation>重复</translation>
+    </message>
+    <message>
+        <source>duplicate of offset %1</source>
+        <translation>与位移 %1 重复</translation>
+    </message>
+    <message>
         <source>epoch %1</source>
         <translation>epoch %1</translation>
     </message>
@@ -7574,16 +7934,8 @@ Type its name to continue: %1</source>
         <translation>失败但已写入：%1，重复：%2</translation>
     </message>
     <message>
-        <source>fenced</source>
-        <translation>已隔离</translation>
-    </message>
-    <message>
         <source>fenced and removed from the ISR</source>
         <translation>已隔离并移出 ISR</translation>
-    </message>
-    <message>
-        <source>fenced in %1</source>
-        <translation>%1后隔离</translation>
     </message>
     <message>
         <source>fenced, but thinks that it leads</source>
@@ -7598,32 +7950,32 @@ Type its name to continue: %1</source>
         <translation>拉取延迟 %1</translation>
     </message>
     <message>
-        <source>finding its coordinator</source>
-        <translation>正在查找协调器</translation>
-    </message>
-    <message>
         <source>first in-sync replica in the list</source>
         <translation>副本列表中第一个同步副本</translation>
-    </message>
-    <message>
-        <source>folded records</source>
-        <translation>折叠的消息</translation>
     </message>
     <message>
         <source>follower</source>
         <translation>Follower</translation>
     </message>
     <message>
+        <source>for %1</source>
+        <translation>等待 %1</translation>
+    </message>
+    <message>
         <source>former offset %1</source>
         <translation>原来的位移 %1</translation>
     </message>
     <message>
-        <source>frozen</source>
-        <translation>拉取冻结</translation>
+        <source>from %1</source>
+        <translation>来自 %1</translation>
     </message>
     <message>
         <source>full</source>
         <translation>已满</translation>
+    </message>
+    <message>
+        <source>gate</source>
+        <translation>闸门</translation>
     </message>
     <message>
         <source>group %1</source>
@@ -7634,16 +7986,16 @@ Type its name to continue: %1</source>
         <translation>组 %1：%2</translation>
     </message>
     <message>
+        <source>group coordinator</source>
+        <translation>组协调器</translation>
+    </message>
+    <message>
         <source>group offset</source>
         <translation>组位移</translation>
     </message>
     <message>
         <source>group offset %1</source>
         <translation>组位移 %1</translation>
-    </message>
-    <message>
-        <source>group offset %1 (LAG %2 in kafka-consumer-groups.sh)</source>
-        <translation>组位移 %1（kafka-consumer-groups.sh 的 LAG 为 %2）</translation>
     </message>
     <message>
         <source>group offset %1, position %2, high watermark %3, log end %4</source>
@@ -7660,10 +8012,6 @@ Type its name to continue: %1</source>
     <message>
         <source>headers %1</source>
         <translation>消息头 %1</translation>
-    </message>
-    <message>
-        <source>heartbeat</source>
-        <translation>心跳</translation>
     </message>
     <message>
         <source>high watermark</source>
@@ -7706,22 +8054,12 @@ Type its name to continue: %1</source>
         <translation>抖动 %1  {1?}</translation>
     </message>
     <message>
-        <source>jitter %1 </source>
-        <translation>抖动 %1 </translation>
-    </message>
-    <message>
         <source>joining as voter</source>
         <translation>正在加入投票者</translation>
     </message>
     <message>
-        <source>keeps %1 of %2 records</source>
-        <translation>保有 %2 条中的 %1 条</translation>
-    </message>
-    <message numerus="yes">
-        <source>keeps %1 record(s)</source>
-        <translation>
-            <numerusform>保有 %1 条消息</numerusform>
-        </translation>
+        <source>key</source>
+        <translation>键</translation>
     </message>
     <message>
         <source>key %1</source>
@@ -7730,6 +8068,10 @@ Type its name to continue: %1</source>
     <message>
         <source>killed</source>
         <translation>已强制终止</translation>
+    </message>
+    <message>
+        <source>lag</source>
+        <translation>滞后</translation>
     </message>
     <message>
         <source>lag %1</source>
@@ -7758,6 +8100,10 @@ Type its name to continue: %1</source>
     <message>
         <source>leader</source>
         <translation>Leader</translation>
+    </message>
+    <message>
+        <source>leader epoch</source>
+        <translation>Leader epoch</translation>
     </message>
     <message>
         <source>leader epoch %1, written %2</source>
@@ -7796,10 +8142,6 @@ Type its name to continue: %1</source>
         <translation>载入快照</translation>
     </message>
     <message>
-        <source>log %1</source>
-        <translation>日志 %1</translation>
-    </message>
-    <message>
         <source>log %1 to %2</source>
         <translation>日志 %1 到 %2</translation>
     </message>
@@ -7836,10 +8178,6 @@ Type its name to continue: %1</source>
         <translation>日志到 %1</translation>
     </message>
     <message>
-        <source>loss %1 % </source>
-        <translation>丢包 %1 % </translation>
-    </message>
-    <message>
         <source>lost</source>
         <translation>丢失</translation>
     </message>
@@ -7872,6 +8210,14 @@ Type its name to continue: %1</source>
         <translation>新 Leader</translation>
     </message>
     <message>
+        <source>new record at that offset</source>
+        <translation>同一位移的新消息</translation>
+    </message>
+    <message>
+        <source>next leader</source>
+        <translation>下任 Leader</translation>
+    </message>
+    <message>
         <source>no acks</source>
         <translation>不等确认</translation>
     </message>
@@ -7892,6 +8238,10 @@ Type its name to continue: %1</source>
         <translation>没有 Leader</translation>
     </message>
     <message>
+        <source>no member</source>
+        <translation>没有成员</translation>
+    </message>
+    <message>
         <source>no partition</source>
         <translation>没有分区</translation>
     </message>
@@ -7900,16 +8250,8 @@ Type its name to continue: %1</source>
         <translation>没有机架</translation>
     </message>
     <message>
-        <source>no session</source>
-        <translation>无会话</translation>
-    </message>
-    <message>
         <source>none</source>
         <translation>无</translation>
-    </message>
-    <message>
-        <source>none offline</source>
-        <translation>没有离线</translation>
     </message>
     <message>
         <source>none yet</source>
@@ -7930,10 +8272,6 @@ Type its name to continue: %1</source>
     <message>
         <source>not below the leader&apos;s high watermark: not visible to consumers</source>
         <translation>不在 Leader 的高水位之下：消费者无法读取</translation>
-    </message>
-    <message>
-        <source>not checked</source>
-        <translation>未检查</translation>
     </message>
     <message>
         <source>not delivered yet</source>
@@ -7964,20 +8302,8 @@ Type its name to continue: %1</source>
         <translation>日志未记载</translation>
     </message>
     <message>
-        <source>not preferred</source>
-        <translation>非首选 Leader</translation>
-    </message>
-    <message>
         <source>not preferred leader</source>
         <translation>不是首选 Leader</translation>
-    </message>
-    <message>
-        <source>not reported</source>
-        <translation>集群未提供</translation>
-    </message>
-    <message>
-        <source>not running</source>
-        <translation>未运行</translation>
     </message>
     <message>
         <source>not the leader</source>
@@ -8012,6 +8338,10 @@ Type its name to continue: %1</source>
         <translation>位移 %1</translation>
     </message>
     <message>
+        <source>offsets</source>
+        <translation>位移</translation>
+    </message>
+    <message>
         <source>old session ends in %1</source>
         <translation>旧会话 %1后结束</translation>
     </message>
@@ -8020,12 +8350,12 @@ Type its name to continue: %1</source>
         <translation>只在一个 broker 上</translation>
     </message>
     <message>
-        <source>once</source>
-        <translation>一次</translation>
-    </message>
-    <message>
         <source>one run</source>
         <translation>仅一侧</translation>
+    </message>
+    <message>
+        <source>out of order</source>
+        <translation>乱序</translation>
     </message>
     <message>
         <source>out of order: %1</source>
@@ -8064,16 +8394,8 @@ Type its name to continue: %1</source>
         <translation>读取位置 %1</translation>
     </message>
     <message>
-        <source>position %1: waiting at the high watermark</source>
-        <translation>读取位置 %1：等待高水位推进</translation>
-    </message>
-    <message>
         <source>possible data loss</source>
         <translation>可能丢失数据</translation>
-    </message>
-    <message>
-        <source>preferred leader: broker %1</source>
-        <translation>首选 Leader：broker %1</translation>
     </message>
     <message>
         <source>processed once: %1, processed twice: %2, skipped: %3</source>
@@ -8100,12 +8422,16 @@ Type its name to continue: %1</source>
         <translation>真实客户端</translation>
     </message>
     <message>
-        <source>records lost</source>
-        <translation>丢失的消息</translation>
+        <source>record</source>
+        <translation>消息</translation>
     </message>
     <message>
-        <source>records, by leader epoch</source>
-        <translation>消息（按 Leader epoch）</translation>
+        <source>records</source>
+        <translation>条消息</translation>
+    </message>
+    <message>
+        <source>records lost</source>
+        <translation>丢失的消息</translation>
     </message>
     <message>
         <source>rejoins after catching up</source>
@@ -8118,10 +8444,6 @@ Type its name to continue: %1</source>
     <message>
         <source>removed by compaction, which keeps only the newest record of each key</source>
         <translation>已被压缩移除：每个键只保留最新的消息</translation>
-    </message>
-    <message>
-        <source>removing</source>
-        <translation>移除中</translation>
     </message>
     <message>
         <source>replication factor %1</source>
@@ -8272,6 +8594,14 @@ Type its name to continue: %1</source>
         <translation>Leader 无法连接，尚未隔离</translation>
     </message>
     <message>
+        <source>unread</source>
+        <translation>未读</translation>
+    </message>
+    <message>
+        <source>until its session ends</source>
+        <translation>之后会话结束</translation>
+    </message>
+    <message>
         <source>up to %1</source>
         <translation>最多 %1</translation>
     </message>
@@ -8303,9 +8633,17 @@ Type its name to continue: %1</source>
         <source>written, not acked: %1, duplicated: %2</source>
         <translation>已写入，未确认：%1，重复：%2</translation>
     </message>
+    <message>
+        <source>your record</source>
+        <translation>你发送的消息</translation>
+    </message>
 </context>
 <context>
     <name>hw::ui::CaptionStrip</name>
+    <message>
+        <source>Back</source>
+        <translation>上一步</translation>
+    </message>
     <message>
         <source>Back to my cluster</source>
         <translation>回到我的集群</translation>
@@ -8321,6 +8659,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Caption</source>
         <translation>说明栏</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
     </message>
     <message>
         <source>Continue</source>
@@ -8339,6 +8681,18 @@ Type its name to continue: %1</source>
         <translation>结束放映</translation>
     </message>
     <message>
+        <source>Next</source>
+        <translation>下一步</translation>
+    </message>
+    <message>
+        <source>Next step (Right). Space plays the rest.</source>
+        <translation>下一步（右方向键）。按空格键可播放其余步骤。</translation>
+    </message>
+    <message>
+        <source>Previous step (Left)</source>
+        <translation>上一步（左方向键）</translation>
+    </message>
+    <message>
         <source>Replay</source>
         <translation>重播</translation>
     </message>
@@ -8349,6 +8703,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Runs the simulation to the end of this wait</source>
         <translation>将模拟运行到这段等待结束</translation>
+    </message>
+    <message>
+        <source>Show the forecast</source>
+        <translation>显示预测</translation>
     </message>
     <message>
         <source>Skip ahead</source>
@@ -8392,6 +8750,10 @@ Type its name to continue: %1</source>
     <message>
         <source>No throttle</source>
         <translation>不限速</translation>
+    </message>
+    <message>
+        <source>Paused. What happens next?</source>
+        <translation>已暂停。接下来会发生什么？</translation>
     </message>
     <message>
         <source>The caption returns with your first action, or with the hints.</source>
@@ -8783,7 +9145,7 @@ Type its name to continue: %1</source>
     </message>
     <message>
         <source>Partitions: none offline</source>
-        <translation>分区：没有离线</translation>
+        <translation>没有分区离线</translation>
     </message>
     <message>
         <source>Running brokers whose heartbeats do not reach the controller.</source>
@@ -9038,9 +9400,19 @@ Type its name to continue: %1</source>
 </context>
 <context>
     <name>hw::ui::ConsolePanel</name>
+    <message numerus="yes">
+        <source>%n pasted line(s) will run next.</source>
+        <translation>
+            <numerusform>接着会执行 %n 行粘贴的命令。</numerusform>
+        </translation>
+    </message>
     <message>
         <source>Console output</source>
         <translation>控制台输出</translation>
+    </message>
+    <message>
+        <source>Load test: %1 of %2 records sent.</source>
+        <translation>负载测试：共 %2 条消息，已发送 %1 条。</translation>
     </message>
 </context>
 <context>
@@ -9133,6 +9505,66 @@ Type its name to continue: %1</source>
     <message>
         <source>automatic, or 1:2:3,2:3:1</source>
         <translation>自动，或 1:2:3,2:3:1</translation>
+    </message>
+</context>
+<context>
+    <name>hw::ui::DamageLine</name>
+    <message>
+        <source>%1 duplicated</source>
+        <translation>重复 %1 条</translation>
+    </message>
+    <message>
+        <source>%1 failed</source>
+        <translation>失败 %1 条</translation>
+    </message>
+    <message>
+        <source>%1 lost</source>
+        <translation>丢失 %1 条</translation>
+    </message>
+    <message>
+        <source>%1 offline</source>
+        <translation>%1 个离线</translation>
+    </message>
+    <message>
+        <source>%1 reordered</source>
+        <translation>%1 条乱序</translation>
+    </message>
+    <message>
+        <source>%1 under min ISR</source>
+        <translation>%1 个低于最小 ISR</translation>
+    </message>
+    <message>
+        <source>%1 under-replicated</source>
+        <translation>%1 个副本不足</translation>
+    </message>
+    <message>
+        <source>%1 unread</source>
+        <translation>未读 %1 条</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n broker(s) down</source>
+        <translation>
+            <numerusform>%n 个 broker 停机</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Brokers, partitions and records that are in trouble. Click a figure to see why.</source>
+        <translation>有问题的 broker、分区和消息。点击数字可以查看原因。</translation>
+    </message>
+    <message>
+        <source>Damage: %1</source>
+        <translation>损害：%1</translation>
+    </message>
+</context>
+<context>
+    <name>hw::ui::DemoResults</name>
+    <message>
+        <source>Before: %1</source>
+        <translation>上一次：%1</translation>
+    </message>
+    <message>
+        <source>Shown below: %1</source>
+        <translation>下方画面：%1</translation>
     </message>
 </context>
 <context>
@@ -9647,6 +10079,27 @@ Type its name to continue: %1</source>
     <message>
         <source>Without: %1</source>
         <translation>省略：%1</translation>
+    </message>
+</context>
+<context>
+    <name>hw::ui::GoalButton</name>
+    <message>
+        <source>Add a goal</source>
+        <translation>添加目标</translation>
+    </message>
+    <message numerus="yes">
+        <source>Exercise with %n goal(s)</source>
+        <translation>
+            <numerusform>有 %n 个目标的练习</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Goals of the exercise</source>
+        <translation>练习的目标</translation>
+    </message>
+    <message>
+        <source>Makes this step an exercise. Its actions become the solution.</source>
+        <translation>把这一步变成练习，它的操作会成为答案。</translation>
     </message>
 </context>
 <context>
@@ -10648,6 +11101,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>第 %1 步，共 %2 步</translation>
     </message>
     <message>
+        <source>Step of the record</source>
+        <translation>消息的步骤</translation>
+    </message>
+    <message>
         <source>Step text</source>
         <translation>步骤说明</translation>
     </message>
@@ -10991,6 +11448,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>No forecast: %1</source>
         <translation>无法预测：%1</translation>
+    </message>
+    <message>
+        <source>The limit is %1 (replica.lag.time.max.ms), and the leader checks it only every %2.</source>
+        <translation>上限是 %1（replica.lag.time.max.ms），而 Leader 每 %2才检查一次。</translation>
     </message>
 </context>
 <context>

@@ -988,6 +988,10 @@
         <translation>重複處理 %1 則</translation>
     </message>
     <message>
+        <source>%1 reordered</source>
+        <translation>%1 則亂序</translation>
+    </message>
+    <message>
         <source>%1 retried</source>
         <translation>重試 %1 則</translation>
     </message>
@@ -1160,6 +1164,10 @@
         <translation>請求錯誤</translation>
     </message>
     <message>
+        <source>too few brokers for __consumer_offsets</source>
+        <translation>broker 太少，無法建立 __consumer_offsets</translation>
+    </message>
+    <message>
         <source>under min ISR</source>
         <translation>低於最小 ISR</translation>
     </message>
@@ -1222,20 +1230,24 @@
         <translation>示範：broker 故障後，Leader 轉移到其他 broker</translation>
     </message>
     <message>
+        <source>Demo: a consumer dies, and the others take its partitions</source>
+        <translation>示範：一個消費者故障，其他成員接手它的分割區</translation>
+    </message>
+    <message>
         <source>Demo: a slow follower leaves the ISR and joins it again</source>
         <translation>示範：落後的 Follower 離開 ISR，追上後重新加入</translation>
     </message>
     <message>
-        <source>Demo: acks=all is rejected while acks=1 is accepted</source>
-        <translation>示範：acks=all 的寫入被拒絕，acks=1 仍可寫入</translation>
+        <source>Demo: acks=1 loses acknowledged records</source>
+        <translation>示範：acks=1 會遺失已確認的訊息</translation>
+    </message>
+    <message>
+        <source>Demo: rejected writes cannot be lost</source>
+        <translation>示範：被拒絕的寫入不會悄悄遺失</translation>
     </message>
     <message>
         <source>Demo: stay offline, or lose records</source>
         <translation>示範：寧可讓分割區離線，還是寧可遺失訊息</translation>
-    </message>
-    <message>
-        <source>Demo: what each acks value gains, and what it loses</source>
-        <translation>示範：每一種 acks 的得與失</translation>
     </message>
     <message>
         <source>Failover</source>
@@ -1262,6 +1274,10 @@
         <translation>最小 ISR</translation>
     </message>
     <message>
+        <source>Rebalance</source>
+        <translation>重新平衡</translation>
+    </message>
+    <message>
         <source>The leader fails and restarts</source>
         <translation>Leader 故障後重新啟動</translation>
     </message>
@@ -1274,6 +1290,10 @@
         <translation>改用 %1</translation>
     </message>
     <message>
+        <source>Try a clean stop</source>
+        <translation>試試正常停止</translation>
+    </message>
+    <message>
         <source>Try a controlled shutdown</source>
         <translation>改用受控關閉</translation>
     </message>
@@ -1284,14 +1304,6 @@
     <message>
         <source>Try an unclean election</source>
         <translation>改用 Unclean 選舉</translation>
-    </message>
-    <message>
-        <source>Try followers that keep up</source>
-        <translation>改試 Follower 不落後</translation>
-    </message>
-    <message>
-        <source>Try followers that lag</source>
-        <translation>改試 Follower 落後</translation>
     </message>
     <message>
         <source>Try waiting for broker 0</source>
@@ -1985,12 +1997,6 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
 </context>
 <context>
     <name>Narrator</name>
-    <message numerus="yes">
-        <source>%1 (1 of %n cause(s)).</source>
-        <translation>
-            <numerusform>%1（%n 個原因之一）。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>%1 asked to stop.</source>
         <translation>%1 曾收到停止要求。</translation>
@@ -2028,6 +2034,14 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>%1 斷電。</translation>
     </message>
     <message>
+        <source>%1 moved from %2 to %3.</source>
+        <translation>%1 從 %2 移到了 %3。</translation>
+    </message>
+    <message>
+        <source>%1 moved to %2.</source>
+        <translation>%1 移到了 %2。</translation>
+    </message>
+    <message>
         <source>%1 paused earlier.</source>
         <translation>%1 先前曾凍結。</translation>
     </message>
@@ -2054,6 +2068,12 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message>
         <source>%1 stalled for up to %2.</source>
         <translation>%1曾停滯，最長 %2。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 stalled on %n partition(s).</source>
+        <translation>
+            <numerusform>%1 在 %n 個分割區上停滯。</numerusform>
+        </translation>
     </message>
     <message>
         <source>%1 started earlier.</source>
@@ -2122,6 +2142,24 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         </translation>
     </message>
     <message numerus="yes">
+        <source>%n client(s) stalled on %1.</source>
+        <translation>
+            <numerusform>%n 個用戶端在 %1上停滯。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n client(s) stalled, %1 completely.</source>
+        <translation>
+            <numerusform>%n 個用戶端停滯，其中 %1 個完全停止。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n client(s) stalled, none completely.</source>
+        <translation>
+            <numerusform>%n 個用戶端停滯，但都沒有完全停止。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>%n client(s) stalled.</source>
         <translation>
             <numerusform>%n 個用戶端停滯。</numerusform>
@@ -2149,6 +2187,12 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <source>%n partition(s)</source>
         <translation>
             <numerusform>%n 個分割區</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n partition(s) moved to other members.</source>
+        <translation>
+            <numerusform>%n 個分割區移給了其他成員。</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -2249,6 +2293,16 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
             <numerusform>平衡中：%n 個分割區已完成 %1 個。</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>Broker %1 has %n cut link(s).</source>
+        <translation>
+            <numerusform>Broker %1 有 %n 條連結中斷。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Broker %1 is cut off.</source>
+        <translation>Broker %1 的連結全部中斷。</translation>
+    </message>
     <message>
         <source>Broker %1 lags by %2.</source>
         <translation>Broker %1 的抓取延遲 %2。</translation>
@@ -2276,6 +2330,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>消費者 %1 停滯：%2讀不到訊息。</translation>
     </message>
     <message>
+        <source>Consumer %1 is stalled on %2: %3.</source>
+        <translation>消費者 %1 在 %2上停滯：%3。</translation>
+    </message>
+    <message>
         <source>Consumer %1 is stalled.</source>
         <translation>消費者 %1 停滯。</translation>
     </message>
@@ -2284,8 +2342,12 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>消費者 %1 停滯：%2。</translation>
     </message>
     <message>
-        <source>Consumer %1 reads records up to %2 late.</source>
-        <translation>消費者 %1 的讀取延遲最長 %2。</translation>
+        <source>Consumer %1 is up to %2 behind the leader.</source>
+        <translation>消費者 %1 最多比 Leader 晚 %2。</translation>
+    </message>
+    <message>
+        <source>Consumer %1 stopped.</source>
+        <translation>消費者 %1 已停止。</translation>
     </message>
     <message>
         <source>Controller change in %1</source>
@@ -2298,6 +2360,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message>
         <source>Election in %1</source>
         <translation>%1後選舉 Leader</translation>
+    </message>
+    <message>
+        <source>Elections await the controller&apos;s check.</source>
+        <translation>控制器下次檢查時才會選舉。</translation>
     </message>
     <message>
         <source>Every known replica is in the ISR.</source>
@@ -2314,6 +2380,16 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message>
         <source>ISR shrinks in %1</source>
         <translation>%1後 ISR 縮小</translation>
+    </message>
+    <message>
+        <source>ISRs flap around broker %1.</source>
+        <translation>Broker %1 相關的 ISR 反覆變動。</translation>
+    </message>
+    <message numerus="yes">
+        <source>ISRs flap: %n shrink(s).</source>
+        <translation>
+            <numerusform>ISR 反覆變動：已縮小 %n 次。</numerusform>
+        </translation>
     </message>
     <message numerus="yes">
         <source>It joined %n ISR(s).</source>
@@ -2336,8 +2412,24 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>Kafka 正在等 %1 恢復。</translation>
     </message>
     <message>
+        <source>Keys can move at the producer&apos;s next metadata refresh.</source>
+        <translation>生產者下次更新中繼資料時，有些鍵會換到別的分割區。</translation>
+    </message>
+    <message>
+        <source>Keys can now hash to other partitions, which can break their order.</source>
+        <translation>有些鍵現在會對應到別的分割區，同一個鍵的順序可能因此打亂。</translation>
+    </message>
+    <message>
         <source>Leaders do not move back by themselves.</source>
         <translation>Leader 不會自動移回。</translation>
+    </message>
+    <message>
+        <source>Load test: %1 left</source>
+        <translation>負載測試還剩 %1</translation>
+    </message>
+    <message>
+        <source>Metadata refresh in %1</source>
+        <translation>%1後更新中繼資料</translation>
     </message>
     <message>
         <source>Min ISR set to %1.</source>
@@ -2354,6 +2446,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message>
         <source>No controller is active.</source>
         <translation>沒有作用中的控制器。</translation>
+    </message>
+    <message>
+        <source>No partition is left for %1.</source>
+        <translation>沒有分割區可以分給 %1。</translation>
     </message>
     <message>
         <source>No topics are known at this time.</source>
@@ -2408,12 +2504,20 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>生產者 %1 停滯：%2無法寫入。</translation>
     </message>
     <message>
+        <source>Producer %1 is stalled or delayed on %2.</source>
+        <translation>生產者 %1 在 %2上停滯或延遲。</translation>
+    </message>
+    <message>
         <source>Producer %1 is stalled.</source>
         <translation>生產者 %1 停滯。</translation>
     </message>
     <message>
         <source>Producer %1 is stalled: %2.</source>
         <translation>生產者 %1 停滯：%2。</translation>
+    </message>
+    <message>
+        <source>Producer %1 waits %2 for acks, as requests queue up.</source>
+        <translation>請求排隊，生產者 %1 要等 %2才收到確認。</translation>
     </message>
     <message>
         <source>Producer %1 waits %2 for acks.</source>
@@ -2428,10 +2532,6 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>機架 %1 和 %2 能形成仲裁。</translation>
     </message>
     <message>
-        <source>Reads are up to %1 late.</source>
-        <translation>讀取延遲最長 %1。</translation>
-    </message>
-    <message>
         <source>Reads resumed after %1.</source>
         <translation>讀取中斷 %1，現已恢復。</translation>
     </message>
@@ -2442,6 +2542,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message>
         <source>Reads stalled up to %2 on %1.</source>
         <translation>%1曾無法讀取，最長 %2。</translation>
+    </message>
+    <message>
+        <source>Reads trail the leader by %1.</source>
+        <translation>讀取比 Leader 晚 %1。</translation>
     </message>
     <message numerus="yes">
         <source>Reassigning %n partition(s).</source>
@@ -2468,12 +2572,20 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>%1後訊息遺失</translation>
     </message>
     <message>
+        <source>Records arrive faster than %1 processes them.</source>
+        <translation>訊息到達的速度比 %1 處理得快。</translation>
+    </message>
+    <message>
         <source>Records arrive faster than its consumers process them.</source>
         <translation>訊息到達的速度超過消費者的處理速度。</translation>
     </message>
     <message>
         <source>Records fail in %1</source>
         <translation>%1後寫入失敗</translation>
+    </message>
+    <message>
+        <source>Requests queue up, so writes wait %1.</source>
+        <translation>請求排隊，寫入要等 %1。</translation>
     </message>
     <message>
         <source>Requests still go to %1.</source>
@@ -2490,10 +2602,6 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message>
         <source>Shutdown ends in %1</source>
         <translation>%1後關閉完成</translation>
-    </message>
-    <message>
-        <source>Slow motion. Long waits are skipped.</source>
-        <translation>慢動作。較長的等待會略過。</translation>
     </message>
     <message>
         <source>Step %1 of %2: %3</source>
@@ -2514,10 +2622,6 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
     <message>
         <source>The copy is throttled to %1 per second.</source>
         <translation>複寫限速為每秒 %1。</translation>
-    </message>
-    <message>
-        <source>The election awaits the controller&apos;s check.</source>
-        <translation>控制器下次檢查時才會選舉。</translation>
     </message>
     <message>
         <source>The lag of group %1 is growing.</source>
@@ -4034,6 +4138,14 @@ Type its name to continue: %1</source>
 <context>
     <name>hw::ui::ActionWords</name>
     <message>
+        <source>Add a broker.</source>
+        <translation>新增一個 broker。</translation>
+    </message>
+    <message>
+        <source>Click *Send one* on producer %1.</source>
+        <translation>按生產者 %1 的「送出一則」。</translation>
+    </message>
+    <message>
         <source>Create %1 topics.</source>
         <translation>建立 %1 個主題。</translation>
     </message>
@@ -4052,6 +4164,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Kill broker %1.</source>
         <translation>強制終止 broker %1。</translation>
+    </message>
+    <message>
+        <source>Kill consumer %1.</source>
+        <translation>強制終止消費者 %1。</translation>
     </message>
     <message>
         <source>Pause broker %1.</source>
@@ -4078,12 +4194,20 @@ Type its name to continue: %1</source>
         <translation>執行 `%1`。</translation>
     </message>
     <message>
+        <source>Set %1 on consumer %2.</source>
+        <translation>為消費者 %2 設定 %1。</translation>
+    </message>
+    <message>
         <source>Set %1 on producer %2.</source>
         <translation>將生產者 %2 設為 %1。</translation>
     </message>
     <message>
         <source>Set %1 on topic %2.</source>
         <translation>將主題 %2 設為 %1。</translation>
+    </message>
+    <message>
+        <source>Set the replication factor of topic %1 to %2.</source>
+        <translation>把主題 %1 的副本因子設為 %2。</translation>
     </message>
     <message>
         <source>Start broker %1.</source>
@@ -4104,6 +4228,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Stop broker %1.</source>
         <translation>停止 broker %1。</translation>
+    </message>
+    <message>
+        <source>Stop consumer %1.</source>
+        <translation>停止消費者 %1。</translation>
     </message>
 </context>
 <context>
@@ -4715,6 +4843,10 @@ Type its name to continue: %1</source>
         <translation>重新開始</translation>
     </message>
     <message>
+        <source>Start over with 3 controllers that can fail</source>
+        <translation>以 3 個可故障的控制器重新開始</translation>
+    </message>
+    <message>
         <source>Step &amp;back</source>
         <translation>後退一步(&amp;B)</translation>
     </message>
@@ -4737,6 +4869,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Tables</source>
         <translation>表格</translation>
+    </message>
+    <message>
+        <source>The controllers of this cluster can already fail.</source>
+        <translation>這個叢集的控制器已經可以故障。</translation>
     </message>
     <message>
         <source>Theme</source>
@@ -4879,8 +5015,8 @@ Type its name to continue: %1</source>
 <context>
     <name>hw::ui::Canvas</name>
     <message>
-        <source>%1 % loss</source>
-        <translation>丟包 %1 %</translation>
+        <source>%1 % of the writes</source>
+        <translation>寫入占 %1%</translation>
     </message>
     <message>
         <source>%1 %2</source>
@@ -4897,14 +5033,6 @@ Type its name to continue: %1</source>
         <translation>
             <numerusform>%1（命中 %n 次，已用完）</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>%1 &gt; HW</source>
-        <translation>%1 &gt; HW</translation>
-    </message>
-    <message>
-        <source>%1 above HW</source>
-        <translation>%1 則高於高水位</translation>
     </message>
     <message>
         <source>%1 acked but lost</source>
@@ -4929,6 +5057,14 @@ Type its name to continue: %1</source>
         </translation>
     </message>
     <message>
+        <source>%1 acknowledged, but only on broker %2</source>
+        <translation>%1 則已確認的訊息只存在 broker %2 上</translation>
+    </message>
+    <message>
+        <source>%1 acknowledged, then lost</source>
+        <translation>%1 則已確認的訊息遺失</translation>
+    </message>
+    <message>
         <source>%1 at min ISR</source>
         <translation>%1 個分割區剛好等於最小 ISR</translation>
     </message>
@@ -4943,10 +5079,6 @@ Type its name to continue: %1</source>
     <message>
         <source>%1 being reassigned</source>
         <translation>%1 個分割區正在重新指派</translation>
-    </message>
-    <message>
-        <source>%1 deleted</source>
-        <translation>已刪除 %1 則</translation>
     </message>
     <message>
         <source>%1 divergent</source>
@@ -4977,6 +5109,10 @@ Type its name to continue: %1</source>
         <translation>少了 %1 則</translation>
     </message>
     <message>
+        <source>%1 more</source>
+        <translation>另有 %1 則</translation>
+    </message>
+    <message>
         <source>%1 more acked but lost</source>
         <translation>另有 %1 則確認後遺失</translation>
     </message>
@@ -5003,6 +5139,10 @@ Type its name to continue: %1</source>
     <message>
         <source>%1 of %2</source>
         <translation>%1／%2</translation>
+    </message>
+    <message>
+        <source>%1 of %2 partitions</source>
+        <translation>%2 個分割區中的 %1 個</translation>
     </message>
     <message>
         <source>%1 offline</source>
@@ -5048,19 +5188,9 @@ Type its name to continue: %1</source>
             <numerusform>遺失 %1 則訊息</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>%1 record(s) only here</source>
-        <translation>
-            <numerusform>%1 則訊息只在這裡</numerusform>
-        </translation>
-    </message>
     <message>
         <source>%1 since %2</source>
         <translation>%1（自 %2 起）</translation>
-    </message>
-    <message>
-        <source>%1 since the last heartbeat</source>
-        <translation>距上次心跳 %1</translation>
     </message>
     <message>
         <source>%1 skipped</source>
@@ -5069,10 +5199,6 @@ Type its name to continue: %1</source>
     <message>
         <source>%1 to %2</source>
         <translation>%1 到 %2</translation>
-    </message>
-    <message>
-        <source>%1 uncommitted</source>
-        <translation>%1 則未提交</translation>
     </message>
     <message>
         <source>%1 under min ISR</source>
@@ -5085,6 +5211,10 @@ Type its name to continue: %1</source>
     <message>
         <source>%1 unknown</source>
         <translation>%1 個分割區狀態未知</translation>
+    </message>
+    <message>
+        <source>%1 unread</source>
+        <translation>%1 則未讀</translation>
     </message>
     <message>
         <source>%1 waiting</source>
@@ -5140,10 +5270,6 @@ Type its name to continue: %1</source>
         <translation>%1，快滿了</translation>
     </message>
     <message>
-        <source>%1, needs %2</source>
-        <translation>%1，至少需 %2 個</translation>
-    </message>
-    <message>
         <source>%1, static member</source>
         <translation>%1，靜態成員</translation>
     </message>
@@ -5164,16 +5290,8 @@ Type its name to continue: %1</source>
         <translation>%1：這次執行為 %2，另一次執行為 %3</translation>
     </message>
     <message>
-        <source>%1: ISR risk</source>
-        <translation>%1：可能離開 ISR</translation>
-    </message>
-    <message>
         <source>%1: from broker %2 to broker %3</source>
         <translation>%1：從 broker %2 移到 broker %3</translation>
-    </message>
-    <message>
-        <source>%1: may leave ISR</source>
-        <translation>%1：可能離開 ISR</translation>
     </message>
     <message>
         <source>%1: min.insync.replicas=%2</source>
@@ -5218,9 +5336,9 @@ Type its name to continue: %1</source>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n group(s)</source>
+        <source>%n key(s)</source>
         <translation>
-            <numerusform>%n 個群組</numerusform>
+            <numerusform>%n 個鍵</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -5233,6 +5351,18 @@ Type its name to continue: %1</source>
         <source>%n leader(s) unreachable</source>
         <translation>
             <numerusform>%n 個 Leader 無法連線</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more consumer(s)</source>
+        <translation>
+            <numerusform>另有 %n 個消費者</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more group(s)</source>
+        <translation>
+            <numerusform>另有 %n 個群組</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -5274,7 +5404,7 @@ Type its name to continue: %1</source>
     <message numerus="yes">
         <source>%n record(s) above the high watermark</source>
         <translation>
-            <numerusform>%n 則訊息在高水位之上</numerusform>
+            <numerusform>%n 則訊息高於高水位</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -5290,9 +5420,33 @@ Type its name to continue: %1</source>
         </translation>
     </message>
     <message numerus="yes">
+        <source>%n record(s) not fetched</source>
+        <translation>
+            <numerusform>%n 則訊息尚未抓取</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>%n record(s) only on broker %1</source>
         <translation>
             <numerusform>%n 則訊息僅在 broker %1 上</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n record(s) read</source>
+        <translation>
+            <numerusform>已讀取 %n 則</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n record(s) unread</source>
+        <translation>
+            <numerusform>%n 則訊息未讀</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n record(s) wait</source>
+        <translation>
+            <numerusform>%n 則訊息等待中</numerusform>
         </translation>
     </message>
     <message>
@@ -5304,8 +5458,8 @@ Type its name to continue: %1</source>
         <translation>讀取已提交訊息的用戶端。</translation>
     </message>
     <message>
-        <source>A client that writes records. Its wires lead to the brokers that it takes for the leaders.</source>
-        <translation>寫入訊息的用戶端。它認為哪個 broker 是 Leader，就連到哪個 broker。</translation>
+        <source>A client that writes records to the leaders of their partitions.</source>
+        <translation>把訊息寫入所屬分割區 Leader 的用戶端。</translation>
     </message>
     <message>
         <source>A consumer never reads past the high watermark.</source>
@@ -5318,6 +5472,10 @@ Type its name to continue: %1</source>
     <message>
         <source>A named stream of records, split into partitions.</source>
         <translation>有名稱的訊息串流，分成數個分割區。</translation>
+    </message>
+    <message>
+        <source>A new key for each record</source>
+        <translation>每則訊息用新的鍵</translation>
     </message>
     <message>
         <source>A newer record has the same key. Compaction keeps only the newest record of each key and does not change offsets.</source>
@@ -5336,8 +5494,16 @@ Type its name to continue: %1</source>
         <translation>複寫限速限制了這個副本追趕的速度。</translation>
     </message>
     <message>
-        <source>A request or response without records, at its place on the wire. Pause to inspect or drop it.</source>
-        <translation>不含訊息的請求或回應，圖示的位置就是它目前傳到的地方。暫停後可以檢視或丟棄它。</translation>
+        <source>A request or response without records, at its place on its path. Pause to inspect or drop it.</source>
+        <translation>不含訊息的請求或回應，畫在它目前於路徑上的位置。暫停後可以檢視或丟棄它。</translation>
+    </message>
+    <message>
+        <source>A retry wrote this record a second time.</source>
+        <translation>重試讓這則訊息被寫入第二次。</translation>
+    </message>
+    <message>
+        <source>A retry wrote this record after records that were sent later.</source>
+        <translation>重試讓這則訊息排到了較晚送出的訊息後面。</translation>
     </message>
     <message>
         <source>A static member that restarts within its session gets its partitions back without a rebalance.</source>
@@ -5396,12 +5562,12 @@ Type its name to continue: %1</source>
         <translation>確認耗時 %1</translation>
     </message>
     <message>
-        <source>Acked, above the HW</source>
-        <translation>已確認，高於高水位</translation>
-    </message>
-    <message>
         <source>Acked, not committed</source>
         <translation>已確認，未提交</translation>
+    </message>
+    <message>
+        <source>Acknowledged</source>
+        <translation>已確認</translation>
     </message>
     <message>
         <source>Add a broker</source>
@@ -5436,6 +5602,14 @@ Type its name to continue: %1</source>
         <translation>所有 broker 都在運作，也沒有故障。</translation>
     </message>
     <message>
+        <source>All partitions</source>
+        <translation>所有分割區</translation>
+    </message>
+    <message>
+        <source>All partitions: %1</source>
+        <translation>所有分割區：%1</translation>
+    </message>
+    <message>
         <source>An error response. Hover over it to see the error.</source>
         <translation>錯誤回應。將游標移到上面可查看錯誤。</translation>
     </message>
@@ -5468,8 +5642,16 @@ Type its name to continue: %1</source>
         <translation>%1後成為 Leader</translation>
     </message>
     <message>
+        <source>Before Kafka 0.9, a follower left the ISR if it was more records behind than this.</source>
+        <translation>在 Kafka 0.9 之前，Follower 落後的訊息數超過這個上限就會離開 ISR。</translation>
+    </message>
+    <message>
         <source>Before processing (at most once)</source>
         <translation>處理之前（至多一次）</translation>
+    </message>
+    <message>
+        <source>Being removed</source>
+        <translation>移除中</translation>
     </message>
     <message>
         <source>Blocked by a cut link.</source>
@@ -5478,6 +5660,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Bring all back</source>
         <translation>全部恢復</translation>
+    </message>
+    <message>
+        <source>Broker</source>
+        <translation>Broker</translation>
     </message>
     <message>
         <source>Broker %1</source>
@@ -5490,6 +5676,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Broker %1 already has a replica of %2.</source>
         <translation>Broker %1 已有 %2 的副本。</translation>
+    </message>
+    <message>
+        <source>Broker %1 is the controller</source>
+        <translation>Broker %1 是控制器</translation>
     </message>
     <message>
         <source>Broker %1 is the controller, epoch %2</source>
@@ -5512,10 +5702,6 @@ Type its name to continue: %1</source>
         <translation>broker 的心跳</translation>
     </message>
     <message>
-        <source>Broker sessions</source>
-        <translation>Broker 工作階段</translation>
-    </message>
-    <message>
         <source>Calculated from the current state. Point at another broker to see the impact of losing it.</source>
         <translation>依目前狀態計算。指向另一個 broker 可查看失去它的影響。</translation>
     </message>
@@ -5526,6 +5712,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Click for the rack&apos;s actions and links.</source>
         <translation>按一下可顯示機架的操作和鏈路。</translation>
+    </message>
+    <message>
+        <source>Click to see the records. Drag to another broker to reassign this replica.</source>
+        <translation>按一下可查看訊息。拖曳到另一個 broker 可重新指派這個副本。</translation>
     </message>
     <message>
         <source>Click to show these records.</source>
@@ -5540,6 +5730,10 @@ Type its name to continue: %1</source>
         <translation>按一下可停止、強制終止或凍結這個控制器。</translation>
     </message>
     <message>
+        <source>Clients write only to the leader. Records wait here, with the reason, while it cannot acknowledge them.</source>
+        <translation>用戶端只寫入 Leader。Leader 無法確認時，訊息在這裡等待，並顯示原因。</translation>
+    </message>
+    <message>
         <source>Commit offsets</source>
         <translation>提交位移</translation>
     </message>
@@ -5552,8 +5746,16 @@ Type its name to continue: %1</source>
         <translation>已提交</translation>
     </message>
     <message>
+        <source>Committed records that the group has not processed. For a real client, they count from its committed offset.</source>
+        <translation>群組尚未處理的已提交訊息。真實用戶端從它已提交的位移起算。</translation>
+    </message>
+    <message>
         <source>Committed: consumers can read</source>
         <translation>已提交：消費者可讀取</translation>
+    </message>
+    <message>
+        <source>Compare</source>
+        <translation>比較</translation>
     </message>
     <message>
         <source>Compare settings</source>
@@ -5567,13 +5769,23 @@ Type its name to continue: %1</source>
         <source>Consumer %1</source>
         <translation>消費者 %1</translation>
     </message>
+    <message numerus="yes">
+        <source>Consumer %1 processes %n record(s) per second</source>
+        <translation>
+            <numerusform>消費者 %1 每秒處理 %n 則訊息</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Consumer %1 reads at full speed</source>
+        <translation>消費者 %1 全速讀取</translation>
+    </message>
+    <message>
+        <source>Consumer group</source>
+        <translation>消費者群組</translation>
+    </message>
     <message>
         <source>Consumer protocol (KIP-848)</source>
         <translation>Consumer 協定（KIP-848）</translation>
-    </message>
-    <message>
-        <source>Consumers</source>
-        <translation>消費者</translation>
     </message>
     <message>
         <source>Consumers cannot read the record now. A new leader starts from the high watermark that it last fetched, so the former leader may have committed the record.</source>
@@ -5600,6 +5812,14 @@ Type its name to continue: %1</source>
         <translation>控制器的訊息</translation>
     </message>
     <message>
+        <source>Controller notices in</source>
+        <translation>距控制器察覺還有</translation>
+    </message>
+    <message>
+        <source>Controller notices in %1</source>
+        <translation>距控制器察覺還有 %1</translation>
+    </message>
+    <message>
         <source>Controller vote</source>
         <translation>控制器投票</translation>
     </message>
@@ -5608,12 +5828,16 @@ Type its name to continue: %1</source>
         <translation>控制器：%1</translation>
     </message>
     <message>
-        <source>Controllers</source>
-        <translation>控制器</translation>
-    </message>
-    <message>
         <source>Cooperative rebalancing</source>
         <translation>協作式重新平衡</translation>
+    </message>
+    <message>
+        <source>Coordinator</source>
+        <translation>協調器</translation>
+    </message>
+    <message>
+        <source>Coordinator of group %1</source>
+        <translation>群組 %1 的協調器</translation>
     </message>
     <message>
         <source>Copied: %1</source>
@@ -5650,6 +5874,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Cuts every link to the outside. The rack&apos;s processes keep running.</source>
         <translation>切斷所有對外鏈路。機架裡的行程繼續運作。</translation>
+    </message>
+    <message>
+        <source>Dead leader</source>
+        <translation>Leader 失效</translation>
     </message>
     <message>
         <source>Delay</source>
@@ -5708,10 +5936,6 @@ Type its name to continue: %1</source>
         <translation>停機</translation>
     </message>
     <message>
-        <source>Drag to another broker to reassign this replica. Right-click for more options.</source>
-        <translation>拖曳到另一個 broker 可重新指派這個副本。按右鍵可顯示更多選項。</translation>
-    </message>
-    <message>
         <source>Drop below min ISR</source>
         <translation>降到最小 ISR 之下</translation>
     </message>
@@ -5732,8 +5956,8 @@ Type its name to continue: %1</source>
         <translation>每個 broker 都有一個 ZooKeeper 工作階段。最先建立 /controller 的 broker 成為控制器。控制器故障後，要等它的工作階段過期，其他 broker 才能接手。新控制器載入所有分割區的狀態之前，不會選舉 Leader。</translation>
     </message>
     <message>
-        <source>Each new leader starts a new epoch. A record&apos;s colour shows the epoch in which it was written.</source>
-        <translation>每個新 Leader 都會開始新的 epoch。訊息的顏色表示寫入時的 epoch。</translation>
+        <source>Each new leader starts a new epoch. A dotted line marks its first record.</source>
+        <translation>每個新 Leader 都會開始新的 epoch。點線標出它的第一則訊息。</translation>
     </message>
     <message numerus="yes">
         <source>Each record takes %1. A poll returns at most %n record(s).</source>
@@ -5814,6 +6038,10 @@ Type its name to continue: %1</source>
         <translation>失敗但已寫入</translation>
     </message>
     <message>
+        <source>Fast</source>
+        <translation>全速</translation>
+    </message>
+    <message>
         <source>Fenced</source>
         <translation>已隔離</translation>
     </message>
@@ -5838,12 +6066,28 @@ Type its name to continue: %1</source>
         <translation>抓取回應（消費者）</translation>
     </message>
     <message>
+        <source>Fetches slowly</source>
+        <translation>抓取緩慢</translation>
+    </message>
+    <message>
         <source>Follower</source>
         <translation>Follower</translation>
     </message>
     <message>
+        <source>Follows the record to the consumer, step by step.</source>
+        <translation>一步步跟著訊息走到消費者。</translation>
+    </message>
+    <message>
         <source>Freeze the fetcher</source>
         <translation>凍結抓取</translation>
+    </message>
+    <message>
+        <source>Frozen</source>
+        <translation>抓取凍結</translation>
+    </message>
+    <message>
+        <source>Group</source>
+        <translation>群組</translation>
     </message>
     <message>
         <source>Group %1</source>
@@ -5878,10 +6122,6 @@ Type its name to continue: %1</source>
         <translation>Broker %1 的心跳</translation>
     </message>
     <message>
-        <source>High watermark %1</source>
-        <translation>高水位 %1</translation>
-    </message>
-    <message>
         <source>High watermark %1, last known to the new leader</source>
         <translation>高水位 %1（新 Leader 最後得知的值）</translation>
     </message>
@@ -5890,12 +6130,28 @@ Type its name to continue: %1</source>
         <translation>高水位未知</translation>
     </message>
     <message>
+        <source>High watermark: offset %1</source>
+        <translation>高水位：位移 %1</translation>
+    </message>
+    <message>
         <source>ISR</source>
         <translation>ISR</translation>
     </message>
     <message>
-        <source>ISR %1 of %2</source>
-        <translation>ISR %1/%2</translation>
+        <source>ISR (broker ids)</source>
+        <translation>ISR（broker 編號）</translation>
+    </message>
+    <message>
+        <source>ISR (in-sync replicas)</source>
+        <translation>ISR（同步副本集）</translation>
+    </message>
+    <message>
+        <source>ISR has %1, needs %2</source>
+        <translation>ISR 有 %1 個，需 %2 個</translation>
+    </message>
+    <message>
+        <source>ISR: broker</source>
+        <translation>ISR：broker</translation>
     </message>
     <message>
         <source>Idempotence</source>
@@ -5930,6 +6186,10 @@ Type its name to continue: %1</source>
     <message>
         <source>In the ELR</source>
         <translation>在 ELR 中</translation>
+    </message>
+    <message>
+        <source>In the ISR</source>
+        <translation>在 ISR 中</translation>
     </message>
     <message>
         <source>In the log, waiting: %1. The leader has written them, but the producer has no acknowledgment.</source>
@@ -5986,12 +6246,12 @@ Type its name to continue: %1</source>
         <translation>Kafka 等它回來，再選出最後已知的 Leader</translation>
     </message>
     <message>
-        <source>Key</source>
-        <translation>鍵</translation>
+        <source>Keeps its partitions for %1 s</source>
+        <translation>分割區再保留 %1 秒</translation>
     </message>
     <message>
-        <source>Key: %1</source>
-        <translation>鍵：%1</translation>
+        <source>Key</source>
+        <translation>鍵</translation>
     </message>
     <message>
         <source>Kill</source>
@@ -6008,6 +6268,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Kill broker %1</source>
         <translation>強制終止 broker %1</translation>
+    </message>
+    <message>
+        <source>Kill consumer %1</source>
+        <translation>強制終止消費者 %1</translation>
     </message>
     <message>
         <source>Kill rack %1</source>
@@ -6045,16 +6309,6 @@ Type its name to continue: %1</source>
         <source>Lag</source>
         <translation>抓取延遲</translation>
     </message>
-    <message numerus="yes">
-        <source>Lag %1 record(s)</source>
-        <translation>
-            <numerusform>落後 %1 則訊息</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Lag delays only followers</source>
-        <translation>抓取延遲只影響 Follower</translation>
-    </message>
     <message>
         <source>Lag is the high watermark minus the position, which is the next record to process. kafka-consumer-groups.sh measures from the group offset, which changes only with a commit.</source>
         <translation>落後量等於高水位減去讀取位置（下一則要處理的訊息）。kafka-consumer-groups.sh 則從群組位移算起，而群組位移只在提交時改變。</translation>
@@ -6070,6 +6324,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Lagging</source>
         <translation>落後中</translation>
+    </message>
+    <message>
+        <source>Lagging, in ISR</source>
+        <translation>落後，仍在 ISR</translation>
     </message>
     <message>
         <source>Lagging, still in the ISR</source>
@@ -6100,6 +6358,10 @@ Type its name to continue: %1</source>
         <translation>%1後當選</translation>
     </message>
     <message>
+        <source>Leader unreachable</source>
+        <translation>Leader 無法連線</translation>
+    </message>
+    <message>
         <source>Leader, unreachable</source>
         <translation>Leader，無法連線</translation>
     </message>
@@ -6120,6 +6382,10 @@ Type its name to continue: %1</source>
         <translation>已離開 ISR</translation>
     </message>
     <message>
+        <source>Limit: %1 behind</source>
+        <translation>上限：落後 %1 則</translation>
+    </message>
+    <message>
         <source>Link %1 – %2</source>
         <translation>鏈路 %1 – %2</translation>
     </message>
@@ -6130,6 +6396,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Link to rack %1</source>
         <translation>通往機架 %1 的鏈路</translation>
+    </message>
+    <message>
+        <source>Link to the leader</source>
+        <translation>與 Leader 的鏈路</translation>
     </message>
     <message>
         <source>Log directory %1: %2</source>
@@ -6154,6 +6424,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Lost with its disk, or with a new leader</source>
         <translation>磁碟損毀或更換 Leader 時就會遺失</translation>
+    </message>
+    <message>
+        <source>Lost: the new leader does not have them</source>
+        <translation>已遺失：新 Leader 沒有這些訊息</translation>
     </message>
     <message>
         <source>Message</source>
@@ -6186,6 +6460,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Next</source>
         <translation>即將接任</translation>
+    </message>
+    <message>
+        <source>Next leader</source>
+        <translation>下任 Leader</translation>
     </message>
     <message>
         <source>No ack for %1 s</source>
@@ -6236,12 +6514,12 @@ Type its name to continue: %1</source>
         <translation>沒有心跳</translation>
     </message>
     <message>
-        <source>No heartbeat for %1</source>
-        <translation>心跳已中斷 %1</translation>
+        <source>No key</source>
+        <translation>不用鍵</translation>
     </message>
     <message>
-        <source>No key</source>
-        <translation>沒有鍵</translation>
+        <source>No leader</source>
+        <translation>沒有 Leader</translation>
     </message>
     <message>
         <source>No leader elections, ISR changes or session expiry</source>
@@ -6260,8 +6538,8 @@ Type its name to continue: %1</source>
         <translation>沒有存活的副本可供選舉。</translation>
     </message>
     <message>
-        <source>No member reads it</source>
-        <translation>沒有成員讀取</translation>
+        <source>No producer</source>
+        <translation>沒有生產者</translation>
     </message>
     <message>
         <source>No quorum: metadata is frozen</source>
@@ -6282,6 +6560,16 @@ Type its name to continue: %1</source>
     <message>
         <source>Not known to be committed</source>
         <translation>無法確定是否已提交</translation>
+    </message>
+    <message>
+        <source>Not known yet</source>
+        <translation>尚未得知</translation>
+    </message>
+    <message numerus="yes">
+        <source>Nothing lost: %n record(s) sent again</source>
+        <translation>
+            <numerusform>沒有遺失：已重送 %n 則訊息</numerusform>
+        </translation>
     </message>
     <message>
         <source>Nothing new to read on %1: the high watermark is stalled</source>
@@ -6308,6 +6596,10 @@ Type its name to continue: %1</source>
         <translation>位移 %1 到 %2</translation>
     </message>
     <message>
+        <source>Old leader</source>
+        <translation>舊 Leader</translation>
+    </message>
+    <message>
         <source>On one broker only</source>
         <translation>只在一個 broker 上</translation>
     </message>
@@ -6332,8 +6624,12 @@ Type its name to continue: %1</source>
         <translation>共享群組的一個成員正在處理這則訊息。在該成員回應或鎖定到期之前，不會交付給其他成員。</translation>
     </message>
     <message>
-        <source>Only for followers</source>
-        <translation>僅限 Follower</translation>
+        <source>Other records now have these offsets</source>
+        <translation>這些位移現在是其他訊息</translation>
+    </message>
+    <message>
+        <source>Out of ISR</source>
+        <translation>不在 ISR</translation>
     </message>
     <message>
         <source>Out of order</source>
@@ -6400,12 +6696,12 @@ Type its name to continue: %1</source>
         <translation>Produce 回應</translation>
     </message>
     <message>
-        <source>Producer %1</source>
-        <translation>生產者 %1</translation>
+        <source>Producer</source>
+        <translation>生產者</translation>
     </message>
     <message>
-        <source>Producers</source>
-        <translation>生產者</translation>
+        <source>Producer %1</source>
+        <translation>生產者 %1</translation>
     </message>
     <message>
         <source>Quorum at risk</source>
@@ -6426,6 +6722,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Rate</source>
         <translation>速率</translation>
+    </message>
+    <message>
+        <source>Read by %1</source>
+        <translation>%1 已讀取</translation>
     </message>
     <message>
         <source>Reassign its replicas first.</source>
@@ -6462,6 +6762,14 @@ Type its name to continue: %1</source>
     <message>
         <source>Records that the producer holds for this partition until they are acknowledged.</source>
         <translation>生產者為這個分割區保留、尚未獲得確認的訊息。</translation>
+    </message>
+    <message>
+        <source>Records that the producer takes for written, and that the leader does not have.</source>
+        <translation>生產者認為已寫入，但 Leader 沒有的訊息。</translation>
+    </message>
+    <message>
+        <source>Records with the same key go to the same partition, until partitions are added.</source>
+        <translation>鍵相同的訊息會進入同一個分割區，直到分割區增加為止。</translation>
     </message>
     <message>
         <source>Remove an injected fault</source>
@@ -6592,8 +6900,8 @@ Type its name to continue: %1</source>
         <translation>已送出</translation>
     </message>
     <message>
-        <source>Sent with acks=0</source>
-        <translation>以 acks=0 送出</translation>
+        <source>Sent again to the new leader</source>
+        <translation>已重送給新的 Leader</translation>
     </message>
     <message>
         <source>Sent, not acked</source>
@@ -6608,16 +6916,16 @@ Type its name to continue: %1</source>
         <translation>工作階段持續到重新平衡結束</translation>
     </message>
     <message>
-        <source>Several records in the same state, drawn as one box with their number.</source>
-        <translation>多則狀態相同的訊息，畫成一個方塊並標示數量。</translation>
-    </message>
-    <message>
         <source>Share group %1: start offset %2</source>
         <translation>共享群組 %1：起始位移 %2</translation>
     </message>
     <message>
         <source>Share group member. Each record is delivered to one member, which locks it while processing it.</source>
         <translation>共享群組的成員。每則訊息交付給一個成員，處理期間由該成員鎖定。</translation>
+    </message>
+    <message>
+        <source>Shares a connection with %1</source>
+        <translation>與 %1 共用連線</translation>
     </message>
     <message>
         <source>Show fields</source>
@@ -6630,10 +6938,6 @@ Type its name to continue: %1</source>
     <message>
         <source>Shutting down</source>
         <translation>關閉中</translation>
-    </message>
-    <message>
-        <source>Silent %1</source>
-        <translation>無心跳 %1</translation>
     </message>
     <message>
         <source>Slow disk</source>
@@ -6650,10 +6954,6 @@ Type its name to continue: %1</source>
     <message>
         <source>Slowest record</source>
         <translation>最慢的訊息</translation>
-    </message>
-    <message>
-        <source>Slows the clock and follows the record to the consumer.</source>
-        <translation>以慢動作追蹤這則訊息，直到消費者讀到它。</translation>
     </message>
     <message>
         <source>Stale</source>
@@ -6692,6 +6992,14 @@ Type its name to continue: %1</source>
         <translation>啟動 broker %1</translation>
     </message>
     <message>
+        <source>Start consumer %1</source>
+        <translation>啟動消費者 %1</translation>
+    </message>
+    <message>
+        <source>Start over with 3 controllers that can fail</source>
+        <translation>以 3 個可故障的控制器重新開始</translation>
+    </message>
+    <message>
         <source>Start rack %1</source>
         <translation>啟動機架 %1</translation>
     </message>
@@ -6714,6 +7022,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Still a member of its group</source>
         <translation>仍是群組的成員</translation>
+    </message>
+    <message>
+        <source>Still in ISR</source>
+        <translation>仍在 ISR</translation>
     </message>
     <message>
         <source>Still owns %1</source>
@@ -6744,6 +7056,10 @@ Type its name to continue: %1</source>
         <translation>停止 broker %1（受控關閉）</translation>
     </message>
     <message>
+        <source>Stop consumer %1</source>
+        <translation>停止消費者 %1</translation>
+    </message>
+    <message>
         <source>Stop it first.</source>
         <translation>請先停止它。</translation>
     </message>
@@ -6760,16 +7076,16 @@ Type its name to continue: %1</source>
         <translation>已停止</translation>
     </message>
     <message>
-        <source>Stopping</source>
-        <translation>停止中</translation>
-    </message>
-    <message>
         <source>Thaw the fetcher</source>
         <translation>恢復抓取</translation>
     </message>
     <message>
         <source>The ISR is already below min.insync.replicas.</source>
         <translation>ISR 已低於 min.insync.replicas。</translation>
+    </message>
+    <message>
+        <source>The ISR is too small</source>
+        <translation>ISR 成員不足</translation>
     </message>
     <message>
         <source>The active controller manages partition leaders, ISRs and topics. A metadata change is committed once a majority of the controllers has written it.</source>
@@ -6796,6 +7112,10 @@ Type its name to continue: %1</source>
         <translation>broker 會先將 Leader 轉移到其他 broker，再關閉。</translation>
     </message>
     <message>
+        <source>The broker that keeps a consumer group&apos;s members and committed offsets.</source>
+        <translation>保存消費者群組成員與已提交位移的 broker。</translation>
+    </message>
+    <message>
         <source>The broker&apos;s process is not running.</source>
         <translation>這個 broker 的行程沒有在運作。</translation>
     </message>
@@ -6816,6 +7136,10 @@ Type its name to continue: %1</source>
         <translation>控制器已經在運作。</translation>
     </message>
     <message>
+        <source>The controller will elect this replica if nothing else happens.</source>
+        <translation>如果沒有其他變化，控制器會選出這個副本。</translation>
+    </message>
+    <message>
         <source>The controller&apos;s process is not running.</source>
         <translation>控制器的行程沒有運作。</translation>
     </message>
@@ -6834,6 +7158,10 @@ Type its name to continue: %1</source>
     <message>
         <source>The follower is still in the ISR, but is at least 1 s behind or held back that long. acks=all waits for it.</source>
         <translation>這個 Follower 仍在 ISR 中，但已落後至少 1 秒，或抓取延遲達 1 秒。acks=all 的寫入要等它。</translation>
+    </message>
+    <message>
+        <source>The high watermark is not known, so this record may or may not be committed.</source>
+        <translation>高水位未知，因此無法確定這則訊息是否已提交。</translation>
     </message>
     <message>
         <source>The last voter cannot be removed.</source>
@@ -6866,6 +7194,14 @@ Type its name to continue: %1</source>
     <message>
         <source>The logs do not have the leader or the ISR at this time.</source>
         <translation>日誌中沒有此刻的 Leader 或 ISR。</translation>
+    </message>
+    <message>
+        <source>The new leader does not have them</source>
+        <translation>新 Leader 沒有這些訊息</translation>
+    </message>
+    <message>
+        <source>The new leader wrote this record at an offset where the former leader had another one.</source>
+        <translation>新 Leader 寫入了這則訊息，而前任 Leader 在同一位移上是另一則訊息。</translation>
     </message>
     <message>
         <source>The number of brokers that store each partition.</source>
@@ -6934,6 +7270,10 @@ Type its name to continue: %1</source>
     <message>
         <source>The record is on the leader, but not yet on every in-sync replica. Consumers cannot read it, and it can still be lost.</source>
         <translation>訊息已寫入 Leader，但尚未複寫到所有同步副本。消費者無法讀取，而且仍可能遺失。</translation>
+    </message>
+    <message>
+        <source>The record that you sent, wherever it is.</source>
+        <translation>你送出的那則訊息，不論它在哪裡。</translation>
     </message>
     <message>
         <source>The record was rejected or reached the delivery limit. It is never delivered to this share group again.</source>
@@ -7022,6 +7362,10 @@ Type its name to continue: %1</source>
     <message>
         <source>This controller is not a voter. Stop it to remove it from the cluster.</source>
         <translation>這個控制器不是投票者。停止後即可從叢集移除。</translation>
+    </message>
+    <message>
+        <source>This controller never fails</source>
+        <translation>這個控制器永遠不會故障</translation>
     </message>
     <message>
         <source>This is a real client. Configure it in its own application.</source>
@@ -7124,6 +7468,10 @@ Type its name to continue: %1</source>
         <translation>未知</translation>
     </message>
     <message>
+        <source>Unknown to the producer</source>
+        <translation>生產者還不知道它</translation>
+    </message>
+    <message>
         <source>Unlike a killed process, a paused process keeps its connections open.</source>
         <translation>與強制終止不同，行程被凍結時連線仍保持開啟。</translation>
     </message>
@@ -7154,8 +7502,12 @@ Type its name to continue: %1</source>
         <translation>已讀到最新</translation>
     </message>
     <message>
-        <source>Value: %1</source>
-        <translation>值：%1</translation>
+        <source>Up to date, but %1 lost</source>
+        <translation>已追上，但遺失 %1 則</translation>
+    </message>
+    <message>
+        <source>Uses the old leader</source>
+        <translation>仍使用舊 Leader</translation>
     </message>
     <message>
         <source>Verify against a fault</source>
@@ -7210,12 +7562,20 @@ Type its name to continue: %1</source>
         <translation>等待註冊</translation>
     </message>
     <message>
-        <source>Why does broker %1 not lead this partition?</source>
-        <translation>為什麼 broker %1 不是此分割區的 Leader？</translation>
+        <source>Waits for %1</source>
+        <translation>等待 %1</translation>
     </message>
     <message>
-        <source>With acks=0</source>
-        <translation>以 acks=0</translation>
+        <source>Waits until more is committed</source>
+        <translation>等待更多訊息提交</translation>
+    </message>
+    <message>
+        <source>Was in sync</source>
+        <translation>原本同步</translation>
+    </message>
+    <message>
+        <source>Why does broker %1 not lead this partition?</source>
+        <translation>為什麼 broker %1 不是此分割區的 Leader？</translation>
     </message>
     <message>
         <source>With fewer in-sync replicas, acks=all writes are rejected.</source>
@@ -7228,6 +7588,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Writing, after a loss</source>
         <translation>已恢復，先前有遺失</translation>
+    </message>
+    <message>
+        <source>Written without acks=all</source>
+        <translation>寫入時未使用 acks=all</translation>
     </message>
     <message>
         <source>Written, not acked</source>
@@ -7296,6 +7660,10 @@ Type its name to continue: %1</source>
         <translation>生產者 %2 使用 acks=%1</translation>
     </message>
     <message>
+        <source>acks=%1: not committed yet</source>
+        <translation>acks=%1：尚未提交</translation>
+    </message>
+    <message>
         <source>acks=0: no acknowledgement</source>
         <translation>acks=0：不會確認</translation>
     </message>
@@ -7314,6 +7682,10 @@ Type its name to continue: %1</source>
         </translation>
     </message>
     <message>
+        <source>acks=all waits for %1</source>
+        <translation>acks=all 等待 %1</translation>
+    </message>
+    <message>
         <source>acks=all: the producer waits for all in-sync replicas. Writes are rejected while the ISR is smaller than min.insync.replicas.</source>
         <translation>acks=all：生產者等待所有同步副本。ISR 小於 min.insync.replicas 時，寫入會被拒絕。</translation>
     </message>
@@ -7328,10 +7700,6 @@ Type its name to continue: %1</source>
     <message>
         <source>acquired by %1, %2</source>
         <translation>由 %1 取得，%2</translation>
-    </message>
-    <message>
-        <source>adding</source>
-        <translation>加入中</translation>
     </message>
     <message>
         <source>archived</source>
@@ -7434,10 +7802,6 @@ Type its name to continue: %1</source>
         <translation>%1後追上</translation>
     </message>
     <message>
-        <source>client</source>
-        <translation>用戶端</translation>
-    </message>
-    <message>
         <source>combined with broker %1</source>
         <translation>與 broker %1 合併部署</translation>
     </message>
@@ -7494,20 +7858,8 @@ Type its name to continue: %1</source>
         <translation>複製</translation>
     </message>
     <message>
-        <source>cut</source>
-        <translation>已切斷</translation>
-    </message>
-    <message>
-        <source>cut </source>
-        <translation>已切斷 </translation>
-    </message>
-    <message>
         <source>dead letter pending</source>
         <translation>等待寫入死信</translation>
-    </message>
-    <message>
-        <source>delay %1 </source>
-        <translation>延遲 %1 </translation>
     </message>
     <message>
         <source>deleted</source>
@@ -7550,6 +7902,14 @@ Type its name to continue: %1</source>
         <translation>放到另一個 broker 上</translation>
     </message>
     <message>
+        <source>duplicate</source>
+        <translation>重複</translation>
+    </message>
+    <message>
+        <source>duplicate of offset %1</source>
+        <translation>與位移 %1 重複</translation>
+    </message>
+    <message>
         <source>epoch %1</source>
         <translation>epoch %1</translation>
     </message>
@@ -7574,16 +7934,8 @@ Type its name to continue: %1</source>
         <translation>失敗但已寫入：%1，重複：%2</translation>
     </message>
     <message>
-        <source>fenced</source>
-        <translation>已隔離</translation>
-    </message>
-    <message>
         <source>fenced and removed from the ISR</source>
         <translation>已隔離並移出 ISR</translation>
-    </message>
-    <message>
-        <source>fenced in %1</source>
-        <translation>%1後隔離</translation>
     </message>
     <message>
         <source>fenced, but thinks that it leads</source>
@@ -7598,32 +7950,32 @@ Type its name to continue: %1</source>
         <translation>抓取延遲 %1</translation>
     </message>
     <message>
-        <source>finding its coordinator</source>
-        <translation>正在尋找協調器</translation>
-    </message>
-    <message>
         <source>first in-sync replica in the list</source>
         <translation>副本清單中第一個同步副本</translation>
-    </message>
-    <message>
-        <source>folded records</source>
-        <translation>摺疊的訊息</translation>
     </message>
     <message>
         <source>follower</source>
         <translation>Follower</translation>
     </message>
     <message>
+        <source>for %1</source>
+        <translation>等待 %1</translation>
+    </message>
+    <message>
         <source>former offset %1</source>
         <translation>原本的位移 %1</translation>
     </message>
     <message>
-        <source>frozen</source>
-        <translation>抓取凍結</translation>
+        <source>from %1</source>
+        <translation>來自 %1</translation>
     </message>
     <message>
         <source>full</source>
         <translation>已滿</translation>
+    </message>
+    <message>
+        <source>gate</source>
+        <translation>閘門</translation>
     </message>
     <message>
         <source>group %1</source>
@@ -7634,16 +7986,16 @@ Type its name to continue: %1</source>
         <translation>群組 %1：%2</translation>
     </message>
     <message>
+        <source>group coordinator</source>
+        <translation>群組協調器</translation>
+    </message>
+    <message>
         <source>group offset</source>
         <translation>群組位移</translation>
     </message>
     <message>
         <source>group offset %1</source>
         <translation>群組位移 %1</translation>
-    </message>
-    <message>
-        <source>group offset %1 (LAG %2 in kafka-consumer-groups.sh)</source>
-        <translation>群組位移 %1（kafka-consumer-groups.sh 的 LAG 為 %2）</translation>
     </message>
     <message>
         <source>group offset %1, position %2, high watermark %3, log end %4</source>
@@ -7660,10 +8012,6 @@ Type its name to continue: %1</source>
     <message>
         <source>headers %1</source>
         <translation>標頭 %1</translation>
-    </message>
-    <message>
-        <source>heartbeat</source>
-        <translation>心跳</translation>
     </message>
     <message>
         <source>high watermark</source>
@@ -7706,22 +8054,12 @@ Type its name to continue: %1</source>
         <translation>抖動 %1  {1?}</translation>
     </message>
     <message>
-        <source>jitter %1 </source>
-        <translation>抖動 %1 </translation>
-    </message>
-    <message>
         <source>joining as voter</source>
         <translation>正在加入投票者</translation>
     </message>
     <message>
-        <source>keeps %1 of %2 records</source>
-        <translation>保有 %2 則中的 %1 則</translation>
-    </message>
-    <message numerus="yes">
-        <source>keeps %1 record(s)</source>
-        <translation>
-            <numerusform>保有 %1 則訊息</numerusform>
-        </translation>
+        <source>key</source>
+        <translation>鍵</translation>
     </message>
     <message>
         <source>key %1</source>
@@ -7730,6 +8068,10 @@ Type its name to continue: %1</source>
     <message>
         <source>killed</source>
         <translation>已強制終止</translation>
+    </message>
+    <message>
+        <source>lag</source>
+        <translation>落後</translation>
     </message>
     <message>
         <source>lag %1</source>
@@ -7758,6 +8100,10 @@ Type its name to continue: %1</source>
     <message>
         <source>leader</source>
         <translation>Leader</translation>
+    </message>
+    <message>
+        <source>leader epoch</source>
+        <translation>Leader epoch</translation>
     </message>
     <message>
         <source>leader epoch %1, written %2</source>
@@ -7796,10 +8142,6 @@ Type its name to continue: %1</source>
         <translation>載入快照</translation>
     </message>
     <message>
-        <source>log %1</source>
-        <translation>日誌 %1</translation>
-    </message>
-    <message>
         <source>log %1 to %2</source>
         <translation>日誌 %1 到 %2</translation>
     </message>
@@ -7836,10 +8178,6 @@ Type its name to continue: %1</source>
         <translation>日誌到 %1</translation>
     </message>
     <message>
-        <source>loss %1 % </source>
-        <translation>丟包 %1 % </translation>
-    </message>
-    <message>
         <source>lost</source>
         <translation>遺失</translation>
     </message>
@@ -7872,6 +8210,14 @@ Type its name to continue: %1</source>
         <translation>新 Leader</translation>
     </message>
     <message>
+        <source>new record at that offset</source>
+        <translation>同一位移的新訊息</translation>
+    </message>
+    <message>
+        <source>next leader</source>
+        <translation>下任 Leader</translation>
+    </message>
+    <message>
         <source>no acks</source>
         <translation>不等確認</translation>
     </message>
@@ -7892,6 +8238,10 @@ Type its name to continue: %1</source>
         <translation>沒有 Leader</translation>
     </message>
     <message>
+        <source>no member</source>
+        <translation>沒有成員</translation>
+    </message>
+    <message>
         <source>no partition</source>
         <translation>沒有分割區</translation>
     </message>
@@ -7900,16 +8250,8 @@ Type its name to continue: %1</source>
         <translation>沒有機架</translation>
     </message>
     <message>
-        <source>no session</source>
-        <translation>無工作階段</translation>
-    </message>
-    <message>
         <source>none</source>
         <translation>無</translation>
-    </message>
-    <message>
-        <source>none offline</source>
-        <translation>沒有離線</translation>
     </message>
     <message>
         <source>none yet</source>
@@ -7930,10 +8272,6 @@ Type its name to continue: %1</source>
     <message>
         <source>not below the leader&apos;s high watermark: not visible to consumers</source>
         <translation>不在 Leader 的高水位之下：消費者無法讀取</translation>
-    </message>
-    <message>
-        <source>not checked</source>
-        <translation>未檢查</translation>
     </message>
     <message>
         <source>not delivered yet</source>
@@ -7964,20 +8302,8 @@ Type its name to continue: %1</source>
         <translation>日誌未記載</translation>
     </message>
     <message>
-        <source>not preferred</source>
-        <translation>非偏好 Leader</translation>
-    </message>
-    <message>
         <source>not preferred leader</source>
         <translation>不是偏好 Leader</translation>
-    </message>
-    <message>
-        <source>not reported</source>
-        <translation>叢集未提供</translation>
-    </message>
-    <message>
-        <source>not running</source>
-        <translation>未運作</translation>
     </message>
     <message>
         <source>not the leader</source>
@@ -8012,6 +8338,10 @@ Type its name to continue: %1</source>
         <translation>位移 %1</translation>
     </message>
     <message>
+        <source>offsets</source>
+        <translation>位移</translation>
+    </message>
+    <message>
         <source>old session ends in %1</source>
         <translation>舊工作階段 %1後結束</translation>
     </message>
@@ -8020,12 +8350,12 @@ Type its name to continue: %1</source>
         <translation>只在一個 broker 上</translation>
     </message>
     <message>
-        <source>once</source>
-        <translation>一次</translation>
-    </message>
-    <message>
         <source>one run</source>
         <translation>僅一側</translation>
+    </message>
+    <message>
+        <source>out of order</source>
+        <translation>順序錯亂</translation>
     </message>
     <message>
         <source>out of order: %1</source>
@@ -8064,16 +8394,8 @@ Type its name to continue: %1</source>
         <translation>讀取位置 %1</translation>
     </message>
     <message>
-        <source>position %1: waiting at the high watermark</source>
-        <translation>讀取位置 %1：等待高水位推進</translation>
-    </message>
-    <message>
         <source>possible data loss</source>
         <translation>可能遺失資料</translation>
-    </message>
-    <message>
-        <source>preferred leader: broker %1</source>
-        <translation>偏好 Leader：broker %1</translation>
     </message>
     <message>
         <source>processed once: %1, processed twice: %2, skipped: %3</source>
@@ -8100,12 +8422,16 @@ Type its name to continue: %1</source>
         <translation>真實用戶端</translation>
     </message>
     <message>
-        <source>records lost</source>
-        <translation>遺失的訊息</translation>
+        <source>record</source>
+        <translation>訊息</translation>
     </message>
     <message>
-        <source>records, by leader epoch</source>
-        <translation>訊息（依 Leader epoch）</translation>
+        <source>records</source>
+        <translation>則訊息</translation>
+    </message>
+    <message>
+        <source>records lost</source>
+        <translation>遺失的訊息</translation>
     </message>
     <message>
         <source>rejoins after catching up</source>
@@ -8118,10 +8444,6 @@ Type its name to continue: %1</source>
     <message>
         <source>removed by compaction, which keeps only the newest record of each key</source>
         <translation>已被壓縮移除：每個鍵只保留最新的訊息</translation>
-    </message>
-    <message>
-        <source>removing</source>
-        <translation>移除中</translation>
     </message>
     <message>
         <source>replication factor %1</source>
@@ -8272,6 +8594,14 @@ Type its name to continue: %1</source>
         <translation>Leader 無法連線，尚未隔離</translation>
     </message>
     <message>
+        <source>unread</source>
+        <translation>未讀</translation>
+    </message>
+    <message>
+        <source>until its session ends</source>
+        <translation>之後工作階段結束</translation>
+    </message>
+    <message>
         <source>up to %1</source>
         <translation>最多 %1</translation>
     </message>
@@ -8303,9 +8633,17 @@ Type its name to continue: %1</source>
         <source>written, not acked: %1, duplicated: %2</source>
         <translation>已寫入，未確認：%1，重複：%2</translation>
     </message>
+    <message>
+        <source>your record</source>
+        <translation>你送出的訊息</translation>
+    </message>
 </context>
 <context>
     <name>hw::ui::CaptionStrip</name>
+    <message>
+        <source>Back</source>
+        <translation>上一步</translation>
+    </message>
     <message>
         <source>Back to my cluster</source>
         <translation>回到我的叢集</translation>
@@ -8321,6 +8659,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Caption</source>
         <translation>說明列</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>關閉</translation>
     </message>
     <message>
         <source>Continue</source>
@@ -8339,6 +8681,18 @@ Type its name to continue: %1</source>
         <translation>結束簡報</translation>
     </message>
     <message>
+        <source>Next</source>
+        <translation>下一步</translation>
+    </message>
+    <message>
+        <source>Next step (Right). Space plays the rest.</source>
+        <translation>下一步（右方向鍵）。按空白鍵可播放其餘步驟。</translation>
+    </message>
+    <message>
+        <source>Previous step (Left)</source>
+        <translation>上一步（左方向鍵）</translation>
+    </message>
+    <message>
         <source>Replay</source>
         <translation>重播</translation>
     </message>
@@ -8349,6 +8703,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Runs the simulation to the end of this wait</source>
         <translation>將模擬執行到這段等待結束</translation>
+    </message>
+    <message>
+        <source>Show the forecast</source>
+        <translation>顯示預測</translation>
     </message>
     <message>
         <source>Skip ahead</source>
@@ -8392,6 +8750,10 @@ Type its name to continue: %1</source>
     <message>
         <source>No throttle</source>
         <translation>不限速</translation>
+    </message>
+    <message>
+        <source>Paused. What happens next?</source>
+        <translation>已暫停。接下來會發生什麼事？</translation>
     </message>
     <message>
         <source>The caption returns with your first action, or with the hints.</source>
@@ -8783,7 +9145,7 @@ Type its name to continue: %1</source>
     </message>
     <message>
         <source>Partitions: none offline</source>
-        <translation>分割區：沒有離線</translation>
+        <translation>沒有分割區離線</translation>
     </message>
     <message>
         <source>Running brokers whose heartbeats do not reach the controller.</source>
@@ -9038,9 +9400,19 @@ Type its name to continue: %1</source>
 </context>
 <context>
     <name>hw::ui::ConsolePanel</name>
+    <message numerus="yes">
+        <source>%n pasted line(s) will run next.</source>
+        <translation>
+            <numerusform>接著會執行 %n 行貼上的命令。</numerusform>
+        </translation>
+    </message>
     <message>
         <source>Console output</source>
         <translation>主控台輸出</translation>
+    </message>
+    <message>
+        <source>Load test: %1 of %2 records sent.</source>
+        <translation>負載測試：共 %2 則訊息，已送出 %1 則。</translation>
     </message>
 </context>
 <context>
@@ -9133,6 +9505,66 @@ Type its name to continue: %1</source>
     <message>
         <source>automatic, or 1:2:3,2:3:1</source>
         <translation>自動，或 1:2:3,2:3:1</translation>
+    </message>
+</context>
+<context>
+    <name>hw::ui::DamageLine</name>
+    <message>
+        <source>%1 duplicated</source>
+        <translation>重複 %1 則</translation>
+    </message>
+    <message>
+        <source>%1 failed</source>
+        <translation>失敗 %1 則</translation>
+    </message>
+    <message>
+        <source>%1 lost</source>
+        <translation>遺失 %1 則</translation>
+    </message>
+    <message>
+        <source>%1 offline</source>
+        <translation>%1 個離線</translation>
+    </message>
+    <message>
+        <source>%1 reordered</source>
+        <translation>%1 則亂序</translation>
+    </message>
+    <message>
+        <source>%1 under min ISR</source>
+        <translation>%1 個低於最小 ISR</translation>
+    </message>
+    <message>
+        <source>%1 under-replicated</source>
+        <translation>%1 個副本不足</translation>
+    </message>
+    <message>
+        <source>%1 unread</source>
+        <translation>未讀 %1 則</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n broker(s) down</source>
+        <translation>
+            <numerusform>%n 個 broker 停擺</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Brokers, partitions and records that are in trouble. Click a figure to see why.</source>
+        <translation>有問題的 broker、分割區和訊息。按一下數字可以查看原因。</translation>
+    </message>
+    <message>
+        <source>Damage: %1</source>
+        <translation>損害：%1</translation>
+    </message>
+</context>
+<context>
+    <name>hw::ui::DemoResults</name>
+    <message>
+        <source>Before: %1</source>
+        <translation>上一次：%1</translation>
+    </message>
+    <message>
+        <source>Shown below: %1</source>
+        <translation>下方畫面：%1</translation>
     </message>
 </context>
 <context>
@@ -9647,6 +10079,27 @@ Type its name to continue: %1</source>
     <message>
         <source>Without: %1</source>
         <translation>省略：%1</translation>
+    </message>
+</context>
+<context>
+    <name>hw::ui::GoalButton</name>
+    <message>
+        <source>Add a goal</source>
+        <translation>新增目標</translation>
+    </message>
+    <message numerus="yes">
+        <source>Exercise with %n goal(s)</source>
+        <translation>
+            <numerusform>有 %n 個目標的練習</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Goals of the exercise</source>
+        <translation>練習的目標</translation>
+    </message>
+    <message>
+        <source>Makes this step an exercise. Its actions become the solution.</source>
+        <translation>把這一步變成練習，它的動作會成為解答。</translation>
     </message>
 </context>
 <context>
@@ -10648,6 +11101,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>第 %1 步，共 %2 步</translation>
     </message>
     <message>
+        <source>Step of the record</source>
+        <translation>訊息的步驟</translation>
+    </message>
+    <message>
         <source>Step text</source>
         <translation>步驟說明</translation>
     </message>
@@ -10991,6 +11448,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>No forecast: %1</source>
         <translation>無法預測：%1</translation>
+    </message>
+    <message>
+        <source>The limit is %1 (replica.lag.time.max.ms), and the leader checks it only every %2.</source>
+        <translation>上限是 %1（replica.lag.time.max.ms），而 Leader 每 %2才檢查一次。</translation>
     </message>
 </context>
 <context>

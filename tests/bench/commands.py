@@ -26,10 +26,12 @@ def describe(brokers: int, partitions: int) -> str:
 
 def three_new_brokers(partitions: int, per_topic: int) -> str:
     """Six of nine brokers hold all replicas."""
-    lines = ["Topic: __new\tPartition: 0\tLeader: 7\tReplicas: 7,8,9\tIsr: 7,8,9\n"]
+    lines = ["Topic: __new\tPartitionCount: 1\tConfigs: \n", "Topic: __new\tPartition: 0\tLeader: 7\tReplicas: 7,8,9\tIsr: 7,8,9\n"]
     for partition in range(partitions):
         ids = ",".join(str((partition + i) % 6 + 1) for i in range(3))
         topic, number = divmod(partition, per_topic)
+        if number == 0:
+            lines.append(f"Topic: t{topic}\tPartitionCount: {per_topic}\tConfigs: \n")
         lines.append(f"Topic: t{topic}\tPartition: {number}\tLeader: {ids[0]}\tReplicas: {ids}\tIsr: {ids}\n")
     return "".join(lines)
 

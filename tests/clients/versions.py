@@ -29,8 +29,10 @@ def java_words(folder, version, program="OldClient"):
     if not shutil.which("javac"):
         raise install.Unreachable("javac is not installed")
     install.once(here, make)
-    install.command(["javac", "-nowarn", "-Xlint:none", "-cp", f"{here}/libs/*", "-d", here / "classes", HERE / f"{program}.java"], here)
-    return ["java", "-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xshare:auto", "-cp", f"{here}/classes:{here}/libs/*", program]
+    install.command(["javac", "-nowarn", "-Xlint:none", "-cp", f"{here}/libs/*", "-d", here / "classes",
+                     HERE / f"{program}.java"], here)
+    return ["java", "-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xshare:auto",
+            "-cp", f"{here}/classes:{here}/libs/*", program]
 
 
 def sarama_program(folder):

@@ -17,6 +17,8 @@ TRANSLATIONS = {ts_file.name_of(language): language for language in ts_file.LANG
 CATALOGS = {f"{message_catalog.FOLDER}/{language}.txt": language for language in ts_file.LANGUAGES}
 CODE_BLOCK = re.compile(r"^ *```.*?^ *```", re.M | re.S)
 CODE_OR_LINK = re.compile(r"`[^`]*`|\]\([^)]*\)")
+# A lesson may tie another author's term to ours, with "also translated as".
+OTHER_TRANSLATION = re.compile("也譯作「[^」]+」|也译作“[^”]+”")
 LESSON_TEXT = re.compile(r"^ +(en|zh_TW|zh_CN):(.*(?:\n+ +(?! |(?:en|zh_TW|zh_CN):).*)*)", re.M)
 # Adjacent literals are one text. A character literal is matched so that '"' does not start a string.
 LITERALS = re.compile(r"""(?<!\w)'(?:\\.|[^'\\\n])+'|R"(\w*)\((?P<raw>.*?)\)\1"|(?P<plain>(?:"(?:\\.|[^"\\\n])*"\s*)+)""", re.S)
@@ -68,7 +70,7 @@ def catalog_texts(content, language):
 
 def lesson_texts(content):
     for match in LESSON_TEXT.finditer(content):
-        yield line_of(content, match.start()), match[1], without(CODE_OR_LINK, match[2])
+        yield line_of(content, match.start()), match[1], without(OTHER_TRANSLATION, without(CODE_OR_LINK, match[2]))
 
 
 def literal_texts(content):
@@ -152,7 +154,7 @@ CLEAN = {
     "resources/translations/highwater_zh_CN.ts": ts("unconfirmed.records", "分區"),
     "resources/messages/en.txt": '# confirmed\nconfirmed = "confirmed.records, a/confirmed, in steps"\n',
     "resources/messages/en-0.1.0.txt": 'confirmed = "in step"\n',
-    "resources/lessons/a.hw": "@step\n  en: `confirmed`\n  zh_TW: 訊息\n  zh_CN: 消息\n\nledger\n----\nconfirmed 1\n",
+    "resources/lessons/a.hw": "@step\n  en: `confirmed`\n  zh_TW: 訊息也譯作「消息」\n  zh_CN: 消息\n\nledger\n----\nconfirmed 1\n",
     "resources/demos/a.hw": "@step\n  zh_TW: 離線。\n    Leader 故障。`a` 離線。\n",
     "docs/c.md": "| 離線。 | 离线。 |\n",
     "app/a.cpp": '// "confirmed"\nauto a = "a", confirmed = "b";\n',

@@ -1,6 +1,6 @@
 # The program as people and their scripts call it: its commands for other people's tests, and every command that the guides show.
 foreach(name compare_clients compose console_tools ignored_settings import_files import_findings import_plans import_sources
-             ports reassignment_tool refused_lines shell tools unmet_requests)
+             health ports reassignment_tool refused_lines shell tools unmet_requests)
   hw_python_test(program.${name} program DEFAULT ${name}_test.py)
 endforeach()
 foreach(name limits replay_coverage replay_inputs replay_mutations replay_starts)

@@ -340,7 +340,10 @@ class Versions(Case):
             self.assertEqual("LastKnownElr" in output, has_columns, output)
 
     def test_a_cluster_with_zookeeper_is_not_asked_for_its_quorum(self):
-        self.imported(with_zookeeper("wurstmeister/kafka", variables={"KAFKA_CREATE_TOPICS": "t:1:3"}))
+        variables = {"KAFKA_CREATE_TOPICS": "t:1:3"} | dict.fromkeys(
+            ("KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR", "KAFKA_TRANSACTION_STATE_LOG_REPLICATION_FACTOR"), 3
+        )
+        self.imported(with_zookeeper("wurstmeister/kafka", variables=variables))
         done = self.run_program("import", "compose.yml", "--lose", "broker=1")
         self.assertEqual((done.returncode, "kafka-metadata-quorum" in done.stdout), (0, False))
 

@@ -88,7 +88,8 @@ TABLES: dict[str, list[tuple[str, ...]]] = {
         (
             "Requests in the window's history",
             "{core/history/timeline.h journal_bytes bytes}. `serve` keeps no history.",
-            "The oldest history is dropped, and the run can no longer be saved as a session.",
+            "The oldest history is dropped. "
+            "A session holds the run [up to that moment](storage.md#runs-beyond-the-limit-of-the-history).",
         ),
         (
             "Batch whose keys and values are drawn",

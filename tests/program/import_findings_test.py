@@ -66,6 +66,118 @@ class Verdicts(Case):
         report = self.report(2, topic(1), "1 a\n2 a\n3 b\n4 b\n5 c\n6 c\n", lose=spared)
         self.assertEqual((report["offline"], report["under_min_isr"]), (None, None))
 
+    def test_a_loss_that_can_harm_an_unlisted_internal_topic_is_no_pass(self):
+        def compose(**variables):
+            return yaml_of({"services": kraft(variables=variables)})
+
+        topic, single = describe(*HEALTHY), compose(KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR=1)
+        report = self.report(2, topic, single, lose="broker=1")
+        self.assertEqual((report["offline"], report["under_min_isr"]), (None, None))
+        self.assertIn("the replicas of __consumer_offsets", report["errors"])
+        self.assertEqual(self.report(2, topic, single, lose="any=1")["searches"][0]["unknown"], 3)
+        self.assertEqual(self.report(0, topic, compose(), lose="broker=1")["offline"], [])
+        report = self.report(2, topic, compose(KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR=2, **{MIN_ISR: 2}), lose="broker=1")
+        self.assertEqual((report["offline"], report["under_min_isr"]), ([], None))
+        transactions = compose(KAFKA_TRANSACTION_STATE_LOG_REPLICATION_FACTOR=1)
+        self.assertIn("__transaction_state", self.report(2, topic, transactions, lose="broker=1")["errors"])
+        templates = [f"min.insync.replicas=1\noffsets.topic.replication.factor={factor}\n" for factor in (1, 3)]
+        self.report(2, topic, *templates, lose="broker=1")
+        self.report(2, topic, "node.id=2\noffsets.topic.replication.factor=1\n", lose="broker=1")
+        listed = topic + describe((0, "2", "2")).replace("Topic:t", "Topic: t").replace("Topic: t", "Topic: __consumer_offsets")
+        self.report(0, listed, single, lose="broker=1")
+        self.report(0, listed, transactions, lose="broker=1")
+        self.assertEqual(self.report(1, listed, single, lose="broker=2")["offline"], ["__consumer_offsets-0"])
+
+    def test_a_broker_that_is_down_may_hold_an_unlisted_replica(self):
+        settings = "node.id=1\noffsets.topic.replication.factor=2\n"
+        self.report(0, describe((0, "1,2,3", "1,2,3")), settings, lose="broker=1")
+        self.assertIsNone(self.report(2, describe((0, "1,2,3", "1,2")), settings, lose="broker=1")["offline"])
+
+    def test_the_loss_of_a_rack_is_unknown_beside_a_broker_without_one(self):
+        self.assertIsNone(self.report(2, describe(*HEALTHY), "node.id=1\nbroker.rack=a\n", lose="rack=a")["offline"])
+
+    def test_the_highest_min_isr_does_not_hide_a_loss(self):
+        topic = describe((0, "1,2,3", "1,2"))
+        files = [f"node.id={number}\nmin.insync.replicas={value}\n" for number, value in ((1, 2), (2, 2), (3, 3))]
+        self.assertIn("different values of min.insync.replicas", self.report(2, topic, *files, lose="broker=2")["errors"])
+        self.report(1, topic, *files[:2], lose="broker=2")
+
+    def test_a_loss_does_not_pass_beside_a_script_that_was_not_read(self):
+        create = "kafka-topics.sh --create --topic t --replication-factor 3"
+        for more, status in (
+            ("kafka-topics.sh --list", 0),
+            ("for t in $$(cat list); do kafka-topics.sh --create --topic $$t; done", 2),
+            ("kafka-configs.sh --alter --topic t --add-config min.insync.replicas=3", 2),
+        ):
+            text = yaml_of({"services": kraft() | {"job": {"image": APACHE, "command": ["sh", "-c", f"{create}; {more}"]}}})
+            self.report(status, text, lose="broker=1")
+            self.report(0, text, describe(*HEALTHY), lose="broker=1")
+
+    def test_the_name_of_a_script_shows_that_it_may_create_topics(self):
+        create = {"image": APACHE, "command": "kafka-topics.sh --create --topic t --replication-factor 3"}
+        for job, status in (
+            ({"entrypoint": "/create-topics.sh"}, 2),
+            ({"command": "python3 init_kafka.py"}, 2),
+            ({"command": "sh -c 'sleep 5 && bash topics.sh'"}, 2),
+            ({"entrypoint": "/run.sh", "volumes": ["./create-topics.sh:/run.sh"]}, 2),
+            ({"entrypoint": "/setup.sh", "depends_on": ["k1"]}, 2),
+            ({"image": "my/topic-creator"}, 2),
+            ({"image": APACHE, "command": ["sh", "-c", "kafka-topics.sh --list; /create-topics.sh"]}, 2),
+            ({"entrypoint": "/setup.sh"}, 0),
+            ({"entrypoint": "/entrypoint.sh", "depends_on": ["k1"]}, 0),
+            ({"command": "python3 read_topic.py --topic t", "depends_on": ["k1"]}, 0),
+        ):
+            with self.subTest(job):
+                text = yaml_of({"services": kraft() | {"first": create, "job": {"image": "my/app"} | job}})
+                self.assertEqual(self.report(status, text, lose="broker=1")["offline"], None if status else [])
+
+    def test_a_listing_that_was_piped_through_a_filter_is_incomplete(self):
+        command, listing = "$ kafka-topics.sh --bootstrap-server b:9092 --describe", describe(*HEALTHY)
+        for pipe in ("| grep -v audit", "| head -4", "| sort | sed 5,9d", "\\\n  | awk '!/audit/'", "|\n findstr t"):
+            with self.subTest(pipe):
+                report = self.report(2, f"{command} {pipe}\n{listing}", lose="broker=3")
+                self.assertIn("was piped through", report["errors"])
+                self.assertEqual((report["complete"], report["offline"], report["topics"]), (False, None, None))
+        for pipe in ("| tee all.txt", "|| true", f"| grep absent\n{command}"):
+            self.report(0, f"{command} {pipe}\n{listing}", lose="broker=3")
+
+    def test_an_incomplete_input_rules_out_no_effect(self):
+        effects = ("offline", "possible_data_loss", "under_min_isr", "at_min_isr", "leaders_moved")
+        whole = describe(*HEALTHY[:1], more="\tElr: \tLastKnownElr: ")
+        self.assertEqual([self.report(0, whole, lose="broker=2")[key] for key in effects], [[]] * 5)
+        for text in (whole.partition("\n")[2], whole.replace("PartitionCount:1", "PartitionCount:2")):
+            report = self.report(2, text, lose="broker=2")
+            self.assertEqual([report[key] for key in effects], [None] * 5)
+            self.assertEqual(self.report(2, text, lose="any=1")["searches"][0]["unknown"], 3)
+
+    def test_a_failure_with_every_placement_is_not_called_unknown(self):
+        topic = "kind: KafkaTopic\nmetadata: {name: t}\nspec: {partitions: 8, replicas: 3, config: {min.insync.replicas: 3}}\n"
+        for racks, loss, is_certain in (
+            ("1 a\n2 b\n3 c\n", "broker=1", True),
+            ("1 a\n2 b\n3 c\n4 c\n", "broker=1", True),
+            ("1 a\n2 b\n3 c\n4 c\n", "rack=c", True),
+            ("1 a\n2 b\n3 c\n4 c\n", "broker=4", False),
+        ):
+            self.write({"topic.yaml": topic, "racks.txt": racks})
+            done = self.run_program("import", "topic.yaml", "racks.txt", "--lose", loss)
+            self.assertEqual((done.returncode, "Unknown:" not in done.stdout), (1, is_certain), done.stdout)
+
+    def test_a_lost_quorum_does_not_rest_on_an_assumed_state(self):
+        texts = (describe((0, "1,2,3", "1,2")), "CurrentVoters: [1,2,3]\n")
+        report = self.report(1, *texts, lose="broker=2")
+        self.assertEqual((report["quorum_lost"], report["writes_time_out"]), (None, None))
+        done = self.run_program("import", "input-0.txt", "input-1.txt", "--lose", "broker=2")
+        self.assertIn("rests on a voter that is only assumed to be down", done.stdout)
+        self.assertIs(self.report(1, *texts, lose="broker=1,2")["quorum_lost"], True)
+        self.assertIs(self.report(1, *texts, "ID HOST PORT\n1 a 9092\n2 b 9092\n", lose="broker=2")["quorum_lost"], True)
+
+    def test_a_broker_that_is_only_assumed_to_be_down_is_null(self):
+        texts = (describe((0, "1,2,3", "1,2")), "CurrentVoters: [1,2,3]\n")
+        report = self.report(0, *texts)
+        self.assertEqual([[each["down"] for each in report[key]] for key in ("nodes", "voters")], [[False, False, None]] * 2)
+        self.assertIn("(1 assumed down: 3)", self.run_program("import", "input-0.txt").stdout)
+        self.assertIs(self.report(0, texts[0], "ID HOST PORT\n1 a 9092\n2 b 9092\n")["nodes"][2]["down"], True)
+
     def test_an_unknown_quorum_is_null(self):
         text = describe(*HEALTHY)
         report = self.report(0, text, lose="broker=1")
@@ -107,7 +219,7 @@ class Findings(Case):
         self.assertEqual(self.report(0, describe(*HEALTHY))["problems"], "")
 
     def test_a_replica_that_is_being_added_is_no_problem(self):
-        text = rows((0, "2,1", "1"), more="\tAdding Replicas: 2\tRemoving Replicas: 1")
+        text = describe((0, "2,1", "1"), more="\tAdding Replicas: 2\tRemoving Replicas: 1")
         self.assertEqual(self.report(0, text)["problems"], "")
 
     def test_a_broker_that_is_down_is_a_problem(self):
@@ -136,6 +248,24 @@ class Findings(Case):
         report = self.report(2, rows((0, "2,1", "2,1"), *listed), lose="broker=2")
         self.assertEqual([move["partition"] for move in report["leaders_moved"]], ["t-0", "t-7"])
 
+    def test_rows_without_a_header_are_a_filtered_listing(self):
+        text = rows((0, "2,3,1", "2,3,1"))
+        definition = "kind: KafkaTopic\nmetadata: {name: t}\nspec: {partitions: 3, replicas: 3}\n"
+        for texts in ((text,), (text, definition)):
+            report = self.report(2, *texts, lose="broker=1")
+            self.assertIn("filtered listing", report["errors"])
+            self.assertIsNone(report["partitions"])
+        self.report(0, text, describe((0, "2,3,1", "2,3,1")), lose="broker=1")
+
+    def test_nothing_is_written_without_the_rows_after_a_gap(self):
+        self.write({"gap.txt": rows((0, "1,2", "1,2"), (2, "1,2", "1"))})
+        done = self.run_program("import", "gap.txt", "--out", "lab.hw")
+        self.assertEqual((done.returncode, (self.folder / "lab.hw").exists()), (2, False))
+        self.assertIn("lab.hw was not written", done.stderr)
+        for form in ("kcat", "reassignment"):
+            done = self.run_program("import", "gap.txt", "--as", form)
+            self.assertEqual((done.returncode, done.stdout), (2, ""))
+
 
 class Controllers(Case):
     @staticmethod
@@ -155,6 +285,22 @@ class Controllers(Case):
         report = self.imported(self.services({}, variables))
         self.assertRegex(report["lab"], "(?s)broker.session.timeout.ms=30000.*orders partitions=3 replication=3")
         self.assertEqual(report["warnings"], "")
+
+    def test_a_broker_decides_the_counts_of_an_automatically_created_topic(self):
+        counts = {"KAFKA_DEFAULT_REPLICATION_FACTOR": 3, "KAFKA_NUM_PARTITIONS": 3}
+        lines = ("echo x | kafka-console-producer --topic auto", "kafka-topics --create --topic asked", "kafka-topics --describe")
+        for tag, on_brokers, on_controller, automatic, asked in (
+            ("4.4.0", counts, {}, 3, 1),
+            ("4.4.0", {}, counts, 3, 3),
+            ("3.9.1", {}, counts, 1, 3),
+        ):
+            output = self.play(self.services(on_brokers, on_controller, "apache/kafka:" + tag), *lines)
+            for name, count in (("auto", automatic), ("asked", asked)):
+                self.assertRegex(output, f"Topic: {name}\t.*PartitionCount: {count}\tReplicationFactor: {count}", tag)
+
+    def test_a_setting_that_differs_takes_a_value_that_a_node_has(self):
+        services = kraft(variables={"KAFKA_NUM_PARTITIONS": 6}) | {"k1": node(1, variables={"KAFKA_NUM_PARTITIONS": 3})}
+        self.assertIn("num.partitions=6", self.imported(services)["lab"])
 
     def test_the_controller_decides_min_isr_only_with_elr(self):
         for tag, has_elr in (("4.4.0", True), ("4.1.0", True), ("4.0.0", False), ("3.9.1", False)):

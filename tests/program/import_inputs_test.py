@@ -44,11 +44,13 @@ class SharedInputs(unittest.TestCase):
         self.assertIn("billing-0 are probably frozen: every other ISR lacks brokers 1,2", str(alone["warnings"]))
         both = json.loads(run_import("02-describe-windows-crlf.txt 02-unavailable-windows-crlf.txt --json").stdout)
         self.assertIn("1 partition offline: billing-0", str(both["problems"]))
-        self.assertEqual([broker["id"] for broker in both["brokers"] if broker["down"]], [1, 2])
+        self.assertIn("assumed to be down: 1,2", str(both["warnings"]))
         self.assertNotIn("frozen", run_import("describe.clean.txt").stdout)
 
     def test_a_note_after_the_isr_is_not_part_of_it(self):
-        self.assertEqual(self.loss("isr.note.txt --lose broker=1")["offline"], ["t-0"])
+        result = json.loads(run_import("isr.note.txt --lose broker=1 --json").stdout)
+        self.assertEqual(result["losses"][0]["offline"], ["t-0"])
+        self.assertEqual(["filtered listing" in error["text"] for error in result["errors"]], [True])
 
     def test_coloured_and_wrapped_rows_keep_their_isr(self):
         for file in ("describe.isr-colour.txt", "describe.wrap80.txt"):

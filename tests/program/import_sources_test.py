@@ -167,7 +167,8 @@ class BrokerSettings(Case):
         ):
             with self.subTest(image=image, prefix=prefix):
                 variable = prefix + "MIN_INSYNC_REPLICAS"
-                report = self.report(int(is_read), self.TOPIC, self.compose(image, variable + "=3"), options="--lose broker=1")
+                topics = self.TOPIC + describe((2,), topic="__consumer_offsets")
+                report = self.report(int(is_read), topics, self.compose(image, variable + "=3"), options="--lose broker=1")
                 self.assertEqual(report["losses"][0]["under_min_isr"], ["t-0"] if is_read else [])
                 self.assertEqual(f"ignores {variable}" in report["warnings"], not is_read)
 

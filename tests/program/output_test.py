@@ -11,6 +11,7 @@ import socket
 import stat
 import subprocess
 import tempfile
+import time
 import unittest
 
 PROGRAM = str(pathlib.Path(os.environ["HIGHWATER_PROGRAM"]).resolve())
@@ -160,6 +161,22 @@ class InAFolder(unittest.TestCase):
 
     def serve(self, options=""):
         return json.loads(self.start(f"serve --port 0 --json --control 0 {options}").stdout.readline())
+
+
+@unittest.skipUnless(HAS_WINDOW, "needs the window")
+class Window(InAFolder):
+    def test_a_file_goes_on_after_a_refused_shell_line(self):
+        with socket.create_server(("127.0.0.1", 0)) as probe:
+            port = probe.getsockname()[1]
+        self.write("lab.hw", f"cluster brokers=1\npython3 --no-such-option\nlisten {port}\n")
+        window = self.start("lab.hw --fresh --no-ports", stderr=subprocess.DEVNULL)
+        deadline = time.monotonic() + TIMEOUT_S
+        while window.poll() is None and time.monotonic() < deadline:
+            with socket.socket() as client:
+                if client.connect_ex(("127.0.0.1", port)) == 0:
+                    return
+            time.sleep(0.05)
+        self.fail("the last line did not open its port")
 
 
 class FailedWrites(InAFolder):

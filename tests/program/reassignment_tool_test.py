@@ -77,6 +77,27 @@ class ReassignmentTool(unittest.TestCase):
             from_file, self.play(*start, f"kafka-reassign-partitions --reassignment-json '{plan(2, 3)}' --execute")[-1]
         )
 
+    def test_the_throttle_lasts_until_verify(self):
+        start = ["cluster ids=1,2,3", "topic create t assignment=1:2", f"echo '{plan(2, 3)}' > plan.json"]
+        start += [f"{TOOL} plan.json --execute --throttle 10000", "advance 20s"]
+        outage = ["stop broker 3", "settle", "produce t count=200 record.size=100000", "start broker 3", "advance 30s"]
+        topic, broker, *_, described = self.play(*start, "configs topic t", "configs broker 3", *outage, "describe t")[len(start) :]
+        self.assertIn("leader.replication.throttled.replicas=0:1,0:2 ", topic)
+        self.assertIn("follower.replication.throttled.replicas=0:3 ", topic)
+        self.assertIn("follower.replication.throttled.rate=10000 ", broker)
+        self.assertIn("Isr: 2\t", described)
+        self.assertIn("Isr: 2,3\t", self.play(*start, f"{TOOL} plan.json --verify", *outage, "describe t")[-1])
+
+    def test_every_preset_throttles_the_copy(self):
+        for preset in "0.8", "0.11", "2.8", "3.9", "4.4":
+            start = [
+                f"cluster ids=1,2,3 preset={preset}",
+                "topic create t assignment=1:2",
+                "produce t count=200 record.size=100000",
+            ]
+            start += [f"echo '{plan(2, 3)}' > plan.json", f"{TOOL} plan.json --execute --throttle 10000", "advance 20s"]
+            self.assertIn("still in progress", self.play(*start, f"{TOOL} plan.json --verify")[-1], preset)
+
     def test_verify_removes_a_throttle_that_was_set_by_hand(self):
         start = ["cluster ids=1,2", "topic create t assignment=1:2", f"echo '{plan(1, 2)}' > plan.json"]
         start += ["set broker 1 leader.replication.throttled.rate=5", "set topic t follower.replication.throttled.replicas=0:2"]

@@ -4,7 +4,7 @@ import json
 import re
 import unittest
 
-from replay_coverage_test import LogCase, cluster, created, dump, leads, line, periods, said
+from replay_coverage_test import LogCase, cluster, created, dump, fencing, follows, leads, line, periods, said, start, stop
 from replay_known_lines import FAILURE, FULL, LOCKED_OUT, LOG_LINES, OFFLINE, RECORDS, TRUNCATION, UNCLEAN, UNDER_MIN_ISR
 from replay_test import TESTS, dump_lines, run, texts
 
@@ -85,6 +85,18 @@ class SingleLines(LogCase):
                 self.assertEqual([finding for finding in sample.shows if WORDS[finding][0] in summary], [])
                 self.assertIn(sample.cause, summary)
 
+    def test_an_error_of_the_jvm_is_reported_and_not_denied(self):
+        error = "java.lang.OutOfMemoryError: Java heap space"
+        for lines in (
+            line(100, "[KafkaApi-1] Unexpected error handling request", "ERROR") + f"{error}\n",
+            line(100, f"Uncaught exception in thread 'a': {error}", "ERROR"),
+            line(100, "Rolled a segment") + f"Terminating due to {error}\n",
+        ):
+            for before in ("", HEALTHY):
+                summary = all_said(self.of(before + lines))
+                self.assertRegex(summary, r"logged java.lang.OutOfMemoryError in 1 line, first at .*:\d+")
+                self.assertNotRegex(summary, "No broker failed|Nothing about brokers")
+
 
 class Excerpts(LogCase):
     SHRINK = line(1, "[Partition orders-7 broker=1] Shrinking ISR from 1,2,3 to 1. Leader: (highWatermark: 5)") + line(
@@ -119,6 +131,124 @@ class Excerpts(LogCase):
         idle = [(2 + tick / 2, "NO_OP", {}) for tick in range(200)]
         replay = self.of(dump(*cluster([1]), *idle), line(90, "[GroupCoordinator 1]: Stabilized") + HALT)
         self.assertEqual(texts(replay, "first_failure")[0], "Broker 1 halted (a log directory failed).")
+
+
+class HighWatermarks(LogCase):
+    SHRINK = line(1, "[Partition parcels-0 broker=1] Shrinking ISR from 1,2,3 to 1. Leader: (highWatermark: 500, endOffset: 520).")
+    SHRUNK = line(1.1, "[Partition parcels-0 broker=1] ISR updated to 1  and version updated to 5")
+
+    @staticmethod
+    def truncation(second, offset, broker=1):
+        fetcher = f"[ReplicaFetcher replicaId={broker}, leaderId=3, fetcherId=0]"
+        return line(
+            second, f"{fetcher} Truncating partition parcels-0 with TruncationState(offset={offset}, completed=true)"
+        ) + line(second, f"[UnifiedLog partition=parcels-0, dir=/d] Truncating to offset {offset}")
+
+    def lost(self, log):
+        return [(each["first_offset"], each["committed_end_offset"]) for each in self.of(log)["truncations"]]
+
+    def test_a_logged_high_watermark_judges_a_later_truncation(self):
+        for name, log in {
+            "a proposal": self.SHRINK + self.truncation(180, 480),
+            "a shrink": self.SHRINK + self.SHRUNK + self.truncation(180, 480),
+            "an older checkpoint": self.SHRINK + follows(179, 4, 1, 3, offset=520) + self.truncation(180, 480),
+            "another member of the ISR": leads(0, 0, 1, "1,2,3")
+            + follows(0, 0, 2, 1)
+            + self.SHRINK
+            + self.truncation(180, 480, broker=2),
+            "the start of a leader": leads(1, 2, 1, "1,2", offset=500) + self.truncation(180, 480),
+        }.items():
+            with self.subTest(name):
+                self.assertEqual(self.lost(log), [(480, 500)])
+                self.assertIn("Committed records were lost in parcels-0", said(self.of(log), "story"))
+
+    def test_it_says_nothing_about_other_records(self):
+        self.assertEqual(self.lost(self.SHRINK + self.truncation(180, 500)), [(500, 500)])
+        # No shared event shows that the clock of broker 2 agrees, so it may have truncated earlier.
+        self.assertEqual(self.lost(self.SHRINK + self.truncation(180, 480, broker=2)), [(480, 480)])
+        self.assertEqual(self.lost(self.SHRINK + self.truncation(180, 480) + self.truncation(300, 490)), [(480, 500), (490, 490)])
+        self.assertEqual(self.lost(self.SHRINK + follows(179, 4, 1, 3, offset=490) + self.truncation(180, 480)), [(480, 480)])
+
+
+class Leaders(LogCase):
+    def kinds(self, log):
+        return [event["kind"] for event in self.of(log)["events"] if ": leader " in event["text"]]
+
+    def test_a_leader_that_only_becomes_known_is_no_new_leader(self):
+        first = leads(0, 4, 1, "1,2", offset=9)
+        self.assertEqual(self.kinds(first), ["topic_changed"])
+        self.assertEqual(self.kinds(first + leads(500, 9, 1, "1,2", offset=9)), ["topic_changed", "topic_changed"])
+        self.assertEqual(self.kinds(first + leads(500, 9, 2, "1,2", offset=9)), ["topic_changed", "leader_changed"])
+
+
+class MissingLines(LogCase):
+    def test_a_filtered_log_gives_no_all_clear(self):
+        kept = "".join(each for each in HEALTHY.splitlines(keepends=True) if re.search("Registered|started|orders", each))
+        summary = all_said(self.of(kept))
+        self.assertNotRegex(summary, r"(?m)^No ")
+        self.assertIn("the server.log of broker 1 may be filtered", summary)
+
+    def rotated(self, earlier, later):
+        return self.replay(self.write("logs/server.log.2024-03-04-09", earlier), self.write("logs/server.log", later))
+
+    def test_hours_between_rotated_files_are_unknown(self):
+        def later(second):
+            return line(second, "[GroupCoordinator 1]: Stabilized")
+
+        self.assertIn("No partition was offline", all_said(self.rotated(HEALTHY, later(3600))))
+        self.assertIn("No partition was offline", all_said(self.of(HEALTHY + later(9000))))
+        self.assertNotRegex(all_said(self.rotated(HEALTHY, later(9000))), r"(?m)^No ")
+
+    def test_a_broker_that_is_down_for_hours_leaves_no_gap(self):
+        earlier, later = start(0) + created(10) + stop(100), start(9000) + leads(9003, 1)
+        self.assertEqual(periods(self.rotated(earlier, later), "offline"), periods(self.of(earlier + later), "offline"))
+        self.assertEqual(len(periods(self.rotated(earlier, later), "offline")), 1)
+
+    def test_a_fencing_without_a_logged_cause_is_not_called_a_crash(self):
+        summary = all_said(self.of(dump(*cluster([1, 2]), fencing(5, 2))))
+        self.assertIn("Broker 2 was fenced.", summary)
+        self.assertNotIn("crash", summary)
+
+    def test_a_partition_whose_log_is_deleted_is_unknown(self):
+        deleted = line(100, "Log for partition parcels-0 is renamed to /d/x-delete and is scheduled for deletion")
+        replay = self.of(start(0) + created(10) + deleted + line(200, "[GroupCoordinator 0]: Stabilized"))
+        self.assertIsNone(replay["states"][-1]["leader"])
+
+
+class FailuresWithoutId(LogCase):
+    @staticmethod
+    def disk_error(second, cause):
+        return line(second, "Error while appending records", "ERROR", "kafka.server.LogDirFailureChannel") + f"{cause}\n"
+
+    def test_a_failure_alone_is_reported_in_every_output(self):
+        log, report, saved = self.write("a.log", DISK_ERROR), self.folder / "a.html", self.folder / "a.hwreplay"
+        code, text, errors = run("replay", "--text", log, "--report", report, "--save", saved)
+        self.assertEqual((code, errors), (0, ""))
+        for output in (text, report.read_text(), all_said(self.replay(saved))):
+            self.assertIn(FULL, output)
+            self.assertIn("Everything else is unknown", output)
+            self.assertNotIn("1970", output)
+        self.assertIsNone(self.replay(log)["begin_ms"])
+        self.assertEqual(run("replay", log, "--simulate", self.folder / "a.hw")[0], 2)
+
+    def test_each_cause_is_reported_and_repeats_are_counted(self):
+        broken = "java.io.IOException: Input/output error"
+
+        def exit_error(second, cause):
+            return line(second, "Exiting Kafka due to fatal exception", "ERROR") + f"{cause}\n"
+
+        for error in (self.disk_error, exit_error):
+            with self.subTest(error.__name__):
+                log = error(0, FULL) + error(0.1, FULL) + error(600, broken) + error(1200, FULL)
+                first, second = texts(self.of(log), "first_failure")
+                self.assertIn(f'It recurred 1 time, last at 2024-03-04 09:20:00.000. Cause: "{FULL}"', first)
+                self.assertRegex(second, f'09:10:00.000 .* Cause: "{broken}"')
+
+    def test_many_causes_do_not_flood_the_summary(self):
+        log = "".join(self.disk_error(10 * number, f"java.io.IOException: file {number}") for number in range(100))
+        failures = texts(self.of(log), "first_failure")
+        self.assertEqual(len(failures), 21)
+        self.assertIn("It recurred 79 times", failures[-1])
 
 
 class Causes(LogCase):

@@ -60,8 +60,9 @@ class Comparison:
         self.limits = [limit for each in changed["summary"] for limit in each["limits"]]
         notes = " ".join(each["text"] for each in statements(changed, "inputs"))
         self.has_times = not re.search("could not be compared|contradict the order", notes)
-        # The replay ends 2 s after its last line.
-        self.window = (changed["begin_ms"] - offset + SLACK_MS, changed["end_ms"] - 2000 - offset - SLACK_MS)
+        # The replay ends 2 s after its last line. One without a history has no period.
+        begin_ms, end_ms = changed["begin_ms"] or 0, changed["end_ms"] or 0
+        self.window = (begin_ms - offset + SLACK_MS, end_ms - 2000 - offset - SLACK_MS)
 
     def is_near(self, changed_ms, clean_ms):
         return not self.has_times or abs(changed_ms - self.offset - clean_ms) <= SLACK_MS

@@ -45,6 +45,17 @@ class Sessions(unittest.TestCase):
             self.assertIn("00:03.000", page, wait)
             self.assertEqual(("Broker 1 killed" in page, "Broker 2 killed" in page), ("docker" in wait, False), wait)
 
+    def test_a_line_that_cannot_run_fails_the_command_but_stops_no_file(self):
+        scenario = self.folder / "lab.hw"
+        scenario.write_text("cluster brokers=3\npython3 app.py\nmake coffee\ntopic create afterwards\n", encoding="utf-8")
+        done, page = self.report(scenario)
+        self.assertIn("afterwards", page)
+        picture = self.folder / "shot.png"
+        for each in done, run("shot", scenario, "--size", "320x240", "--out", picture):
+            self.assertEqual(each.returncode, 2)
+            self.assertRegex(each.stderr, r"lab.hw:2: No program is run.*\n.*lab.hw:3: make is not simulated")
+        self.assertTrue(picture.exists())
+
     def test_a_whole_session_has_no_warning(self):
         done, _ = self.report(TESTS / "data/inputs/session.clean.hwsession")
         self.assertEqual(done.returncode, 0)

@@ -146,7 +146,7 @@ class Values(Played):
         )
 
     def test_files_of_one_name_in_two_folders_stay_apart(self):
-        self.assertEqual("1\n2\n2", self.output("echo 1 > a/f; echo 2 > b/f; cat a/f b/f /tmp/f"))
+        self.assertEqual("1\n2\n1", self.output("echo 1 > a/f; echo 2 > b/f; docker cp a/f broker-1:/tmp; cat a/f b/f /tmp/f"))
 
     def test_a_block_that_is_refused_does_not_run_in_part(self):
         for block in ("if [ -f x ]; then\n{}\nfi", "clean() {{\n{}\n}}", "while true\ndo\n{}\ndone", "case $a in\nx) {} ;;\nesac"):

@@ -144,11 +144,11 @@ class Tools(unittest.TestCase):
         lines += ["advance 5s", "stop broker 1", "advance 5s", f"echo a | kafka-console-producer --topic t {options}"]
         return self.play([*lines, "why error console-producer"])[-1]
 
-    def test_acks_1_needs_no_controller(self):
-        self.assertIn("Use acks=1", self.why_without_quorum("--producer-property enable.idempotence=false").splitlines()[-1])
+    def test_one_start_restores_both_the_quorum_and_min_isr(self):
+        self.assertRegex(self.why_without_quorum("--producer-property enable.idempotence=false"), "Run: start broker 3")
 
     def test_an_idempotent_producer_needs_a_controller_for_its_id(self):
-        self.assertRegex(self.why_without_quorum(""), "(?s)a producer id.*majority of the controllers.*Restore broker 3")
+        self.assertRegex(self.why_without_quorum(""), "(?s)a producer id.*Run: start broker 3")
 
     def test_one_replica_for_offsets_is_a_warning_only_with_several_brokers(self):
         node = {"KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR": 1}

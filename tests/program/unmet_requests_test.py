@@ -10,7 +10,7 @@ import unittest
 import urllib.request
 
 PROGRAM = os.path.abspath(os.environ["HIGHWATER_PROGRAM"])
-DESCRIBE = "Topic: t\tPartition: 0\tLeader: 1\tReplicas: 1,2,3\tIsr: 1,2,3\n"
+DESCRIBE = "Topic: t\tPartitionCount: 1\tConfigs: \nTopic: t\tPartition: 0\tLeader: 1\tReplicas: 1,2,3\tIsr: 1,2,3\n"
 
 
 class UnmetRequests(unittest.TestCase):

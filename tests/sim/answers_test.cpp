@@ -27,11 +27,6 @@ using Plant = void (*)(Answer&);
 
 Answer ask(Run& run, const std::string& line) { return run.session.execute(scenario::parse_line(line).value()); }
 
-std::vector<std::string> matches_in(const std::string& text, const char* pattern) {
-  const std::regex expression(pattern);
-  return {std::sregex_token_iterator(text.begin(), text.end(), expression, 1), std::sregex_token_iterator()};
-}
-
 const Partition& partition_of(const World& world, PartitionIndex index) {
   return *partitions_of(world).at(static_cast<std::size_t>(index.v));
 }
@@ -97,14 +92,14 @@ void try_causes(const Sequence& sequence, Plant plant, Verdicts& verdicts) {
 
 Verdicts try_causes(std::uint64_t seeds, Plant plant = nullptr) {
   return try_seeds(seeds, [plant](const Sequence& sequence, Verdicts& verdicts) {
-    // Known gaps: the answer omits a failure that only decided where a leader, the controller or the client's metadata ended up.
-    constexpr auto kGaps = std::to_array<std::uint64_t>({3099, 3304, 3396, 3614, 4318, 4618, 4679, 4892});
-    if (std::ranges::count(kGaps, sequence.seed) > 0) return;
     try_causes(sequence.seed % 2 == 0 ? sequence : with_two_replicas(sequence), plant, verdicts);
   });
 }
 
-TEST(Answers, NameEveryFailureThatWasNeeded) { try_causes(seed_count()).expect_all_hold({"offline", "stall"}); }
+TEST(Answers, NameEveryFailureThatWasNeeded) {
+  // In these, the answer omits a failure that only decided where a leader, the controller or the client's metadata ended up.
+  try_causes(seed_count()).expect_all_hold({"offline", "stall"}, {3099, 3304, 3396, 3614, 4318, 4618, 4679, 4892});
+}
 
 TEST(Answers, TheExperimentRejectsNamingOnlyTheLatestFailure) {
   const Verdicts verdicts = try_causes(60, [](Answer& answer) {
@@ -118,24 +113,20 @@ TEST(Answers, TheExperimentRejectsNamingOnlyTheLatestFailure) {
 
 // --- Fixes ---
 
-/// Types the commands of an answer in their order. A rejected one is repeated a second later. `is_ready` can hold one back.
-template <class Ready, class Done>
-bool follow(Cluster cluster, const std::string& output, const Ready& is_ready, const Done& is_done) {
-  std::vector<std::string> commands;
-  for (const std::string& line : matches_in(output, "fix +(?!To elect the first|Reassign).*[Rr]un: (.*)"))
-    for (const std::string& command : matches_in(line, " ?([^;]+)")) commands.push_back(command);
-  for (int second = 0; second < 180; ++second) {
-    std::erase_if(commands, [&](const std::string& command) {
-      const World& world = cluster.world();
-      const bool has_replica = std::ranges::any_of(partition_of(world, PartitionIndex{0}).now().replicas, [&world](BrokerId id) {
-        return world.broker(id)->working() && world.meta.active(id);
-      });
-      return (has_replica || !command.starts_with("elect unclean")) && is_ready(world, command) && execute(cluster, command);
-    });
-    if (is_done(cluster.world())) return true;
-    cluster.advance_to(cluster.now() + secs(1));
-  }
-  return false;
+/// Each printed fix must work by itself. Without any, the answer must rightly say that waiting is enough.
+template <class Done>
+bool follow(const Cluster& start, const Answer& answer, const Done& is_done) {
+  std::vector<std::vector<std::string>> fixes = printed_fixes(answer.output);
+  if (std::ranges::count(answer.why, history::Finding::end_of_wait, &WhyStep::finding) > 0) fixes.emplace_back();
+  if (fixes.empty()) return false;
+  return std::ranges::all_of(fixes, [&](std::vector<std::string> commands) {
+    Cluster cluster = start;
+    for (int look = 0; look < 720 && !is_done(cluster.world()); ++look) {
+      type_due_commands(cluster, commands);
+      cluster.advance_to(cluster.now() + millis(250));
+    }
+    return is_done(cluster.world());
+  });
 }
 
 void try_leader_fixes(const Sequence& sequence, Verdicts& verdicts) {
@@ -143,13 +134,10 @@ void try_leader_fixes(const Sequence& sequence, Verdicts& verdicts) {
   for (const BrokerId broker : {BrokerId{0}, BrokerId{1}, BrokerId{2}}) {
     const Answer answer = ask(run, fmt::format("why leader t-0 {}", broker.v));
     if (answer.output.find("is the leader of") != std::string::npos) continue;
-    const auto state = [](const World& world) { return partition_of(world, PartitionIndex{0}).now(); };
-    const auto is_ready = [&](const World& world, const std::string& command) {
-      return !command.starts_with("elect preferred") ||
-             (contains(state(world).isr, broker) && state(world).replicas.front() == broker);
+    const auto leads = [&](const World& world) {
+      return partition_of(world, PartitionIndex{0}).now().leader == broker && world.broker(broker)->working();
     };
-    const auto leads = [&](const World& world) { return state(world).leader == broker && world.broker(broker)->working(); };
-    verdicts.check("the broker leads", follow(run.session.cluster(), answer.output, is_ready, leads), sequence, answer.output);
+    verdicts.check("the broker leads", follow(run.session.cluster(), answer, leads), sequence, answer.output);
   }
 }
 
@@ -159,8 +147,7 @@ void try_offline_fixes(const Sequence& sequence, Verdicts& verdicts) {
   if (partition.now().leader.v >= 0) return;
   const Answer answer = ask(run, fmt::format("why event {}", partition.leader_event.v));
   const auto is_online = [](const World& world) { return partition_of(world, PartitionIndex{0}).now().leader.v >= 0; };
-  const auto always = [](const World&, const std::string&) { return true; };
-  verdicts.check("the partition returns", follow(run.session.cluster(), answer.output, always, is_online), sequence, answer.output);
+  verdicts.check("the partition returns", follow(run.session.cluster(), answer, is_online), sequence, answer.output);
 }
 
 void try_more_replicas(const Sequence& sequence, Verdicts& verdicts) {
@@ -182,8 +169,7 @@ TEST(Answers, TheCommandsOfAFixWorkAsPrinted) {
   try_seeds(seed_count(),
             [](const Sequence& three, Verdicts& verdicts) {
               const Sequence two = with_two_replicas(three);
-              // A known gap: the commands of one answer work in the product's trial, but not when this test types them.
-              if (three.seed != 2622) try_leader_fixes(three.seed % 2 == 0 ? three : two, verdicts);
+              try_leader_fixes(three.seed % 2 == 0 ? three : two, verdicts);
               try_offline_fixes(two, verdicts);
               try_more_replicas(two, verdicts);
             })

@@ -7,6 +7,7 @@
 
 #include "core/base/search.h"
 #include "core/cluster/clients/consumer_parts.h"
+#include "core/cluster/clients/consumer_progress.h"
 #include "core/cluster/clients/producer_parts.h"
 #include "core/cluster/world/topic_rules.h"
 #include "tests/sim/random_actions.h"
@@ -16,6 +17,7 @@ namespace claim_checks {
 
 using explain::Claim;
 using explain::ClaimKind;
+namespace facts = explain::claim;
 constexpr Duration kStep = RawHistory::kStep;
 
 class Judge {
@@ -30,7 +32,7 @@ class Judge {
       case stalled:
         return are_stalled();
       case unowned:
-        return has_share() && each_partition([this](const Partition& p) { return !is_owned(p.tp); });
+        return has_share(claim_.as<facts::Share>()) && each_partition([this](const Partition& p) { return !is_owned(p.tp); });
       case lost:
         return is_lost();
       case truncated:
@@ -40,11 +42,11 @@ class Judge {
       case old_leader:
         return each_partition([this](const Partition& p) { return is_sent_to_old_leader(p); });
       case error:
-        return error_name(producer().last_error) == claim_.names.front() && now_ - producer().last_error_at <= secs(2);
+        return error_name(producer().last_error) == claim_.as<facts::Error>().name && now_ - producer().last_error_at <= secs(2);
       case slow_writes:
-        return claim_.duration >= secs(1) && has_latency() && !is_healthy_producer();
+        return latency() >= secs(1) && has_latency() && !is_healthy_producer();
       case higher_latency:
-        return claim_.duration < secs(1) && has_latency();
+        return latency() < secs(1) && has_latency();
       case late_reads:
         return has_latency();
       case growing_lag:
@@ -71,25 +73,33 @@ class Judge {
           return p.now().leader == kNoBroker && none_of(p.now().replicas, [&p](BrokerId id) { return is_eligible(p.now(), id); });
         });
       case rebalance_storm:
-        return reports({EventKind::processing}) && claim_.count >= 3 && claim_.count <= events_of(EventKind::group_rebalance);
+        return reports({EventKind::processing}) && claim_.as<facts::Rebalances>().count >= 3 &&
+               claim_.as<facts::Rebalances>().count <= events_of(EventKind::group_rebalance);
       case incident:
-        return reports({EventKind::log_dir, EventKind::broker_state, EventKind::processing, EventKind::offsets_expired,
-                        EventKind::injected, EventKind::group_rebalance});
+        return reports(
+            {EventKind::log_dir, EventKind::broker_state, EventKind::processing, EventKind::offsets_expired, EventKind::injected});
+      case moved_partitions:
+        return reports({EventKind::group_rebalance}) && have_moved();
+      case moved_keys:
+        return reports({EventKind::topic_changed}) &&
+               any_of(world_.producers, [this](const Producer& p) { return has_keys_that_move(p); });
       case rolling_restart:
         return is_restarting();
       case balancing:
-        return world_.operations.balance && claim_.total == static_cast<std::int64_t>(world_.operations.balance->counted) &&
-               claim_.count <= claim_.total;
+        return world_.operations.balance && progress().total == static_cast<std::int64_t>(world_.operations.balance->counted) &&
+               progress().done <= progress().total;
       case last_known_leader:
         return each_election([](const Event& e) { return e.knows<fact::Election>()->last_known_leader; });
       case unclean_elections:
         return each_election([](const Event& e) { return e.kind == EventKind::leader_unclean; });
       case lost_without_acks_all:
         return lost_records(false) > 0 && lost_records(true) == 0;
+      case flapping:
+        return is_flapping();
       case commits_wait:
         return each_replica([this](const Partition& p, BrokerId id) { return holds_up_commit(p, id); });
       case sole_copies:
-        return claim_.count > 0 && claim_.count == acked_sole_copies();
+        return records() > 0 && records() == acked_sole_copies();
       case new_leaders:
         return each_election([this](const Event& e) { return e.seq >= claim_.causes.front(); });
       case left_isr:
@@ -121,14 +131,14 @@ class Judge {
       case totals:
         return are_totals();
       case preferred_check:
-        return (claim_.count == 1) == world_.config.auto_rebalance && elects("elect preferred all");
+        return claim_.as<facts::PreferredElection>().awaits_check == world_.config.auto_rebalance && elects("elect preferred all");
       case under_replicated:
         return are_exactly([](const Partition& p) { return p.now().isr.size() < p.now().replicas.size() - p.now().adding.size(); });
       case unknown_state:
         // A simulation knows the state of every partition.
         return false;
       case in_sync:
-        return claim_.total == std::ssize(user_partitions()) &&
+        return claim_.as<facts::InSync>().partitions == std::ssize(user_partitions()) &&
                all_of(user_partitions(), [this](const Partition* p) { return is_in_sync(*p); });
     }
     return false;
@@ -137,6 +147,11 @@ class Judge {
  private:
   using PartitionTest = std::function<bool(const Partition&)>;
 
+  Duration latency() const { return claim_.as<facts::Latency>().duration; }
+  std::int64_t records() const { return claim_.as<facts::Records>().records; }
+  std::int64_t records_in_run() const { return claim_.as<facts::Records>().in_run.value_or(records()); }
+  const facts::Progress& progress() const { return claim_.as<facts::Progress>(); }
+  const facts::Stall& stall() const { return claim_.as<facts::Stall>(); }
   const Producer& producer() const { return world_.producers.at(static_cast<std::size_t>(claim_.clients.front().producer.v)); }
   const Partition& partition(TopicPartition id) const { return world_.meta.partition(world_.meta.slot_of(id)); }
   const Replica* replica(const Partition& p, BrokerId id) const { return world_.replica(id, world_.meta.slot_of(p.tp)); }
@@ -167,11 +182,48 @@ class Judge {
            all_of(claim_.brokers, in_some_partition);
   }
 
-  bool has_share() const {
+  bool have_moved() const {
+    const auto reads = [this](ConsumerIndex member, TopicPartition tp) {
+      return consumer::partition_owners(world_, world_.consumers.at(static_cast<std::size_t>(member.v)).group)[tp] ==
+             &world_.consumers.at(static_cast<std::size_t>(member.v));
+    };
+    const auto is_idle = [this](const Consumer& c) {
+      return c.name == claim_.as<facts::Moves>().idle_member && c.running && c.assigned.empty();
+    };
+    if (claim_.as<facts::Moves>().changes.empty()) return any_of(world_.consumers, is_idle);
+    return all_of(claim_.as<facts::Moves>().changes, [&](const explain::OwnerChange& move) {
+      const auto had_it = [&](const auto& event) {
+        return event->title == "consumer.assignment.received"_msg && event->client.consumer == move.from &&
+               (event->args.at(1).english() + ",").find(world_.meta.name_of(move.partition) + ",") != std::string::npos;
+      };
+      return move.from != move.to && reads(move.to, move.partition) && std::ranges::any_of(world_.events, had_it);
+    });
+  }
+
+  bool has_keys_that_move(const Producer& p) const {
+    const Topic& topic = world_.meta.topic(world_.event(claim_.event)->partition.topic);
+    return p.running && p.topic == topic.name &&
+           (producer::known_leader(p, static_cast<int>(topic.slots.size()) - 1).v >= 0) == claim_.as<facts::Keys>().have_moved;
+  }
+
+  bool is_flapping() const {
+    const auto shrinks = [this](const Partition& p) {
+      return std::ranges::count_if(
+          world_.events, [&](const auto& event) { return event->kind == EventKind::isr_shrunk && event->partition == p.tp; });
+    };
+    std::int64_t all = 0;
+    for (const TopicPartition id : claim_.partitions) all += shrinks(partition(id));
+    const auto& flapping = claim_.as<facts::Flapping>();
+    return reports({EventKind::isr_shrunk}) && flapping.shrinks <= all && each_partition([&](const Partition& p) {
+             return shrinks(p) >= 2 && (claim_.brokers.empty() || contains(p.now().replicas, claim_.brokers.front()));
+           });
+  }
+
+  bool has_share(const facts::Share& share) const {
     std::set<TopicIndex> topics;
     for (const TopicPartition id : claim_.partitions) topics.insert(id.topic);
     const auto in_topics = count_if(user_partitions(), [&topics](const Partition* p) { return topics.contains(p->tp.topic); });
-    return claim_.count == std::ssize(claim_.partitions) && claim_.total == in_topics;
+    return share.part == std::ssize(claim_.partitions) && share.whole == in_topics;
   }
 
   // Clients
@@ -202,25 +254,28 @@ class Judge {
     const auto has_stalled_client = [this](TopicPartition id) {
       return any_of(claim_.clients, [&](ClientIndex client) { return is_stalled_on(client, id); });
     };
-    // Without a share, a single client is said to be stalled on everything.
-    const bool is_whole = claim_.total == 0 && claim_.clients.size() == 1;
-    const bool covers_all = !is_whole || is_stalled_as_a_whole(claim_.clients.front()) || covers_its_topic();
+    // Unless it is called partial, each client is said to be stalled on everything.
+    const bool covers_all = stall().share || all_of(claim_.clients, [this](ClientIndex client) {
+                              return is_among(stall().partial, client) || is_stalled_as_a_whole(client) || covers_a_topic(client);
+                            });
     return !claim_.clients.empty() && all_of(claim_.clients, client_is_stalled) && all_of(claim_.partitions, has_stalled_client) &&
-           (claim_.total == 0 || has_share()) && covers_all && claim_.duration > secs(1) - kStep &&
-           claim_.duration <= now_ - earliest_start();
+           (!stall().share || has_share(*stall().share)) && covers_all && stall().longest > secs(1) - kStep &&
+           stall().longest <= now_ - earliest_start();
   }
 
   /// A stall of some partitions cannot have begun while the consumer had nothing to read from them.
   Time earliest_start() const {
-    Time earliest = claim_.total > 0 ? now_ : Time{};
+    Time earliest = stall().share && claim_.clients.size() == 1 ? now_ : Time{};
     for (const TopicPartition id : claim_.partitions)
       earliest = std::min(earliest, evidence_.history.flow(claim_.clients.front(), id).idle_at - secs(1));
     return earliest;
   }
 
-  bool covers_its_topic() const {
-    return !claim_.partitions.empty() &&
-           claim_.partitions.size() == world_.meta.topic(claim_.partitions.front().topic).slots.size();
+  bool covers_a_topic(ClientIndex client) const {
+    return any_of(claim_.partitions, [&](TopicPartition one) {
+      const auto is_stalled = [&](TopicPartition id) { return id.topic == one.topic && is_stalled_on(client, id); };
+      return count_if(claim_.partitions, is_stalled) == std::ssize(world_.meta.topic(one.topic).slots);
+    });
   }
 
   bool is_assigned(ConsumerIndex index, TopicPartition id) const {
@@ -238,15 +293,14 @@ class Judge {
     for (const auto& [key, flow] : evidence_.history.flows()) {
       if (!is_among(claim_.clients, key.first) || (key.second.partition.v >= 0 && !is_among(claim_.partitions, key.second)))
         continue;
-      for (const auto& [seen, records] : flow.failures) {
-        most += seen >= flow.last_progress() ? records : 0;
-        least += seen - kStep >= flow.last_progress() && key.second.partition.v >= 0 ? records : 0;
+      for (const auto& [seen, failed] : flow.failures) {
+        most += seen >= flow.last_progress() ? failed : 0;
+        least += seen - kStep >= flow.last_progress() && key.second.partition.v >= 0 ? failed : 0;
       }
     }
     std::int64_t all = 0;
     for (const ClientIndex client : claim_.clients) all += world_.ledger.sums(client.producer).failed;
-    return claim_.count > 0 && claim_.count <= most && std::max(claim_.count, claim_.total) == all &&
-           (claim_.clients.size() > 1 || claim_.count >= least);
+    return records() > 0 && records() <= most && records_in_run() == all && (claim_.clients.size() > 1 || records() >= least);
   }
 
   bool uses(ClientIndex client, const Partition& p, BrokerId broker) const {
@@ -279,13 +333,12 @@ class Judge {
         least = {};
         most = std::max(most, now_ - flow.waiting_since + kStep * 2);
       }
-      for (auto each = flow.progress.rbegin(); each != flow.progress.rend() && now_ - each->at <= secs(14) + claim_.duration;
-           ++each) {
+      for (auto each = flow.progress.rbegin(); each != flow.progress.rend() && now_ - each->at <= secs(14) + latency(); ++each) {
         least = std::min(least, each->least);
         most = std::max(most, each->most);
       }
     }
-    return least <= claim_.duration && claim_.duration <= most;
+    return least <= latency() && latency() <= most;
   }
 
   /// Late retries do not make a producer slow if it has nothing to wait for, and its next records are acknowledged at once.
@@ -304,7 +357,8 @@ class Judge {
     copy.advance_to(now_ + span);
     std::int64_t unread = 0;
     for (const Producer& each : copy.world().producers) unread += copy.world().ledger.sums(each.index).acked;
-    for (const Consumer& each : copy.world().consumers) unread -= each.group == claim_.names.front() ? each.records_read : 0;
+    for (const Consumer& each : copy.world().consumers)
+      unread -= each.group == claim_.as<facts::Group>().id ? each.records_read : 0;
     return unread;
   }
 
@@ -332,8 +386,8 @@ class Judge {
       }
       longest = std::max({longest, now_ - previous, flow.longest_undelivered});
     }
-    return claim_.duration > secs(1) && claim_.duration <= longest + secs(3) && claim_.count <= claim_.total &&
-           silent_clients(evidence_, secs(12)).empty();
+    return stall().longest > secs(1) && stall().longest <= longest + secs(3) &&
+           (!stall().share || stall().share->part <= stall().share->whole) && silent_clients(evidence_, secs(12)).empty();
   }
 
   bool are_totals() const {
@@ -345,7 +399,8 @@ class Judge {
       failed += fate.told == BatchFate::Told::failed ? fate.count : 0;
       duplicated += std::int64_t{std::max(0, fate.copies - 1)} * fate.count;
     });
-    return claim_.totals.lost == lost && claim_.totals.failed == failed && claim_.totals.duplicated == duplicated;
+    const auto& totals = claim_.as<explain::DeliveryTotals>();
+    return totals.lost == lost && totals.failed == failed && totals.duplicated == duplicated;
   }
 
   // Logs
@@ -379,8 +434,8 @@ class Judge {
       all += fate.lost() ? fate.count : 0;
       if (fate.lost() && fate.election >= claim_.causes.back() && is_among(claim_.partitions, fate.tp)) by_elections += fate.count;
     });
-    return claim_.count > 0 && std::max(claim_.count, claim_.total) == all && claim_.count <= lost_records(false) &&
-           (!is_first_loss || claim_.count >= by_elections);
+    return records() > 0 && records_in_run() == all && records() <= lost_records(false) &&
+           (!is_first_loss || records() >= by_elections);
   }
 
   std::int64_t acked_sole_copies() const {
@@ -455,7 +510,7 @@ class Judge {
     copy.advance_to(now_ + secs(30));
     return all_of(copy.world().quorum.controllers, [&](const ControllerNode& each) {
       const std::string& rack = each.combined ? world_.broker(BrokerId{each.id})->rack : each.rack;
-      return each.id != copy.world().quorum.active || is_among(claim_.names, rack);
+      return each.id != copy.world().quorum.active || is_among(claim_.as<facts::Racks>().names, rack);
     });
   }
 
@@ -469,9 +524,9 @@ class Judge {
 
   bool is_restarting() const {
     const std::optional<RestartProgress>& restart = world_.operations.restart;
-    if (!restart || claim_.total != std::ssize(restart->order) || claim_.count >= claim_.total) return false;
+    if (!restart || progress().total != std::ssize(restart->order) || progress().done >= progress().total) return false;
     return claim_.brokers.empty() ? restart->begun == 0
-                                  : restart->order[static_cast<std::size_t>(claim_.count)] == claim_.brokers.front();
+                                  : restart->order[static_cast<std::size_t>(progress().done)] == claim_.brokers.front();
   }
 
   // Events
@@ -521,7 +576,8 @@ class Judge {
     std::int64_t replicas = 0;
     for (const TopicPartition id : claim_.partitions)
       replicas += count_if(claim_.brokers, [&](BrokerId broker) { return has_changed(partition(id), broker); });
-    return claim_.count <= replicas && claim_.count >= std::ssize(claim_.partitions);
+    const std::int64_t count = claim_.as<facts::Replicas>().count;
+    return count <= replicas && count >= std::ssize(claim_.partitions);
   }
 
   /// The newest truncations add up to the claim.
@@ -532,7 +588,7 @@ class Judge {
       if (cut == nullptr || !is_among(claim_.partitions, event.partition) || cut->from == cut->to) return false;
       records[event.broker] += cut->from - cut->to;
       const auto most = std::ranges::max_element(records, {}, [](const auto& each) { return each.second; });
-      return most->second == claim_.count && records.size() == claim_.brokers.size() &&
+      return most->second == claim_.as<facts::Truncation>().most_records && records.size() == claim_.brokers.size() &&
              all_of(claim_.brokers, [&records](BrokerId id) { return records.contains(id); });
     };
     return latest(completes) != nullptr;

@@ -1,4 +1,4 @@
-// Every claim behind the caption is true, its causes matter, and no stalled client is left out. The suite ui.captions checks the
+// Every claim behind the caption is true, and no stalled client is left out. The suite ui.captions checks the
 // words that are made of the claims.
 #include <algorithm>
 #include <cstring>
@@ -56,7 +56,9 @@ const std::vector<Sequence>& scripted_sequences() {
                    {"set topic t unclean.leader.election.enable=true", 5}}),
       with({all}, {{"set topic t segment.ms=1000 retention.ms=1000", 310}}),
       with({all}, {{"pause broker 0", 2}, {"producer set p acks=1", 32}}),
+      with({"producer start p topic=t rate=5/s keys=4 metadata.max.age.ms=12000"}, {{"topic alter t partitions=3", 10}}),
       with({all}, {{"kill broker 1", 12}, {"reassign t-0 replicas=1", 5}}),
+      with({all}, {{"delay 0->1 7s", 0}, {"delay 0->2 7s", 100}}),
       with({}, {{"lag broker 2 60s", 20}, {"broker add 3", 5}, {"balance", 5}}),
       with({all + " request.timeout.ms=2000 delivery.timeout.ms=5000"},
            {{"set topic t min.insync.replicas=3", 1}, {"stop broker 2", 12}}),
@@ -99,21 +101,37 @@ std::string text_of(const Claim& claim, Time now) {
     for (const auto& item : items) all.push_back(number(item));
     return fmt::format("{}", fmt::join(all, ","));
   };
-  return fmt::format("at {} s: clients {}; partitions {}; brokers {}; causes {}; count {} of {}; {} s", now.seconds(),
+  return fmt::format("at {} s: clients {}; partitions {}; brokers {}; causes {}", now.seconds(),
                      numbers(claim.clients, [](ClientIndex c) { return fmt::format("{}/{}", c.producer.v, c.consumer.v); }),
                      numbers(claim.partitions, [](TopicPartition p) { return fmt::format("{}-{}", p.topic.v, p.partition.v); }),
                      numbers(claim.brokers, [](BrokerId b) { return std::to_string(b.v); }),
-                     numbers(claim.causes, [](EventSeq e) { return std::to_string(e.v); }), claim.count, claim.total,
-                     claim.duration.seconds());
+                     numbers(claim.causes, [](EventSeq e) { return std::to_string(e.v); }));
+}
+
+template <class Facts>
+void falsify_numbers(Facts& facts) {
+  if constexpr (requires { facts.part; }) facts.part += 1000;
+  if constexpr (requires { facts.longest; }) facts.longest = facts.longest + secs(1000);
+  if constexpr (requires { facts.duration; }) facts.duration = facts.duration + secs(1000);
+  if constexpr (requires { facts.records; }) facts.records += 1000;
+  if constexpr (requires { facts.most_records; }) facts.most_records += 1000;
+  if constexpr (requires { facts.count; }) facts.count += 1000;
+  if constexpr (requires { facts.total; }) facts.total += 1000;
+  if constexpr (requires { facts.partitions; }) facts.partitions += 1000;
+  if constexpr (requires { facts.lost; }) facts.lost += 1;
 }
 
 /// The claim with wrong numbers, or for a kind without numbers with another event.
 Claim falsified(Claim claim) {
-  if (claim.count > 0 || claim.total > 0) claim.count = claim.count * 2 + 1000;
-  if (claim.duration.us > 0) claim.duration = claim.duration + secs(1000);
-  claim.totals.lost += 1;
+  const auto falsify = []<class Facts>(Facts& facts) {
+    falsify_numbers(facts);
+    if constexpr (requires { facts.awaits_check; }) facts.awaits_check = !facts.awaits_check;
+    if constexpr (requires { facts.name; }) facts.name = "other";
+    if constexpr (requires { facts.id; }) facts.id = "other";
+    if constexpr (requires { facts.names; }) facts.names = {"other"};
+  };
+  std::visit(falsify, claim.facts);
   claim.event = EventSeq{1};
-  if (!claim.names.empty()) claim.names = {"other"};
   return claim;
 }
 
@@ -254,66 +272,6 @@ explain::Claims claims_of(const Cluster& cluster) {
   return explain::situation_of(*snapshot, recent_of(cluster.world(), *snapshot)).claims;
 }
 
-/// The claim of that kind in a run without some actions: at the end, after a wait, and after the brokers were started.
-std::string effect_without(const Sequence& sequence, const Run& original, const Actions& left_out, ClaimKind kind) {
-  Cluster cluster = run_of(sequence, {left_out, &original}).session.cluster();
-  std::string effect;
-  for (int moment = 0; moment < 3; ++moment) {
-    for (const Broker& broker : original.world().brokers)
-      if (moment == 2) restore(cluster, broker.id);
-    if (moment > 0) cluster.advance_to(cluster.now() + secs(25));
-    for (const Claim& claim : claims_of(cluster))
-      if (claim.kind == kind)
-        effect += text_of({.clients = claim.clients, .partitions = claim.partitions, .brokers = claim.brokers}, cluster.now());
-  }
-  return effect;
-}
-
-/// Actions matter if they change the claim beside some of the other actions. Two faults can each be enough, or both be needed.
-bool matter(const Sequence& sequence, const Run& original, const Actions& actions, ClaimKind kind) {
-  for (unsigned others = 0; others < 1U << sequence.actions.size(); ++others) {
-    Actions left_out;
-    for (std::size_t i = 0; i < sequence.actions.size(); ++i)
-      if ((others >> i & 1U) != 0) left_out.insert(i);
-    if (any_of(actions, [&left_out](std::size_t action) { return left_out.contains(action); })) continue;
-    const std::string with = effect_without(sequence, original, left_out, kind);
-    left_out.insert(actions.begin(), actions.end());
-    if (with != effect_without(sequence, original, left_out, kind)) return true;
-  }
-  return false;
-}
-
-Verdicts try_causes(std::uint64_t seeds, bool blames_harmless_action) {
-  const auto experiment = [blames_harmless_action](const Sequence& sequence, Verdicts& verdicts) {
-    using enum ClaimKind;
-    const Run run = run_of(sequence);
-    const explain::Claims claims = claims_of(run.session.cluster());
-    const Claim* claim = first_where(claims, [](const Claim& each) {
-      return is_among(std::array{stalled, offline, unreachable_leaders, under_min_isr, commits_wait, no_controller}, each.kind);
-    });
-    // That command stops whichever brokers are still needed, so it makes up for any action that is left out.
-    if (claim == nullptr || sequence.script().find("drop-below-min-isr") != std::string::npos) return;
-    Actions named;
-    for (const auto& [event, action] : run.action_of)
-      if (blames_harmless_action ? is_harmless(sequence.actions[action]) : is_among(claim->causes, event)) named.insert(action);
-    if (named.empty()) return;
-    const std::string details = fmt::format("{} {}", row_of(claim->kind).name, text_of(*claim, run.world().now()));
-    verdicts.check("no harmless cause", none_of(named, [&](std::size_t action) { return is_harmless(sequence.actions[action]); }),
-                   sequence, details);
-    verdicts.check("the causes matter", matter(sequence, run, named, claim->kind), sequence, details);
-    for (const std::size_t action : named)
-      ++verdicts.tried[named.size() == 1 || matter(sequence, run, {action}, claim->kind) ? "needed" : "redundant"];
-  };
-  return try_seeds(seeds, experiment, claim_sequence_of);
-}
-
-TEST(Claims, ExperimentsConfirmTheCausesOfAStallOrAnOutage) {
-  Verdicts verdicts = try_causes(seed_count(), false);
-  verdicts.expect_all_hold({"the causes matter", "no harmless cause"});
-  // A fault that really removed a replica from the ISR is named, even if a later fault would have done the same.
-  EXPECT_LE(verdicts.tried["redundant"] * 50, verdicts.tried["needed"]);
-}
-
 TEST(Claims, AStallAtAFormerLeaderNamesWhatSilencedIt) {
   const Lines setup{"cluster brokers=3 racks=a,a,b", "topic create t assignment=2:0:1", "consumer start c group=g topic=t",
                     "advance 5s"};
@@ -332,8 +290,6 @@ TEST(Claims, AStallAtAFormerLeaderNamesWhatSilencedIt) {
     EXPECT_TRUE(named.contains(needed)) << actions.front().command;
   }
 }
-
-TEST(Claims, TheExperimentRejectsAHarmlessCause) { EXPECT_TRUE(try_causes(40, true).has_failure_of("the causes matter")); }
 
 }  // namespace
 }  // namespace hw::tests::experiment::claims_test

@@ -167,13 +167,11 @@ TEST(ClientRecords, TheExperimentRejectsMissingAndInventedStalls) {
 }
 
 /// Whether a record that is written to the partition later is acknowledged, or whether the consumer reads what the leader has.
-bool gets_through(Cluster cluster, const history::WhyStep& step) {
+bool gets_through(Cluster cluster, const history::WhyStep& step, std::vector<std::string> lines) {
   const Time start = cluster.now();
-  const std::regex separator("; ");
-  std::vector<std::string> lines(std::sregex_token_iterator(step.commands.begin(), step.commands.end(), separator, -1), {});
   const ReadSample before = sample_of(cluster.world());
   for (int second = 0; second < 180; ++second) {
-    std::erase_if(lines, [&cluster](const std::string& line) { return line.empty() || execute(cluster, line); });
+    type_due_commands(cluster, lines);
     cluster.advance_to(cluster.now() + secs(1));
     const World& world = cluster.world();
     if (step.client.producer.v >= 0) {
@@ -199,10 +197,15 @@ void try_answers(const Sequence& sequence, Verdicts& verdicts) {
     for (const history::WhyStep& step : answer.why) {
       if (run.action_of.contains(step.event))
         verdicts.check("no harmless cause", !is_harmless(sequence.actions[run.action_of.at(step.event)]), sequence, answer.output);
-      if (wait && (!step.commands.empty() || step.text == "why.wait.outlook.ends"_msg))
-        verdicts.check(step.commands.empty() ? "the wait ends" : "the fix works", gets_through(run.session.cluster(), step),
-                       sequence, answer.output);
+      if (wait && step.finding == history::Finding::end_of_wait)
+        verdicts.check("the wait ends", gets_through(run.session.cluster(), step, {}), sequence, answer.output);
     }
+    for (const std::vector<std::string>& fix : printed_fixes(answer.output))
+      if (wait)
+        verdicts.check("the fix works",
+                       gets_through(run.session.cluster(),
+                                    *std::ranges::find(answer.why, history::Finding::fix, &history::WhyStep::finding), fix),
+                       sequence, answer.output);
   }
 }
 

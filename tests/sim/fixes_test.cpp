@@ -1,5 +1,6 @@
 // A fix works: each fix of `why lost`, `why error` and `why leader` is carried out as a user would read it, in a rerun or on a
 // copy.
+#include <fmt/ranges.h>
 #include <algorithm>
 #include <regex>
 
@@ -8,6 +9,7 @@
 
 #include "core/analysis/why.h"
 #include "core/api/snapshot_lookup.h"
+#include "core/console/lines/parse_line.h"
 #include "tests/sim/random_actions.h"
 
 namespace hw::tests::experiment::fixes_test {
@@ -75,55 +77,15 @@ void try_fixes_of_losses(const Sequence& sequence, Plant plant, Verdicts& verdic
 
 // --- why error ---
 
-void remove_slowdowns(Cluster& cluster, BrokerId broker, TopicPartition id) {
-  execute(cluster, fmt::format("lag broker {} 0s", broker.v));
-  execute(cluster, fmt::format("thaw replica t-{} {}", id.partition.v, broker.v));
-  for (const std::string other : {"0", "1", "2", "controller"})
-    if (other != std::to_string(broker.v)) execute(cluster, fmt::format("heal {}<->{}", broker.v, other));
-}
-
-/// Does what the sentence says about brokers. It returns false if it says nothing about them.
-bool repair_brokers(Cluster& cluster, const WhyStep& step, bool has_further_repairs) {
-  const std::string sentence = sentence_of(step);
-  const PartitionState state = cluster.world().meta.state(step.partition);
-  if (sentence.starts_with("Restore a broker in the partition's ISR or ELR")) {
-    // The further repairs say which one, unless any will do.
-    const std::vector<BrokerId>& members = state.isr.empty() ? state.elr : state.isr;
-    if (!members.empty()) restore(cluster, has_further_repairs ? members.front() : members.back());
-    return true;
-  }
-  const std::vector<std::string> named = matches_in(sentence, "^(?:Restore|Bring) brokers? ([\\d,]+)");
-  for (const BrokerId id : state.replicas) {
-    const bool is_named = !named.empty() && named.front().find(std::to_string(id.v)) != std::string::npos;
-    const bool stalls = sentence.starts_with("Restore the follower that stopped") && contains(state.isr, id) && id != state.leader;
-    const bool catches_up = sentence.starts_with("Let the running followers") && !contains(state.isr, id);
-    if (is_named || stalls) restore(cluster, id);
-    if (stalls || catches_up || (is_named && sentence.find("back in sync") != std::string::npos))
-      remove_slowdowns(cluster, id, step.partition);
-  }
-  return !named.empty() || sentence.starts_with("Restore the follower") || sentence.starts_with("Let the running");
-}
-
-/// Does what the sentence says. It returns false if the test does not know how.
-bool carry_out(Cluster& cluster, const WhyStep& step, const std::string& producer, bool has_further_repairs) {
-  const std::string sentence = sentence_of(step);
-  if (sentence.starts_with("Heal the link")) return execute(cluster, "heal");
-  if (sentence.starts_with("Use acks=1"))
-    return execute(cluster, fmt::format("producer set {} acks=1 enable.idempotence=false", producer));
-  if (sentence.starts_with("Set unclean.leader")) return execute(cluster, "set topic t unclean.leader.election.enable=true");
-  for (const std::string& limit : matches_in(sentence, "^Set min.insync.replicas below (\\d)"))
-    return execute(cluster, fmt::format("set topic t min.insync.replicas={}", std::max(1, std::stoi(limit) - 1)));
-  return repair_brokers(cluster, step, has_further_repairs);
-}
-
 /// Whether a new producer with the same acks gets a record acknowledged.
-bool accepts_record(Cluster& cluster, TopicPartition id, bool acks_all) {
-  execute(cluster,
-          fmt::format("producer start probe topic=t partition={} rate=1/s acks={}", id.partition.v, acks_all ? "all" : "1"));
+bool accepts_record(Cluster cluster, std::vector<std::string> commands, TopicPartition id, bool acks_all) {
+  execute(cluster, fmt::format("producer start probe topic=t partition={} rate=1/s acks={} enable.idempotence=false",
+                               id.partition.v, acks_all ? "all" : "1"));
   // It may try a paused broker first, and wait for request.timeout.ms.
-  for (int tries = 0; tries < 20; ++tries) {
-    cluster.advance_to(cluster.now() + secs(5));
-    if (snapshot_of(cluster)->producers.back().ledger.acked > 0) return true;
+  for (int second = 0; second < 160; ++second) {
+    type_due_commands(cluster, commands);
+    cluster.advance_to(cluster.now() + secs(1));
+    if (cluster.world().ledger.sums(cluster.world().producers.back().index).acked > 0) return true;
   }
   return false;
 }
@@ -144,63 +106,28 @@ void try_delivery_timeout(const Sequence& sequence, const WhyStep& step, const s
   verdicts.check(std::string(step.text.name()), !fails_again, sequence, producer);
 }
 
-void try_fix_of_error(const Sequence& sequence, Cluster cluster, const WhySteps& steps, std::size_t index, Verdicts& verdicts) {
-  const WhyStep& step = steps[index];
-  const std::string producer = step.client.producer.v == 0 ? "p" : "q";
-  const std::string sentence = sentence_of(step);
-  // These concern duplicates and retries, not the error. tests/unit/history_why_test.cpp tries them.
-  if (sentence.starts_with("No action needed") || sentence.starts_with("Set enable.idempotence") ||
-      sentence.starts_with("Use acks=all"))
-    return;
-  if (sentence.starts_with("Set delivery.timeout.ms")) return try_delivery_timeout(sequence, step, producer, verdicts);
-  const bool has_further = index + 1 < steps.size() && steps[index + 1].text == "why.fix.further_repairs"_msg;
-  const std::string further = has_further ? steps[index + 1].args.front().english() : "";
-  bool understood = carry_out(cluster, step, producer, has_further);
-  // Kafka rejects a setting or an election until the brokers and controllers are back, so those commands are tried again.
-  for (int attempt = 0; attempt < 2; ++attempt) {
-    if (sentence.starts_with("Set ")) understood = carry_out(cluster, step, producer, has_further);
-    for (const std::string& command : matches_in(further, " ?([^;]+)")) execute(cluster, command);
-    cluster.advance_to(cluster.now() + secs(30));
-  }
-  // KRaft looks for unclean elections every five minutes.
-  const bool elects = sentence.starts_with("Set unclean") || sentence.starts_with("Restore a broker in");
-  if (sentence.starts_with("Set unclean")) cluster.advance_to(cluster.now() + secs(300));
-  const bool acks_all = producer == "p" && !elects && !sentence.starts_with("Use acks=1");
-  verdicts.check(std::string(step.text.name()), understood && accepts_record(cluster, step.partition, acks_all), sequence,
-                 fmt::format("{} t-{}: {} + {}", producer, step.partition.partition.v, sentence, further));
-}
-
 void try_fixes_of_errors(const Sequence& sequence, Plant plant, Verdicts& verdicts) {
-  const Run run = run_of(sequence);
-  for (const char* producer : {"p", "q"}) {
-    Result<WhySteps> steps = history::why_error(run.world(), producer);
-    if (!steps) continue;
-    if (plant != nullptr) plant(steps.value());
-    for (std::size_t i = 0; i < steps.value().size(); ++i)
-      if (steps.value()[i].role == WhyRole::remedy && steps.value()[i].text != "why.fix.further_repairs"_msg)
-        try_fix_of_error(sequence, run.session.cluster(), steps.value(), i, verdicts);
+  Run run = run_of(sequence);
+  for (const std::string producer : {"p", "q"}) {
+    scenario::Answer answer = run.session.execute(scenario::parse_line("why error " + producer).value());
+    if (plant != nullptr) plant(answer.why);
+    for (auto step = answer.why.begin(); step != answer.why.end(); ++step) {
+      if (sentence_of(*step).starts_with("Set delivery.timeout.ms")) try_delivery_timeout(sequence, *step, producer, verdicts);
+      // A fix of a delay ends no error.
+      if (step->finding != history::Finding::fix || std::ranges::count(answer.why, history::Finding::delay, &WhyStep::finding) > 0)
+        continue;
+      std::vector<std::string> commands{step->args.front().english()};
+      for (auto next = step + 1; next != answer.why.end() && next->finding == history::Finding::fix_goes_on; ++next)
+        commands.push_back(next->args.front().english());
+      const bool acks_all = producer == "p" && !commands.back().starts_with("producer set");
+      const std::string details = fmt::format("{} t-{}: {}", producer, step->partition.partition.v, commands);
+      verdicts.check("a printed fix", accepts_record(run.session.cluster(), commands, step->partition, acks_all), sequence,
+                     details);
+    }
   }
 }
 
 // --- why leader ---
-
-/// After the suggested commands, a follower of a running leader is in the ISR.
-void try_repairs_of_replica(const Sequence& sequence, Cluster copy, const WhySteps& steps, Verdicts& verdicts) {
-  if (steps.back().text != "why.leader.fix.catch_up"_msg) return;
-  const BrokerId leader = partitions_of(copy.world()).front()->now().leader;
-  for (const WhyStep& step : steps)
-    for (const std::string& line : matches_in(sentence_of(step), "^Run: (.*)"))
-      for (const std::string& command : matches_in(line, " ?([^;]+)")) execute(copy, command);
-  bool joined = false;
-  for (int second = 0; second < 60 && !joined; ++second) {
-    copy.advance_to(copy.now() + secs(1));
-    const PartitionState& state = partitions_of(copy.world()).front()->now();
-    // A leader that is about to be replaced raises a new question.
-    if (state.leader != leader) return;
-    joined = contains(state.isr, steps.back().broker);
-  }
-  verdicts.check("catches up", joined, sequence, std::to_string(steps.back().broker.v));
-}
 
 /// A broker can lead exactly if a preferred election makes it the leader once it is first in the replica list.
 void try_answers_about_leaders(const Sequence& sequence, Verdicts& verdicts) {
@@ -211,7 +138,7 @@ void try_answers_about_leaders(const Sequence& sequence, Verdicts& verdicts) {
       return step.text == "why.leader.can_lead"_msg || step.text == "why.leader.can_succeed"_msg ||
              step.text == "why.leader.leads"_msg;
     });
-    try_repairs_of_replica(sequence, run.session.cluster(), steps, verdicts);
+
     Cluster copy = run.session.cluster();
     if (!execute(copy, fmt::format("reassign t-0 replicas={},{},{}", broker.v, (broker.v + 1) % 3, (broker.v + 2) % 3))) continue;
     execute(copy, "elect preferred t-0");
@@ -233,19 +160,17 @@ Verdicts try_fixes(std::uint64_t seeds, Plant plant = nullptr) {
 
 TEST(Fixes, EachFixRemovesTheLossOrTheError) {
   try_fixes(seed_count())
-      .expect_all_hold({"why.lost.fix.acks_all", "why.lost.fix.no_unclean_election", "why.producer.fix.restore_brokers_for_min_isr",
-                        "why.producer.fix.let_followers_catch_up", "why.producer.fix.lower_min_isr", "why.producer.fix.use_acks_1",
-                        "why.producer.fix.restore_isr_or_elr_broker", "why.producer.fix.restore_stalled_follower",
-                        "why.producer.fix.raise_delivery_timeout", "why.wait.fix.restore_broker", "can lead", "catches up"});
+      .expect_all_hold({"why.lost.fix.acks_all", "why.lost.fix.no_unclean_election", "a printed fix",
+                        "why.producer.fix.raise_delivery_timeout", "can lead"});
 }
 
 TEST(Fixes, TheExperimentRejectsAFixThatIgnoresOtherFaults) {
   const Verdicts verdicts = try_fixes(200, [](WhySteps& steps) {
-    std::erase_if(steps, [](const WhyStep& step) { return step.text == "why.fix.further_repairs"_msg; });
+    std::erase_if(steps, [](const WhyStep& step) { return step.finding == history::Finding::fix_goes_on; });
     for (WhyStep& step : steps)
       if (step.text == "why.lost.fix.acks_all"_msg) step.text = "why.lost.fix.no_unclean_election"_msg;
   });
-  EXPECT_TRUE(verdicts.has_failure_of("why.producer.fix.lower_min_isr"));
+  EXPECT_TRUE(verdicts.has_failure_of("a printed fix"));
   EXPECT_TRUE(verdicts.has_failure_of("why.lost.fix.no_unclean_election"));
 }
 

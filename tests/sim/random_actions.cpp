@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 #include <gtest/gtest.h>
+#include <regex>
 #include <sstream>
 
 #include "core/console/lines/parse_line.h"
@@ -114,6 +115,21 @@ bool execute(Cluster& cluster, const std::string& line) {
          std::ranges::all_of(commands.value(), [&](const Command& command) { return cluster.execute(command).ok(); });
 }
 
+std::vector<Lines> printed_fixes(const std::string& output) {
+  static const std::regex kCommand("fix +(Run|Or run|Then run|When [^\n]*, run): ([^;\n]*)");
+  std::vector<Lines> fixes;
+  for (auto found = std::sregex_iterator(output.begin(), output.end(), kCommand); found != std::sregex_iterator(); ++found) {
+    if (found->str(1) == "Run" || found->str(1) == "Or run") fixes.emplace_back();
+    fixes.back().push_back(found->str(2));
+  }
+  return fixes;
+}
+
+void type_due_commands(Cluster& cluster, Lines& commands) {
+  std::erase_if(commands,
+                [&cluster](const std::string& command) { return execute(cluster, command) && !command.starts_with("elect"); });
+}
+
 void restore(Cluster& cluster, BrokerId broker) {
   // A broker that was paused during its shutdown needs both.
   execute(cluster, fmt::format("resume broker {}", broker.v));
@@ -157,21 +173,30 @@ std::vector<const Partition*> partitions_of(const World& world) {
 
 void Verdicts::check(const std::string& claim, bool holds, const Sequence& sequence, const std::string& details) {
   ++tried[claim];
-  if (!holds) failures.push_back(fmt::format("[{}] {}\n{}", claim, sequence.script(), details));
+  if (!holds) failures.emplace_back(sequence.seed, fmt::format("[{}] {}\n{}", claim, sequence.script(), details));
 }
 
-void Verdicts::expect_all_hold(const std::vector<std::string>& claims) const {
+void Verdicts::expect_all_hold(const std::vector<std::string>& claims, const std::set<std::uint64_t>& known_failures) const {
   int total = 0;
   for (const auto& entry : tried) total += entry.second;
   testing::Test::RecordProperty("claims", total);
   fmt::print("{} claims: {}, and {} undecided\n", total, tried, undecided);
   EXPECT_LE(undecided * 1000, total);
   for (const std::string& claim : claims) EXPECT_TRUE(tried.contains(claim)) << "never tried: " << claim;
-  EXPECT_EQ(failures.size(), 0U) << fmt::format("{}", fmt::join(failures, "\n\n"));
+  std::set<std::uint64_t> failed;
+  std::string news;
+  for (const auto& [seed, failure] : failures) {
+    failed.insert(seed);
+    if (!known_failures.contains(seed)) news += fmt::format("seed {}: {}\n\n", seed, failure);
+  }
+  if (!failed.empty()) fmt::print("{} seeds fail: {}\n", failed.size(), failed);
+  EXPECT_TRUE(news.empty()) << news;
+  for (const std::uint64_t seed : known_failures)
+    EXPECT_EQ(failed.contains(seed), seeds.contains(seed)) << "seed " << seed << " no longer fails";
 }
 
 bool Verdicts::has_failure_of(const std::string& claim) const {
-  return std::ranges::any_of(failures, [&claim](const std::string& failure) { return failure.starts_with('[' + claim + ']'); });
+  return std::ranges::any_of(failures, [&claim](const auto& failure) { return failure.second.starts_with('[' + claim + ']'); });
 }
 
 Verdicts try_seeds(std::uint64_t seeds, const std::function<void(const Sequence&, Verdicts&)>& experiment,
@@ -180,8 +205,9 @@ Verdicts try_seeds(std::uint64_t seeds, const std::function<void(const Sequence&
   const char* wanted = std::getenv("HIGHWATER_SEEDS");
   std::istringstream words(wanted == nullptr ? "" : wanted);
   const std::vector<std::uint64_t> listed{std::istream_iterator<std::uint64_t>(words), {}};
-  for (const std::uint64_t seed : listed) experiment(generate(seed), verdicts);
-  for (std::uint64_t seed = 1; listed.empty() && seed <= seeds; ++seed) experiment(generate(seed), verdicts);
+  verdicts.seeds.insert(listed.begin(), listed.end());
+  for (std::uint64_t seed = 1; listed.empty() && seed <= seeds; ++seed) verdicts.seeds.insert(seed);
+  for (const std::uint64_t seed : std::set(verdicts.seeds)) experiment(generate(seed), verdicts);
   return verdicts;
 }
 

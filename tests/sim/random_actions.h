@@ -60,6 +60,10 @@ struct RunOptions {
 Run run_of(const Sequence& sequence, const RunOptions& options = {});
 /// Returns false if the cluster rejects the line.
 bool execute(Cluster& cluster, const std::string& line);
+/// The commands of each fix in the output of `why`.
+std::vector<std::vector<std::string>> printed_fixes(const std::string& output);
+/// Types them as a user would, and keeps those that were rejected. An election is kept too, because it may have come too early.
+void type_due_commands(Cluster& cluster, std::vector<std::string>& commands);
 /// Resumes and starts the broker, as far as each applies.
 void restore(Cluster& cluster, BrokerId broker);
 std::shared_ptr<api::Snapshot> snapshot_of(const Cluster& cluster);
@@ -71,11 +75,14 @@ struct Verdicts {
   std::map<std::string, int> tried;
   /// Claims that the experiment could not judge. More than one in a thousand fail the test.
   int undecided = 0;
-  std::vector<std::string> failures;
+  /// Each has its seed.
+  std::vector<std::pair<std::uint64_t, std::string>> failures;
+  std::set<std::uint64_t> seeds;
 
   void check(const std::string& claim, bool holds, const Sequence& sequence, const std::string& details = {});
-  /// Fails the current test if a claim was false, or one of `claims` was never tried.
-  void expect_all_hold(const std::vector<std::string>& claims) const;
+  /// Fails the current test if a claim was false, or one of `claims` was never tried. A seed of `known_failures` must fail
+  /// if it was tried, so that the list and the figures stay true.
+  void expect_all_hold(const std::vector<std::string>& claims, const std::set<std::uint64_t>& known_failures = {}) const;
   bool has_failure_of(const std::string& claim) const;
 };
 

@@ -13,9 +13,11 @@ namespace table_actions {
 using Lines = std::vector<std::string>;
 
 /// These need a name or number that only the run knows, or replace the topic and the clients that the experiments ask about.
+/// A removed container changes nothing without the option that the patterns omit.
 bool is_left_out(const std::string& form) {
   static const std::regex kLeftOut(
-      "^(topic (create|delete)|set group|reset-offsets|(drop|hold) packet|(un)?inject|produce|tool|consumer (start|set))");
+      "^(topic (create|delete)|set group|reset-offsets|(drop|hold) packet|(un)?inject|produce|tool|consumer (start|set)|"
+      "broker remove-container)");
   return std::regex_search(form, kLeftOut);
 }
 

@@ -173,7 +173,7 @@ class Observer {
       const bool is_troubled = troubled.contains(broker);
       check(is_troubled ? "caption" : "caption: outside the ISR", is_troubled || holds_back_commits(session.cluster(), broker));
     }
-    if (claim(ClaimKind::in_sync).total > 0) check("caption", troubled.empty());
+    if (claim(ClaimKind::in_sync).kind == ClaimKind::in_sync) check("caption", troubled.empty());
   }
 
   void poll(const World& world) {

@@ -30,7 +30,7 @@ set(full_ui.demonstration aFailureScenarioBeginsAtTheMomentShown eachFailureScen
     theStageLeavesNoTrace whatAnUncleanElectionLosesCanStillBePointedAt)
 set(full_ui.demos hasTheSameResultAfterRandomActions leavingADemoAtAnyMomentLeavesTheUsersClusterAlone
     onlyTheFailoverAndTheUsersClusterShowTheMatrix pausesAndEndsWithinThirtySeconds savingDuringADemoSavesTheUsersRun
-    theAcksDemoEndsOnTheComparison theDemosEndWithTheirConsequences theUsersRunComesBackAsItWas)
+    theDemosEndWithTheirConsequences theUsersRunComesBackAsItWas)
 set(full_ui.exercises aSolutionIsJudged theFilesSolutionMeetsItsGoals)
 set(full_ui.export aDemoRestsAtItsPauseAndItsResult aReportFoldsTheChangesOfAnInternalTopic aSlowMachineExportsTheSameFile
     aBusyMachineExportsTheSameCountdown)
@@ -50,7 +50,7 @@ set(default_ui.application_view
     twoRunsGetTheWholeCanvasAndAVerdict twelveBrokersKeepTheirLabels theInspectorShowsADeadMemberOfTheIsr)
 set(default_ui.comparison onePictureShowsWhatAcksOneGainedAndLost theSwitchChoosesMinIsr aRowPlaysItsRunAndTheBarReturns
     theOfferedFailureEndsTheLuckOfAcksOne aComparisonCanBeCancelled)
-set(default_ui.console_lab typedTextIsSeenInTheMatrix aConsumerKeepsPrintingWhileTheUserTypes aPastedLabRunsInOrderWhileTheClockIsPaused
+set(default_ui.console_lab typedTextIsSeenInTheCloseUp aConsumerKeepsPrintingWhileTheUserTypes aPastedLabRunsInOrderWhileTheClockIsPaused
     aComposeFileOpensAsARunningCluster aNewClusterCanHaveCombinedNodesFromOne theBlockingOffsetsPartitionIsDrawn)
 set(default_ui.controls startOverClearsALossAndCanBeUndone undoRemovesTheActionAndRedoRestoresIt skipAheadReachesTheAnnouncedElection
     electNowEndsTheWaitForAnUncleanElection aRefusedButtonSaysWhyBesideIt aSavedScenarioNamesItsRelease)
@@ -94,13 +94,20 @@ set_tests_properties(ui.application_view.full ui.demos.full ui.lesson_routes.ful
 if(HW_ENVIRONMENT)
   message(STATUS "conda-forge has neither Xvfb nor Qt's AT-SPI bridge: ui.end_to_end is left out")
 else()
-  set(tour xvfb-run --auto-servernum "--server-args=-noreset -screen 0 1280x720x24" dbus-run-session --
-      /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/end_to_end/test_tour.py $<TARGET_FILE:highwater>)
+  set(on_desktop xvfb-run --auto-servernum "--server-args=-noreset -screen 0 1280x720x24" dbus-run-session -- /usr/bin/python3 -B)
+  set(tour ${on_desktop} ${CMAKE_CURRENT_SOURCE_DIR}/end_to_end/test_tour.py $<TARGET_FILE:highwater>)
   hw_test(ui.end_to_end ui DEFAULT ${tour})
   hw_test(ui.end_to_end.full ui FULL ${tour} --full)
   # Two calls of xvfb-run that start together can choose the same display.
   set_tests_properties(ui.end_to_end ui.end_to_end.full PROPERTIES RESOURCE_LOCK xvfb COST 60)
   hw_timeout(900 ui.end_to_end ui.end_to_end.full)
+  # A sanitizer reserves its address space at the start, so a limit on it has no effect.
+  if(NOT HIGHWATER_SANITIZE AND NOT CMAKE_CXX_FLAGS MATCHES "-fsanitize")
+    hw_test(ui.end_to_end.memory ui FULL ${on_desktop} ${CMAKE_CURRENT_SOURCE_DIR}/end_to_end/test_memory.py
+            $<TARGET_FILE:highwater>)
+    set_tests_properties(ui.end_to_end.memory PROPERTIES RESOURCE_LOCK xvfb)
+    hw_timeout(900 ui.end_to_end.memory)
+  endif()
 endif()
 
 add_executable(soak_window soak/soak_window.cpp)

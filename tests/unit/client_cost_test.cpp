@@ -35,7 +35,7 @@ TEST_F(ClientCost, AKilledFollowerStallsWritesUntilItIsFenced) {
   const Event* fencing = run_.recent().latest([](const Event& event) { return event.kind == EventKind::broker_fenced; });
   ASSERT_NE(fencing, nullptr);
   ASSERT_TRUE(claim(ClaimKind::writes_resumed));
-  EXPECT_NEAR(claim(ClaimKind::writes_resumed)->duration.seconds(), fencing->time.seconds() - 60, 0.2);
+  EXPECT_NEAR(claim(ClaimKind::writes_resumed)->as<claim::Stall>().longest.seconds(), fencing->time.seconds() - 60, 0.2);
 }
 
 TEST_F(ClientCost, AControlledShutdownMovesALeaderWithoutAStall) {

@@ -5,7 +5,6 @@
 #include <algorithm>
 
 #include "core/analysis/record_way.h"
-#include "core/scenario/fixes/remedies.h"
 #include "core_by_hand.h"
 #include "lines.h"
 
@@ -129,12 +128,12 @@ std::vector<std::string> way_of(const std::string& lines, const cmd::Settings& s
   std::optional<ProducerIndex> client;
   EXPECT_TRUE(session.begin(cmd::ProducerSend{"p", settings}, &client).ok);
   EXPECT_TRUE(client);
-  return steps_of(history::record_way(session.cluster(), *client));
+  return steps_of(history::RecordWay(session.cluster(), *client).steps());
 }
 
 TEST(RecordWay, OfAcksAllTheAnswerComesLast) {
   const std::vector<std::string> way = way_of(kThree, {});
-  ASSERT_EQ(way.size(), 6u);
+  ASSERT_EQ(way.size(), 5u);
   EXPECT_EQ(way[0], "the record is in flight to broker 0, the leader of t-0");
   EXPECT_EQ(way[1], "broker 0 appended the record at offset 61");
   EXPECT_EQ(way.back(), "acks=all: all in-sync replicas have the record, and the producer gets an acknowledgement");
@@ -143,7 +142,7 @@ TEST(RecordWay, OfAcksAllTheAnswerComesLast) {
 TEST(RecordWay, AQueuedRecordIsFollowedFromTheStartOfItsProducer) {
   scenario::Session session = cluster("cluster brokers=3\ntopic create t assignment=0:1:2\nproducer start p topic=t rate=1/s\n");
   ASSERT_TRUE(session.begin(cmd::ProducerQueue{"p"}, nullptr).ok);
-  const std::vector<std::string> way = steps_of(history::record_way(session.cluster(), ProducerIndex{0}));
+  const std::vector<std::string> way = steps_of(history::RecordWay(session.cluster(), ProducerIndex{0}).steps());
   EXPECT_THAT(way, testing::Contains("broker 0 appended the record at offset 1"));
 }
 
@@ -162,9 +161,60 @@ TEST(RecordWay, OfAcks0And1ItStandsWhereItStands) {
 TEST(RecordWay, ARefusalSaysWhatIsMissing) {
   const std::vector<std::string> way =
       way_of(std::string(kThree) + "stop broker 1,2\nadvance 1s\n", {{"delivery.timeout.ms", "3000"}, {"request.timeout.ms", "1000"}});
-  ASSERT_EQ(way.size(), 3u);
+  ASSERT_EQ(way.size(), 4u);
   EXPECT_EQ(way[1], "rejected: NOT_ENOUGH_REPLICAS, 1 in sync, 2 required");
-  EXPECT_EQ(way[2], "the producer gives up: the send failed");
+  EXPECT_EQ(way[2], "the record waits 3 s");
+  EXPECT_EQ(way[3], "the producer gives up at its timeout, and no broker has stored the record");
+}
+
+TEST(RecordWay, ATimeoutIsAnUnknownOutcomeAndTheRecordCanStillBeCommitted) {
+  const std::vector<std::string> way =
+      way_of(std::string(kThree) + "producer stop p\nadvance 1s\nlag broker 2 60s\n", {{"delivery.timeout.ms", "3000"}, {"request.timeout.ms", "2000"}});
+  EXPECT_THAT(way, testing::Not(testing::Contains(testing::HasSubstr("rejected"))));
+  EXPECT_THAT(way, testing::Contains("the producer gives up, and does not know whether the record was written"));
+  EXPECT_EQ(way.back(), "the high watermark passed the record: consumers can read it");
+}
+
+constexpr const char* kLagging =
+    "cluster brokers=3\ntopic create t assignment=0:1:2\nproducer start p topic=t rate=0 acks=1\nadvance 2s\n"
+    "lag broker 1 20s\nlag broker 2 20s\nadvance 1s\n";
+
+TEST(RecordWay, AnActionChangesTheRestOfIt) {
+  CoreByHand core(cluster(kLagging), {.foresight = true});
+  const auto says = [&](std::string_view words) { return core.latest()->caption && history::sentence_of(core.latest()->caption->what).starts_with(words); };
+  core.submit(cmd::ProducerQueue{"p"});
+  core.resume();
+  ASSERT_TRUE(core.pass_until([&] { return core.latest()->caption && core.latest()->caption->until; }));
+  core.submit(cmd::BrokerAction{cmd::BrokerVerb::kill, BrokerId{0}});
+  ASSERT_TRUE(core.pass_until([&] { return says("the acknowledged record is lost"); }));
+  EXPECT_EQ(core.latest()->producers.front().ledger.acked_then_lost, 1);
+  EXPECT_EQ(core.latest()->caption->step, core.latest()->caption->steps);
+}
+
+TEST(RecordWay, EndsWhenAdvanceHasSettledTheRecordAndNotBefore) {
+  CoreByHand core(cluster(kLagging), {.foresight = true});
+  core.submit(cmd::ProducerQueue{"p"});
+  core.submit(cmd::Advance{secs(5)});
+  core.pass(100ms);
+  ASSERT_TRUE(core.latest()->caption);
+  EXPECT_TRUE(core.latest()->caption->until);
+  core.submit(cmd::Advance{secs(60)});
+  core.pass(100ms);
+  EXPECT_FALSE(core.latest()->caption && core.latest()->caption->steps > 0);
+  EXPECT_FALSE(core.latest()->paused);
+}
+
+TEST(RecordWay, OnlyAClickLetsTimeWaitAndARealClientEndsThat) {
+  CoreByHand core(cluster(kThree), {.foresight = true});
+  core.submit_line("producer queue p");
+  core.pass(30s);
+  EXPECT_FALSE(core.latest()->paused);
+  core.submit(cmd::ProducerQueue{"p"});
+  core.pass(30s);
+  EXPECT_TRUE(core.latest()->paused);
+  core.engine().set_precise(true);
+  core.pass(100ms);
+  EXPECT_FALSE(core.latest()->paused);
 }
 
 TEST(RecordWay, IsShownStepByStepAndThenTimeGoesOn) {
@@ -179,55 +229,9 @@ TEST(RecordWay, IsShownStepByStepAndThenTimeGoesOn) {
       EXPECT_GE(core.latest()->now, caption->what.at) << "what is said has happened";
     }
   }
-  EXPECT_EQ(seen, (std::vector<std::int32_t>{1, 2, 3, 4, 5, 6}));
+  EXPECT_EQ(seen, (std::vector<std::int32_t>{1, 2, 3, 4, 5}));
   EXPECT_LT(core.turned(), 14s);
   EXPECT_FALSE(core.latest()->paused);
-}
-
-history::Remedies remedies(const std::string& lines) {
-  scenario::RemedySearch search(cluster(lines).cluster());
-  while (search.work(1000000)) {}
-  return search.known();
-}
-
-TEST(Remedies, OfAClusterThatIsWellThereAreNone) {
-  scenario::RemedySearch search(cluster(kThree).cluster());
-  while (search.work(1000000)) {}
-  EXPECT_TRUE(search.all_well());
-}
-
-TEST(Remedies, OnlyWhatWasSeenToHelpIsOffered) {
-  // Broker 0 died with records that nobody else has, and the others are out of sync: only it can lead without a loss.
-  const history::Remedies found = remedies(
-      "cluster brokers=3\n"
-      "topic create t assignment=0:1:2\n"
-      "producer start p topic=t rate=20/s acks=1\n"
-      "advance 3s\nstop broker 1,2\nadvance 5s\nkill broker 0\nstart broker 1\nadvance 12s\n");
-  ASSERT_FALSE(found.found.empty());
-  EXPECT_TRUE(found.done);
-  bool unclean = false, again = false;
-  for (const history::Remedy& r : found.found) {
-    EXPECT_NE(r.command, "start broker 2") << "it has not what is missing";
-    if (r.command == "start broker 0") {
-      again = true;
-      EXPECT_TRUE(r.costs.empty());
-    }
-    if (r.command == "elect unclean t") {
-      unclean = true;
-      EXPECT_FALSE(r.costs.empty()) << "it loses records";
-    }
-  }
-  EXPECT_TRUE(again);
-  EXPECT_TRUE(unclean);
-}
-
-TEST(Remedies, WeakerDurabilityHasItsCostEvenIfNothingIsLostYet) {
-  const auto has_cost = [](const std::string& faults, const std::string& command) {
-    const history::Remedies all = remedies("cluster brokers=3\ntopic create t assignment=0:1:2 min.insync.replicas=2\n" + faults);
-    return std::ranges::any_of(all.found, [&](const history::Remedy& r) { return r.command == command && !r.costs.empty(); });
-  };
-  EXPECT_TRUE(has_cost("stop broker 1,2\nadvance 5s\n", "set topic t min.insync.replicas=1"));
-  EXPECT_TRUE(has_cost("stop broker 2\nadvance 5s\nkill broker 0,1\nadvance 12s\nstart broker 2\nadvance 5s\n", "elect unclean t"));
 }
 
 }  // namespace guide_test

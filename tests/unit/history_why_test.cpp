@@ -189,8 +189,8 @@ TEST(HistoryWhy, RefusedForMinIsr) {
   const std::vector<std::string> said = error_of(lab, "produce1");
   EXPECT_THAT(said, Contains(HasSubstr("event: Broker 2 killed")));
   EXPECT_THAT(said, Contains(HasSubstr("rule: acks=all: the leader rejects writes while the ISR at the time, [0], has fewer replicas than min.insync.replicas = 2")));
-  EXPECT_THAT(said, Contains(HasSubstr("remedy: Restore brokers 1,2")));
-  lab.say("bring-back");
+  EXPECT_THAT(lab.say("why error produce1"), HasSubstr("Run: start broker 2\n"));
+  lab.say("start broker 2");
   lab.say("advance 10s");
   EXPECT_THAT(lab.say("produce t-0 count=2 acks=all retries=0"), HasSubstr("acknowledged 2")) << "as advised";
 }

@@ -35,7 +35,7 @@ TEST(HistoryWhyWaits, ForWhomTheLeaderAskedToBeLetIntoTheIsr) {
     lab.say(line);
   const std::string said = lab.say("why error p");
   EXPECT_THAT(said, HasSubstr("is also waiting for broker 1, because the controller has not responded to its request to expand the ISR"));
-  EXPECT_THAT(said, HasSubstr("Heal the link"));
+  EXPECT_THAT(said, HasSubstr("Run: heal"));
 }
 
 TEST(HistoryWhyWaits, ForAHighWatermarkBelowMinIsr) {
@@ -47,7 +47,7 @@ TEST(HistoryWhyWaits, ForAHighWatermarkBelowMinIsr) {
   lab.say("advance 5s");
   const std::string said = lab.say("why error p");
   EXPECT_THAT(said, HasSubstr("its high watermark cannot advance while the ISR [0] is smaller than min.insync.replicas = 2"));
-  EXPECT_THAT(said, HasSubstr("Bring broker 1 back"));
+  EXPECT_THAT(said, HasSubstr("Run: thaw replica t-0 1"));
 }
 
 TEST(HistoryWhyWaits, ForALeader) {

@@ -153,6 +153,20 @@ TEST(HostTime, UndoStartsAStoppedZookeeperMember) {
   EXPECT_THAT(desk.run("docker stop z2").output, HasSubstr("has a quorum, with 2 of 3 members"));
 }
 
+TEST(HostTime, UndoRestoresARemovedContainerAndItsRemoval) {
+  Desk desk;
+  desk.run("cluster ids=1,2 names=k1:1,k2:2 services=k1:data=container");
+  desk.run("advance 1s");
+  desk.run("docker stop k1");
+  EXPECT_THAT(desk.run("docker rm k1").output, HasSubstr("It will start with an empty disk"));
+  desk.core().undo();
+  EXPECT_EQ(desk.run("docker compose up k1").output, "Simulated as: start broker 1 (k1)");
+  desk.run("docker rm -f k1");
+  desk.run("docker compose up k1");
+  desk.core().undo();
+  EXPECT_EQ(desk.run("docker compose up k1").output, "Simulated as: start broker 1 disk=empty");
+}
+
 TEST(HostTime, MomentsOfOneInstantAreToldApart) {
   Desk desk;
   const api::Moment calm = desk.run("advance 5s").moment;

@@ -25,7 +25,13 @@ MATCHER_P2(Ends, status, pattern, "") {
   return arg.status == status && ::testing::Value(arg.out + arg.errors, ContainsRegex(pattern));
 }
 
-constexpr const char* kThreeReplicas = "Topic: t Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: 1,2,3\n";
+constexpr const char* kThreeReplicas =
+    "Topic: t PartitionCount: 1 ReplicationFactor: 3 Configs:\nTopic: t Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: 1,2,3\n";
+
+/// Rows without a header are a filtered listing, which always gives status 2.
+std::string header(int partitions, const char* topic = "t") {
+  return fmt::format("Topic: {} PartitionCount: {} Configs:\n", topic, partitions);
+}
 
 class Scratch {
  public:
@@ -49,11 +55,10 @@ Files combined_cluster() {
 }
 
 TEST(ImportVerdict, AnUnreadableIsrIsNeverAFullIsr) {
-  EXPECT_THAT(losing("broker=1", {"damaged/isr.note.txt"}), Ends(1, "Offline +1 +t-0"));
+  EXPECT_THAT(losing("broker=1", {"damaged/isr.note.txt"}), Ends(2, "filtered listing.*Offline +1 +t-0"));
   EXPECT_THAT(losing("broker=103", {"damaged/describe.isr-colour.txt"}), Ends(1, "Offline +1 +orders-1"));
   for (const char* isr : {"Isr: one", "Isr: 1,", "Isr: 1,x", "Isr: 1,7", "Isr: 2,3", ""}) {
-    EXPECT_EQ(losing("broker=1", {}, std::string("Topic: t Partition: 0 Leader: 1 Replicas: 1,2,3 ") + isr + "\n").status, 2)
-        << isr;
+    EXPECT_EQ(losing("broker=1", {}, header(1) + "Topic: t Partition: 0 Leader: 1 Replicas: 1,2,3 " + isr + "\n").status, 2) << isr;
   }
 }
 
@@ -95,28 +100,30 @@ TEST(ImportVerdict, UnreadInputIsStatusTwoInEveryFormOfOutput) {
 TEST(ImportVerdict, AListingThatShowsItIsPartialIsIncomplete) {
   const std::string command = "$ kafka-topics.sh --bootstrap-server k:9092 --describe";
   const std::string row = kThreeReplicas;
+  const std::string without_header = row.substr(row.find('\n') + 1);
   const std::vector<std::string> texts = {row + "... (400 more lines)\n",
                                           row + "--More--\n",
                                           row + "^C\n",
                                           command + " | head -3\n" + row,
-                                          command + " --under-replicated-partitions\n" + row,
+                                          command + " --under-replicated-partitions\n" + without_header,
+                                          command + "\n" + without_header,
                                           row + "| Topic | Partition | Leader | Replicas | ISR |\n| audit | 0 | 3 | 3 | 3 |\n"};
   for (const std::string& text : texts) {
     EXPECT_EQ(losing("broker=3", {}, text).status, 2) << text;
   }
-  EXPECT_THAT(losing("broker=3", {}, command + "\n" + row), Ends(0, "assumption: the input has no header"));
+  EXPECT_EQ(losing("broker=3", {}, command + "\n" + row).status, 0);
 }
 
 TEST(ImportVerdict, AVoterThatLagsMustBeIdentified) {
   const std::string status = "MaxFollowerLagTimeMs: 9000000\nCurrentVoters: [1,2,3]\n";
   EXPECT_THAT(losing("broker=2", {}, status + kThreeReplicas), Ends(2, "describe --replication"));
-  EXPECT_EQ(losing("broker=2", {}, status + "Topic: t Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: 1,2\n").status, 1);
+  EXPECT_EQ(losing("broker=2", {}, status + header(1) + "Topic: t Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: 1,2\n").status, 1);
 }
 
 TEST(ImportFormats, APromptOrASentenceEndsAYamlDocument) {
   const std::string compose = "services:\n  k:\n    environment:\n      KAFKA_NODE_ID: 1\n      KAFKA_BROKER_RACK: a\n";
   for (const char* line : {"$ kafka-topics --describe", "[kafka@k1 ~]$ ", "bob@k1:~$ cat topics", "And here are the topics:"}) {
-    const std::string text = fmt::format("{}{}\nTopic: t Partition: 0 Leader: 1 Replicas: 1 Isr: 1\n", compose, line);
+    const std::string text = fmt::format("{}{}\n{}Topic: t Partition: 0 Leader: 1 Replicas: 1 Isr: 1\n", compose, line, header(1));
     EXPECT_EQ(losing("rack=a", {}, text).status, 1) << line;
   }
 }
@@ -146,9 +153,9 @@ TEST(ImportVerdict, LosingTheQuorumIsAFailure) {
 
 TEST(ImportVerdict, AListedVoterIsNotProofThatABrokerRuns) {
   const std::string status = "CurrentVoters: [1,2,3]\nCurrentObservers: []\n";
-  EXPECT_THAT(losing("broker=2", {}, status + "Topic: t Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: 1,2\n"),
-              Ends(1, "1 down: 3.*degraded.*quorum lost"));
-  EXPECT_THAT(losing("broker=3", {}, status + "Topic: t Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: 1\n"),
+  EXPECT_THAT(losing("broker=2", {}, status + header(1) + "Topic: t Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: 1,2\n"),
+              Ends(1, "1 assumed down: 3.*probably, .*degraded.*quorum lost"));
+  EXPECT_THAT(losing("broker=3", {}, status + header(1) + "Topic: t Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: 1\n"),
               Ends(1, "the controller quorum is lost"));
 }
 
@@ -168,7 +175,7 @@ TEST(ImportVerdict, AnUncleanElectionIsPossibleDataLoss) {
   EXPECT_EQ(loss["leaders_moved"].size(), 2U);
   const std::string rows =
       "Topic: t Partition: 0 Leader: 1 Replicas: 1,2 Isr: 1\nTopic: t Partition: 1 Leader: 2 Replicas: 2 Isr: 2\n";
-  EXPECT_THAT(losing("broker=1", {}, rows + "node.id=2\nunclean.leader.election.enable=TRUE\n"),
+  EXPECT_THAT(losing("broker=1", {}, header(2) + rows + "node.id=2\nunclean.leader.election.enable=TRUE\n"),
               Ends(1, "possible data loss. +1 +t-0"));
 }
 
@@ -187,12 +194,14 @@ TEST(ImportVerdict, TheImportedScenarioKeepsItsControllersAndItsRisks) {
   EXPECT_THAT(what_if({"091-compose-list.yml", "091-describe.txt"}, "what-if rack right"), Not(HasSubstr("quorum")));
   EXPECT_THAT(what_if({"089-msk-describe.txt"}, "what-if broker 1"),
               HasSubstr("unclean election with possible data loss in uploads-0"));
-  const std::string offsets = scratch.write("o.txt", "Topic: __consumer_offsets Partition: 0 Leader: 1 Replicas: 1 Isr: 1\n");
+  const std::string offsets = scratch.write(
+      "o.txt", header(1, "__consumer_offsets") + "Topic: __consumer_offsets Partition: 0 Leader: 1 Replicas: 1 Isr: 1\n");
   EXPECT_THAT(what_if({offsets}, "what-if broker 1"), HasSubstr("1 partition of internal topics would go offline"));
 }
 
 TEST(ImportVerdict, ExistingProblemsComeFirst) {
   const std::string text =
+      header(2) + header(1, "old") +
       "Topic: t Partition: 0 Leader: none Replicas: 3 Isr: 3\nTopic: t Partition: 1 Leader: 1 Replicas: 1,2 Isr: 1,2\n"
       "Topic: old Partition: 0 Leader: none Replicas: 1 Isr: 1 MarkedForDeletion: true\n"
       R"({"version":1,"brokers":[{"broker":2,"logDirs":[{"logDir":"/d2","error":"KafkaStorageException","partitions":[]}]}]})";
@@ -200,13 +209,13 @@ TEST(ImportVerdict, ExistingProblemsComeFirst) {
                                                  "^[^\n]*\nExisting problems:\n  log directory /d2 of broker 2 has failed[^\n]*\n"
                                                  "  1 partition offline: t-0\n  1 topic marked for deletion: old\n"));
   EXPECT_THAT(run({}, "\tTopic: t\tPartition: 7\tLeader: none\tReplicas: 3\tIsr: 3\n"),
-              Ends(2, "1 down: 3.*1 partition offline: t-7"));
+              Ends(2, "1 assumed down: 3.*1 partition offline: t-7"));
 }
 
 TEST(ImportVerdict, EveryPairIsCheckedEvenIfItSharesNoPartition) {
   const std::string rows =
       "Topic: t Partition: 0 Leader: 1 Replicas: 1 Isr: 1\nTopic: t Partition: 1 Leader: 2 Replicas: 2 Isr: 2\n";
-  EXPECT_THAT(losing("any=2", {}, rows), Ends(1, "Without brokers 1 and 2"));
+  EXPECT_THAT(losing("any=2", {}, header(2) + rows), Ends(1, "Without brokers 1 and 2"));
 }
 
 TEST(ImportFormats, ConfigsTablesAndStrimzi) {
@@ -250,8 +259,9 @@ TEST(ImportPlans, APlanThatKafkaWouldRefuseIsAnError) {
   const auto apply = [&](const std::string& moves, const char* head = "") {
     const std::string plan = scratch.write("plan.json", fmt::format(R"({{{}"partitions":[{}]}})", head, moves));
     return run({.lose = {"broker=1"}, .plan = plan},
-               "Topic: t Partition: 0 Leader: 1 Replicas: 1 Isr: 1\nTopic: t Partition: 1 Leader: 2 Replicas: 2,3 Isr: "
-               "2\nCurrentVoters: [101]\n");
+               header(2) +
+                   "Topic: t Partition: 0 Leader: 1 Replicas: 1 Isr: 1\nTopic: t Partition: 1 Leader: 2 Replicas: 2,3 Isr: "
+                   "2\nCurrentVoters: [101]\n");
   };
   const auto move = [](const char* rest) { return std::string(R"({"topic":"t","partition":0,"replicas":)") + rest + "}"; };
   EXPECT_EQ(apply(move("[1,2]")).status, 0) << "the version may be left out";
@@ -294,7 +304,7 @@ TEST(ImportPlans, AnAddingReplicaIsNeitherDownNorPermanentNorInSync) {
   ASSERT_EQ(plan["partitions"].size(), 2U);
   for (const nlohmann::json& partition : plan["partitions"]) EXPECT_EQ(partition["replicas"].size(), 3U) << partition;
   const std::string moving = "Topic: t Partition: 0 Leader: 1 Replicas: 4,1 Isr: 1 Adding Replicas: 4 Removing Replicas: 1\n";
-  EXPECT_THAT(losing("broker=1", {}, moving), Ends(1, "^2 brokers, .*Offline +1 +t-0"));
+  EXPECT_THAT(losing("broker=1", {}, header(1) + moving), Ends(1, "^2 brokers, .*Offline +1 +t-0"));
 }
 
 TEST(ImportPlans, NoPlanIsWrittenFromIncompleteInput) {

@@ -284,7 +284,9 @@ TEST(ImportTool, SaysWhatALossWouldDoAndEndsWithOneWhereAnyGoesOffline) {
     EXPECT_EQ(run_tool(options, in, out, errors), code) << out.str() << errors.str();
     return out.str() + errors.str();
   };
-  const std::string text = "Topic: t Partition: 0 Leader: 1 Replicas: 1,2 Isr: 1,2\nTopic: t Partition: 1 Leader: 3 Replicas: 3 Isr: 3\n";
+  const std::string text = "Topic: t PartitionCount: 2 Configs:\n"
+                           "Topic: t Partition: 0 Leader: 1 Replicas: 1,2 Isr: 1,2\n"
+                           "Topic: t Partition: 1 Leader: 3 Replicas: 3 Isr: 3\n";
   ToolOptions options;
   options.files = {"-"};
   EXPECT_NE(run(options, text, 0).find("3 brokers, 1 topic, 2 partitions"), std::string::npos);
@@ -308,6 +310,7 @@ TEST(ImportTool, SaysWhatALossWouldDoAndEndsWithOneWhereAnyGoesOffline) {
 TEST(ImportTool, LoseAnyOneTriesEachRunningBrokerOnceWorstFirst) {
   // Broker 4 is down. Losing broker 3 takes two partitions offline, broker 2 takes one, and broker 1 takes none.
   const std::string text =
+      "Topic: t PartitionCount: 4 Configs:\n"
       "Topic: t Partition: 0 Leader: 1 Replicas: 1,2 Isr: 1,2\nTopic: t Partition: 1 Leader: 3 Replicas: 3 Isr: 3\n"
       "Topic: t Partition: 2 Leader: 2 Replicas: 2,4 Isr: 2\nTopic: t Partition: 3 Leader: 3 Replicas: 3 Isr: 3\n";
   ToolOptions options;
@@ -439,7 +442,7 @@ TEST(ImportForm, AnOlderLookAndAPlanInTheTextStayAsTheyAre) {
 // --- what a reassignment takes ---------------------------------------------------------------------------------------------------------
 
 TEST(ImportGoal, ThatCannotBeReachedEndsWithOne) {
-  const std::string text = "Topic: t Partition: 0 Leader: 1 Replicas: 1,2 Isr: 1,2\n";
+  const std::string text = "Topic: t PartitionCount: 1 Configs:\nTopic: t Partition: 0 Leader: 1 Replicas: 1,2 Isr: 1,2\n";
   (void)printed(text, "reassignment", {"rf=1"}, 0);
   (void)printed(text, "reassignment", {"rf=9"}, 1);
 }
@@ -453,7 +456,9 @@ Looked planned(std::string text, std::vector<std::string> goals, std::size_t bat
   return look(wanted);
 }
 
-const char* const kThree = "Topic: t Partition: 0 Leader: 1 Replicas: 1,2 Isr: 1,2\nTopic: t Partition: 1 Leader: 3 Replicas: 3,1 Isr: 3,1\nTopic: t Partition: 2 Leader: 2 Replicas: 2,3 Isr: 2,3\n";
+const char* const kThree =
+    "Topic: t PartitionCount: 3 Configs:\nTopic: t Partition: 0 Leader: 1 Replicas: 1,2 Isr: 1,2\n"
+    "Topic: t Partition: 1 Leader: 3 Replicas: 3,1 Isr: 3,1\nTopic: t Partition: 2 Leader: 2 Replicas: 2,3 Isr: 2,3\n";
 
 TEST(ImportPlan, SaysWhoHasWhatBeforeAndAfter) {
   const Looked looked = planned(kThree, {"drain=3"}, 1);
@@ -478,7 +483,9 @@ TEST(ImportPlan, SaysWhatCannotBe) {
   EXPECT_EQ(fewer.told.plan.copies, 0) << "the copy that stays was there";
   EXPECT_EQ(join(fewer.layout.plan.at(0).replicas), "2,1");
   EXPECT_EQ(stuck.told.plan.impossible[0].about, place_of("t", 0));
-  EXPECT_EQ(planned("Topic: t Partition: 0 Leader: none Replicas: 1 Isr: 1\nTopic: t Partition: 1 Leader: 2 Replicas: 2 Isr: 2\n", {"drain=1"}).told.plan.impossible.at(0).text.english(),
+  const std::string offline = "Topic: t PartitionCount: 2 Configs:\nTopic: t Partition: 0 Leader: none Replicas: 1 Isr: 1\n"
+                              "Topic: t Partition: 1 Leader: 2 Replicas: 2 Isr: 2\n";
+  EXPECT_EQ(planned(offline, {"drain=1"}).told.plan.impossible.at(0).text.english(),
             "the partition has no leader to replicate from");
   for (const char* goal : {"drain=9", "drain=1,9", "rf=x", ""}) {
     const Looked odd = planned(kThree, {goal});
@@ -497,6 +504,12 @@ TEST(ImportPlan, IsUnderWayInTheClusterThatIsOpened) {
   for (int i = 0; i < 100 && !is_settled(cluster.world(), kNever); ++i) cluster.advance_to(cluster.now() + millis(500));
   EXPECT_EQ(join(cluster.world().meta.partition(Slot{1}).now().replicas), "2,1");
   EXPECT_EQ(join(cluster.world().meta.partition(Slot{2}).now().replicas), "2,1");
+}
+
+TEST(Import, AClusterThatWouldLackListedRowsCannotBeOpened) {
+  const std::string first = "Topic: t PartitionCount: 3 Configs:\nTopic: t Partition: 0 Leader: 1 Replicas: 1 Isr: 1\n";
+  EXPECT_TRUE(pasted(first).told.can_be_opened);
+  EXPECT_FALSE(pasted(first + "Topic: t Partition: 2 Leader: 1 Replicas: 1 Isr: 1\n").told.can_be_opened);
 }
 
 TEST(Import, RemarksSayWhatTheySpeakOf) {

@@ -255,6 +255,21 @@ TEST(LabProxies, ACutHoldsBackOneDirectionOfOnePair) {
   EXPECT_TRUE(links.faults().empty());
 }
 
+TEST(LabProxies, ATotalLossHoldsMessagesUntilItEnds) {
+  Echo broker1;
+  Proxies links;
+  const std::uint16_t port = links.open(std::nullopt, kOne, broker1.port).value();
+  Peer two(port, "broker-2-fetcher-0"), three(port, "broker-3-fetcher-0");
+  EXPECT_TRUE(two.hears_all() && three.hears_all());
+  links.set({kTwo, kOne}, {.loss = 1});
+  two.say("held back");
+  three.say("passes");
+  EXPECT_TRUE(three.hears_all());
+  EXPECT_FALSE(two.readable(0));
+  links.heal();
+  EXPECT_TRUE(two.hears_all());
+}
+
 TEST(LabProxies, ALagIsOfFetchesAlone) {
   Echo broker1;
   Proxies links;

@@ -1,7 +1,6 @@
 // Log directories and throttles in snapshots and suggested fixes.
 #include "clients_run.h"
 #include "core/picture/snapshot_builder.h"
-#include "core/scenario/fixes/remedies.h"
 
 namespace hw::test {
 namespace log_dirs_picture_test {
@@ -39,20 +38,6 @@ TEST(LogDirsPicture, AReplicaIsThrottledUntilItIsInSync) {
   EXPECT_TRUE(first_partition_replica(*builder.build(lab.world(), {}, {}), 1).throttled);
   lab.wait(secs(30));
   EXPECT_FALSE(first_partition_replica(*builder.build(lab.world(), {}, {}), 1).throttled);
-}
-
-TEST(LogDirsPicture, ABrokenDiskIsFixedByReplacingIt) {
-  Lab lab;
-  lab.say("topic create t assignment=0:1");
-  lab.say("fail-disk broker 1");
-  lab.wait(secs(15));
-  scenario::RemedySearch search(lab.cluster());
-  while (search.work(100000)) {
-  }
-  std::vector<std::string> commands;
-  for (const history::Remedy& remedy : search.known().found) commands.push_back(remedy.command);
-  EXPECT_EQ(std::ranges::count(commands, "start broker 1 disk=empty"), 1);
-  EXPECT_EQ(std::ranges::count(commands, "start broker 1"), 0);
 }
 
 }  // namespace log_dirs_picture_test

@@ -107,6 +107,16 @@ TEST_F(PrivateFiles, AHistoryFromAnEarlierVersionIsTightenedAndShownWithoutItsPa
   EXPECT_EQ(mode("clusters/a.jsonl.old"), 0600);
 }
 
+TEST_F(PrivateFiles, ALongHistoryNeverReplacesOneThatWasMovedAside) {
+  std::ofstream(path("a.jsonl.old")) << "first";
+  std::ofstream(path("a.jsonl")) << "second\n";
+  fs::resize_file(path("a.jsonl"), 33 << 20);
+  ASSERT_TRUE(attach::Course(0).keep_in(path("a.jsonl")).ok());
+  EXPECT_EQ(content("a.jsonl.old"), "first");
+  EXPECT_EQ(fs::file_size(path("a.jsonl.old.2")), 33U << 20);
+  EXPECT_EQ(mode("a.jsonl.old.2"), 0600);
+}
+
 TEST_F(PrivateFiles, SilentVotersAreNotPartOfTheHistory) {
   attach::Course course(0);
   ASSERT_TRUE(course.keep_in(path("a.jsonl")).ok());

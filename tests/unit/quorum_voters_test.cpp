@@ -5,7 +5,6 @@
 #include <fmt/format.h>
 
 #include "core/cluster/world/controllers.h"
-#include "core/scenario/fixes/remedies.h"
 #include "lines.h"
 
 namespace hw {
@@ -210,18 +209,6 @@ TEST(IfAControllerDied, TheLastMajorityIsNamed) {
   EXPECT_THAT(run(session, "what-if controller 102"), HasSubstr("1 of 3 voters would remain, but a majority needs 2, so metadata changes would stop"));
   EXPECT_THAT(run(session, "what-if"), HasSubstr("controller 103: not running"));
   EXPECT_THAT(attempt(session, "what-if controller 9").error.text.english(), HasSubstr("there is no controller 9"));
-}
-
-TEST(IfAControllerDied, WhatHelpsIsToStartOne) {
-  scenario::Session session = begun("controllers=3");
-  run(session, "kill controller 102");
-  run(session, "kill controller 103");
-  run(session, "advance 10s");
-  scenario::RemedySearch search(session.cluster());
-  while (search.work(100000)) {}
-  std::string found;
-  for (const history::Remedy& r : search.known().found) found += r.command + ": " + render(r.saves.front().text, r.saves.front().args) + "\n";
-  EXPECT_THAT(found, HasSubstr("start controller 102: a controller is active again"));
 }
 
 }  // namespace quorum_voters_test

@@ -5,7 +5,11 @@
 #include "core/api/experience.h"
 #include "core/cluster/world/views.h"
 #include "core/picture/snapshot_builder.h"
+#include "core/protocol/generated/consumer_groups.h"
 #include "core/protocol/generated/data.h"
+#include "core/protocol/generated/share_groups.h"
+#include "core_by_hand.h"
+#include "recorded_run.h"
 #include "wire_group_classic.h"
 #include "wire_run.h"
 
@@ -18,7 +22,9 @@ class RealClientCards : public testing::Test {
     lab_.wait(secs(1));
   }
 
-  std::shared_ptr<api::Snapshot> snapshot() { return api::SnapshotBuilder().build(lab_.world(), {}, {.listeners = {{}}}); }
+  std::shared_ptr<api::Snapshot> snapshot() {
+    return api::SnapshotBuilder().build(lab_.world(), {}, {.listeners = {{}}, .fast_until = fast_until_});
+  }
   api::ProducerView producer() { return snapshot()->producers.at(0); }
   void close(std::int32_t connection) { external::closed(lab_.world(), connection, {}); }
 
@@ -69,8 +75,31 @@ class RealClientCards : public testing::Test {
     return members;
   }
 
+  /// Two members with one client id send heartbeats until the coordinator has assigned both partitions.
+  template <class Response, class Request>
+  void expect_a_card_for_each_member(Request request) {
+    request.group_id = "g";
+    request.subscribed_topic_names = std::vector<std::string>{"t"};
+    const std::vector connections{connect_to_coordinator(lab_, "g", "app"), connect_to_coordinator(lab_, "g", "app")};
+    std::vector<Request> requests(2, request);
+    for (std::size_t turn = 0; turn < 20; ++turn) {
+      lab_.wait(secs(1));
+      Request& own = requests[turn % 2];
+      own.member_id = "m" + std::to_string(turn % 2);
+      own.member_epoch = lab_.call<Response>(connections[turn % 2], 1, own).member_epoch;
+    }
+    const auto shown = snapshot();
+    ASSERT_EQ(shown->consumers.size(), 2U);
+    for (const api::ConsumerView& card : shown->consumers) {
+      ASSERT_EQ(card.assigned.size(), 1U);
+      EXPECT_TRUE(card.running && card.record->real.shares_client_id);
+    }
+    EXPECT_NE(shown->consumers[0].assigned[0].name, shown->consumers[1].assigned[0].name);
+  }
+
   WireLab lab_;
   int records_ = 0;
+  Time fast_until_ = api::Pace{}.fast_until;
 };
 
 TEST_F(RealClientCards, LagIsFromTheCommittedOffsetAndUnknownWithoutOne) {
@@ -205,6 +234,80 @@ TEST_F(RealClientCards, TimestampsThatNothingExplainsGiveNoLatencyAndNoStall) {
   EXPECT_GT(producer().ack_latency, Duration{});
   EXPECT_LT(producer().longest_ack_wait, millis(100));
   EXPECT_TRUE(snapshot()->experience->writes.stalls.empty());
+}
+
+TEST_F(RealClientCards, EachMemberOfAConsumerGroupHasACard) {
+  protocol::ConsumerGroupHeartbeatRequest request;
+  request.rebalance_timeout_ms = 30000;
+  request.topic_partitions.emplace();
+  expect_a_card_for_each_member<protocol::ConsumerGroupHeartbeatResponse>(request);
+}
+
+TEST_F(RealClientCards, EachMemberOfAShareGroupHasACard) {
+  expect_a_card_for_each_member<protocol::ShareGroupHeartbeatResponse>(protocol::ShareGroupHeartbeatRequest{});
+  EXPECT_TRUE(snapshot()->consumers.at(0).share);
+}
+
+TEST_F(RealClientCards, AClusterClockThatLeadsByLessThanASecondIsNoLatency) {
+  const std::int32_t connection = start_producer();
+  for (int i = 0; i < 10; ++i) {
+    lab_.wait(millis(500));
+    produce(connection, millis(700));
+  }
+  EXPECT_TRUE(producer().record->real.latency_is_lower_bound);
+  EXPECT_GT(producer().ack_latency, Duration{});
+  EXPECT_LT(producer().ack_latency, millis(100));
+}
+
+TEST_F(RealClientCards, AFasterSpeedDuringAFaultIsNoWait) {
+  const std::int32_t first = start_producer();
+  lab_.say("kill broker 0");
+  close(first);
+  // At ten times the speed, the producer waits for 1.2 s, and its clock stays 10.8 s behind.
+  lab_.wait(secs(12));
+  fast_until_ = lab_.world().now();
+  const std::int32_t second = lab_.connect(BrokerId{1}, "app");
+  produce(second, secs(12));
+  for (int i = 0; i < 20; ++i) {
+    EXPECT_LT(producer().ack_latency, millis(100));
+    EXPECT_LT(producer().longest_ack_wait, millis(1400));
+    lab_.wait(secs(1));
+    produce(second, millis(10800));
+  }
+  EXPECT_GT(producer().ack_latency, Duration{});
+  EXPECT_NEAR(producer().longest_ack_wait.seconds(), 1.2, 0.2);
+}
+
+TEST_F(RealClientCards, AnUnansweredRequestWaitsOnlyAtTheSpeedOfTheWallClock) {
+  for (const double speed : {1, 10}) {
+    tests::CoreByHand core(tests::session({"cluster brokers=1", "topic create t", "advance 1s"}), {.speed = speed});
+    core.engine().outside(external::Opened{1, BrokerId{0}, "127.0.0.1:50000"});
+    core.engine().outside(tests::RecordedRun::produce_request(1, "first"));
+    core.pass(std::chrono::milliseconds(100));
+    core.submit_line("pause broker 0");
+    core.engine().outside(tests::RecordedRun::produce_request(1, "second"));
+    core.pass(std::chrono::milliseconds(500));
+    EXPECT_NEAR(core.latest()->producers.at(0).longest_ack_wait.seconds(), speed == 1 ? 0.5 : 0, 0.06);
+  }
+}
+
+TEST_F(RealClientCards, ProducersWithOneClientIdShowTheWeakestAcks) {
+  const std::int32_t weak = lab_.connect(BrokerId{0}, "app");
+  ProduceRequest request = record({});
+  request.acks = 1;
+  lab_.call<ProduceResponse>(weak, 9, request);
+  start_producer();
+  EXPECT_EQ(producer().acks, api::Acks::leader);
+  close(weak);
+  EXPECT_EQ(producer().acks, api::Acks::all);
+}
+
+TEST_F(RealClientCards, TheLastCardSaysHowManyClientIdsItCounts) {
+  for (int i = 0; i < 203; ++i) produce(lab_.connect(BrokerId{0}, "app" + std::to_string(i)));
+  const auto shown = snapshot();
+  ASSERT_EQ(shown->producers.size(), 200U);
+  EXPECT_EQ(shown->producers[198].software, "");
+  EXPECT_EQ(shown->producers[199].software, "4 client.id");
 }
 
 }  // namespace hw::test::real_client_cards_test

@@ -98,9 +98,9 @@ TEST_F(Play, ErrorByKafkasRuleIsOutput) {
 }
 
 TEST_F(Play, FaultsOfTheFileAreFoundBeforeAnythingRuns) {
-  EXPECT_EQ(run_text(kSetup + "\nmake coffee\nstop broker x\n"), 2);
+  EXPECT_EQ(run_text(kSetup + "\nstpo broker 1\nstop broker x\n"), 2);
   EXPECT_EQ(out_, "");
-  EXPECT_THAT(err_, HasSubstr("a.hw:4: unknown command 'make'"));
+  EXPECT_THAT(err_, HasSubstr("a.hw:4: unknown command 'stpo'"));
   EXPECT_THAT(err_, HasSubstr("a.hw:5: broker: 'x' is not a whole number"));
 }
 

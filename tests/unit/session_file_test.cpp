@@ -276,6 +276,34 @@ TEST_F(SessionFiles, AnExportedScenarioNamesItsPreset) {
   EXPECT_EQ(scenario_of(run.timeline, run.made_by, BranchId{0}, {}), "cluster brokers=3 rules=0.7 preset=4.4\n");
 }
 
+TEST_F(SessionFiles, ARunBeyondTheLimitOfTheHistoryIsSavedUpToItAndExportedWithAllItsCommands) {
+  RecordedRun run("cluster brokers=1", {.journal_bytes = 100'000});
+  run.command("topic create t");
+  run.command("advance 2s");
+  run.fork(Time{} + secs(1));
+  std::optional<SessionContents> last_whole;
+  while (run.contents().timeline.at_limit() == nullptr) {
+    run.command("advance 100ms");
+    last_whole = run.contents();
+    run.produce(0, std::string(10'000, 'x'));
+  }
+  EXPECT_TRUE(cut_at_history_limit(*last_whole).empty());
+  const auto at_limit = history::state_hash(run.contents().tip->world());
+  run.command("topic create later");
+  for (int i = 0; i < 30; ++i) run.produce(0, std::string(10'000, 'x'));
+
+  SessionContents contents = run.contents();
+  EXPECT_THAT(scenario_of(contents.timeline, contents.made_by, BranchId{1}, history::end_of_moment(run.now())),
+              testing::AllOf(HasSubstr("topic create t"), HasSubstr("topic create later")));
+  EXPECT_THAT(cut_at_history_limit(contents).english(), HasSubstr("holds only the first 2.0 s"));
+  ASSERT_TRUE(save_session(path_, std::move(contents)).ok());
+  const Result<OpenedSession> opened = open_session(path_);
+  ASSERT_TRUE(opened.ok() && opened.value().warning == nullptr);
+  EXPECT_EQ(history::state_hash(opened.value().session.cluster().world()), at_limit);
+  EXPECT_EQ(opened.value().timeline->branches().size(), 2U);
+  EXPECT_THAT(opened.value().caption.value().explanation, HasSubstr("The rest of the run is not in this file"));
+}
+
 TEST_F(SessionFiles, OpenPortsAloneAreNoRealClientInAnExportedScenario) {
   RecordedRun run("cluster brokers=1");
   const auto exported = [&run] {

@@ -54,7 +54,7 @@ TEST(WhyClaims, ASecondReplicaDoesNotHelpIfBothLosePower) {
 TEST(WhyClaims, MoreReplicasAreAdvisedOnlyWhereMinIsrCanExceedThem) {
   const std::vector<std::string> lines{"set topic t min.insync.replicas=3", "stop broker 1", "advance 2s",
                                        "producer start c topic=t acks=all", "advance 1s",    "why error c"};
-  EXPECT_THAT(answer_to(lines), AllOf(HasSubstr("Restore broker 1"), Not(HasSubstr("Add replicas"))));
+  EXPECT_THAT(answer_to(lines), AllOf(HasSubstr("Run: start broker 1"), Not(HasSubstr("Add replicas"))));
   EXPECT_THAT(answer_to(lines, "2.8"), HasSubstr("Add replicas to t-0: it has fewer than"));
 }
 

@@ -9,7 +9,9 @@ hw_python_methods(verify.command clients command_test.py Command
   the_commands_arguments_are_passed_unchanged)
 hw_python_methods(verify.verdict clients verdict_test.py Verdict
   a_consumer_that_leaves_half_of_the_feed_is_not_passed
-  a_consumer_that_stops_at_the_end_of_the_topic_gets_the_feed_first)
+  a_consumer_that_stops_at_the_end_of_the_topic_gets_the_feed_first
+  a_password_in_the_last_words_stays_in_the_private_log
+  a_share_group_is_not_passed)
 
 set(prefix /usr)
 if(HW_ENVIRONMENT)

@@ -1,6 +1,7 @@
 """`highwater verify` passes only what it has checked, and blames the application only for what it did."""
 
 import json
+import sys
 import unittest
 
 import command_test
@@ -10,6 +11,16 @@ EARLIEST = CONSUME_KEYS.replace(" -u ", " -u -X auto.offset.reset=earliest ")
 SILENT = EARLIEST.replace("processed %k", "%k")
 IDEMPOTENT = f"{PRODUCE} -X enable.idempotence=true"
 WRITE_BILLS = IDEMPOTENT.replace("orders", "bills")
+
+# It sends one ShareFetch request of version 1 without topics, and waits for the response.
+SHARE_FETCH = """
+import os, socket, struct
+host, port = os.environ["KAFKA_BROKERS"].split(",")[0].rsplit(":", 1)
+request = struct.pack(">hhih2s", 78, 1, 1, 1, b"c") + b"\\2g\\2m" + struct.pack(">6i", 0, 0, 1, 1000, 10, 10) + b"\\1\\1\\0"
+with socket.create_connection((host, int(port))) as broker:
+    broker.sendall(struct.pack(">i", len(request)) + request)
+    assert broker.recv(4)
+"""
 
 
 def findings(run):
@@ -41,6 +52,35 @@ class Verdict(command_test.VerifyTest):
         for _ in range(5):
             runs = self.runs("--only baseline --expect at-most-once --feed orders --feed-first", script, status=0)
             self.assertEqual({run["counts"]["processed"] for run in runs.values()}, {5})
+
+    def test_a_kill_that_finds_the_consumer_idle_is_not_passed(self):
+        # It has read everything long before its timer commits.
+        script = "exec " + EARLIEST.replace("interval.ms=100", "interval.ms=8000")
+        options = "--only app-killed-after-commit --feed orders --feed-first"
+        done = self.run_program("verify", "--json", *options.split(), "--", "sh", "-c", script, status=2)
+        run = json.JSONDecoder().raw_decode(done)[0]["runs"][-1]
+        self.assertEqual(run["result"], "not_exercised", run)
+        self.assertRegex(run["reason"], "no record was waiting for the consumer.* without --feed-first")
+
+    def test_a_kill_in_a_burst_passes_and_says_what_it_did_not_try(self):
+        text = self.verify("--only app-killed-after-commit --feed orders", f"exec {EARLIEST}", status=0)
+        self.assertRegex(text, "(PASS|WARN) +app-killed-after-commit")
+        self.assertRegex(text, "Limit: .* a crash between two steps of processing one record was not tested")
+
+    def test_a_share_group_is_not_passed(self):
+        (self.folder / "share.py").write_text(SHARE_FETCH)
+        share = f"{sys.executable} share.py"
+        for options, script in (("", f"{share} && echo 1 | {PRODUCE} && echo confirmed 1"), ("--feed orders", share)):
+            with self.subTest(options):
+                self.assertIn("uses a share group", self.unjudged(f"--only baseline {options}", script))
+
+    def test_a_password_in_the_last_words_stays_in_the_private_log(self):
+        (self.folder / "fails.sh").write_text("echo cannot log in with sasl.password=sesame >&2; exit 3")
+        text = self.verify("--only baseline --junit j.xml", "sh fails.sh", status=2)
+        for shared in (text, (self.folder / "j.xml").read_text(), (self.folder / "verify-out/report.html").read_text()):
+            self.assertIn("cannot log in with sasl.password=[hidden]", shared)
+            self.assertNotIn("sesame", shared)
+        self.assertEqual((self.folder / "verify-out/baseline.err").stat().st_mode & 0o077, 0)
 
     def test_a_commit_never_wins_the_race_with_the_kill(self):
         options = "--only app-killed-before-commit --feed orders --expect exactly-once"

@@ -49,6 +49,7 @@ void HostBridge::enterSandbox(std::unique_ptr<api::Host> sandbox) {
   sandbox_ = std::move(sandbox);
   ++host_switches_;
   listenTo(*sandbox_);
+  sandbox_->tell(&api::Forecasts::set_beats, beats_);
   if (first) emit sandboxEntered();
 }
 
@@ -98,6 +99,12 @@ std::string HostBridge::bootstrap() const {
 }
 
 QString HostBridge::toolLines(const std::vector<Command>& line) const { return QString::fromStdString(scenario::tool_lines(host(), line, bootstrap())); }
+
+void HostBridge::setBeats(bool on) {
+  beats_ = on;
+  own_host_.tell(&api::Forecasts::set_beats, on);
+  if (sandbox_) sandbox_->tell(&api::Forecasts::set_beats, on);
+}
 
 void HostBridge::hideFuture(bool hidden) {
   if (std::exchange(future_hidden_, hidden) == hidden) return;

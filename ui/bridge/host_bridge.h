@@ -87,6 +87,8 @@ class HostBridge : public QObject {
 
   /// Takes news of the core at most so often.
   void setFrameMs(int ms) { frame_ms_ = ms; }
+  /// Forecasts::set_beats, for the user's host and for every sandbox.
+  void setBeats(bool on);
   /// Pictures say nothing of what comes: somebody is to find it out first.
   void hideFuture(bool hidden);
   /// From the next snapshot on, the forecast ends at this time. kNever lifts the limit.
@@ -147,6 +149,7 @@ class HostBridge : public QObject {
   bool resume_own_ = false;
   std::shared_ptr<const api::Snapshot> latest_, current_;  // as the host gave it, and as it is shown
   bool future_hidden_ = false;
+  bool beats_ = false;
   Time future_limit_ = kNever;
   QTimer frame_;
   QElapsedTimer since_;

@@ -30,6 +30,7 @@ bool ScenarioRunner::start(const QString& path, QString* error) {
   else stood_ = bridge_.current()->paused;
   if (const Text rules = bridge_.current()->source ? Text() : api::fall_back_to_older_rules(read.value()); !rules.empty()) emit warned(coreSaid(rules));
   name_ = name;
+  refusal_.clear();
   lines_ = std::move(read.value().commands);
   at_ = 0;
   next();
@@ -54,6 +55,7 @@ void ScenarioRunner::end(const QString& sentence, bool ok) {
 
 void ScenarioRunner::next() {
   if (!running()) {
+    if (!refusal_.isEmpty()) return end(refusal_, false);
     const int count = static_cast<int>(lines_.size());
     return end(tr("%1: %n command(s) completed.", nullptr, count).arg(name_), true);
   }
@@ -67,7 +69,14 @@ void ScenarioRunner::next() {
     emit answered(static_cast<int>(done.line), result);
     if (run != run_) return;
     // A refusal that the file expects is one of its answers.
-    if (!result.ok && !done.expected) return end(QStringLiteral("%1:%2: %3").arg(name_, QString::number(done.line), coreSaid(result.error)), false);
+    if (!result.ok && !done.expected) {
+      const QString sentence = QStringLiteral("%1:%2: %3").arg(name_, QString::number(done.line), coreSaid(result.error));
+      // A refused shell line's error is its output. A line that was cancelled, as by a rewind, has a message instead.
+      const bool is_shell_line = !done.commands.empty() && holds_alternative<cmd::Terminal>(done.commands.front());
+      if (!is_shell_line || !result.error.id().empty() || bridge_.current()->source) return end(sentence, false);
+      if (refusal_.isEmpty()) refusal_ = sentence;
+      emit warned(sentence);
+    }
     ++at_;
     next();
   });

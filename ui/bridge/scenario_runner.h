@@ -23,7 +23,7 @@ class ScenarioRunner : public QObject {
 
  signals:
   void ran(const QString& line, quint64 id);
-  /// The file does not fit today's rules.
+  /// The file does not fit today's rules, or the run goes on after a refused line.
   void warned(const QString& sentence);
   /// The answer to the command in that line of the file.
   void answered(int line, const hw::api::CommandResult& result);
@@ -36,6 +36,8 @@ class ScenarioRunner : public QObject {
 
   HostBridge& bridge_;
   QString name_;
+  /// The sentence about the first line that was refused without ending the run.
+  QString refusal_;
   std::vector<api::LessonCommand> lines_;
   std::size_t at_ = 0;
   bool stood_ = false;  // before the run

@@ -36,6 +36,7 @@ CaptionStrip::CaptionStrip(QWidget* outlook, QWidget* parent)
     : QWidget(parent),
       headline_(roleLabel({}, "headline", this)),
       explanation_(new QLabel(this)),
+      damage_(new DamageLine(this)),
       outlook_(outlook),
       lower_(new QHBoxLayout) {
   setProperty("role", "caption");
@@ -61,10 +62,14 @@ CaptionStrip::CaptionStrip(QWidget* outlook, QWidget* parent)
   }
   setRole(button(Button::proceed), "primary");
   setRole(button(Button::balance), "primary");
+  setRole(button(Button::next_step), "primary");
   auto* rows = new QVBoxLayout(this);
   rows->setContentsMargins(scaled(16), scaled(3), scaled(10), scaled(3));
   rows->setSpacing(0);
-  rows->addWidget(headline_);
+  auto* upper = new QHBoxLayout;
+  upper->addWidget(headline_, 1);
+  upper->addWidget(damage_);
+  rows->addLayout(upper);
   rows->addLayout(lower_, 1);
 
   inEveryLanguage(this, [this] {
@@ -80,6 +85,12 @@ CaptionStrip::CaptionStrip(QWidget* outlook, QWidget* parent)
     button(Button::throttle)->setText(tr("Throttle"));
     button(Button::cancel_operation)->setText(tr("Cancel"));
     button(Button::why)->setText(tr("Why?"));
+    button(Button::forecast)->setText(tr("Show the forecast"));
+    button(Button::previous_step)->setText(tr("Back"));
+    button(Button::previous_step)->setToolTip(tr("Previous step (Left)"));
+    button(Button::next_step)->setText(tr("Next"));
+    button(Button::next_step)->setToolTip(tr("Next step (Right). Space plays the rest."));
+    button(Button::stop_following)->setText(tr("Close"));
     button(Button::replay)->setText(tr("Replay"));
     button(Button::back)->setText(tr("Back to my cluster"));
     button(Button::exit_presentation)->setText(tr("Exit presentation"));
@@ -96,6 +107,7 @@ void CaptionStrip::nameOtherSetting(const QString& label) const {
 }
 
 void CaptionStrip::restyle() {
+  damage_->restyle();
   explanation_->ensurePolished();
   setFixedHeight(std::max(scaled(kStripHeight), kStripHeight * QFontInfo(explanation_->font()).pixelSize() / 13));
   fitTexts();
@@ -116,7 +128,12 @@ void CaptionStrip::present(const CaptionText& text, bool with_outlook, const std
   const auto has_any = [&buttons](Button first, Button last) { return buttons.lower_bound(first) != buttons.upper_bound(last); };
   for (const Button kept : {Button::skip, Button::why}) {
     QSizePolicy policy = button(kept)->sizePolicy();
-    policy.setRetainSizeWhenHidden(has_any(Button::balance, kept));
+    policy.setRetainSizeWhenHidden(has_any(Button::balance, kept) && !buttons.contains(Button::stop_following));
+    button(kept)->setSizePolicy(policy);
+  }
+  for (const Button kept : {Button::previous_step, Button::next_step}) {
+    QSizePolicy policy = button(kept)->sizePolicy();
+    policy.setRetainSizeWhenHidden(buttons.contains(Button::stop_following));
     button(kept)->setSizePolicy(policy);
   }
   placeContinue(buttons.contains(Button::back));

@@ -5,6 +5,7 @@
 #include <array>
 #include <set>
 
+#include "ui/caption/damage_line.h"
 #include "ui/caption/narration.h"
 
 class QHBoxLayout;
@@ -26,6 +27,11 @@ class CaptionStrip : public QWidget {
     // These two keep their places while one of the four above is shown, which thus never appears where they were.
     skip,
     why,
+    forecast,
+    // These three keep their places while a record is followed.
+    previous_step,
+    next_step,
+    stop_following,
     replay,
     other_setting,
     back,
@@ -45,6 +51,7 @@ class CaptionStrip : public QWidget {
   const CaptionText& text() const { return text_; }
   QLabel* headline() const { return headline_; }
   QLabel* explanation() const { return explanation_; }
+  DamageLine* damage() const { return damage_; }
   QPushButton* button(Button which) const { return buttons_.at(static_cast<std::size_t>(which)); }
 
  protected:
@@ -57,9 +64,10 @@ class CaptionStrip : public QWidget {
   CaptionText text_;
   QLabel* headline_;
   QLabel* explanation_;
+  DamageLine* damage_;
   QWidget* outlook_;
   QHBoxLayout* lower_;
-  std::array<QPushButton*, 11> buttons_{};
+  std::array<QPushButton*, 15> buttons_{};
 };
 
 }  // namespace hw::ui

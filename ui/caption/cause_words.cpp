@@ -1,6 +1,7 @@
 #include "ui/caption/cause_words.h"
 
 #include <map>
+#include <set>
 
 #include "core/api/snapshot_lookup.h"
 #include "core/base/search.h"
@@ -53,6 +54,10 @@ bool killsConsumer(const Event& action) {
 /// An action that has run its course is described by how it ended.
 QString actionSentence(const Event& action, const explain::RecentEvents& recent, const api::Snapshot& snapshot) {
   if (killsConsumer(action)) return CaptionWords::tr("%1.").arg(actionTitle(action));
+  const api::ConsumerView* consumer =
+      action.title == "consumer.stopping"_msg ? api::consumer_in(snapshot, action.client.consumer) : nullptr;
+  if (consumer != nullptr && !consumer->real && !consumer->running)
+    return CaptionWords::tr("Consumer %1 stopped.").arg(text::qs(consumer->name));
   if (!explain::has_finished_sending(action, snapshot)) return titleSentence(explain::outcome_of(action, recent), snapshot);
   const api::ProducerView* producer = api::producer_in(snapshot, action.client.producer);
   const QString name = text::qs(action.args.front().english());
@@ -85,6 +90,28 @@ bool cutsBothDirections(const Event& event, const api::Snapshot& snapshot) {
     return each.cut && std::minmax(each.from, each.to) == std::minmax(link->from, link->to);
   };
   return link != nullptr && event.reason != EventReason::slowdown && count_if(snapshot.links, is_cut) == 2;
+}
+
+/// The broker at which several of the causes cut a link, if every cut among them has that end.
+BrokerId commonEndOfCuts(const std::vector<explain::NamedCause>& causes, const api::Snapshot& snapshot, int& links) {
+  std::set<std::pair<NodeId, NodeId>> cuts;
+  for (const explain::NamedCause& cause : causes)
+    if (cutsBothDirections(*cause.event, snapshot))
+      cuts.insert(std::minmax(cause.event->knows<fact::Link>()->from, cause.event->knows<fact::Link>()->to));
+  links = static_cast<int>(cuts.size());
+  if (links < 2) return kNoBroker;
+  for (const NodeId end : {cuts.begin()->first, cuts.begin()->second})
+    if (end.kind == NodeKind::broker &&
+        std::ranges::all_of(cuts, [end](const auto& cut) { return cut.first == end || cut.second == end; }))
+      return BrokerId{end.id};
+  return kNoBroker;
+}
+
+QString cutOffSentence(BrokerId broker, int links, const api::Snapshot& snapshot) {
+  // A broker has a link to each other broker, and one to the controller.
+  return (links >= std::ssize(snapshot.brokers) ? CaptionWords::tr("Broker %1 is cut off.")
+                                                : CaptionWords::tr("Broker %1 has %n cut link(s).", nullptr, links))
+      .arg(broker.v);
 }
 
 QString causeSentence(const explain::NamedCause& cause, const explain::RecentEvents& recent, const api::Snapshot& snapshot) {
@@ -137,12 +164,15 @@ QStringList causeSentences(const std::vector<explain::NamedCause>& causes, const
   const explain::Reassignments moves = explain::reassignments_of(chain, recent, snapshot);
   QStringList sentences;
   std::map<QString, std::vector<BrokerId>> brokers_of_pattern;
+  int links = 0;
+  const BrokerId cut_off = commonEndOfCuts(causes, snapshot, links);
   for (const explain::NamedCause& cause : causes) {
     if (is_among(moves.roots, cause.event)) continue;
     QString sentence = brokerPattern(*cause.event, snapshot);
     if (isPresentLag(cause) && count_if(causes, isPresentLag) > 1) sentence = CaptionWords::tr("%1 lag.");
     if (sentence.isEmpty()) {
-      sentence = causeSentence(cause, recent, snapshot);
+      sentence = cut_off != kNoBroker && cutsBothDirections(*cause.event, snapshot) ? cutOffSentence(cut_off, links, snapshot)
+                                                                                    : causeSentence(cause, recent, snapshot);
     } else {
       brokers_of_pattern[sentence].push_back(cause.event->broker);
     }
@@ -153,7 +183,9 @@ QStringList causeSentences(const std::vector<explain::NamedCause>& causes, const
     const auto found = brokers_of_pattern.find(sentence);
     if (found == brokers_of_pattern.end()) continue;
     explain::sort_unique(found->second);
-    sentence = coming::begun(sentence.arg(brokersInCaption(found->second)));
+    const int count = static_cast<int>(found->second.size());
+    sentence =
+        coming::begun(sentence.arg(count > 2 ? CaptionWords::tr("%n broker(s)", nullptr, count) : brokersInCaption(found->second)));
   }
   if (moves.complete > 0) sentences << CaptionWords::tr("%n partition(s) reassigned.", nullptr, moves.complete);
   if (moves.running > 0) sentences << CaptionWords::tr("Reassigning %n partition(s).", nullptr, moves.running);

@@ -7,6 +7,7 @@
 #include "core/api/source.h"
 #include "core/base/search.h"
 #include "ui/caption/cause_words.h"
+#include "ui/caption/move_words.h"
 #include "ui/shared/coming.h"
 #include "ui/shared/cost_words.h"
 #include "ui/shared/text.h"
@@ -17,6 +18,7 @@ namespace {
 
 using explain::Claim;
 using explain::ClaimKind;
+namespace facts = explain::claim;
 
 int partitionCount(const Claim& claim) { return static_cast<int>(claim.partitions.size()); }
 
@@ -26,6 +28,11 @@ bool needsReason(const api::Obstacle& obstacle) {
   return is_among(std::array{coordinator, offsets_topic, rebalance, no_topic, poison_record, open_transaction, high_watermark},
                   obstacle.reason) &&
          (obstacle.reason != high_watermark || obstacle.detail == high_watermark);
+}
+
+QString flappingSentence(const Claim& claim) {
+  if (claim.brokers.empty()) return CaptionWords::tr("ISRs flap: %n shrink(s).", nullptr, claim.as<facts::Flapping>().shrinks);
+  return CaptionWords::tr("ISRs flap around broker %1.").arg(claim.brokers.front().v);
 }
 
 QString racksInCaption(const std::vector<std::string>& racks) {
@@ -48,69 +55,98 @@ const Event* ClaimWords::eventOf(const Claim& claim) const {
   return recent_.latest([&claim](const Event& event) { return event.seq == claim.event; });
 }
 
-QStringList ClaimWords::ofStall(const Claim& claim) const {
+QStringList ClaimWords::ofSeveralStalls(const Claim& claim) const {
   const auto producers = count_if(claim.clients, [](ClientIndex client) { return client.producer.v >= 0; });
   const int clients = static_cast<int>(claim.clients.size());
+  const auto& stall = claim.as<facts::Stall>();
   QStringList forms;
-  if (clients == 2 && producers == 1) {
-    // A consumer has no producer index, so it sorts first.
-    forms << CaptionWords::tr("Producer %1 and consumer %2 are stalled.")
-                 .arg(nameOf(claim.clients.back()), nameOf(claim.clients.front()));
-  }
-  if (clients > 1) {
-    return forms << (producers == clients ? CaptionWords::tr("%n producer(s) stalled.", nullptr, clients)
-                     : producers == 0     ? CaptionWords::tr("%n consumer(s) stalled.", nullptr, clients)
-                                          : CaptionWords::tr("%n client(s) stalled.", nullptr, clients));
-  }
+  // A consumer has no producer index, so it sorts first.
+  const QString producer = nameOf(claim.clients.back());
+  const QString consumer = nameOf(claim.clients.front());
+  const bool is_pair = clients == 2 && producers == 1;
+  if (stall.share) forms << CaptionWords::tr("%n client(s) stalled on %1.", nullptr, clients).arg(CostWords::share(*stall.share));
+  const std::size_t whole = claim.clients.size() - stall.partial.size();
+  if (whole == 0) return forms << CaptionWords::tr("%n client(s) stalled, none completely.", nullptr, clients);
+  if (!stall.partial.empty()) return forms << CaptionWords::tr("%n client(s) stalled, %1 completely.", nullptr, clients).arg(whole);
+  if (is_pair) forms = {CaptionWords::tr("Producer %1 and consumer %2 are stalled.").arg(producer, consumer)};
+  return forms << (producers == clients ? CaptionWords::tr("%n producer(s) stalled.", nullptr, clients)
+                   : producers == 0     ? CaptionWords::tr("%n consumer(s) stalled.", nullptr, clients)
+                                        : CaptionWords::tr("%n client(s) stalled.", nullptr, clients));
+}
+
+QStringList ClaimWords::ofStall(const Claim& claim) const {
+  if (claim.clients.size() > 1) return ofSeveralStalls(claim);
+  const auto producers = count_if(claim.clients, [](ClientIndex client) { return client.producer.v >= 0; });
+  const auto& stall = claim.as<facts::Stall>();
+  QStringList forms;
   const QString name = nameOf(claim.clients.front());
-  if (needsReason(claim.obstacle)) {
+  if (needsReason(stall.obstacle) && !stall.partial.empty() && producers == 0) {
+    forms << CaptionWords::tr("Consumer %1 is stalled on %2: %3.")
+                 .arg(name, CostWords::share(*stall.share), CostWords::reason(stall.obstacle));
+  } else if (needsReason(stall.obstacle) && stall.partial.empty()) {
     forms << (producers > 0 ? CaptionWords::tr("Producer %1 is stalled: %2.") : CaptionWords::tr("Consumer %1 is stalled: %2."))
-                 .arg(name, CostWords::reason(claim.obstacle));
-  } else if (claim.total > 0) {
+                 .arg(name, CostWords::reason(stall.obstacle));
+  } else if (stall.waiting) {
+    forms << CaptionWords::tr("Producer %1 is stalled or delayed on %2.").arg(name, CostWords::share(*stall.waiting));
+  } else if (stall.share) {
     forms << (producers > 0 ? CaptionWords::tr("Producer %1 is stalled on %2.") : CaptionWords::tr("Consumer %1 is stalled on %2."))
-                 .arg(name, CostWords::share(claim));
+                 .arg(name, CostWords::share(*stall.share));
   }
+  if (!stall.partial.empty())
+    return forms << CaptionWords::tr("%1 stalled on %n partition(s).", nullptr, partitionCount(claim)).arg(name);
   return forms
          << (producers > 0 ? CaptionWords::tr("Producer %1 is stalled.") : CaptionWords::tr("Consumer %1 is stalled.")).arg(name);
+}
+
+QStringList ClaimWords::ofLatency(const Claim& claim) const {
+  const QString name = nameOf(claim.clients.front());
+  const QString duration = CostWords::latency(claim.as<facts::Latency>().duration);
+  // The console's `latency` begins at send(), so this measure has another name.
+  if (claim.kind == ClaimKind::late_reads)
+    return {CaptionWords::tr("Consumer %1 is up to %2 behind the leader.").arg(name, duration),
+            CaptionWords::tr("Reads trail the leader by %1.").arg(duration)};
+  QStringList forms{CaptionWords::tr("Producer %1 waits %2 for acks.").arg(name, duration),
+                    CaptionWords::tr("Writes wait %1.").arg(duration)};
+  if (claim.as<facts::Latency>().is_queued)
+    forms = {CaptionWords::tr("Producer %1 waits %2 for acks, as requests queue up.").arg(name, duration),
+             CaptionWords::tr("Requests queue up, so writes wait %1.").arg(duration), forms.back()};
+  return forms;
 }
 
 QStringList ClaimWords::ofClients(const Claim& claim, const Claim* before) const {
   const bool is_same_client = before != nullptr && before->clients.size() == 1 && before->clients == claim.clients;
   const QString name = nameOf(claim.clients.front());
-  const QString duration = CostWords::latency(claim.duration);
   switch (claim.kind) {
     case ClaimKind::stalled:
       return ofStall(claim);
-    case ClaimKind::failed:
-      if (claim.total > 0)
-        return {CaptionWords::tr("%n record(s) failed (%1 in total).", nullptr, text::plural(claim.count)).arg(claim.total)};
-      return {CaptionWords::tr("%n record(s) failed.", nullptr, text::plural(claim.count))};
+    case ClaimKind::failed: {
+      const auto& [records, in_run] = claim.as<facts::Records>();
+      if (in_run) return {CaptionWords::tr("%n record(s) failed (%1 in total).", nullptr, text::plural(records)).arg(*in_run)};
+      return {CaptionWords::tr("%n record(s) failed.", nullptr, text::plural(records))};
+    }
     case ClaimKind::old_leader:
       if (is_same_client) return {CaptionWords::tr("It still uses %1.").arg(brokersInCaption(claim.brokers))};
       return {CaptionWords::tr("Requests still go to %1.").arg(brokersInCaption(claim.brokers))};
     case ClaimKind::error:
       if (before != nullptr && is_among(before->clients, claim.clients.front()))
-        return {CaptionWords::tr("Writes get %1.").arg(text::qs(claim.names.front()))};
-      return {CaptionWords::tr("Producer %1 gets %2.").arg(name, text::qs(claim.names.front()))};
-    case ClaimKind::late_reads:
-      return {CaptionWords::tr("Consumer %1 reads records up to %2 late.").arg(name, duration),
-              CaptionWords::tr("Reads are up to %1 late.").arg(duration)};
+        return {CaptionWords::tr("Writes get %1.").arg(text::qs(claim.as<facts::Error>().name))};
+      return {CaptionWords::tr("Producer %1 gets %2.").arg(name, text::qs(claim.as<facts::Error>().name))};
     default:
-      return {CaptionWords::tr("Producer %1 waits %2 for acks.").arg(name, duration),
-              CaptionWords::tr("Writes wait %1.").arg(duration)};
+      return ofLatency(claim);
   }
 }
 
 QStringList ClaimWords::ofAftermath(const Claim& claim) const {
   if (claim.kind == ClaimKind::uninterrupted) return {CaptionWords::tr("Writes did not stop.")};
-  if (claim.kind == ClaimKind::totals) return CostWords::totals(claim.totals);
+  if (claim.kind == ClaimKind::totals) return CostWords::totals(claim.as<explain::DeliveryTotals>());
   const bool writes = claim.kind == ClaimKind::writes_resumed;
-  const QString duration = CostWords::seconds(claim.duration);
-  if (claim.total == 0)
+  const auto& stall = claim.as<facts::Stall>();
+  const QString duration = CostWords::seconds(stall.longest);
+  if (!stall.share)
     return {(writes ? CaptionWords::tr("Writes resumed after %1.") : CaptionWords::tr("Reads resumed after %1.")).arg(duration)};
   QString pattern = writes ? CaptionWords::tr("Writes stalled up to %2 on %1.") : CaptionWords::tr("Reads stalled up to %2 on %1.");
-  if (claim.counts_clients) pattern = CaptionWords::tr("%1 stalled for up to %2.");
-  return {pattern.arg(CostWords::share(claim), duration),
+  if (stall.share->of != facts::Share::Of::partitions) pattern = CaptionWords::tr("%1 stalled for up to %2.");
+  return {pattern.arg(CostWords::share(*stall.share), duration),
           (writes ? CaptionWords::tr("Writes resumed within %1.") : CaptionWords::tr("Reads resumed within %1.")).arg(duration)};
 }
 
@@ -126,7 +162,7 @@ QString ClaimWords::ofOutage(const Claim& claim) const {
     case ClaimKind::under_min_isr:
       return CaptionWords::tr("%n partition(s) under min ISR.", nullptr, partitions);
     case ClaimKind::unclean_check:
-      return CaptionWords::tr("The election awaits the controller's check.");
+      return CaptionWords::tr("Elections await the controller's check.");
     case ClaimKind::awaited_brokers:
       return CaptionWords::tr("Kafka waits for %1.").arg(brokersInCaption(claim.brokers));
     case ClaimKind::none_eligible:
@@ -138,19 +174,24 @@ QString ClaimWords::ofOutage(const Claim& claim) const {
 
 QString ClaimWords::ofChange(const Claim& claim) const {
   const int partitions = partitionCount(claim);
-  const int count = text::plural(claim.count);
   const QString brokers = brokersInCaption(claim.brokers);
   const bool is_one = claim.brokers.size() == 1;
   switch (claim.kind) {
-    case ClaimKind::lost:
-      if (claim.total > 0) return CaptionWords::tr("%n record(s) lost (%1 in total).", nullptr, count).arg(claim.total);
-      return CaptionWords::tr("%n record(s) lost.", nullptr, count);
+    case ClaimKind::lost: {
+      const auto& [records, in_run] = claim.as<facts::Records>();
+      if (in_run) return CaptionWords::tr("%n record(s) lost (%1 in total).", nullptr, text::plural(records)).arg(*in_run);
+      return CaptionWords::tr("%n record(s) lost.", nullptr, text::plural(records));
+    }
     case ClaimKind::lost_without_acks_all:
       return CaptionWords::tr("The lost writes did not use acks=all.");
-    case ClaimKind::truncated:
+    case ClaimKind::truncated: {
+      const int count = text::plural(claim.as<facts::Truncation>().most_records);
       return coming::begun((is_one ? CaptionWords::tr("%1 truncated %n record(s).", nullptr, count)
                                    : CaptionWords::tr("%1 truncated up to %n record(s) each.", nullptr, count))
                                .arg(brokers));
+    }
+    case ClaimKind::flapping:
+      return flappingSentence(claim);
     case ClaimKind::last_known_leader:
       return CaptionWords::tr("With no ISR or ELR, the last known leader is elected.");
     case ClaimKind::unclean_elections:
@@ -158,13 +199,16 @@ QString ClaimWords::ofChange(const Claim& claim) const {
     case ClaimKind::new_leaders:
       return CaptionWords::tr("%n new leader(s).", nullptr, partitions);
     case ClaimKind::left_isr:
-      if (!is_one) return CaptionWords::tr("%n replica(s) left the ISR.", nullptr, count);
+      if (!is_one) return CaptionWords::tr("%n replica(s) left the ISR.", nullptr, text::plural(claim.as<facts::Replicas>().count));
       return coming::begun(CaptionWords::tr("%1 left %n ISR(s).", nullptr, partitions).arg(brokers));
     case ClaimKind::joined_isr:
-      if (!is_one) return CaptionWords::tr("%n replica(s) joined the ISR.", nullptr, count);
+      if (!is_one)
+        return CaptionWords::tr("%n replica(s) joined the ISR.", nullptr, text::plural(claim.as<facts::Replicas>().count));
       return coming::begun(CaptionWords::tr("%1 joined %n ISR(s).", nullptr, partitions).arg(brokers));
     case ClaimKind::rebalance_storm:
-      return CaptionWords::tr("Rebalance storm: %n rebalance(s).", nullptr, count);
+      return CaptionWords::tr("Rebalance storm: %n rebalance(s).", nullptr, claim.as<facts::Rebalances>().count);
+    case ClaimKind::moved_partitions:
+      return movesSentence(claim.as<facts::Moves>(), snapshot_);
     case ClaimKind::incident:
     case ClaimKind::new_controller:
     case ClaimKind::log_cleanup:
@@ -180,21 +224,27 @@ QString ClaimWords::ofState(const Claim& claim) const {
   const bool is_one = claim.brokers.size() == 1;
   switch (claim.kind) {
     case ClaimKind::unowned:
-      return CaptionWords::tr("No consumer is reading %1.").arg(CostWords::share(claim));
+      return CaptionWords::tr("No consumer is reading %1.").arg(CostWords::share(claim.as<facts::Share>()));
     case ClaimKind::growing_lag:
-      return CaptionWords::tr("The lag of group %1 is growing.").arg(text::qs(claim.names.front()));
+      return CaptionWords::tr("The lag of group %1 is growing.").arg(text::qs(claim.as<facts::Group>().id));
+    case ClaimKind::moved_keys:
+      return claim.as<facts::Keys>().have_moved
+                 ? CaptionWords::tr("Keys can now hash to other partitions, which can break their order.")
+                 : CaptionWords::tr("Keys can move at the producer's next metadata refresh.");
     case ClaimKind::commits_wait:
       return CaptionWords::tr("Commits wait for %1.").arg(brokers);
     case ClaimKind::sole_copies:
       if (!is_one)
-        return CaptionWords::tr("%n acknowledged record(s) exist on one broker only.", nullptr, text::plural(claim.count));
-      return CaptionWords::tr("%n acknowledged record(s) exist only on broker %1.", nullptr, text::plural(claim.count))
+        return CaptionWords::tr("%n acknowledged record(s) exist on one broker only.", nullptr,
+                                text::plural(claim.as<facts::Records>().records));
+      return CaptionWords::tr("%n acknowledged record(s) exist only on broker %1.", nullptr,
+                              text::plural(claim.as<facts::Records>().records))
           .arg(claim.brokers.front().v);
     case ClaimKind::stale_leaders:
       return coming::begun(
           (is_one ? CaptionWords::tr("%1 still acts as a leader.") : CaptionWords::tr("%1 still act as leaders.")).arg(brokers));
     case ClaimKind::quorum_side:
-      return racksInCaption(claim.names);
+      return racksInCaption(claim.as<facts::Racks>().names);
     case ClaimKind::registration:
       return CaptionWords::tr("The old session of %1 must end first.").arg(brokers);
     case ClaimKind::reassignment_waits:
@@ -202,8 +252,8 @@ QString ClaimWords::ofState(const Claim& claim) const {
     case ClaimKind::caught_up_despite_lag:
       return CaptionWords::tr("The ISR keeps %1 where no record is missing.").arg(brokers);
     case ClaimKind::preferred_check:
-      return claim.count > 0 ? CaptionWords::tr("Preferred leaders await the controller's check.")
-                             : CaptionWords::tr("Leaders do not move back by themselves.");
+      return claim.as<facts::PreferredElection>().awaits_check ? CaptionWords::tr("Preferred leaders await the controller's check.")
+                                                               : CaptionWords::tr("Leaders do not move back by themselves.");
     case ClaimKind::under_replicated:
       return CaptionWords::tr("%n partition(s) under-replicated.", nullptr, partitions);
     case ClaimKind::unknown_state:
@@ -216,27 +266,26 @@ QString ClaimWords::ofState(const Claim& claim) const {
 }
 
 QString ClaimWords::ofOperation(const Claim& claim) const {
+  if (claim.kind != ClaimKind::rolling_restart && claim.kind != ClaimKind::balancing) return {};
+  const auto& [done, total] = claim.as<facts::Progress>();
   if (claim.kind == ClaimKind::balancing)
-    return CaptionWords::tr("Balancing: %1 of %n partition(s) done.", nullptr, text::plural(claim.total)).arg(claim.count);
-  if (claim.kind != ClaimKind::rolling_restart) return {};
+    return CaptionWords::tr("Balancing: %1 of %n partition(s) done.", nullptr, text::plural(total)).arg(done);
   if (claim.brokers.empty()) return CaptionWords::tr("The rolling restart waits for full ISRs before it begins.");
-  return CaptionWords::tr("Rolling restart: broker %1 (%2 of %3).")
-      .arg(claim.brokers.front().v)
-      .arg(claim.count + 1)
-      .arg(claim.total);
+  return CaptionWords::tr("Rolling restart: broker %1 (%2 of %3).").arg(claim.brokers.front().v).arg(done + 1).arg(total);
 }
 
 QString ClaimWords::inSync(const Claim& claim) const {
+  const auto& [partitions, has_internal_trouble] = claim.as<facts::InSync>();
   // A cluster can have topics and replicas that its logs do not mention.
   if (api::has(snapshot_, api::Capability::incident)) {
-    return claim.total == 0 ? CaptionWords::tr("No topics are known at this time.")
-                            : CaptionWords::tr("Every known replica is in the ISR.");
+    return partitions == 0 ? CaptionWords::tr("No topics are known at this time.")
+                           : CaptionWords::tr("Every known replica is in the ISR.");
   }
-  if (claim.total == 0) return CaptionWords::tr("There are no topics.");
+  if (partitions == 0) return CaptionWords::tr("There are no topics.");
   // Of a real cluster, only the ISR is known.
   if (!api::has(snapshot_, api::Capability::internals)) return CaptionWords::tr("Every replica is in the ISR.");
-  return claim.count > 0 ? CaptionWords::tr("All replicas of your topics are in sync.")
-                         : CaptionWords::tr("All replicas are in sync.");
+  return has_internal_trouble ? CaptionWords::tr("All replicas of your topics are in sync.")
+                              : CaptionWords::tr("All replicas are in sync.");
 }
 
 QStringList ClaimWords::forms(const Claim& claim, const Claim* before) const {
@@ -270,6 +319,8 @@ QString ClaimWords::detail(const Claim& claim) const {
     case ClaimKind::under_min_isr:
       return CaptionWords::tr("acks=all would be rejected.");
     case ClaimKind::growing_lag:
+      if (const QString slow = nameOf(claim.as<facts::Group>().slow_member); !slow.isEmpty())
+        return CaptionWords::tr("Records arrive faster than %1 processes them.").arg(slow);
       return CaptionWords::tr("Records arrive faster than its consumers process them.");
     case ClaimKind::rebalance_storm:
       return titleSentence(*eventOf(claim), snapshot_);
@@ -327,6 +378,10 @@ QString countdownWords(explain::Countdown::Until until, Duration left) {
       return CaptionWords::tr("Disk full in %1").arg(time);
     case loss:
       return CaptionWords::tr("Record loss in %1").arg(time);
+    case metadata_refresh:
+      return CaptionWords::tr("Metadata refresh in %1").arg(time);
+    case load_test:
+      return CaptionWords::tr("Load test: %1 left").arg(time);
     case failure:
       return CaptionWords::tr("Records fail in %1").arg(time);
   }

@@ -28,6 +28,8 @@ class ClaimWords {
  private:
   QStringList ofClients(const explain::Claim& claim, const explain::Claim* before) const;
   QStringList ofStall(const explain::Claim& claim) const;
+  QStringList ofSeveralStalls(const explain::Claim& claim) const;
+  QStringList ofLatency(const explain::Claim& claim) const;
   QStringList ofAftermath(const explain::Claim& claim) const;
   QString ofOutage(const explain::Claim& claim) const;
   QString ofChange(const explain::Claim& claim) const;

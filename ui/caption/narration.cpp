@@ -29,7 +29,7 @@ QStringList lineForms(const explain::Situation& situation, const ClaimWords& wor
   QStringList first = words.forms(situation.line.front());
   if (situation.line.size() == 1) return first;
   if (situation.line.back().kind == explain::ClaimKind::error && situation.line.back().clients == situation.line.front().clients) {
-    const QString error = QString::fromStdString(situation.line.back().names.front());
+    const QString error = QString::fromStdString(situation.line.back().as<explain::claim::Error>().name);
     const auto with_error = [&error](const QString& form) { return CaptionWords::tr("%1: %2.").arg(form.chopped(1), error); };
     return {with_error(first.front()), with_error(first.back()), first.back()};
   }
@@ -50,12 +50,7 @@ QStringList headlineForms(const explain::Situation& situation, const ClaimWords&
   QStringList forms{inOneLine(
       causes + QStringList{has_subject ? words.headline(*situation.headline, situation.causes.front().event->broker) : claim})};
   if (!keeps_claim) forms << inOneLine(causes);
-  if (causes.size() > 1) {
-    const QString newest =
-        CaptionWords::tr("%1 (1 of %n cause(s)).", nullptr, static_cast<int>(causes.size())).arg(causes.back().chopped(1));
-    forms << inOneLine({newest, claim});
-    if (!keeps_claim) forms << newest;
-  }
+  // Some of the causes would claim more than they did, so the last form has none.
   return forms << claim;
 }
 
@@ -111,10 +106,10 @@ CaptionText narrate(const api::Caption& caption, const api::Snapshot& snapshot) 
   if (caption.step > 0) headline = CaptionWords::tr("Step %1 of %2: %3").arg(caption.step).arg(caption.steps).arg(what);
   const api::Coming::Phrase& because = caption.what.because;
   QStringList line;
-  if (caption.step > 0) line << CaptionWords::tr("Slow motion. Long waits are skipped.");
+
   if (!because.text.empty()) line << CaptionWords::tr("Cause: %1.").arg(coreFilled(because.text, because.args));
-  // These captions have no countdown.
-  if (wordCount(headline) + wordCount(line.value(0)) > kCaptionWordsMax) line.clear();
+  // These captions have no countdown. A wait must name its cause.
+  if (!caption.until && wordCount(headline) + wordCount(line.value(0)) > kCaptionWordsMax) line.clear();
   return {{headline}, line, caption.what.tone >= EventTone::trouble ? CaptionText::Mood::alarm : CaptionText::Mood::notice};
 }
 

@@ -106,10 +106,10 @@ RerunFigure ComparisonWords::lostRecords(const explain::RerunRow& row) {
 }
 
 QStringList ComparisonWords::stallLabels(const api::StallPeriod& stall) {
-  const explain::Claim claim = explain::claim_of(stall);
-  if (claim.total == 0) return {tr("Writes stalled"), tr("Stalled")};
-  if (claim.counts_clients) return {tr("Partly stalled")};
-  return {tr("%n partition(s) stalled", nullptr, canvas::pluralOf(claim.count)), tr("Partly stalled")};
+  const std::optional<explain::claim::Share> share = explain::extent_of(stall).share;
+  if (!share) return {tr("Writes stalled"), tr("Stalled")};
+  if (share->of != explain::claim::Share::Of::partitions) return {tr("Partly stalled")};
+  return {tr("%n partition(s) stalled", nullptr, canvas::pluralOf(share->part)), tr("Partly stalled")};
 }
 
 QString ComparisonWords::gainWithLoss(const explain::Trade& trade) {

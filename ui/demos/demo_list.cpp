@@ -36,22 +36,29 @@ class DemoList {
                 tr("Try %1").arg(QLatin1String("replica.lag.time.max.ms=10000"))};
       case Demo::acks:
         return {"demo.acks",
-                QStringLiteral("acks 0 / 1 / all"),
+                QStringLiteral("acks 1 / all"),
                 QStringLiteral("acks"),
-                tr("Demo: what each acks value gains, and what it loses"),
-                tr("Try followers that lag"),
-                tr("Try followers that keep up")};
+                tr("Demo: acks=1 loses acknowledged records"),
+                tr("Try %1").arg(QLatin1String("acks=1")),
+                tr("Try %1").arg(QLatin1String("acks=all"))};
       case Demo::min_isr:
         return {"demo.min_isr",
                 tr("Min ISR"),
                 tr("Min ISR"),
-                tr("Demo: acks=all is rejected while acks=1 is accepted"),
+                tr("Demo: rejected writes cannot be lost"),
                 tr("Try %1").arg(QLatin1String("min.insync.replicas=2")),
                 tr("Try %1").arg(QLatin1String("min.insync.replicas=1"))};
       case Demo::unclean_election:
         return {
             "demo.unclean_election",       tr("Unclean election"),        tr("Unclean"), tr("Demo: stay offline, or lose records"),
             tr("Try an unclean election"), tr("Try waiting for broker 0")};
+      case Demo::rebalance:
+        return {"demo.rebalance",
+                tr("Rebalance"),
+                tr("Rebalance"),
+                tr("Demo: a consumer dies, and the others take its partitions"),
+                tr("Try a kill (SIGKILL)"),
+                tr("Try a clean stop")};
     }
     return {};
   }
@@ -70,9 +77,10 @@ QString demoVariantLabel(Demo demo, bool variant) {
 QString demoPath(Demo demo, bool variant) {
   constexpr std::array<std::array<const char*, 2>, kDemos.size()> kFiles{{{"leader-failover", "leader-failover-controlled"},
                                                                           {"follower-lag", "follower-lag-short-limit"},
-                                                                          {"acks", "acks-followers-keep-up"},
+                                                                          {"acks", "acks-all"},
                                                                           {"min-isr", "min-isr-1"},
-                                                                          {"unclean-election", "unclean-election-wait"}}};
+                                                                          {"unclean-election", "unclean-election-wait"},
+                                                                          {"rebalance", "rebalance-clean-stop"}}};
   return QStringLiteral(":/demos/%1.hw").arg(QLatin1String(kFiles.at(static_cast<std::size_t>(demo)).at(variant ? 1 : 0)));
 }
 

@@ -1,4 +1,4 @@
-// The five demos and the three failure scenarios: their names and their lesson files. GUI thread.
+// The six demos and the three failure scenarios: their names and their lesson files. GUI thread.
 #pragma once
 
 #include <QString>
@@ -7,8 +7,9 @@
 
 namespace hw::ui {
 
-enum class Demo : std::uint8_t { leader_failover, follower_lag, acks, min_isr, unclean_election };
-inline constexpr std::array kDemos{Demo::leader_failover, Demo::follower_lag, Demo::acks, Demo::min_isr, Demo::unclean_election};
+enum class Demo : std::uint8_t { leader_failover, follower_lag, acks, min_isr, unclean_election, rebalance };
+inline constexpr std::array kDemos{Demo::leader_failover, Demo::follower_lag,     Demo::acks,
+                                   Demo::min_isr,         Demo::unclean_election, Demo::rebalance};
 
 /// The action id, such as "demo.min_isr".
 const char* demoId(Demo demo);

@@ -34,6 +34,7 @@ void Demos::start(Demo demo, bool variant) {
   api::LessonFile lesson;
   if (QString error; !LessonLibrary::read(demoPath(demo, variant), &lesson, &error)) return emit failed(error);
   stop();
+  if (demo != demo_ || !bridge_.inSandbox()) runs_ = {};
   demo_ = demo;
   variant_ = variant;
   is_demo_ = true;
@@ -62,6 +63,7 @@ void Demos::start(const FailureScenario& scenario, TopicPartition partition) {
 void Demos::open(api::LessonFile lesson) {
   records_ = {};
   halted_step_ = -1;
+  went_back_ = false;
   at_start_.reset();
   player_.open(std::move(lesson));
   emit changed();
@@ -76,10 +78,46 @@ void Demos::stop(bool cluster_is_replaced) {
 Demos::State Demos::state() const {
   if (result_) return State::finished;
   if (player_.lesson() == nullptr) return bridge_.inSandbox() ? State::taken_over : State::off;
-  return player_.pause() != nullptr ? State::paused : State::playing;
+  return player_.pause() != nullptr || player_.restsAtStep() ? State::paused : State::playing;
 }
 
 bool Demos::proceed() { return player_.forward(); }
+
+bool Demos::goOn() {
+  if (!is_demo_ || !result_) return proceed();
+  if (!runs_.at(variant_ ? 0 : 1))
+    tryOtherSetting();
+  else if (demo_ != kDemos.back())
+    start(kDemos.at(static_cast<std::size_t>(demo_) + 1));
+  return true;
+}
+
+bool Demos::goBack() {
+  if (!is_demo_ || !caption()) return false;
+  const bool was_over = result_.has_value();
+  const bool leaves_run = !was_over && player_.step() == 0;
+  if (leaves_run && !variant_ && demo_ == kDemos.front()) return true;
+  if (was_over) replay();
+  if (leaves_run) start(variant_ ? demo_ : kDemos.at(static_cast<std::size_t>(demo_) - 1));
+  if (player_.lesson() == nullptr) return true;
+  // The result needs the figures of the pause, so the way back to it leads through that step.
+  const std::vector<api::LessonStep>& steps = player_.lesson()->lesson.steps;
+  const auto pausing = std::ranges::find_if(steps, [](const api::LessonStep& step) { return !step.pauses.empty(); });
+  went_back_ = true;
+  player_.goTo(was_over || leaves_run ? static_cast<int>(pausing - steps.begin()) : player_.step() - 1);
+  return true;
+}
+
+std::vector<Demos::RunResult> Demos::results() const {
+  std::vector<RunResult> all;
+  if (!is_demo_ || !result_) return all;
+  for (const bool variant : {!variant_, variant_}) {
+    const std::optional<FinishedRun>& run = runs_.at(variant ? 1 : 0);
+    if (!run) return {};
+    all.push_back({plainWords(run->title), plainParagraphs(run->result, *run->end, run->pause.get()).front(), variant == variant_});
+  }
+  return all;
+}
 
 bool Demos::togglePause() {
   if (state() != State::playing) return proceed();
@@ -99,7 +137,9 @@ std::optional<CaptionText> Demos::caption() const {
   if (!result_ && player_.lesson() == nullptr) return std::nullopt;
   const api::LessonPause* pause = player_.pause();
   const api::LessonText& text = result_ ? *result_ : pause != nullptr ? pause->text : player_.current().text;
-  const QStringList paragraphs = plainParagraphs(text, *bridge_.current(), player_.atPause().get());
+  QStringList paragraphs = plainParagraphs(text, *bridge_.current(), player_.atPause().get());
+  // The result stands below the caption then, beside the other one.
+  if (paragraphs.size() > 1 && !results().empty()) paragraphs.removeFirst();
   QString explanation = joinedSentences(paragraphs.mid(1));
   if (is_demo_ && player_.step() == 0) explanation = joinedSentences({explanation, tr("Your cluster is kept.")});
   return CaptionText{{paragraphs.front()}, {explanation}, CaptionText::Mood::notice};
@@ -110,14 +150,15 @@ void Demos::followPlayer() {
   if (player_.over()) {
     result_ = player_.current().text;
     at_end_ = bridge_.current();
+    if (is_demo_) runs_.at(variant_ ? 1 : 0) = {player_.lesson()->lesson.title, *result_, at_end_, player_.atPause()};
     player_.close();
     if (!is_demo_ && was_running_) bridge_.setPaused(false);
-    if (is_demo_ && demo_ == Demo::acks) emit comparisonRequested();
   }
   emit changed();
 }
 
 bool Demos::isTakenOver(const api::Snapshot& shown) const {
+  if (went_back_ && !result_) return shown.time.acts > 0;
   if (!shown.time.live && !shown.time.seeking) return true;
   if (!is_demo_) return shown.time.branch != at_start_->time.branch || (result_ && shown.time.acts != at_end_->time.acts);
   const api::Snapshot* resting = result_ ? at_end_.get() : player_.pause() != nullptr ? player_.atPause().get() : nullptr;

@@ -44,6 +44,20 @@ class Demos : public QObject {
   bool proceed();
   /// Continues from the pause, or pauses and resumes a step. Returns false if nothing plays.
   bool togglePause();
+  /// For a presenter's clicker. After a result, it runs the other variant, and then the next demo. Returns false outside a demo.
+  bool goOn();
+  /// Repeats the previous step of a demo. Returns false outside a demo.
+  bool goBack();
+  /// A demo then waits for proceed() after each step.
+  void setWaitsAtSteps(bool on) { player_.setWaitsAtSteps(on); }
+
+  struct RunResult {
+    QString setting;
+    QString sentence;
+    bool is_shown = false;
+  };
+  /// The results of both variants, the earlier run first. It is empty unless the second of them is shown.
+  std::vector<RunResult> results() const;
 
   State state() const;
   /// The demo whose cluster is shown.
@@ -58,8 +72,6 @@ class Demos : public QObject {
 
  signals:
   void changed();
-  /// The demo has ended, and its last picture is Compare settings.
-  void comparisonRequested();
   void recordsRequested(hw::TopicPartition partition);
   /// A failure scenario has run this line.
   void ran(const QString& line, quint64 id);
@@ -83,6 +95,15 @@ class Demos : public QObject {
   /// The snapshot when the first command ran, and the one at the end. Null before that.
   std::shared_ptr<const api::Snapshot> at_start_, at_end_;
   std::optional<api::LessonText> result_;
+  /// It keeps values, so that it follows a change of the language.
+  struct FinishedRun {
+    api::LessonText title, result;
+    std::shared_ptr<const api::Snapshot> end, pause;
+  };
+  /// By variant.
+  std::array<std::optional<FinishedRun>, 2> runs_;
+  /// The demo plays its own history again.
+  bool went_back_ = false;
 };
 
 }  // namespace hw::ui

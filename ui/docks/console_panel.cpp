@@ -13,8 +13,10 @@
 #include "core/base/secret_lines.h"
 #include "core/console/lines/next_words.h"
 #include "ui/language/language.h"
+#include "ui/language/sentences.h"
 #include "ui/shared/text.h"
 #include "ui/widgets/builders.h"
+#include "ui/widgets/controls.h"
 
 namespace hw::ui {
 
@@ -195,6 +197,9 @@ ConsolePanel::ConsolePanel(HostBridge& bridge, QWidget* parent) : LivePanel(1000
   line->addWidget(prompt_);
   line->addWidget(edit_, 1);
   box->addWidget(view_, 1);
+  progress_ = roleLabel({}, "notice", this);
+  progress_->hide();
+  box->addWidget(progress_);
   box->addLayout(line);
   connect(edit_, &ConsoleEdit::entered, this, &ConsolePanel::runAll);
   connect(edit_, &ConsoleEdit::interrupted, this, [this] {
@@ -202,7 +207,10 @@ ConsolePanel::ConsolePanel(HostBridge& bridge, QWidget* parent) : LivePanel(1000
     edit_->setText({});
     if (!bridge_.current()->source) run(QStringLiteral("^C"));
   });
-  connect(&bridge, &HostBridge::snapshot, this, [this] { showToolOutput(*bridge_.current()); });
+  connect(&bridge, &HostBridge::snapshot, this, [this] {
+    showToolOutput(*bridge_.current());
+    showProgress();
+  });
   connect(edit_, &ConsoleEdit::noted, this, [this](const QString& sentence) {
     if (view_->document()->lastBlock().text() != sentence) note(sentence, Tone::notice);
   });
@@ -247,11 +255,22 @@ void ConsolePanel::runAll(QStringList lines) {
   const QStringList waiting = line.startsWith(QLatin1String("produce")) || bridge_.current()->source ? QStringList() : std::exchange(lines, {});
   const auto id = bridge_.submitLine(text::qs(clean_command(line.toStdString())), this, [this, waiting, interrupts = interrupts_](const api::CommandResult& result) {
     answer(result);
+    lines_waiting_ -= waiting.size();
     if (interrupts == interrupts_) runAll(waiting);
   });
+  lines_waiting_ += waiting.size();
   pending_.insert(id, cursor);
   emit ranLine();
   runAll(lines);
+}
+
+void ConsolePanel::showProgress() {
+  QStringList parts;
+  for (const api::ProducerView& producer : bridge_.current()->producers)
+    if (producer.load_test_records > 0 && parts.isEmpty())
+      parts << tr("Load test: %1 of %2 records sent.").arg(text::number(producer.ledger.sent), text::number(producer.load_test_records));
+  if (!parts.isEmpty() && lines_waiting_ > 0) parts << tr("%n pasted line(s) will run next.", nullptr, static_cast<int>(lines_waiting_));
+  showOrHide(progress_, joinedSentences(parts));
 }
 
 void ConsolePanel::releaseToolOutput(std::int64_t from, bool removes) {

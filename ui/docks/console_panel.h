@@ -87,6 +87,7 @@ class ConsolePanel : public LivePanel {
   /// Each line of a paste waits for the answer to the one before.
   void runAll(QStringList lines);
   void showToolOutput(const api::Snapshot& snapshot);
+  void showProgress();
   /// Removes the lines of the PrintedTexts from that number on, or makes them permanent.
   void releaseToolOutput(std::int64_t from, bool removes);
   QPlainTextEdit* view_;
@@ -95,6 +96,8 @@ class ConsolePanel : public LivePanel {
   HostBridge& bridge_;
   QHash<quint64, QTextCursor> pending_;
   QLabel* prompt_;
+  QLabel* progress_;
+  qsizetype lines_waiting_ = 0;  // Of a paste.
   int interrupts_ = 0;
   std::uint64_t cluster_ = 0;
   std::deque<std::shared_ptr<const api::PrintedText>> printed_;  // The newest that the view has.

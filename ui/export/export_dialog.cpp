@@ -282,7 +282,8 @@ QString ExportDialog::writePicture(const QString& path) const {
 QString ExportDialog::writeFromCopy(const QString& path) {
   const auto failure_of = [this](api::CommandId id) {
     const std::optional<api::CommandResult> result = resultOf(bridge_, id);
-    return !result ? FilmRecorder::tr("The simulation did not respond in time.") : result->ok ? QString() : coreSaid(result->error);
+    return !result ? FilmRecorder::tr("The simulation did not respond in time.")
+                   : coreSaid(result->ok ? result->warning : result->error);
   };
   if (bridge_.host().parts().incident_files != nullptr)
     return failure_of(bridge_.request(&api::IncidentFiles::save_incident_report, path.toStdString()));

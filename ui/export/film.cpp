@@ -18,6 +18,7 @@
 #include "ui/export/run_export.h"
 #include "ui/export/without_window.h"
 #include "ui/lessons/lesson_words.h"
+#include "ui/lessons/step_spotlight.h"
 
 namespace hw::ui {
 namespace {
@@ -69,10 +70,6 @@ FilmRecorder::FilmRecorder(HostBridge& bridge, const EventModel& events, FilmSce
       sink_(std::move(sink)),
       progress_(std::move(progress)),
       failure_(tr("The simulation did not respond in time.")) {
-  QObject::connect(&scene.canvas(), &ClusterCanvas::detailWanted, &context_, [this](std::vector<TopicPartition> partitions) {
-    bridge_.host().tell(&api::Records::set_detail, std::move(partitions));
-    wants_detail_ = true;
-  });
   QObject::connect(&scene.canvas(), &ClusterCanvas::recordsWanted, &context_, [this](const api::RecordsWanted& wanted) {
     bridge_.host().tell(&api::Records::look_at_records, wanted);
     wants_detail_ = true;
@@ -188,7 +185,10 @@ bool FilmRecorder::takeText(const api::LessonText& text, bool rests) {
   if (!awaitNewSnapshot() || !showSnapshot()) return false;
   if (rests) rested_on_ = &text;
   const api::Snapshot& shown = *shown_;
-  QStringList paragraphs = plainParagraphs(text, shown, at_pause_.get());
+  // The text of a pause stays while time goes on, and is true only with the numbers of its own moment.
+  const auto is_its_text = [&text](const api::LessonPause& pause) { return &pause.text == &text; };
+  const bool is_of_pause = step_ != nullptr && at_pause_ && any_of(step_->pauses, is_its_text);
+  QStringList paragraphs = plainParagraphs(text, is_of_pause ? *at_pause_ : shown, at_pause_.get());
   const QString headline = headline_.isEmpty() ? paragraphs.takeFirst() : headline_;
   return take({shown.now, headline, paragraphs.join(QLatin1Char('\n')), rests, question_});
 }
@@ -200,6 +200,7 @@ bool FilmRecorder::takeLessonFrame(const LessonPlayer& player) {
   if (std::exchange(step_, &step) != &step) {
     text_ = &step.text;
     question_.reset();
+    scene_.canvas().setSpotlight(spotlightOf(player));
     if (!lesson.automatic)
       headline_ = tr("%1: step %2 of %3")
                       .arg(plainWords(lesson.title), QString::number(player.step() + 1), QString::number(player.steps()));

@@ -146,7 +146,8 @@ Html Report::tiles() const {
   };
   tile(tr("acked but lost"), records.acked_then_lost, Tone::loss);
   // Nobody knows which records a real producer has given up.
-  if (records.failed > 0 || !s_->experience || !s_->experience->real_producer_seen) tile(tr("failed"), records.failed, Tone::trouble);
+  if (records.failed > 0 || !s_->experience || !s_->experience->real_producer_seen)
+    tile(tr("failed"), records.failed, Tone::trouble);
   tile(tr("acknowledged"), records.acked, Tone::text);
   tile(tr("sent"), records.sent, Tone::text);
   tile(tr("partitions"), all, Tone::text);

@@ -48,6 +48,16 @@ QString ActionWords::ofClient(const Command& command) {
     const auto& [key, value] = *set->settings.begin();
     return tr("Set %1 on producer %2.").arg(settingWords(key, value), text::qs(set->name));
   }
+  if (const auto* queue = get_if<cmd::ProducerQueue>(&command))
+    return tr("Click *Send one* on producer %1.").arg(text::qs(queue->name));
+  if (const auto* send = get_if<cmd::ProducerSend>(&command); send != nullptr && send->settings.empty())
+    return tr("Click *Send one* on producer %1.").arg(text::qs(send->name));
+  if (const auto* stop = get_if<cmd::ConsumerStop>(&command))
+    return (stop->kill ? tr("Kill consumer %1.") : tr("Stop consumer %1.")).arg(text::qs(stop->name));
+  if (const auto* set = get_if<cmd::ConsumerSet>(&command); set != nullptr && set->settings.size() == 1) {
+    const auto& [key, value] = *set->settings.begin();
+    return tr("Set %1 on consumer %2.").arg(settingWords(key, value), text::qs(set->name));
+  }
   const auto* consumer = get_if<cmd::ConsumerStart>(&command);
   return consumer != nullptr ? tr("Start consumer %1.").arg(text::qs(consumer->name)) : QString();
 }
@@ -62,6 +72,9 @@ QString ActionWords::ofCommand(const Command& command) {
     if (lag->lag == Duration{}) return tr("Remove the fetch delay of broker %1.").arg(lag->broker.v);
     return tr("Delay the fetches of broker %1 by %2.").arg(lag->broker.v).arg(canvas::durationText(lag->lag));
   }
+  if (holds_alternative<cmd::BrokerAdd>(command)) return tr("Add a broker.");
+  if (const auto* change = get_if<cmd::TopicReplication>(&command))
+    return tr("Set the replication factor of topic %1 to %2.").arg(text::qs(change->name), QString::number(change->replication));
   if (const auto* elect = get_if<cmd::Elect>(&command))
     return elect->kind == cmd::ElectionKind::preferred ? tr("Request a preferred election.") : tr("Request an unclean election.");
   return ofClient(command);

@@ -15,6 +15,7 @@ class GoalList : public QWidget {
 
  public:
   GoalList(LessonPlayer& player, QWidget* parent);
+  static QString conditionText(const api::GoalCondition& condition);
 
   QLabel* conditions() const { return conditions_; }
   QLabel* outcome() const { return outcome_; }
@@ -26,7 +27,6 @@ class GoalList : public QWidget {
 
  private:
   void refresh();
-  static QString conditionText(const api::GoalCondition& condition);
 
   LessonPlayer& player_;
   QLabel* conditions_;

@@ -16,6 +16,7 @@
 #include "ui/caption/narration.h"
 #include "ui/language/language.h"
 #include "ui/lessons/action_words.h"
+#include "ui/lessons/goal_button.h"
 #include "ui/lessons/lesson_words.h"
 #include "ui/lessons/question_form.h"
 #include "ui/shared/style.h"
@@ -85,6 +86,12 @@ LessonEditor::LessonEditor(HostBridge& bridge, LessonPlayer& player, QWidget* pa
   connect(question_, &QuestionForm::clicked, this, &LessonEditor::revealQuestion, Qt::QueuedConnection);
   connect(question_, &QuestionForm::edited, this, [this](const QObject* field) {
     if (const std::optional<Part> part = selected()) edit(field).set_question(part->step, question_->question());
+    showStepForms();
+    showStatus();
+  });
+  connect(goals_, &GoalButton::edited, this, [this] {
+    if (const std::optional<Part> part = selected()) edit().set_goals(part->step, goals_->goals());
+    showStepForms();
     showStatus();
   });
 }
@@ -105,6 +112,7 @@ void LessonEditor::build() {
   text_->setFixedHeight(scaled(100));
   view_ = new QComboBox(form_);
   question_ = new QuestionForm(form_);
+  goals_ = new GoalButton(form_);
   auto* pauses = new QHBoxLayout;
   pauses->addWidget(add_, 1);
   pauses->addWidget(remove_);
@@ -112,7 +120,7 @@ void LessonEditor::build() {
   fields->addWidget(title_);
   fields->addWidget(list_, 1);
   fields->addLayout(pauses);
-  for (QWidget* field : std::initializer_list<QWidget*>{text_, view_, question_}) fields->addWidget(field);
+  for (QWidget* field : std::initializer_list<QWidget*>{text_, view_, goals_, question_}) fields->addWidget(field);
   auto* area = makeScrollArea(this);
   area->setFocusPolicy(Qt::NoFocus);
   area->setWidget(form_);
@@ -321,9 +329,18 @@ void LessonEditor::showPart() {
   enable(remove_, part->pause || document_->draft().file().lesson.steps.size() > 1);
   listViews(step);
   question_->setQuestion(step.question);
-  question_->setVisible(!part->pause && step.goals.empty() && (step.question || !step.turn));
+  goals_->setGoals(step.goals, *bridge_.current());
+  showStepForms();
   emit recordsRequested(view_->currentData().value<TopicPartition>());
   if (const std::optional<Time> at = timeOf(*part)) bridge_.host().seek(*at);
+}
+
+void LessonEditor::showStepForms() {
+  const std::optional<Part> part = selected();
+  if (!part) return;
+  const api::LessonStep& step = stepOf(*part);
+  question_->setVisible(!part->pause && step.goals.empty() && (step.question || !step.turn));
+  goals_->setVisible(!part->pause && !step.question && !step.turn);
 }
 
 void LessonEditor::listViews(const api::LessonStep& step) {

@@ -18,6 +18,7 @@ class QPushButton;
 
 namespace hw::ui {
 
+class GoalButton;
 class QuestionForm;
 
 class LessonEditor : public QWidget {
@@ -76,6 +77,8 @@ class LessonEditor : public QWidget {
   QString rowText(const Part& part) const;
   void showTitle();
   void showPart();
+  /// A step has a question or goals, but not both.
+  void showStepForms();
   void listViews(const api::LessonStep& step);
   void chooseView();
   void revealQuestion();
@@ -108,6 +111,7 @@ class LessonEditor : public QWidget {
   QPlainTextEdit* text_ = nullptr;
   QComboBox* view_ = nullptr;
   QuestionForm* question_ = nullptr;
+  GoalButton* goals_ = nullptr;
   QLabel* status_ = nullptr;
   QPushButton *add_ = nullptr, *remove_ = nullptr, *play_ = nullptr, *close_ = nullptr;
   QPushButton *export_ = nullptr, *save_ = nullptr, *undo_ = nullptr, *redo_ = nullptr, *reload_ = nullptr;

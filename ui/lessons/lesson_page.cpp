@@ -10,6 +10,8 @@
 #include <QTimer>
 #include <utility>
 
+#include "core/explain/partition_flow.h"
+#include "ui/caption/narration.h"
 #include "ui/language/language.h"
 #include "ui/lessons/choice_button.h"
 #include "ui/lessons/goal_list.h"
@@ -114,6 +116,8 @@ void LessonPage::build() {
   take_->hide();
   pause_ = richLabel(inner, "turn");
   pause_->hide();
+  record_step_ = wrappingLabel({}, "turn", inner);
+  record_step_->hide();
   results_ = richLabel(inner);
   outputs_toggle_ = new QPushButton(inner);
   outputs_toggle_->setCheckable(true);
@@ -127,7 +131,7 @@ void LessonPage::build() {
   note_->hide();
   for (QWidget* widget : std::initializer_list<QWidget*>{title_, coming_, words_, goals_, question_, choices_box_})
     box->addWidget(widget);
-  for (QWidget* widget : std::initializer_list<QWidget*>{turn_, pause_, reveal_, take_, wait_bar_, wait_label_, results_})
+  for (QWidget* widget : std::initializer_list<QWidget*>{turn_, record_step_, pause_, reveal_, take_, wait_bar_, wait_label_, results_})
     box->addWidget(widget);
   box->addWidget(outputs_toggle_, 0, Qt::AlignLeft);
   box->addWidget(outputs_);
@@ -215,6 +219,7 @@ void LessonPage::retranslate() {
   reveal_->setAccessibleName(tr("Answer"));
   turn_->setAccessibleName(tr("Your turn"));
   pause_->setAccessibleName(tr("Key moment"));
+  record_step_->setAccessibleName(tr("Step of the record"));
   take_->setAccessibleName(tr("Takeaway"));
   results_->setAccessibleName(tr("Delivery results"));
   outputs_->setAccessibleName(tr("Command output"));
@@ -325,7 +330,7 @@ void LessonPage::sayWays() {
   explore_->setVisible(phase != Phase::exercise && !exploring);
 }
 
-/// Each text replaces the one before it. Only a question stays, with its choices.
+/// Each text replaces the one before it. A question stays with its choices, and with its setup until the answer is revealed.
 void LessonPage::refreshTexts() {
   using Phase = LessonPlayer::Phase;
   const Phase phase = player_.phase();
@@ -339,7 +344,7 @@ void LessonPage::refreshTexts() {
   }
   if (phase == Phase::asking || phase == Phase::turn || phase == Phase::exercise || player_.revealed()) last_pause_.reset();
   const bool asked = player_.current().question && phase != Phase::entering && phase != Phase::ready;
-  const bool is_replaced = (had_pause_ && phase != Phase::exercise) || (asked && phase != Phase::asking);
+  const bool is_replaced = asked ? player_.revealed() || last_pause_ : had_pause_ && phase != Phase::exercise;
   if (last_pause_ && player_.atPause())
     pause_->setText(withNumbers(richWords(*last_pause_), *player_.atPause(), player_.atPause().get()));
   // The choices stay under the pointer when the text above them goes.
@@ -470,6 +475,10 @@ void LessonPage::refreshWait() {
     refreshTexts();
   }
   sayWithNumbers();
+  const api::Caption* step = player_.running() && player_.pause() == nullptr ? explain::followed_record(*player_.shown()) : nullptr;
+  const CaptionText told = step != nullptr ? narrate(*step, *player_.shown()) : CaptionText{};
+  if (step != nullptr && record_step_->isHidden()) follow(record_step_);
+  showOrHide(record_step_, (told.headline + told.explanation).join(QLatin1Char('\n')));
   const Duration length = player_.waiting();
   wait_bar_->setVisible(length.us > 0);
   showOrHide(wait_label_, player_.exploring() ? tr("The lesson is paused. The cluster is running, and you control it.")

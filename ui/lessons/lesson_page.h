@@ -43,6 +43,8 @@ class LessonPage : public QWidget {
   QLabel* turn() const { return turn_; }
   QLabel* reveal() const { return reveal_; }
   QLabel* pauseText() const { return pause_; }
+  /// The step of a record that the lesson follows.
+  QLabel* recordStep() const { return record_step_; }
   QLabel* note() const { return note_; }
   QLabel* take() const { return take_; }
   QLabel* results() const { return results_; }
@@ -94,6 +96,7 @@ class LessonPage : public QWidget {
   QLabel *take_ = nullptr, *results_ = nullptr;  // at the end: the sentence to take home, and what became of records
   bool opened_outputs_ = false;  // An error has opened the tool output, and not the learner.
   QLabel* pause_ = nullptr;
+  QLabel* record_step_ = nullptr;
   QLabel* coming_ = nullptr;  // It marks a text whose commands have not run yet.
   QLabel* wait_label_ = nullptr;
   QProgressBar* wait_bar_ = nullptr;

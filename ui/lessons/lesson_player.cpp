@@ -410,7 +410,9 @@ void LessonPlayer::next() {
     if (exploring_) handOver();
     if (phase_ == Phase::turn) return beginTurn();
     if (phase_ == Phase::exercise) return beginExercise();
-    if (lesson_ && lesson_->lesson.automatic && phase_ == Phase::done && !exploring_ && forward()) return;
+    // A step that ends with a pause has had its click.
+    const bool waits = lesson_ && waits_at_steps_ && (current().pauses.empty() || current().pauses.back().after != current().end);
+    if (lesson_ && lesson_->lesson.automatic && phase_ == Phase::done && !exploring_ && !waits && forward()) return;
     emit changed();
     return;
   }

@@ -90,6 +90,10 @@ class LessonPlayer : public QObject {
   /// A key moment is explained in the caption strip, so a lesson that hides the strip must not pause at one.
   void setPausesAtKeyMoments(bool on) { pauses_at_key_moments_ = on; }
 
+  /// The steps of an `@auto` lesson then wait for forward().
+  void setWaitsAtSteps(bool on) { waits_at_steps_ = on; }
+  bool restsAtStep() const { return lesson_ && phase_ == Phase::done && !running() && !isLast(); }
+
   /// On real brokers: time passes as it does, and there is no way back in it.
   bool real() const { return !bridge_.inSandbox() && !api::has(*bridge_.current(), api::Capability::virtual_time); }
   std::shared_ptr<const api::Snapshot> shown() const { return bridge_.current(); }
@@ -225,6 +229,7 @@ class LessonPlayer : public QObject {
   double speed_before_ = 1;
   const api::LessonPause* pause_ = nullptr;
   bool pauses_at_key_moments_ = true;
+  bool waits_at_steps_ = false;
   bool follows_record_ = false;  // The latest action was `producer queue`, and the core shows that record's steps.
   bool scripted_ = false;  // The commands that run have pauses of their own, which replace the key moments.
   std::vector<LessonResult> results_;  // of clusters and moments that were left

@@ -292,7 +292,7 @@ void LessonsPanel::keepBefore() {
   QEventLoop waiting;
   bool is_answered = false;
   bridge_.saveSession(kept_.filePath(QStringLiteral("before.hwsession")), &waiting, [&](const api::CommandResult& result) {
-    if (!result.ok) not_kept_ = coreSaid(result.error);
+    not_kept_ = coreSaid(result.ok ? result.warning : result.error);
     is_answered = true;
     waiting.quit();
   });

@@ -10,11 +10,15 @@
 #include <utility>
 
 #include "core/api/source.h"
-#include "ui/canvas/layout/header_layout.h"
+#include "ui/canvas/layout/broker_buttons.h"
+#include "ui/canvas/layout/buttons.h"
+#include "ui/canvas/layout/lag_scale.h"
+#include "ui/canvas/layout/layout.h"
 #include "ui/canvas/paint/paint.h"
 #include "ui/language/language.h"
 #include "ui/shared/plain_text.h"
 #include "ui/shared/style.h"
+#include "ui/shared/words.h"
 
 namespace hw::ui {
 
@@ -44,7 +48,10 @@ class BrokerBar::Button : public QAbstractButton {
     QPainter painter(this);
     canvas::Control painted = control;
     painted.rect = rect();
-    canvas::paintBrokerButton(painter, bar_.fonts_, painted, underMouse() ? &painted : nullptr, isDown() ? &painted : nullptr);
+    const canvas::Touch touch = isDown() ? canvas::Touch::pressed : underMouse() ? canvas::Touch::hovered : canvas::Touch::none;
+    canvas::Picture picture(bar_.fonts_);
+    canvas::drawButton(picture, painted, canvas::brokerButtonWord(painted), isEnabled() ? touch : canvas::Touch::none);
+    canvas::paintPicture(painter, picture);
     if (hasFocus()) paintFocusFrame(painter, *this);
   }
 
@@ -68,7 +75,9 @@ class BrokerBar::Slider : public QSlider {
  protected:
   void paintEvent(QPaintEvent* /*event*/) override {
     QPainter painter(this);
-    canvas::paintLagSlider(painter, rect(), millis(value()), bar_.snapshot_->lag_time_max, underMouse() || isSliderDown(), true);
+    canvas::Picture picture(bar_.fonts_);
+    canvas::drawLagSlider(picture, rect(), millis(value()), bar_.snapshot_->lag_time_max, underMouse() || isSliderDown());
+    canvas::paintPicture(painter, picture);
     if (hasFocus()) paintFocusFrame(painter, *this);
   }
 

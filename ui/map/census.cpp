@@ -4,7 +4,7 @@
 #include <map>
 #include <unordered_map>
 
-#include "ui/canvas/paint/piece_cache.h"
+#include "ui/canvas/layout/header_layout.h"
 
 namespace hw::ui::map {
 namespace {
@@ -21,8 +21,9 @@ ByTrouble byTrouble(const api::Snapshot& s, bool internal) {
   return out;
 }
 
-void countBrokers(Census& out, const api::Snapshot& s, canvas::PieceLook& look) {
+void countBrokers(Census& out, const api::Snapshot& s) {
   std::map<std::string, Rack> racks;
+  const explain::Racks isolation = explain::racks_of(s);
   for (std::size_t i = 0; i < s.brokers.size(); ++i) {
     const api::BrokerView& b = *s.brokers[i];
     Rack& rack = racks[b.rack];
@@ -31,9 +32,11 @@ void countBrokers(Census& out, const api::Snapshot& s, canvas::PieceLook& look) 
     rack.leads += b.leads;
     rack.not_up += !canvas::brokerIsUp(b);
     ++out.brokers[static_cast<std::size_t>(brokerTrouble(b))];
-    look.add(static_cast<std::uint64_t>(b.state) << 8 | static_cast<std::uint64_t>(b.registration));
-    look.add(static_cast<std::uint64_t>(b.leads));
-    look.add(static_cast<std::uint64_t>(b.lag.us));
+    out.look.push_back(static_cast<std::uint64_t>(b.state) << 8 | static_cast<std::uint64_t>(b.registration));
+    out.grounds.push_back(canvas::groundOf(b, isolation));
+    out.look.push_back(static_cast<std::uint64_t>(out.grounds.back()));
+    out.look.push_back(static_cast<std::uint64_t>(b.leads));
+    out.look.push_back(static_cast<std::uint64_t>(b.lag.us));
     out.largest_id = std::max(out.largest_id, b.id.v);
     out.most_leads = std::max(out.most_leads, b.leads);
   }
@@ -55,16 +58,17 @@ BrokerTrouble brokerTrouble(const api::BrokerView& b) {
 }
 
 bool suits(const api::Snapshot& snapshot) {
+  // This many rows are about eight screens of the matrix.
+  constexpr std::size_t kRowsMax = 200;
   std::size_t partitions = 0;
   for (const auto& topic : snapshot.topics) partitions += topic->internal ? 0 : topic->partitions.size();
-  return snapshot.brokers.size() > (partitions > 24 ? 8 : 12);
+  return partitions > kRowsMax || snapshot.brokers.size() > (partitions > 24 ? 8 : 12);
 }
 
 Census census(const api::Snapshot& s, bool internal) {
   Census out;
-  canvas::PieceLook look;
   out.tiles.resize(s.brokers.size());
-  countBrokers(out, s, look);
+  countBrokers(out, s);
   std::unordered_map<std::int32_t, std::size_t> place;  // by broker id, which may be any number
   for (std::size_t i = 0; i < s.brokers.size(); ++i) {
     place[s.brokers[i]->id.v] = i;
@@ -81,12 +85,12 @@ Census census(const api::Snapshot& s, bool internal) {
           out.at_floor += floor;
           if (p.name.size() > out.longest_name.size()) out.longest_name = p.name;
           out.not_preferred += p.leader.v >= 0 && p.preferred.v >= 0 && p.leader != p.preferred;
-          look.add(static_cast<std::uint64_t>(p.id.topic.v) << 40 ^ static_cast<std::uint64_t>(p.id.partition.v) << 8 ^ trouble);
-          look.add(static_cast<std::uint64_t>(p.leader.v) << 8 ^ p.isr.size());
-          look.add(floor);
+          out.look.push_back(static_cast<std::uint64_t>(p.id.topic.v) << 40 ^ static_cast<std::uint64_t>(p.id.partition.v) << 8 ^ trouble);
+          out.look.push_back(static_cast<std::uint64_t>(p.leader.v) << 8 ^ p.isr.size());
+          out.look.push_back(floor ? 1 : 0);
         }
         for (const api::ReplicaView& r : p.replicas) {
-          if (leaders) look.add(static_cast<std::uint64_t>(r.broker.v) << 1 | (r.in_isr ? 1u : 0u));
+          if (leaders) out.look.push_back(static_cast<std::uint64_t>(r.broker.v) << 1 | (r.in_isr ? 1u : 0u));
           const auto at_broker = r.leader == leaders ? place.find(r.broker.v) : place.end();
           if (at_broker == place.end()) continue;
           out.tiles[at_broker->second].push_back({partition, static_cast<explain::PartitionStatus>(trouble), r.leader, floor});
@@ -94,7 +98,6 @@ Census census(const api::Snapshot& s, bool internal) {
       }
   }
   for (const api::GroupView& g : s.groups) out.stuck_groups += !g.stuck.empty();
-  out.look = look.sum();
   return out;
 }
 

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "core/api/snapshot.h"
+#include "ui/canvas/layout/picture.h"
 #include "ui/shared/words.h"
 
 namespace hw::ui::map {
@@ -31,6 +32,7 @@ struct Rack {
 
 struct Census {
   std::vector<std::vector<Mark>> tiles;   // by place in Snapshot::brokers: troubled partitions first, of equal ones leaders first
+  std::vector<canvas::Ground> grounds;    // In the same order. A broker has the same ground as in the matrix.
   std::array<std::int32_t, 9> partitions{};  // by explain::PartitionStatus: each counts once, under its worst
   std::int32_t at_floor = 0;              // of those that take writes: one loss more, and they refuse them
   std::int32_t not_preferred = 0;         // led by another broker than the first of Replicas, whatever else is wrong
@@ -39,7 +41,7 @@ struct Census {
   std::string longest_name;               // of a partition
   std::int32_t largest_id = 0, most_leads = 0;  // of the brokers
   std::vector<Rack> racks;                // by name; a single one without a name where no broker has one
-  std::uint64_t look = 0;                 // two with the same look the same, but for offsets
+  std::vector<std::uint64_t> look;        // two with the same look the same, but for offsets
 
   std::int32_t of(explain::PartitionStatus t) const { return partitions[static_cast<std::size_t>(t)]; }
   std::int32_t of(BrokerTrouble t) const { return brokers[static_cast<std::size_t>(t)]; }
@@ -47,7 +49,7 @@ struct Census {
 
 Census census(const api::Snapshot& snapshot, bool internal_topics = false);
 
-/// Whether the matrix would be too wide, or long and mostly empty: a map says more then.
+/// Whether the matrix would be too wide, far too long, or long and mostly empty: a map says more then.
 bool suits(const api::Snapshot& snapshot);
 
 /// Partitions that are not well, worst first; what only waits for its preferred leader is not among them.

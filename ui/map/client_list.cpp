@@ -46,10 +46,8 @@ class ClientDelegate : public QStyledItemDelegate {
     const double top = rect.center().y() - line;
     const QColor color = canvas::toneColor(row.running ? row.color : Tone::quiet);
     const QRectF sign(rect.left() + 4, top + 3, line - 6, line - 6);
-    if (row.client.kind == Selection::Kind::producer)
-      canvas::paintProducerSign(*painter, row.client.client.producer, sign, color);
-    else
-      canvas::drawIcon(*painter, canvas::Icon::ring, sign, color);
+    canvas::drawIcon(*painter, row.client.kind == Selection::Kind::producer ? canvas::Icon::circle : canvas::Icon::ring, sign,
+                     color);
     const double left = rect.left() + line + 4;
     const double room = rect.right() - 4 - left;
     const Tone ink = row.faded || !row.running ? Tone::text_dim : Tone::text;

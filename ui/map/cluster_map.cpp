@@ -57,7 +57,9 @@ constexpr std::array<Kind, ClusterMap::kCounts> kKinds{{{Icon::warning, Tone::lo
 void paintSign(QPainter& p, const QRectF& rect, const Kind& kind, const QColor& colour) {
   const auto trouble = kind.only == Only::refusing ? explain::PartitionStatus::under_min_isr : kind.only == Only::under_replicated ? explain::PartitionStatus::under_replicated : explain::PartitionStatus::none;
   if (trouble == explain::PartitionStatus::none) canvas::drawIcon(p, kind.sign, rect.adjusted(0.5, 0.5, -0.5, -0.5), colour);
-  else map::paintSquare(p, rect.adjusted(1, 1, -1, -1), trouble, colour, canvas::toneColor(Tone::window));
+  else map::paintSquare(p, rect.adjusted(1, 1, -1, -1), trouble,
+                        kind.only == Only::under_replicated ? canvas::toneColor(Tone::slow) : colour,
+                        canvas::toneColor(Tone::window));
 }
 
 }  // namespace

@@ -9,6 +9,7 @@
 #include "core/base/search.h"
 #include "core/explain/client_targets.h"
 #include "ui/canvas/layout/broker_menu.h"
+#include "ui/canvas/layout/header_layout.h"
 #include "ui/canvas/layout/layout.h"
 #include "ui/canvas/layout/rack_menu.h"
 #include "ui/canvas/layout/replica_list.h"
@@ -116,10 +117,13 @@ void ClusterMap::showLinks() {
     if (rows[row].linked) link(row, thing.broker);
     if (rows[row].client != thing) continue;
     const auto targets = explain::targets_of(*snapshot_, thing.client);
+    const explain::Racks racks = explain::racks_of(*snapshot_);
     for (const auto& broker : snapshot_->brokers) {
       const auto target = targets.find(broker->id);
       if (target == targets.end()) {
-        shown.faded.push_back(picture_->tileOf(broker->id).translated(origin));
+        // A broker with a fault stays the strongest mark.
+        if (canvas::groundOf(*broker, racks) == canvas::Ground::plain)
+          shown.faded.push_back(picture_->tileOf(broker->id).translated(origin));
         continue;
       }
       link(row, broker->id);

@@ -10,7 +10,6 @@
 namespace hw::ui {
 
 using canvas::toneColor;
-using canvas::withAlpha;
 
 MapLegend::MapLegend(QWidget* parent) : QWidget(parent) { setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed); }
 
@@ -29,8 +28,9 @@ void MapLegend::paintEvent(QPaintEvent*) {
     QColor colour;
     explain::PartitionStatus trouble = explain::PartitionStatus::none;
   } all[] = {{tr("offline"), toneColor(Tone::loss), explain::PartitionStatus::offline}, {tr("under min ISR"), toneColor(Tone::loss), explain::PartitionStatus::under_min_isr},
-             {tr("under-replicated"), toneColor(Tone::notice), explain::PartitionStatus::under_replicated},  {tr("leader"), withAlpha(toneColor(Tone::leader), 190)},
-             {tr("in sync"), withAlpha(toneColor(Tone::in_sync), 60)}, {tr("broker down"), toneColor(Tone::offline)}, {tr("new leader"), {}}};
+             {tr("under-replicated"), toneColor(Tone::slow), explain::PartitionStatus::under_replicated},
+             {tr("leader"), canvas::mix(toneColor(Tone::healthy_fill), toneColor(Tone::healthy_mark), 0.5)},
+             {tr("in sync"), toneColor(Tone::healthy_fill)}, {tr("broker down"), toneColor(Tone::slab)}, {tr("new leader"), {}}};
   const double side = scaled(10), y = (height() - side) / 2.0;
   double x = 2;
   for (const auto& one : all) {
@@ -39,6 +39,9 @@ void MapLegend::paintEvent(QPaintEvent*) {
     if (one.trouble == explain::PartitionStatus::offline) canvas::drawIcon(p, canvas::Icon::warning, QRectF(x, y, side, side), one.colour);
     else if (!one.colour.isValid()) map::paintNewLeader(p, QRectF(x - 8, y + 2, side + 3, side - 2), true);
     else map::paintSquare(p, QRectF(x, y, side, side), one.trouble, one.colour, toneColor(Tone::window));
+    // These two are close to the colour of the window in one of the themes.
+    if (const bool is_slab = one.colour == toneColor(Tone::slab); is_slab || one.colour == toneColor(Tone::healthy_fill))
+      canvas::paintBox(p, QRectF(x, y, side, side), 0, toneColor(is_slab ? Tone::slab_edge : Tone::healthy_mark));
     p.setPen(toneColor(Tone::text_dim));
     p.drawText(QRectF(x + side + scaled(5), 0, w, height()), Qt::AlignLeft | Qt::AlignVCenter, one.words);
     x += w + scaled(16);
@@ -49,7 +52,7 @@ void MapLegend::paintEvent(QPaintEvent*) {
   x = width() - id_width - side - count_width - scaled(4);
   p.drawText(QRectF(x, 0, id_width, height()), Qt::AlignLeft | Qt::AlignVCenter, id);
   p.drawText(QRectF(x + id_width + side, 0, count_width, height()), Qt::AlignRight | Qt::AlignVCenter, count);
-  canvas::drawIcon(p, canvas::Icon::crown, QRectF(x + id_width, y, side, side), toneColor(Tone::leader));
+  canvas::drawIcon(p, canvas::Icon::crown, QRectF(x + id_width, y, side, side), toneColor(Tone::text_dim));
 }
 
 }  // namespace hw::ui

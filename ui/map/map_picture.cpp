@@ -55,22 +55,7 @@ void MapPicture::stale() {
   layout_.reset();
   still_ = {};
   update();
-  tellDetail();
   emit placesChanged();
-}
-
-void MapPicture::tellDetail() {
-  std::vector<TopicPartition> want;
-  if (snapshot_)
-    for (const TileBox& tile : places().tiles) {
-      if (tile.look != MarkLook::cells || !tile.rect.intersects(QRectF(rect()))) continue;
-      for (const Mark& m : census_.tiles[static_cast<std::size_t>(tile.broker)]) want.push_back(m.partition->id);
-    }
-  std::sort(want.begin(), want.end());
-  want.erase(std::unique(want.begin(), want.end()), want.end());
-  if (want == detail_) return;
-  detail_ = want;
-  emit detailWanted(std::move(want));
 }
 
 void MapPicture::select(const Selection& selection) {

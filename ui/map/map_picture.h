@@ -10,7 +10,7 @@
 #include <optional>
 
 #include "core/explain/recent_events.h"
-#include "ui/canvas/paint/leader_motion.h"
+#include "ui/canvas/layout/leader_motion.h"
 #include "ui/map/census.h"
 #include "ui/map/map_layout.h"
 #include "ui/shared/html.h"
@@ -68,8 +68,6 @@ class MapPicture : public QWidget {
   /// A double click or Enter.
   void activated(hw::ui::Selection selection);
   void menuWanted(hw::ui::Selection selection, QPoint global);
-  /// Partitions whose records are seen one by one (Records::set_detail).
-  void detailWanted(std::vector<hw::TopicPartition> partitions);
   /// A replica was dragged onto another broker.
   void moveWanted(hw::TopicPartition partition, hw::BrokerId from, hw::BrokerId to);
 
@@ -94,19 +92,18 @@ class MapPicture : public QWidget {
   void step(int across, int down);
   Html tipAt(QPointF at);
   void stale();
-  void tellDetail();
   void describeSelection();
   void paintStill(QPainter& painter);
   void paintTile(QPainter& painter, const map::TileBox& tile);
   void paintHead(QPainter& painter, const map::TileBox& tile);
   void paintMarks(QPainter& painter, const map::TileBox& tile);
   void paintBands(QPainter& painter, const map::TileBox& tile);
-  void paintChip(QPainter& painter, const QRectF& rect, const map::Mark& mark, BrokerId broker);
-  void paintReplica(QPainter& painter, const QRectF& rect, const map::Mark& mark, BrokerId broker);
+  void paintChip(QPainter& painter, const QRectF& rect, const map::Mark& mark, const map::TileBox& tile);
+  void paintReplica(QPainter& painter, const QRectF& rect, const map::Mark& mark, const map::TileBox& tile);
   void paintAlarms(QPainter& painter);
   void paintSelection(QPainter& painter);
   void paintCrowns(QPainter& painter);
-  QColor colourOf(const map::Mark& mark, bool down) const;
+  QColor colourOf(const map::Mark& mark, const map::TileBox& tile) const;
   void paintHeld(QPainter& painter);
   BrokerId dropBroker();
   bool isMeant(const map::Mark& mark) const;
@@ -121,7 +118,6 @@ class MapPicture : public QWidget {
   canvas::Fonts fonts_;
   std::optional<map::MapLayout> layout_;
   QPixmap still_;            // what does not change with the selection
-  std::vector<TopicPartition> detail_;
   Selection selection_;
   BrokerId outlined_{-1};
   Only only_ = Only::all;

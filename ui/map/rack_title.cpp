@@ -5,6 +5,7 @@
 #include <cmath>
 
 #include "ui/canvas/paint/paint.h"
+#include "ui/shared/words.h"
 
 namespace hw::ui {
 namespace {

@@ -137,8 +137,9 @@ void LedgerModel::apply(const api::Snapshot& snapshot) {
   for (const auto& p : snapshot.producers) {
     const auto& l = p.ledger;
     next.push_back({p.index.v, p.name, p.topic, text::acks(p.acks).toStdString(), p.last_error, p.running, l.sent, l.in_flight,
-                    l.acked, p.real ? -1 : l.failed, l.acked_then_lost, l.kept_unacked, p.duplicates_known || l.duplicated > 0 ? l.duplicated : -1, p.order_known() ? l.out_of_order : -1, l.unconfirmed,
-                    l.unconfirmed_lost});
+                    l.acked, p.real ? -1 : l.failed, l.acked_then_lost, l.kept_unacked,
+                    p.duplicates_known || l.duplicated > 0 ? l.duplicated : -1, p.order_known() ? l.out_of_order : -1,
+                    l.unconfirmed, l.unconfirmed_lost});
   }
   // A producer with lost, duplicated or reordered records always has a row of its own.
   if (const api::LedgerView& others = snapshot.other_producers; others.sent > 0)

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "core/api/snapshot.h"
+#include "ui/shared/words.h"
 
 namespace hw::ui::canvas {
 
@@ -33,6 +34,14 @@ QString lingeringText(const api::ConsumerView& consumer);
 QString sessionEndText(const api::ConsumerView& consumer, Time now);
 /// It is empty unless the consumer waits at a high watermark.
 QString stalledText(const api::ConsumerView& consumer);
+/// "librdkafka 2.0.2", or how a real client's connection ended.
+template <class Client>
+QString realClientText(const Client& client) {
+  if (!client.running) return CanvasText::tr("disconnected");
+  if (client.record && client.record->real.is_cut_off) return CanvasText::tr("connection lost");
+  return client.software.empty() ? CanvasText::tr("real client") : QString::fromStdString(client.software);
+}
+
 /// Whether the consumer has yet to reach a coordinator, and nothing is known to prevent that.
 bool isConnecting(const api::Snapshot& snapshot, const api::ConsumerView& consumer);
 

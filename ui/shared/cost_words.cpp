@@ -14,10 +14,11 @@ QString withCommas(const QStringList& parts) { return parts.join(CostWords::tr("
 
 QString stallOfConsumer(const api::ConsumerView& consumer, const api::Snapshot& snapshot) {
   const api::ClientWait& wait = *consumer.wait;
-  const explain::Claim claim = explain::stall_of(snapshot, consumer.index).value_or(explain::Claim{});
-  const QString length = CostWords::seconds(secs(claim.duration.ms() / 1000));
-  const QString stall = claim.total > 0 ? CostWords::tr("%1 stalled for up to %2").arg(CostWords::share(claim), length)
-                                        : CostWords::tr("Stalled for %1").arg(length);
+  const std::optional<explain::Claim> claim = explain::stall_of(snapshot, consumer.index);
+  const explain::claim::Stall extent = claim ? claim->as<explain::claim::Stall>() : explain::claim::Stall{};
+  const QString length = CostWords::seconds(secs(extent.longest.ms() / 1000));
+  const QString stall = extent.share ? CostWords::tr("%1 stalled for up to %2").arg(CostWords::share(*extent.share), length)
+                                     : CostWords::tr("Stalled for %1").arg(length);
   return (wait.had_other_reason ? CostWords::tr("%1. Now: %2") : CostWords::tr("%1: %2"))
       .arg(stall, CostWords::reason(wait.obstacle));
 }
@@ -36,6 +37,7 @@ QString CostWords::latency(Duration span) {
 QString CostWords::reason(const api::Obstacle& obstacle) {
   using enum api::StallReason;
   if (obstacle.reason == quorum) return tr("no controller");
+  if (obstacle.reason == offsets_topic && obstacle.partition.topic.v < 0) return tr("too few brokers for __consumer_offsets");
   if (obstacle.reason == offsets_topic || obstacle.reason == coordinator) return tr("coordinator unavailable");
   switch (obstacle.detail) {
     case no_leader:
@@ -66,21 +68,21 @@ QString CostWords::reasons(const api::StallPeriod& stall) {
   return all.isEmpty() ? reason({}) : all.join(tr("%1; %2").arg(QString(), QString()));
 }
 
-QString CostWords::share(const explain::Claim& claim) {
-  const int total = canvas::pluralOf(claim.total);
-  if (!claim.counts_clients) return tr("%1 of %n partition(s)", nullptr, total).arg(claim.count);
-  return (claim.kind == explain::ClaimKind::reads_resumed ? tr("%1 of %n consumer(s)", nullptr, total)
-                                                          : tr("%1 of %n producer(s)", nullptr, total))
-      .arg(claim.count);
+QString CostWords::share(const explain::claim::Share& share) {
+  using Of = explain::claim::Share::Of;
+  const int whole = canvas::pluralOf(share.whole);
+  if (share.of == Of::partitions) return tr("%1 of %n partition(s)", nullptr, whole).arg(share.part);
+  return (share.of == Of::consumers ? tr("%1 of %n consumer(s)", nullptr, whole) : tr("%1 of %n producer(s)", nullptr, whole))
+      .arg(share.part);
 }
 
 QStringList CostWords::stallLabels(const api::StallPeriod& stall) {
-  const explain::Claim claim = explain::claim_of(stall);
-  const QString length = seconds(stall.continues ? secs(claim.duration.ms() / 1000) : claim.duration);
+  const explain::claim::Stall extent = explain::extent_of(stall);
+  const QString length = seconds(stall.continues ? secs(extent.longest.ms() / 1000) : extent.longest);
   const QString time = stall.continues ? tr("%1 so far").arg(length) : length;
   // Reads also stop while there is nothing to read, and that time is no part of a stall.
   QString label = (stall.client.consumer.v >= 0 ? tr("Consumers stalled for %1") : tr("Stopped for %1")).arg(time);
-  if (claim.total > 0) label = tr("%1 stalled for up to %2").arg(share(claim), time);
+  if (extent.share) label = tr("%1 stalled for up to %2").arg(share(*extent.share), time);
   if (!explain::has_known_extent(stall)) label = tr("A stall of %1").arg(time);
   return {tr("%1: %2").arg(label, reasons(stall)), label, length};
 }
@@ -95,6 +97,7 @@ QStringList CostWords::totals(const explain::DeliveryTotals& totals) {
   add(tr("%1 failed"), totals.failed);
   add(tr("%1 skipped"), totals.skipped);
   add(tr("%1 duplicated"), totals.duplicated);
+  add(tr("%1 reordered"), totals.reordered);
   add(tr("%1 processed twice"), totals.processed_twice);
   if (!parts.isEmpty()) return {tr("Records so far: %1.").arg(withCommas(parts))};
   const QString none_lost = tr("Nothing was lost.");
@@ -114,6 +117,7 @@ QString CostWords::outcome(const api::ProducerView& producer, bool is_brief) {
   // A record that is retried twice can have two duplicates.
   if (ledger.duplicated > 0)
     parts << tr("%1 duplicate(s)", nullptr, canvas::pluralOf(ledger.duplicated)).arg(canvas::countText(ledger.duplicated));
+  add(tr("%1 reordered"), ledger.out_of_order);
   add(tr("%1 retried"), producer.retried);
   if (parts.isEmpty() && !producer.real) return tr("No errors, retries, losses or duplicates");
   if (ledger.acked_then_lost + ledger.unconfirmed_lost + producer.undelivered == 0)

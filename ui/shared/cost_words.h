@@ -23,7 +23,7 @@ class CostWords {
   /// "Stopped for 8.4 s: leader unreachable", and shorter forms.
   static QStringList stallLabels(const api::StallPeriod& stall);
   /// "4 of 6 partitions" or "1 of 2 producers". Every partial stall is worded in this form.
-  static QString share(const explain::Claim& claim);
+  static QString share(const explain::claim::Share& share);
   /// The errors, retries, losses and duplicates of a producer.
   static QString outcome(const api::ProducerView& producer, bool is_brief = false);
   /// It is empty if nothing is known.

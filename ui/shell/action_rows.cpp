@@ -82,13 +82,15 @@ void Actions::addTime() {
          if (!parts_.demos.togglePause()) parts_.bridge.togglePaused();
        },
        .help_keys = tr("Space"), .help = tr("Pause or play")});
-  add({.id = "time.step", .menu = menu, .text = tr("&Step"), .plain = {Qt::Key_Right}, .does = [this] { if (!parts_.demos.proceed()) parts_.bridge.step(); },
+  add({.id = "time.step", .menu = menu, .text = tr("&Step"), .plain = {Qt::Key_Right},
+       .does = [this] { if (followsRecord() || !parts_.demos.goOn()) parts_.bridge.step(); },
        .help_keys = tr("Right, Page Down"), .help = tr("Step to the next notable event (\"next\" on a presentation remote)")});
   add({.id = "time.stops", .menu = menu, .text = tr("Pause at key &moments"), .plain = {Qt::Key_S},
        .does = [this] { KeyMoments::of(parts_.bridge).toggle(); }, .needs = anyOf<&api::HostParts::forecasts>, .on = [this] { return parts_.bridge.current()->stops; },
        .help_keys = QStringLiteral("S"),
        .help = tr("Pause just before an election, a rejected write or data loss, and skip long waits")});
-  add({.id = "time.step_back", .menu = menu, .text = tr("Step &back"), .plain = {Qt::Key_Left}, .does = [this] { parts_.time.stepBack(); },
+  add({.id = "time.step_back", .menu = menu, .text = tr("Step &back"), .plain = {Qt::Key_Left},
+       .does = [this] { if (followsRecord() || !parts_.demos.goBack()) parts_.time.stepBack(); },
        .help_keys = tr("Left, Page Up"), .help = tr("Step back to just before the previous notable event")});
   const auto why_not_rewind = [this] {
     return parts_.bridge.current()->time.real_clients ? tr("Real clients are connected, and cannot go back in time. Disconnect them first.") : QString();
@@ -110,9 +112,20 @@ void Actions::addTime() {
        .does = [this] {
          if (parts_.demos.demo()) return parts_.demos.replay();
          parts_.demos.stop();
-         parts_.bridge.request(&api::Branches::start_over);
+         parts_.bridge.request(&api::Branches::start_over, 0);
        },
        .why_not = [this, why_not_rewind] { return parts_.panels.lessons().active() ? tr("Leave the lesson first: click All lessons in the Lessons panel (F2).") : why_not_rewind(); },
+       .needs = anyOf<&api::HostParts::branches>});
+  add({.id = "time.start_over_with_quorum", .text = tr("Start over with 3 controllers that can fail"),
+       .does = [this] {
+         parts_.demos.stop();
+         parts_.bridge.request(&api::Branches::start_over, 3);
+       },
+       .why_not = [this] {
+         const api::Snapshot& shown = *parts_.bridge.current();
+         if (!shown.controllers.empty() || shown.zookeeper) return tr("The controllers of this cluster can already fail.");
+         return whyNot(*std::ranges::find(rows_, "time.start_over", &Action::id));
+       },
        .needs = anyOf<&api::HostParts::branches>});
   add({.id = "time.live", .text = tr("&Live"), .does = [this] { parts_.bridge.host().go_live(); }});
   add({.id = "time.backwards",
@@ -124,16 +137,17 @@ void Actions::addTime() {
 void Actions::addSpeaker() {
   // A speaker's clicker sends these two keys: in a lesson they turn its pages.
   add({.id = "speaker.on", .plain = {Qt::Key_PageDown},
-       .does = [this] { parts_.panels.lessons().active() ? parts_.panels.lessons().forward() : run("time.step"); },
+       .does = [this] { goOn(); },
        .help_keys = QStringLiteral("Page Down, Page Up"), .help = tr("In a lesson: next or previous step")});
   add({.id = "speaker.back", .plain = {Qt::Key_PageUp},
-       .does = [this] { parts_.panels.lessons().active() ? parts_.panels.lessons().back() : parts_.time.stepBack(); }});
+       .does = [this] { turnsPages() ? parts_.panels.lessons().back() : run("time.step_back"); }});
   add({.id = "speaker.blank", .text = tr("Blank the window"), .plain = {Qt::Key_B, Qt::Key_Period}, .does = [this] { parts_.presenter.setBlank(true); },
        .help_keys = tr("B  or  ."), .help = tr("Blank or restore the window (\"black screen\" on a presentation remote)")});
   add({.id = "speaker.escape", .text = tr("Go back or clear the selection"), .plain = {Qt::Key_Escape},
        .does =
            [this] {
              if (parts_.reruns.showsView()) return parts_.reruns.requestClose();
+             if (followsOwnRecord()) return parts_.bridge.host().tell(&api::Forecasts::stop_following);
              if (parts_.canvas.recordsShown().topic.v >= 0) return parts_.views.showRecords({});
              if (parts_.panels.why().isVisible()) return parts_.panels.closeWhy();
              if (parts_.stage.on()) return parts_.stage.leave();
@@ -463,20 +477,6 @@ void Actions::fillRecent() {
     connect(entry, &QAction::triggered, this, [this, path = run.path] { parts_.files.openRun(path); });
   }
   if (runs.size() > kListed) connect(menu->addAction(tr("Older runs…")), &QAction::triggered, &parts_.files, &Files::askOlderRun);
-}
-
-QString Actions::whyNot(cmd::BrokerVerb verb) const {
-  const Selection& selected = parts_.selected.thing();
-  const auto broker = selected.kind == Selection::Kind::broker ? findBroker(*parts_.bridge.current(), selected.broker) : nullptr;
-  if (!broker) return tr("Select a broker first: click it, or press its number.");
-  switch (verb) {
-    case cmd::BrokerVerb::stop: return whyNotText(broker->can_stop);
-    case cmd::BrokerVerb::kill: return whyNotText(broker->can_kill);
-    case cmd::BrokerVerb::pause: return whyNotText(broker->can_pause);
-    case cmd::BrokerVerb::resume: return whyNotText(broker->can_resume);
-    case cmd::BrokerVerb::start: return whyNotText(broker->can_start);
-  }
-  return {};
 }
 
 }  // namespace hw::ui

@@ -14,6 +14,7 @@
 
 #include "core/base/search.h"
 #include "core/explain/below_min_isr.h"
+#include "core/explain/partition_flow.h"
 #include "ui/bridge/host_bridge.h"
 #include "ui/canvas/layout/legend.h"
 #include "ui/canvas/paint/paint.h"
@@ -360,10 +361,43 @@ std::vector<WordLine> Actions::wordLines() const {
     mark.setDevicePixelRatio(dpr);
     mark.fill(Qt::transparent);
     QPainter painter(&mark);
-    canvas::paintTermSign(painter, fonts, {term, {}, QRectF(2, 3, 18, 12), {}}, canvas::Level::middle);
+    canvas::Picture sign(fonts);
+    canvas::addTermSign(sign, term, QRectF(1, 2, 20, 14));
+    canvas::paintPicture(painter, sign);
     out.push_back({mark, canvas::termText(term), canvas::termMeaning(term)});
   }
   return out;
+}
+
+bool Actions::followsRecord() const { return explain::followed_record(*parts_.bridge.current()) != nullptr; }
+
+bool Actions::followsOwnRecord() const { return followsRecord() && !parts_.bridge.current()->caption->is_scripted; }
+
+/// A presenter goes on to the next key moment, and not to the next event.
+void Actions::goOn() {
+  if (turnsPages()) return parts_.panels.lessons().forward();
+  if (followsRecord() || !parts_.stage.on()) return run("time.step");
+  if (!parts_.demos.goOn()) parts_.bridge.setPaused(false);
+}
+
+bool Actions::turnsPages() const {
+  const LessonPlayer& player = parts_.panels.lessons().player();
+  const bool steps_record = followsRecord() && (player.exploring() || (player.running() && !player.awaitsClick()));
+  return parts_.panels.lessons().active() && !steps_record;
+}
+
+QString Actions::whyNot(cmd::BrokerVerb verb) const {
+  const Selection& selected = parts_.selected.thing();
+  const auto broker = selected.kind == Selection::Kind::broker ? findBroker(*parts_.bridge.current(), selected.broker) : nullptr;
+  if (!broker) return tr("Select a broker first: click it, or press its number.");
+  switch (verb) {
+    case cmd::BrokerVerb::stop: return whyNotText(broker->can_stop);
+    case cmd::BrokerVerb::kill: return whyNotText(broker->can_kill);
+    case cmd::BrokerVerb::pause: return whyNotText(broker->can_pause);
+    case cmd::BrokerVerb::resume: return whyNotText(broker->can_resume);
+    case cmd::BrokerVerb::start: return whyNotText(broker->can_start);
+  }
+  return {};
 }
 
 }  // namespace hw::ui

@@ -121,6 +121,11 @@ class Actions : public QObject {
   // action_rows.cpp
   void makeRows();
   void addTime();
+  bool followsRecord() const;
+  bool followsOwnRecord() const;
+  /// The keys of a presenter's clicker are for the lesson, and not for the steps of its record.
+  bool turnsPages() const;
+  void goOn();
   void addSpeaker();
   void addView();
   void addPreferences();

@@ -158,7 +158,9 @@ int runShot(api::Host& host, int& argc, char** argv, const ShotOptions& options,
     if (chosen.kind == Selection::Kind::none || (chosen.kind == Selection::Kind::broker && api::broker_in(*window.bridge().current(), chosen.broker) == nullptr))
       std::cerr << "highwater: warning: nothing is selected, because no broker, partition or client is named " << printable(options.select) << '\n';
     window.select(chosen);
-    window.panels().raise(window.panels().inspector());
+    // The close-up has the whole canvas, unless the details or a selection of its own are asked for.
+    if (options.view != "records" || options.details || options.select != options.partition)
+      window.panels().raise(window.panels().inspector());
   }
   for (const auto& [name, view] : {std::pair("map", Views::View::map), std::pair("matrix", Views::View::matrix), std::pair("tables", Views::View::tables)})
     if (options.view == name) window.views().choose(view);

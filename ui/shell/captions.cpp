@@ -4,6 +4,7 @@
 #include <QPushButton>
 
 #include "core/api/source.h"
+#include "core/explain/partition_flow.h"
 #include "core/explain/racks.h"
 #include "ui/bridge/host_bridge.h"
 #include "ui/canvas/widget/entry_menu.h"
@@ -52,7 +53,18 @@ Captions::Captions(CaptionStrip& strip, HostBridge& bridge, const EventModel& ev
     bridge_.setPaused(false);
   });
   on_click(Button::why, [this] { emit whyRequested(why_event_, why_client_); });
+  connect(strip_.damage(), &DamageLine::asked, this, [this](const explain::Damage& damage) {
+    emit whyRequested(damage.event, ClaimWords(*bridge_.current(), {}).nameOf(damage.client));
+  });
+  on_click(Button::previous_step, [this] { bridge_.host().step_back(); });
+  on_click(Button::next_step, [this] { bridge_.step(); });
+  on_click(Button::stop_following, [this] { bridge_.host().tell(&api::Forecasts::stop_following); });
+  on_click(Button::forecast, [this] {
+    forecast_asked_ = {bridge_.current()->cluster, bridge_.current()->time.acts};
+    refresh();
+  });
   on_click(Button::skip, [this] {
+    if (explain::followed_record(*bridge_.current()) != nullptr) return bridge_.step();
     if (const auto end = explain::end_of_long_wait(*bridge_.current(), election_))
       bridge_.host().tell(&api::Forecasts::skip_to, *end);
   });
@@ -78,6 +90,7 @@ Captions::Captions(CaptionStrip& strip, HostBridge& bridge, const EventModel& ev
 
 void Captions::setPresenting(bool presenting) {
   presenting_ = presenting;
+  forecast_asked_.reset();
   refresh();
 }
 
@@ -128,6 +141,7 @@ void Captions::updateNarration(const api::Snapshot& snapshot) {
   const explain::RecentEvents recent = explain::recent_events_of(events_.log(), snapshot);
   const explain::Situation situation = explain::situation_of(snapshot, recent);
   narration_ = narrate(snapshot, recent, situation);
+  damage_ = situation.damage;
   election_ = situation.election;
   countdown_ = situation.countdown;
   why_event_ = situation.event;
@@ -157,13 +171,17 @@ void Captions::refresh() {
   using Button = CaptionStrip::Button;
   const std::shared_ptr<const api::Snapshot> snapshot = bridge_.current();
   updateNarration(*snapshot);
-  // While a lesson asks what will happen, the countdown would give the answer away.
-  emit countdownChanged(bridge_.futureHidden() ? std::nullopt : countdown_);
+  const bool hides = presenting_ && forecast_asked_ != std::pair(snapshot->cluster, snapshot->time.acts);
+  if (std::exchange(hides_predictions_, hides) != hides) emit predictionsHiddenChanged(hides);
+  // While a lesson or a presenter asks what will happen, the countdown would give the answer away.
+  emit countdownChanged(bridge_.futureHidden() || hides ? std::nullopt : countdown_);
 
   std::set<Button> buttons = demoButtons(*snapshot);
   if (presenting_) buttons.insert(Button::exit_presentation);
+  strip_.damage()->present(comparison_ ? std::vector<explain::Damage>() : damage_);
   if (comparison_) return strip_.present(*comparison_, false, buttons);
   const api::Caption* moment = snapshot->caption.get();
+  if (moment != nullptr && moment->steps > 0 && !moment->is_scripted) return presentStep(*moment, *snapshot, buttons);
   if (std::optional<CaptionText> scripted = demos_.caption();
       scripted && !demos_.isCaptionOutdated() && (moment == nullptr || !moment->waits)) {
     scripted->mood = std::max(scripted->mood, narration_.mood);
@@ -180,17 +198,36 @@ void Captions::refresh() {
     return strip_.present(
         {{tr("Exercise: read the canvas, and then act.")}, {tr("The caption returns with your first action, or with the hints.")}},
         false, buttons);
+  presentNarration(*snapshot, buttons);
+}
+
+void Captions::presentStep(const api::Caption& step, const api::Snapshot& snapshot, std::set<CaptionStrip::Button> buttons) {
+  using Button = CaptionStrip::Button;
+  std::erase_if(buttons, [](Button button) { return button < Button::back; });
+  buttons.insert(Button::stop_following);
+  if (step.step > 1) buttons.insert(Button::previous_step);
+  // Skip ahead is not in the place of Next, so that one click too many skips nothing.
+  if (!step.is_endless && (step.until || step.step < step.steps)) buttons.insert(step.until ? Button::skip : Button::next_step);
+  strip_.present(narrate(step, snapshot), false, buttons);
+}
+
+void Captions::presentNarration(const api::Snapshot& snapshot, std::set<CaptionStrip::Button> buttons) {
+  using Button = CaptionStrip::Button;
+  const api::Caption* moment = snapshot.caption.get();
   if (offers_balance_) buttons.insert(Button::balance);
-  buttons.merge(operationButtons(*snapshot));
+  buttons.merge(operationButtons(snapshot));
   if (moment && moment->waits) buttons.insert(Button::proceed);
+  if (hides_predictions_ && (countdown_ || (moment && moment->waits))) buttons.insert(Button::forecast);
+  if (hides_predictions_ && moment && moment->waits)
+    return strip_.present({{tr("Paused. What happens next?")}, narration_.headline, CaptionText::Mood::notice}, false, buttons);
   // After a single step the core describes that step, unless leaders moved: the narration says more about those.
   if (moment && (moment->waits || moment->step > 0 ||
-                 (snapshot->paused && snapshot->now - moment->what.at < millis(100) && changes_->leaders.empty())))
-    return strip_.present(narrate(*moment, *snapshot), false, buttons);
+                 (snapshot.paused && snapshot.now - moment->what.at < millis(100) && changes_->leaders.empty())))
+    return strip_.present(narrate(*moment, snapshot), false, buttons);
   // While a lesson asks what will happen, the explanation would give the answer away.
   if (bridge_.futureHidden()) return strip_.present({narration_.headline, {}, narration_.mood}, true, buttons);
-  if ((why_event_.v > 0 || !why_client_.isEmpty()) && !presenting_) buttons.insert(Button::why);
-  if (!in_lesson_) buttons.merge(waitButtons(*snapshot, election_));
+  if (why_event_.v > 0 || !why_client_.isEmpty()) buttons.insert(Button::why);
+  if (!in_lesson_) buttons.merge(waitButtons(snapshot, election_));
   CaptionText text = narration_;
   if (shows_hint_ && text.mood == CaptionText::Mood::calm) text.explanation = {tr("Click Send one, or kill a broker.")};
   strip_.present(text, true, buttons);

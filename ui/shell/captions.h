@@ -36,6 +36,7 @@ class Captions : public QObject {
  signals:
   void recentChangesChanged(std::shared_ptr<const hw::explain::RecentChanges> changes);
   void countdownChanged(const std::optional<hw::explain::Countdown>& countdown);
+  void predictionsHiddenChanged(bool hidden);
   /// It asks about the client if there is one.
   void whyRequested(hw::EventSeq event, const QString& client);
 
@@ -43,6 +44,8 @@ class Captions : public QObject {
   void openThrottleMenu();
   std::set<CaptionStrip::Button> demoButtons(const api::Snapshot& snapshot) const;
   void narrateAgain();
+  void presentStep(const api::Caption& step, const api::Snapshot& snapshot, std::set<CaptionStrip::Button> buttons);
+  void presentNarration(const api::Snapshot& snapshot, std::set<CaptionStrip::Button> buttons);
   void updateNarration(const api::Snapshot& snapshot);
 
   CaptionStrip& strip_;
@@ -50,6 +53,9 @@ class Captions : public QObject {
   const EventModel& events_;
   Demos& demos_;
   bool presenting_ = false;
+  bool hides_predictions_ = false;
+  /// The presenter has asked for the forecast of this cluster, after this many actions.
+  std::optional<std::pair<std::uint64_t, std::int64_t>> forecast_asked_;
   bool shows_hint_ = false;
   bool in_lesson_ = false;
   bool hides_answer_ = false;
@@ -57,6 +63,7 @@ class Captions : public QObject {
   /// The last action added a broker, which is still empty.
   bool offers_balance_ = false;
   CaptionText narration_;
+  std::vector<explain::Damage> damage_;
   std::optional<CaptionText> comparison_;
   std::optional<explain::Countdown> countdown_;
   EventSeq why_event_{0};

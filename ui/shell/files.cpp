@@ -205,8 +205,8 @@ void Files::rerunWithTodaysRules() {
     if (!folder->isValid()) return showFileError(window_, folder->errorString());
     const QString path = folder->filePath(QStringLiteral("rerun.hwsession"));
     bridge_.saveSession(path, this, [this, folder, path](const api::CommandResult& r) {
-      if (r.ok) loadSession(path, Loading::rerun, folder);
-      else showFileError(window_, coreSaid(r.error));
+      if (r.ok && r.warning.empty()) loadSession(path, Loading::rerun, folder);
+      else showFileError(window_, coreSaid(r.ok ? r.warning : r.error));
     });
   });
 }

@@ -21,6 +21,7 @@ const QString kMotionKey = QStringLiteral("window/motion");
 }  // namespace
 
 Frames::Frames(QWidget& window, HostBridge& bridge, QSettings* settings) : QObject(&window), window_(window), bridge_(bridge), settings_(settings) {
+  bridge_.setBeats(true);
   if (settings_) {
     const int kept = settings_->value(kKey, per_second_).toInt();
     if (std::find(std::begin(kChoices), std::end(kChoices), kept) != std::end(kChoices)) per_second_ = kept;
@@ -41,6 +42,7 @@ void Frames::choose(Motion motion) {
   motion_ = motion;
   const bool reduced = motion == Motion::as_desktop ? desktopReducesMotion() : motion == Motion::reduced;
   for (auto* canvas : window_.findChildren<ClusterCanvas*>()) canvas->setReducedMotion(reduced);
+  bridge_.setBeats(!reduced);
 }
 
 bool Frames::eventFilter(QObject* watched, QEvent* event) {

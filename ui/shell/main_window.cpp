@@ -21,6 +21,7 @@
 #include "core/explain/client_cost.h"
 #include "core/console/lines/host_words.h"
 #include "ui/caption/cause_words.h"
+#include "ui/demos/demo_results.h"
 #include "ui/demos/demos.h"
 #include "ui/dialogs/dialogs.h"
 #include "ui/docks/compare_panel.h"
@@ -146,6 +147,7 @@ void MainWindow::build() {
   auto* panel_bar = new PanelBar(*panels_, this);
   statusBar()->addPermanentWidget(panel_bar);
   demos_ = new Demos(bridge_, this);
+  head_rows->addWidget(new DemoResults(*demos_, head));
   captions_ = new Captions(*strip_, bridge_, panels_->eventModel(), *demos_, this);
   narrator_ = new Narrator(*this);
   const auto follow_details = [this, panel_bar](bool on) {
@@ -196,6 +198,7 @@ void MainWindow::connectAll() {
   connect(&panels_->records(), &RecordsPanel::wantedChanged, this, &MainWindow::requestRecords);
   connect(canvas_, &ClusterCanvas::sendRecordRequested, this, [this] { actions_->run("cluster.send_record"); });
   connect(canvas_, &ClusterCanvas::createTopicRequested, this, [this] { actions_->run("cluster.create_topic"); });
+  connect(canvas_, &ClusterCanvas::quorumRequested, this, [this] { actions_->run("time.start_over_with_quorum"); });
   connect(canvas_, &ClusterCanvas::faultRequested, new ClientFaults(bridge_, *panels_, this), &ClientFaults::start);
   connect(canvas_, &ClusterCanvas::wordsRequested, this, [this] { actions_->run("help.words"); });
   connect(map_, &ClusterMap::commandsRequested, &bridge_, &HostBridge::submitAll);
@@ -288,6 +291,7 @@ void MainWindow::connectCaptions() {
   connect(captions_, &Captions::recentChangesChanged, this,
           [this](std::shared_ptr<const explain::RecentChanges> changes) { map_->picture().setRecentChanges(std::move(changes), !canvas_->reducedMotion()); });
   connect(captions_, &Captions::countdownChanged, time_->nextLine(), &NextLine::setCountdown);
+  connect(captions_, &Captions::predictionsHiddenChanged, canvas_, &ClusterCanvas::setHidesPredictions);
   connect(&bridge_, &HostBridge::events, this, &MainWindow::wordLastCommand);
   connect(captions_, &Captions::whyRequested, this, [this](EventSeq event, const QString& client) {
     if (client.isEmpty()) return focus_->explainEvent(event);
@@ -299,6 +303,7 @@ void MainWindow::connectCaptions() {
   connect(stage_, &Stage::presentingChanged, this, [this](bool on) {
     panels_->setPresenting(on);
     captions_->setPresenting(on);
+    demos_->setWaitsAtSteps(on);
     dropHint();
     time_->track()->setLanesHidden(on);
     panels_->makeRoom();
@@ -370,7 +375,7 @@ void MainWindow::showAll() {
   incident_->apply(*s);
   top_->apply(*s);
   // The forecast would give away the result of a demo, or the answer of a later step.
-  time_->track()->setShowsForecast(!demos_->caption() && !panels_->lessons().active());
+  time_->track()->setShowsForecast(!demos_->caption() && !panels_->lessons().active() && !stage_->on());
   const bool hides_answer = panels_->lessons().player().hidesAnswer();
   time_->apply(hides_answer ? Narrator::withoutStory(*s) : s);
   if (hides_answer) showLastCommand({}, {});

@@ -3,36 +3,15 @@
 #include <QStatusBar>
 #include <utility>
 
-#include "ui/canvas/layout/spotlight.h"
 #include "ui/caption/caption_strip.h"
 #include "ui/demos/demos.h"
 #include "ui/lessons/lessons_panel.h"
+#include "ui/lessons/step_spotlight.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/top_bar.h"
 #include "ui/timebar/time_bar.h"
 
 namespace hw::ui {
-namespace {
-
-std::shared_ptr<const canvas::Spotlight> spotlightOf(const LessonPlayer& player) {
-  const std::vector<api::LessonCommand>& lines = player.lesson()->commands;
-  const api::LessonStep& step = player.current();
-  auto spotlight = std::make_shared<canvas::Spotlight>();
-  if (player.phase() == LessonPlayer::Phase::turn) {
-    spotlight->asked = lines[step.reveal].commands;
-    return spotlight;
-  }
-  // A step without actions of its own describes what the previous one has changed.
-  const auto acts = [](const api::LessonCommand& line) { return sort_of(line.commands.front()) == cmd::Sort::act; };
-  const auto at = [&lines](std::size_t place) { return lines.begin() + static_cast<std::ptrdiff_t>(place); };
-  const bool looks_back = player.step() > 0 && std::none_of(at(step.begin), at(step.end), acts);
-  const api::LessonStep& acting = looks_back ? player.lesson()->lesson.steps[static_cast<std::size_t>(player.step() - 1)] : step;
-  for (auto line = at(acting.begin); line != at(acting.end); ++line)
-    spotlight->scripted.insert(spotlight->scripted.end(), line->commands.begin(), line->commands.end());
-  return spotlight;
-}
-
-}  // namespace
 
 Narrator::Narrator(MainWindow& window) : QObject(&window), window_(window) {
   connect(&window.lessons().player(), &LessonPlayer::changed, this, &Narrator::refresh);

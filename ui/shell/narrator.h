@@ -1,4 +1,4 @@
-// While a lesson or a demo plays, its text is the only prose in the window, and the controls that its step does not need recede.
+// While a lesson or a demo plays, its text is the only prose in the window, and the controls that its step does not need go.
 // GUI thread.
 #pragma once
 

@@ -82,10 +82,6 @@ void Reruns::follow(Demos& demos) {
   connect(&demos, &Demos::changed, this, [this, &demos] {
     if (demos.state() == Demos::State::playing) apply(*bridge_.current(), true);
   });
-  connect(&demos, &Demos::comparisonRequested, this, [this] {
-    apply(*bridge_.current(), false);
-    open();
-  });
 }
 
 void Reruns::show() {

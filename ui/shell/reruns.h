@@ -22,7 +22,7 @@ class Reruns : public QObject {
  public:
   /// The comparison takes the place of `usual`. The window places pages() and bar().
   Reruns(HostBridge& bridge, ClusterCanvas& canvas, QWidget& usual, QWidget* window);
-  /// A demo closes the comparison when it starts, and can end on one.
+  /// A demo closes the comparison when it starts.
   void follow(Demos& demos);
   /// A lesson or a demo plays its own branch, so `is_scripted` removes the button.
   void apply(const api::Snapshot& snapshot, bool is_scripted);

@@ -57,7 +57,9 @@ SessionKeeper::SessionKeeper(HostBridge& bridge, const QString& folder, QObject*
   connect(&bridge_, &HostBridge::snapshot, this, [this](const std::shared_ptr<const api::Snapshot>& s) {
     if (bridge_.inSandbox()) return;
     follow(*s);
+    const bool has_dropped_history = s->cluster == seen_->cluster && s->time.begin > seen_->time.begin;
     seen_ = s;
+    if (has_dropped_history) saveIfMoved();
   });
   connect(&timer_, &QTimer::timeout, this, [this] {
     timer_.setInterval(interval(seen_->time));
@@ -105,7 +107,7 @@ std::chrono::seconds SessionKeeper::interval(const api::TimeView& time) {
 
 void SessionKeeper::saveIfMoved() {
   const api::TimeView& time = bridge_.current()->time;
-  if (passes_ || bridge_.inSandbox() || !time.recorded || bridge_.host().failure()) return;
+  if (passes_ || is_at_limit_ || bridge_.inSandbox() || !time.recorded || bridge_.host().failure()) return;
   // A cluster that runs by itself is made again by its seed.
   const bool is_changed = time.acts > 0 || time.client_writes > 0 || !time.undo.empty() || time.branches.size() > 1;
   if (is_changed && stateOf(time) != saved_) saveNow();
@@ -121,7 +123,11 @@ void SessionKeeper::saveNow() {
     if (!r.ok) return emit autosaveFailed(coreSaid(r.error));
     restrictToOwner(path_);
     saved_ = stateOf(s->time);
-    emit autosaved();
+    if (r.warning.empty()) return emit autosaved();
+    if (s->cluster != seen_->cluster) return;
+    keepLastAutosave();
+    is_at_limit_ = saved_ == State{};
+    emit autosaveFailed(coreSaid(r.warning));
   });
 }
 
@@ -148,7 +154,7 @@ void SessionKeeper::follow(const api::Snapshot& s) {
   if (s.cluster == seen_->cluster) return;
   const bool passed = std::exchange(passes_, passing_);
   const QString kept = std::exchange(kept_path_, {});
-  if (passed) {
+  if (std::exchange(is_at_limit_, false) || passed) {
     QFile::remove(left_path_);
   } else if (QFile::rename(left_path_, runPath(QDateTime::currentDateTime(), seen_->brokers.size(), seen_->time.end - Time{}))) {
     if (!kept.isEmpty()) QFile::remove(kept);  // The core's copy of the same run is newer.
@@ -173,7 +179,7 @@ api::CommandId SessionKeeper::keep(std::function<void(bool)> then) {
     if (r.ok) restrictToOwner(path);
     else keepLastAutosave();
     if (r.ok && cluster == seen_->cluster) kept_path_ = path;
-    then(r.ok);
+    then(r.ok && r.warning.empty());
   });
 }
 

@@ -31,6 +31,8 @@ class SessionKeeper : public QObject {
   void forget(const QString& path);
   void saveNow();
   void saveIfMoved();
+  /// The run has exceeded the limit of the history. Its part up to that limit is a recent run, and no session can hold more.
+  bool isAtLimit() const { return is_at_limit_; }
   /// The time between two autosaves. It grows with the requests of real clients, because each save writes them all.
   static std::chrono::seconds interval(const api::TimeView& time);
 
@@ -47,7 +49,7 @@ class SessionKeeper : public QObject {
   std::vector<Run> runs() const;
   /// The oldest runs, without which the others fit in kRunBytesMax. The newest run is never among them.
   std::vector<Run> runsBeyondLimit() const;
-  /// Keeps the run that is shown among them, and tells `then` whether that succeeded.
+  /// Keeps the run that is shown among them, and tells `then` whether all of it was saved.
   api::CommandId keep(std::function<void(bool)> then);
   /// What a program that is gone left behind is one of them, under the name that is given.
   QString adopt(const QString& path);
@@ -87,6 +89,7 @@ class SessionKeeper : public QObject {
   State saved_;
   api::CommandId last_save_ = 0;
   bool saving_ = false, passing_ = false;
+  bool is_at_limit_ = false;
   bool passes_ = false;  // the run that goes on
   std::shared_ptr<const api::Snapshot> seen_;  // the newest of the run that goes on
 };

@@ -211,6 +211,9 @@ void TopBar::apply(const api::Snapshot& s) {
     setNameAndTip(clock_, tr("Time"), real_ ? tr("Wall-clock time") : tr("Virtual time since the cluster started"));
     fitTexts();
   }
+  // The first screen has nothing to start over from.
+  const bool is_untouched = s.cluster == 1 && s.time.acts + s.time.client_writes == 0 && s.time.undo.empty() && s.can_bring_back != api::WhyNot::possible;
+  if (std::exchange(is_untouched_, is_untouched) != is_untouched) fitTexts();
   const QString time = text::clock(s.now);
   const bool other_length = time.size() != clock_->text().size();
   clock_->setText(time);
@@ -277,7 +280,11 @@ void TopBar::fitTexts() {
     if (tier == 4) speed_text_->hide();
     demos_label_->setVisible(tier < 3 && !narrates_);
     preset_->setVisible(!real_);
-    start_over_->setVisible(!real_ && !in_lesson_ && (tier < 4 || !presenting_) && tier < 5);
+    const bool has_room = !real_ && !in_lesson_ && (tier < 4 || !presenting_) && tier < 5;
+    QSizePolicy policy = start_over_->sizePolicy();
+    policy.setRetainSizeWhenHidden(has_room);
+    start_over_->setSizePolicy(policy);
+    start_over_->setVisible(has_room && !is_untouched_);
     controls_->invalidate();
     layout()->invalidate();
     layout()->activate();

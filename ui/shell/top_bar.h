@@ -72,6 +72,7 @@ class TopBar : public QWidget {
   QLabel *speed_text_, *clock_, *preset_, *demos_label_, *listen_text_;
   QWidget* listeners_;
   std::array<QPushButton*, kDemos.size()> demos_{};
+  bool is_untouched_ = false;
   QPushButton *start_over_, *lessons_, *present_;
   QStringList addresses_;  // The bootstrap servers in a long and a short form.
   QBoxLayout* controls_;

@@ -8,6 +8,7 @@
 
 #include "core/api/source.h"
 #include "core/explain/client_cost.h"
+#include "core/explain/partition_flow.h"
 #include "ui/canvas/widget/cluster_canvas.h"
 #include "ui/docks/table_panel.h"
 #include "ui/docks/tables_view.h"
@@ -31,13 +32,9 @@ Views::Views(QStackedWidget& stack, ClusterCanvas& canvas, ClusterMap& map, Sele
     : QObject(parent), stack_(stack), canvas_(canvas), map_(map), tables_(new TablesView(&stack)), selected_(selected) {
   stack.addWidget(tables_);
   tables_->share(selected);
-  connect(&canvas, &ClusterCanvas::detailWanted, this, [this](std::vector<TopicPartition> partitions) {
-    of_matrix_ = std::move(partitions);
-    if (shown_ == View::matrix) tellDetail();
-  });
-  connect(&map.picture(), &MapPicture::detailWanted, this, [this](std::vector<TopicPartition> partitions) {
-    of_map_ = std::move(partitions);
-    if (shown_ == View::map) tellDetail();
+  // Only the inspector shows the newest records of a replica.
+  connect(&selected, &Selected::changed, this, [this](const Selection& thing) {
+    emit detailWanted(thing.partition.partition.v >= 0 ? std::vector{thing.partition} : std::vector<TopicPartition>());
   });
   connect(&map, &ClusterMap::matrixWanted, this, [this] { choose(View::matrix); });
   connect(&map, &ClusterMap::activated, this, [this](const Selection& thing) {
@@ -53,10 +50,7 @@ void Views::show(View view) {
   const bool ours = !focus || stack_.isAncestorOf(focus);
   stack_.setCurrentIndex(static_cast<int>(view));
   if (ours) setFocus();
-  tellDetail();
 }
-
-void Views::tellDetail() { emit detailWanted(shown_ == View::matrix ? of_matrix_ : shown_ == View::map ? of_map_ : std::vector<TopicPartition>()); }
 
 void Views::applyShown() {
   if (!snapshot_) return;
@@ -91,11 +85,12 @@ void Views::showRecords(TopicPartition partition) {
 }
 
 void Views::apply(const std::shared_ptr<const api::Snapshot>& s) {
-  if (!snapshot_ || snapshot_->cluster != s->cluster) chosen_.reset(), before_records_.reset(), sole_partition_ = {};
+  if (!snapshot_ || snapshot_->cluster != s->cluster) chosen_.reset(), before_records_.reset(), followed_ = sole_partition_ = {};
   snapshot_ = s;
   // A lesson or a demo chooses its own view. A second partition brings the matrix back.
   const TopicPartition before = std::exchange(sole_partition_, solePartitionOf(*s));
   if (before != sole_partition_ && !chosen_ && !kept_ && canvas_.recordsShown() == before) canvas_.showRecords(sole_partition_);
+  followRecord(*s);
   const bool records = canvas_.recordsShown().topic.v >= 0;
   // Two branches stand beside each other as matrices.
   const bool beside = s->time.beside.v >= 0;
@@ -105,6 +100,20 @@ void Views::apply(const std::shared_ptr<const api::Snapshot>& s) {
   wanted != shown_ ? show(wanted) : applyShown();
   restoreIfShown();
   fade(api::is_last_known(*s));
+}
+
+/// A followed record opens its close-up, and the view before it returns afterwards, unless the user has chosen another one.
+void Views::followRecord(const api::Snapshot& s) {
+  const api::Caption* step = explain::followed_record(s);
+  const TopicPartition wanted = step != nullptr && !step->is_scripted ? step->what.partition : TopicPartition{};
+  const TopicPartition before = std::exchange(followed_, wanted);
+  if (before == wanted) return;
+  if (before.topic.v < 0) before_followed_ = canvas_.recordsShown();
+  if (wanted.topic.v < 0) {
+    if (canvas_.recordsShown() == before) canvas_.showRecords(before_followed_);
+    return;
+  }
+  shown_ == View::matrix ? canvas_.zoomInto(wanted) : showRecords(wanted);
 }
 
 /// At full strength, the last known state of an unreachable cluster would look healthy.

@@ -56,8 +56,8 @@ class Views : public QObject {
   void show(View view);
   void applyShown();
   void fade(bool is_faded);
-  void tellDetail();
   void restoreIfShown();
+  void followRecord(const api::Snapshot& snapshot);
 
   QStackedWidget& stack_;
   ClusterCanvas& canvas_;
@@ -70,6 +70,7 @@ class Views : public QObject {
   std::optional<View> chosen_;
   std::optional<View> before_records_;
   TopicPartition sole_partition_;  // It opens in the records view.
+  TopicPartition followed_, before_followed_;
   struct Kept {
     std::optional<View> chosen;
     TopicPartition records;
@@ -78,7 +79,6 @@ class Views : public QObject {
     std::optional<quint64> cluster;  // Set once restore() was called.
   };
   std::optional<Kept> kept_;
-  std::vector<TopicPartition> of_matrix_, of_map_;
 };
 
 }  // namespace hw::ui

@@ -125,7 +125,7 @@ void Work::askToDeleteOldRuns() {
 void Work::leave(std::function<void()> then) {
   bridge_.leaveSandbox();
   if (!changed()) return then();
-  if (keeper_ == nullptr || bridge_.host().failure()) return askToSave(std::move(then));
+  if (keeper_ == nullptr || keeper_->isAtLimit() || bridge_.host().failure()) return askToSave(std::move(then));
   const api::CommandId id = keeper_->keep([this, then = std::move(then)](bool is_kept) { is_kept ? then() : askToSave(then); });
   showSessionProgress(bridge_, id, tr("Saving the session…"), window_);
 }
@@ -174,6 +174,8 @@ void Work::writeTo(const QString& path, std::function<void()> then) {
     emit messageRequested(r.ok ? tr("Saved %1").arg(path) : coreSaid(r.error));
     if (!r.ok && !isCancelled(r)) showFileError(window_, coreSaid(r.error));
     if (!r.ok) return;
+    // The file lacks the end of the run, so the run stays open and changed.
+    if (!r.warning.empty()) return showFileError(window_, tr("Saved %1").arg(path) + QLatin1String("\n\n") + coreSaid(r.warning));
     if (cluster == cluster_) {
       path_ = path;
       saved_acts_ = acts;

@@ -54,6 +54,22 @@ Pair pairOf(Tone tone) {
     case Tone::packet_error: return {"#c01f26", "#ff7c76"};
     case Tone::high_watermark: return {"#0a4d8c", "#8cc8ff"};
     case Tone::differs: return {"#a1126b", "#ff9bd6"};
+    case Tone::healthy: return {"#0d7268", "#17786e"};
+    case Tone::canvas: return {"#eef1f6", "#0e131a"};
+    case Tone::healthy_mark: return {"#7dbfb1", "#4a9c8f"};
+    case Tone::healthy_fill: return {"#dff1ec", "#15302e"};
+    case Tone::waiting: return {"#f0a01a", "#f0a01a"};
+    case Tone::waiting_fill: return {"#fff3d9", "#30260f"};
+    case Tone::slow: return {"#fbcb66", "#6b4a08"};
+    case Tone::lost: return {"#cf2a2a", "#cf2a2a"};
+    case Tone::slab: return {"#232936", "#000000"};
+    case Tone::slab_mark: return {"#596275", "#495162"};
+    case Tone::slab_edge: return {"#232936", "#cf2a2a"};
+    case Tone::on_solid: return {"#ffffff", "#ffffff"};
+    case Tone::on_waiting: return {"#141b28", "#141b28"};
+    case Tone::on_fill: return {"#141b28", "#e8edf4"};
+    case Tone::on_slab_dim: return {"#b9c2d0", "#b9c2d0"};
+    case Tone::on_slab_loss: return {"#ff8c86", "#ff8c86"};
     case Tone::grid: return {"#e6ebf1", "#222b37"};
   }
   return {"#ff00ff", "#ff00ff"};
@@ -103,7 +119,7 @@ bool isGround(Tone t) {
 
 /// As much nearer to black, or on a dark ground to white, as 7:1 asks for; lines and frames 4.5:1.
 QColor clearer(Tone tone, QColor color, bool dark) {
-  if (isGround(tone)) return color;
+  if (isGround(tone) || tone >= Tone::healthy) return color;
   const QColor ground(dark ? pairOf(Tone::raised).dark : pairOf(Tone::raised).light);
   const bool line = tone == Tone::panel_border || tone == Tone::quiet || tone == Tone::link || tone == Tone::grid || tone == Tone::new_leader;
   for (int step = 0; step < 60 && contrast(color, ground) < (line ? 4.5 : 7.0); ++step) {
@@ -196,7 +212,7 @@ void Theme::setHighContrast(bool on) {
 QColor Theme::color(Tone tone) const {
   static const auto table = [] {
     std::array<std::array<QColor, 4>, 64> t;
-    for (int i = 0; i <= static_cast<int>(Tone::differs); ++i) {
+    for (int i = 0; i <= static_cast<int>(Tone::on_slab_loss); ++i) {
       const Tone each = static_cast<Tone>(i);
       const QColor light(pairOf(each).light), dark(pairOf(each).dark);
       t[static_cast<std::size_t>(i)] = {light, dark, clearer(each, light, false), clearer(each, dark, true)};

@@ -15,7 +15,10 @@ enum class Tone {
   leader, new_leader, in_sync, out_of_sync, offline, offline_fill, divergent, adding,
   good, notice, trouble, loss, loss_fill, quiet,
   committed, acks_none, acks_leader, acks_all, link, packet_fetch, packet_consume, packet_control, packet_error,
-  high_watermark, grid, differs
+  high_watermark, grid, differs,
+  // The canvas's grounds and fills, and the texts on them. They keep their colour on every ground and at high contrast.
+  healthy, canvas, healthy_mark, healthy_fill, waiting, waiting_fill, slow, lost, slab, slab_mark, slab_edge,
+  on_solid, on_waiting, on_fill, on_slab_dim, on_slab_loss
 };
 
 enum class ThemeMode { follow_desktop, light, dark };

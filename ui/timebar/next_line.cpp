@@ -7,6 +7,7 @@
 #include "ui/language/core_text.h"
 #include "ui/shared/coming.h"
 #include "ui/shared/style.h"
+#include "ui/shared/words.h"
 
 namespace hw::ui {
 
@@ -42,7 +43,10 @@ void NextLine::showCountdown() {
   const bool counts = countdown_ && countdown_->at > s.now, is_unknown = !counts && s.future && !s.future->unknown.empty();
   QString words = is_unknown ? tr("No forecast") : QString();
   if (counts) words = countdownWords(countdown_->until, countdown_->at - s.now);
-  const QString tip = is_unknown ? tr("No forecast: %1").arg(coreFilled(s.future->unknown, {})) : coming::all(s);
+  QString tip = is_unknown ? tr("No forecast: %1").arg(coreFilled(s.future->unknown, {})) : coming::all(s);
+  if (counts && countdown_->until == explain::Countdown::Until::isr_shrink && s.isr_check_interval.us > 0)
+    tip += QLatin1Char('\n') + tr("The limit is %1 (replica.lag.time.max.ms), and the leader checks it only every %2.")
+                                   .arg(canvas::durationText(s.lag_time_max), canvas::durationText(s.isr_check_interval));
   setEnabled(counts);
   if (tip != toolTip()) setToolTip(tip);
   if (words != text()) setText(words);

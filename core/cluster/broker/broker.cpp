@@ -335,6 +335,7 @@ Status resume(World& world, Broker& b) {
 
 void start(World& world, Broker& b) {
   ++b.generation;
+  b.is_container_removed = false;
   b.registered = false;
   b.fenced = true;
   b.disk_free = world.now();

@@ -1,6 +1,7 @@
 #include "core/cluster/broker/broker_requests.h"
 
 #include "core/cluster/groups/coordinator.h"
+#include "core/cluster/settings/config_catalog.h"
 #include "core/cluster/txn/transactions.h"
 #include "core/cluster/world/views.h"
 
@@ -77,7 +78,11 @@ void auto_create(World& world, Broker& broker, const std::string& name) {
   Time& asked = broker.topics_asked.try_emplace(name, Time{} - kAskAgain).first->second;
   if (world.now() - asked < kAskAgain) return;
   asked = world.now();
-  ask(world, node(broker.id), kControllerNode, msg::CreateTopic{name, -1, -1, {}, world.cause});
+  const auto count = [&world](const char* key) {
+    return static_cast<std::int32_t>(config_number(broker_configs(), world.static_settings, key));
+  };
+  ask(world, node(broker.id), kControllerNode,
+      msg::CreateTopic{name, count("highwater.auto.create.partitions"), count("highwater.auto.create.replicas"), {}, world.cause});
 }
 
 namespace {

@@ -184,6 +184,9 @@ void report_share(World& world, const Consumer& c) {
     e.title = names.empty() ? "consumer.assignment.empty"_msg : "consumer.assignment.received"_msg;
     e.because = "consumer.assignment.generation"_msg;
     e.args.emplace_back(c.assignor);
+    fact::Assignment assignment;
+    for (const ConsumedPartition& p : c.assigned) assignment.partitions.push_back(p.tp);
+    e.facts = std::move(assignment);
     if (const Broker* b = world.broker(c.coordinator))
       if (auto group = b->groups.groups.find(c.group); group != b->groups.groups.end() && group->second.event.v > 0) e.cause = group->second.event;
   }

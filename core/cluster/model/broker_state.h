@@ -168,6 +168,7 @@ struct Broker {
   std::int64_t generation = 0;   // of the process; timers of an older one are void
   bool clean_shutdown = true;    // what it left on disk
   bool start_again = false;      // somebody asked for that while it was shutting down
+  bool is_container_removed = false;  // From `docker rm` until its next start.
   std::int64_t lose_on_start = 0;
   EventSeq state_event{0};       // the event that put it into this state: cause of what follows
   EventSeq fault_event{0};       // The newest event about a fault that slows it.

@@ -15,7 +15,7 @@ bool is_looked_up(const std::string& name) {
   const bool is_group_bound =
       name.starts_with("group.") && (has(".min.") || has(".max.")) && !has(".coordinator.") && !has(".sessions");
   return is_group_bound || has("errors.deadletterqueue.") || has(".replication.throttled.") ||
-         name.starts_with("replication.quota.") ||
+         name.starts_with("replication.quota.") || name.starts_with("highwater.auto.create.") ||
          is_named(name, {"connections.max.idle.ms", "cordoned.log.dirs", "highwater.ephemeral.brokers", "log.dir",
                          "log.dir.failure.timeout.ms", "log.dirs", "max.request.partition.size.limit", "metadata.log.dir",
                          "replica.selector.class"});

@@ -24,7 +24,6 @@
 #include "core/cluster/replica/idle.h"
 #include "core/cluster/replica/log_dirs.h"
 #include "core/cluster/replica/replica.h"
-#include "core/cluster/settings/former_rules.h"
 #include "core/cluster/top/cluster.h"
 #include "core/cluster/top/named.h"
 #include "core/cluster/top/operations.h"
@@ -119,6 +118,14 @@ class Execute {
     for (Broker& b : world_.brokers)
       if (belongs(world_, b)) (void)broker::act(world_, b, c.verb, c.lose_records);
     return said("");
+  }
+  Ok operator()(const cmd::ContainerRemove& c) {
+    Result<Broker*> b = broker::find(world_, c.broker);
+    if (!b) return b.error();
+    if (!c.disk.empty() && c.disk != "empty") return refuse(Text::of("console.error.container_disk"_msg, c.disk));
+    if (b.value()->process_alive()) return refuse(Text::of("console.error.container_running"_msg, c.broker.v));
+    b.value()->is_container_removed = true;
+    return c.disk.empty() || b.value()->disks.replaced ? said("") : from(log_dirs::replace_disks(world_, *b.value()));
   }
   Ok operator()(const cmd::ControllerAction& c) {
     // Inside a broker it lives and dies with that one.
@@ -378,8 +385,7 @@ class Execute {
     sim::LinkFault& fault = world_.links.fault(a, b);
     f(fault);
     // Only a cut has no value.
-    const bool loses_all =
-        title == "link.packet_loss_set"_msg && fault.loss >= 1 && !world_.preset.has(FormerRule::total_loss_delivers);
+    const bool loses_all = title == "link.packet_loss_set"_msg && world_.links.is_total_loss(fault.loss);
     const EventReason reason = value.empty() || loses_all ? EventReason::unspecified : EventReason::slowdown;
     report_link_change(world_, a, b, title, {node_name(world_, a), node_name(world_, b), std::move(value)}, reason);
     if (was_blocked && !world_.links.is_cut(a, b)) release_held(world_);

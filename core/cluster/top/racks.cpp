@@ -6,7 +6,6 @@
 
 #include "core/cluster/broker/broker.h"
 #include "core/cluster/quorum/quorum.h"
-#include "core/cluster/settings/former_rules.h"
 #include "core/cluster/top/named.h"
 #include "core/cluster/top/packet_faults.h"
 #include "core/cluster/world/injected.h"
@@ -102,8 +101,7 @@ Event event_of_link(const World& world, const cmd::RackLink& command) {
   static constexpr TextId kBothDirections[] = {"link.both.delayed"_msg, "link.both.jitter_set"_msg, "link.both.packet_loss_set"_msg,
                                                "link.both.cut"_msg, "link.both.healed"_msg};
   event.title = (command.both ? kBothDirections : kOneDirection)[static_cast<std::size_t>(command.change)];
-  const bool loses_all =
-      command.change == LinkChange::loss && command.fraction >= 1 && !world.preset.has(FormerRule::total_loss_delivers);
+  const bool loses_all = command.change == LinkChange::loss && world.links.is_total_loss(command.fraction);
   if (command.change < LinkChange::cut && !loses_all) event.reason = EventReason::slowdown;
   event.args = {name_of_end(world, command.from), name_of_end(world, command.to),
                 command.change == LinkChange::loss ? fmt::format("{:.10g}%", command.fraction * 100) : shown(command.span)};

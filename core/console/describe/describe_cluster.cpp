@@ -88,7 +88,9 @@ std::string lost_line(const World& world, const LostRun& run) {
 }
 
 std::string odd_line(const World& world, const OddRun& run) {
-  std::string why = run.error == ErrorCode::NONE ? "" : fmt::format(": sent again after {} (event {})", error_name(run.error), run.event.v);
+  // A rejection before the append cannot be why a record is there twice.
+  const bool is_cause = run.kind == OddRun::Kind::twice ? may_follow_append(run.error) : run.error != ErrorCode::NONE;
+  std::string why = !is_cause ? "" : fmt::format(": sent again after {} (event {})", error_name(run.error), run.event.v);
   const std::string where = fmt::format("{} offsets {}..{} ({} records)", world.meta.name_of(run.tp), run.first.v, run.first.v + run.count - 1, run.count);
   return run.kind == OddRun::Kind::twice ? fmt::format("  twice {}, first at {}{}\n", where, run.other.v, why)
                                          : fmt::format("  out of order {}, behind later ones at {}{}\n", where, run.other.v, why);

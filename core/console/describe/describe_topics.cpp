@@ -15,12 +15,14 @@
 #include "core/cluster/quorum/quorum.h"
 #include "core/cluster/settings/tool_versions.h"
 #include "core/cluster/top/named.h"
+#include "core/cluster/top/obstacles.h"
 #include "core/cluster/top/operations.h"
 #include "core/cluster/world/controllers.h"
 #include "core/cluster/world/members.h"
 #include "core/cluster/zookeeper/zookeeper.h"
 #include "core/console/describe/describe.h"
 #include "core/console/describe/java_order.h"
+#include "core/explain/replica_status.h"
 #include "core/language/reader.h"
 #include "core/console/tools/tool_options.h"
 
@@ -195,6 +197,44 @@ Result<std::string> describe_topics(const World& world, const cmd::Describe& wha
   return out;
 }
 
+/// Whether the node is ZooKeeper, a controller or a broker of the cluster.
+static bool is_server(const World& world, NodeId end) {
+  if (end.kind != NodeKind::broker) return end.kind == NodeKind::controller || end == kZookeeperNode;
+  const Broker* broker = world.broker(BrokerId{end.id});
+  return broker != nullptr && belongs(world, *broker);
+}
+
+/// The metadata shows a fault only after a timeout, and a short delay never. Every partition must have a running leader.
+static std::string trouble_beyond_metadata(const World& world) {
+  // From this loss on, a message's retransmissions take about as long as the lag that counts.
+  constexpr double kHeavyLoss = 0.5;
+  const auto slows_leader = [](const FaultState& fault) {
+    return fault.holds && fault.slows == Slows::leader_and_follower && fault.delay >= explain::kLagLimit;
+  };
+  std::int64_t blocked = 0, slow = 0, links = 0;
+  for (const Partition& partition : world.meta.partitions()) {
+    if (partition.deleted) continue;
+    const obstacles::Route route = obstacles::direct_route(world, world.meta.slot_of(partition.tp));
+    const api::Obstacle followers = obstacles::lagging_followers(world, route);
+    blocked += followers.blocks ? 1 : 0;
+    slow += followers.is_known() || any_of(states_of(world.broker(route.leader)->faults), slows_leader) ? 1 : 0;
+  }
+  if (blocked > 0) return english("console.health.blocked"_msg, blocked);
+  if (slow > 0) return english("console.health.slow"_msg, slow);
+  for (const auto& [ends, fault] : world.links.faults()) {
+    const bool is_bad = world.links.blocks(fault) || fault.loss >= kHeavyLoss || fault.delay + fault.jitter >= explain::kLagLimit;
+    links += is_bad && is_server(world, ends.first) && is_server(world, ends.second) ? 1 : 0;
+  }
+  return links > 0 ? english("console.health.links"_msg, links) : "";
+}
+
+/// A leader that has lost its majority, or its process, stays in the quorum's state until a timeout.
+static bool has_working_controller(const World& world) {
+  if (world.zookeeper.exists) return world.zookeeper.runs && controllers::hosting(world) != nullptr;
+  const ControllerNode* leader = controllers::deciding(world);
+  return !controllers::may_change(world) || (leader != nullptr && quorum::reaches_majority(world, *leader));
+}
+
 Result<std::string> show_health(const World& world) {
   std::int64_t brokers = 0, serving = 0, partitions = 0, offline = 0, below_min_isr = 0, under_replicated = 0, offline_dirs = 0;
   for (const Broker& broker : world.brokers) {
@@ -211,13 +251,15 @@ Result<std::string> show_health(const World& world) {
     below_min_isr += is(cmd::DescribeFilter::under_min_isr) && (is(cmd::DescribeFilter::under_replicated) || !world.preset.has(Rule::min_isr_within_replicas));
     under_replicated += is(cmd::DescribeFilter::under_replicated);
   }
-  const bool decides = world.zookeeper.exists ? world.zookeeper.runs && controllers::hosting(world) != nullptr
-                                              : !controllers::may_change(world) || controllers::deciding(world) != nullptr;
+  const bool decides = has_working_controller(world);
   const std::string counts = fmt::format("{} of {} brokers serve, {} controller decides; partitions: {}, offline {}, below min ISR {}, under-replicated {}", serving, brokers,
                                          decides ? "a" : "no", partitions, offline, below_min_isr, under_replicated);
   if (offline_dirs > 0) return Error{ErrorCode::BROKER_NOT_AVAILABLE, fmt::format("unhealthy: {}; offline log directories: {}", counts, offline_dirs)};
-  if (decides && serving == brokers && offline + below_min_isr + under_replicated == 0) return "healthy: " + counts;
-  return Error{ErrorCode::BROKER_NOT_AVAILABLE, "unhealthy: " + counts};
+  if (!decides || serving != brokers || offline + below_min_isr + under_replicated > 0)
+    return Error{ErrorCode::BROKER_NOT_AVAILABLE, "unhealthy: " + counts};
+  const std::string trouble = trouble_beyond_metadata(world);
+  if (trouble.empty()) return "healthy: " + counts;
+  return Error{ErrorCode::BROKER_NOT_AVAILABLE, fmt::format("unhealthy: {}, but {}", counts, trouble)};
 }
 
 std::string list_topics(const World& world) {

@@ -94,6 +94,13 @@ Result<std::vector<Command>> parse_file_line(std::string_view line) {
   return Commands{cmd::Terminal{command}};
 }
 
+bool names_other_program(const std::string& command) {
+  static const RE2 kName(R"(^([a-z][\w.+-]*)(?: |$))");
+  std::string name;
+  return command.size() <= kLongestLine && RE2::PartialMatch(command, kName, &name) && !is_continued(command) &&
+         find_syntax(name) == nullptr && nearest(to_lower(name), command_words()).empty();
+}
+
 Result<Command> parse_command(std::string_view line) {
   // Sessions that release 0.1.0 saved have no quotes around names with characters that parse_line() replaces.
   PastedOptions options;

@@ -21,6 +21,9 @@ Result<Command> parse_command(std::string_view line);
 /// in its turn, so only a mistake in one of Highwater's own commands is an error.
 Result<std::vector<Command>> parse_file_line(std::string_view line);
 
+/// Whether a cleaned line starts with a program's bare name, such as `make`, which does not resemble one of Highwater's commands.
+bool names_other_program(const std::string& command);
+
 /// The same as parse_line(), with the tool's options. It refuses what only a simulation's terminal can run.
 Result<ToolCall> parse_tool_call(std::string_view line);
 

@@ -27,8 +27,8 @@ struct EquivalentRow {
 };
 
 constexpr auto kEquivalents = std::to_array<EquivalentRow>({
-    {"cd pwd mkdir md touch chmod chown ln tar unzip wget git java brew apt apt-get yum clear exit pip pip3 ulimit which whoami "
-     "hostname set-location pushd popd docker-config docker-system docker-pull docker-build docker-cp docker-version docker-images "
+    {"pwd mkdir md touch chmod chown ln tar unzip wget git java brew apt apt-get yum clear exit pip pip3 ulimit which whoami "
+     "hostname docker-config docker-system docker-pull docker-build docker-cp docker-version docker-images "
      "test-path new-item quit",
      "console.shell.unneeded"_msg, Skip::as_unneeded},
     {"cls clear-host title color chcp setlocal endlocal", "console.shell.terminal"_msg, Skip::as_unneeded},
@@ -65,7 +65,7 @@ constexpr auto kEquivalents = std::to_array<EquivalentRow>({
 bool is_shell_line(const std::string& line) {
   static const RE2 kProgram(
       "awk|bash|call|case|cat|cmd|date|docker|docker-compose|echo|egrep|env|export|false|findstr|for|function|get-content|grep|"
-      "head|"
+      "head|cd|set-location|pushd|popd|"
       "if|nohup|pkill|podman|podman-compose|printf|rem|run-class|seq|(zookeeper-)?server-(start|stop)|sh|sleep|sort|start-sleep|"
       "sudo|tail|time|timeout|true|type|uniq|unset|until|watch|wc|while|write-host|write-output");
   static const RE2 kSyntax(

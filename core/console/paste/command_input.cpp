@@ -301,10 +301,10 @@ bool opens_producer_prompt(const std::string& command) {
   return RE2::FullMatch(command, kProducer) && !RE2::PartialMatch(command, kMention) && !RE2::PartialMatch(command, kEndsAtOnce);
 }
 
-std::optional<std::string> CommandJoiner::add(std::string_view line) {
+std::optional<std::string> CommandJoiner::add(std::string_view line, bool is_command) {
   std::optional<std::string> command = !script_.empty()    ? continue_script(line)
                                        : !pending_.empty() ? join(line)
-                                                           : begin_command(line);
+                                                           : begin_command(line, is_command);
   if (!command) return command;
   if (command->find('\n') == std::string::npos && !is_continued(*command) && may_span_lines(*command)) {
     (open_ = {}).add_line(*command);
@@ -314,24 +314,42 @@ std::optional<std::string> CommandJoiner::add(std::string_view line) {
     }
   }
   at_prompt_ = at_prompt_ || opens_producer_prompt(*command);
+  if (block_.is_open() && !command->empty() && !command->starts_with("terminal \"") && !has_substring(*command, "\n")) {
+    const bool was_in_block = is_in_block_;
+    follow_block(*command);
+    if (was_in_block || is_in_block_) return "terminal " + double_quoted(*command);
+  }
   return std::exchange(is_after_interrupt_, false) ? std::string(trim("^C " + *command)) : *command;
 }
 
-std::optional<std::string> CommandJoiner::begin_command(std::string_view line) {
+std::optional<std::string> CommandJoiner::begin_command(std::string_view line, bool is_command) {
   const std::optional<std::string> rest = after_interrupt(line, at_prompt_);
   if (rest) {
     at_prompt_ = false;
     is_after_interrupt_ = true;
+    block_ = {};
+    is_in_block_ = false;
     line = *rest;
-  } else if (at_prompt_ && is_record(line)) {
+  } else if (at_prompt_ && !is_command && is_record(line)) {
     // An indented block of a tutorial indents the producer's prompt as it does the command.
     if (const std::size_t text = line.find_first_not_of(" \t"); text <= indentation_ && line[text] == '>') line.remove_prefix(text);
     line.remove_prefix(line.starts_with("> ") ? 2 : line.starts_with('>') ? 1 : 0);
+    follow_block(std::string(trim(line)));
     return "terminal " + double_quoted('>' + std::string(line));
   }
   has_prompt_ = has_shell_prompt(line);
   indentation_ = std::min(line.find_first_not_of(" \t"), line.size());
   return join(line);
+}
+
+void CommandJoiner::follow_block(const std::string& line) {
+  static const RE2 kOnlyInShell(R"((?:^|;) *(?:do|then)(?: |$)|^[({]$| -c ['"])");
+  if (!block_.is_open()) {
+    if (!may_span_lines(line)) return;
+    block_ = {};
+  }
+  block_.add_line(line);
+  is_in_block_ = block_.is_open() && (is_in_block_ || block_.here_tag() != nullptr || RE2::PartialMatch(line, kOnlyInShell));
 }
 
 std::optional<std::string> CommandJoiner::continue_script(std::string_view line) {

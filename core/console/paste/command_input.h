@@ -44,20 +44,25 @@ bool opens_producer_prompt(const std::string& command);
 /// Joins continued lines. A command that breaks off keeps its continuation character, so the parser refuses it.
 /// From the start of a console producer to ^C, a line is a record, and becomes `terminal ">TEXT"`. The exceptions are the lines
 /// that a tutorial types in a second terminal: those with a shell prompt, Kafka's tools, docker and sleep.
+/// If the records begin a shell's block, those lines become `terminal "COMMAND"`, so that the terminal can rejoin the block when
+/// the producer was refused.
 /// A command after ^C in the same line is returned as "^C COMMAND".
 class CommandJoiner {
  public:
   explicit CommandJoiner(bool at_prompt = false) : at_prompt_(at_prompt) {}
   bool at_prompt() const { return at_prompt_; }
+  bool is_in_block() const { return is_in_block_; }
   /// Returns the cleaned command that `line` completes. It is empty for a blank line and for a Markdown fence.
-  std::optional<std::string> add(std::string_view line);
+  /// With `is_command`, the line is no record.
+  std::optional<std::string> add(std::string_view line, bool is_command = false);
   /// Returns the command that is still waiting for its next line, if any.
   std::optional<std::string> finish();
 
  private:
-  std::optional<std::string> begin_command(std::string_view line);
+  std::optional<std::string> begin_command(std::string_view line, bool is_command);
   std::optional<std::string> join(std::string_view line);
   std::optional<std::string> continue_script(std::string_view line);
+  void follow_block(const std::string& line);
 
   bool at_prompt_;
   bool is_after_interrupt_ = false;
@@ -67,6 +72,8 @@ class CommandJoiner {
   std::string script_;   // An open shell line.
   std::string pending_;  // Ends with the continuation character.
   bool is_tool_ = false;
+  OpenSyntax block_;          // What the lines at the prompt have opened, if the producer was refused and they are no records.
+  bool is_in_block_ = false;  // That is a loop, a group or a here-document, and not just a text with a quote.
 };
 
 /// Splits a stream of text with any line ends into cleaned commands, and skips empty ones.

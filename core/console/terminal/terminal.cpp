@@ -50,6 +50,11 @@ void Run::begin_line(std::string line) {
     if (!run_suggested_command(line.substr(1))) type_record(*this, line.substr(1));
     return;
   }
+  if (!interrupts && tools::at_prompt(world()) != nullptr) {
+    // The joiner took this command for a line of a block, but the block's first lines were records.
+    const Result<std::vector<Command>> commands = parse_line(line);
+    if (commands && !holds_alternative<cmd::Terminal>(commands.value().front())) return run_commands(commands.value());
+  }
   state().advice.clear();
   if (opens_producer_prompt(line)) state().is_prompt_missing = true;
   if (interrupts) {

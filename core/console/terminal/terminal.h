@@ -30,6 +30,9 @@ struct Access {
 
 using Arguments = std::vector<std::string>;
 
+/// The current folder is a variable, so that a subshell restores it. No line can name this variable.
+inline constexpr const char* kFolderVariable = "current folder";
+
 /// The program or file exists only on the tutorial's own computer. In $(...), the value is then unknown.
 struct NotSimulated : ParseFault {
   /// The lab can go on without it.
@@ -59,12 +62,13 @@ class Run {
   std::optional<std::string> take_input();
   bool has_input() const;
   const std::string& file(const std::string& path) const;
-  /// The keys in TerminalState::files of the files whose folders fit the path best.
+  /// The path from the folder in which the console began, or from its own root. It has no . or .. that can be resolved.
+  std::string full_path(std::string path) const;
+  /// The keys in TerminalState::files of the files that fit a full path, or the end of one, best.
   Arguments files_at(const std::string& path) const;
   /// Returns the file's key in TerminalState::files.
   std::string write_file(const std::string& path, const std::string& text) const;
-  /// Returns false if there is no such file.
-  bool remove_file(const std::string& path) const;
+  void remove_file(const std::string& path) const;
   /// Removes the files that the current program's redirections have created, because their content would be incomplete.
   void discard_new_files();
 

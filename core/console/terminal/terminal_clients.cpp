@@ -116,6 +116,12 @@ cmd::Settings settings_of(Run& run, const ToolOptions& options, const cmd::Setti
   for (const char* key :
        {"compression.type", "client.id", "key.serializer", "value.serializer", "key.deserializer", "value.deserializer"})
     if (settings.erase(key) > 0) run.warn(english("console.tool.no_effect"_msg, key));
+  // Simulated connections need no TLS or SASL. The values go no further, because they hold passwords.
+  std::erase_if(settings, [&run](const auto& setting) {
+    const bool is_of_security = RE2::FullMatch(setting.first, R"(security\.(?:protocol|providers)|(?:ssl|sasl)\.[a-z0-9.]+)");
+    if (is_of_security) run.warn(english("console.tool.no_effect"_msg, setting.first));
+    return is_of_security;
+  });
   add_client_defaults(run.world().preset, options.tool(), settings);
   add_tool_properties(run, options, settings);
   if (run.is_captured()) settings["tool.captured"] = "true";

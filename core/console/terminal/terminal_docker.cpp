@@ -158,15 +158,16 @@ bool loses_logs(const World& world, const Node& node, bool removes_volumes) {
 
 void remove_containers(Run& run, const Nodes& nodes, bool removes_volumes) {
   run.then([&run, nodes, removes_volumes] {
+    std::vector<Command> removals;
     bool keeps_all = true;
     for (const Node& node : nodes) {
       if (run.world().broker(node.id) == nullptr) continue;
-      bool& has_lost_logs = run.state().removed_containers[node.id];
-      if (!loses_logs(run.world(), node, removes_volumes)) continue;
-      has_lost_logs = true;
-      run.say(english("console.shell.logs_removed"_msg, node.id.v));
-      keeps_all = false;
+      const bool is_emptied = loses_logs(run.world(), node, removes_volumes);
+      removals.emplace_back(cmd::ContainerRemove{node.id, is_emptied ? "empty" : ""});
+      if (is_emptied) run.say(english("console.shell.logs_removed"_msg, node.id.v));
+      keeps_all = keeps_all && !is_emptied;
     }
+    if (!removals.empty()) run.execute(removals);
     if (keeps_all && !kafka_and_zookeeper(nodes).first.empty()) run.say(english("console.shell.down"_msg));
   });
 }
@@ -195,7 +196,10 @@ void take_down(Run& run, DockerCall call) {
     call.signal = Verb::stop;
     stop_in_order(run, call, containers_of(run, call, Verb::stop));
     return run.then([&run, all] {
-      for (const Node& node : all) run.state().removed_containers[node.id] = false;
+      std::vector<Command> removals;
+      for (const Node& node : all)
+        if (run.world().broker(node.id) != nullptr) removals.emplace_back(cmd::ContainerRemove{node.id});
+      run.execute(removals);
     });
   }
   const Nodes nodes = containers_of(run, call, Verb::stop);
@@ -242,7 +246,8 @@ void control_containers(Run& run, const DockerCall& call) {
   const Nodes nodes = containers_of(run, call, call.action == "start" ? Verb::start : Verb::stop);
   // The node still starts, so that the rest of the lab can be tried.
   const auto is_removed = [&run](const Node& node) {
-    return is_down(run, node) && run.state().removed_containers.contains(node.id);
+    const Broker* broker = run.world().broker(node.id);
+    return broker != nullptr && broker->is_container_removed;
   };
   if (const Node* removed = call.action == "stop" ? nullptr : first_where(nodes, is_removed))
     run.warn(english("console.shell.container_removed"_msg, removed->id.v));
@@ -281,9 +286,10 @@ bool copy_file(Run& run, Arguments arguments) {
   take_options(arguments, "");
   if (arguments.size() != 2) return false;
   for (std::string& path : arguments) RE2::Replace(&path, R"(^[\w.-]{2,}:)", "");
-  const Arguments sources = run.files_at(arguments[0]);
+  const Arguments sources = run.files_at(run.full_path(arguments[0]));
+  if (sources.size() != 1) return false;
   // A target without an extension is taken for a folder, in which the file keeps its name.
-  if (sources.size() != 1 || !RE2::PartialMatch(arguments[1], R"(\.\w+$)") || arguments[0] == arguments[1]) return false;
+  if (!RE2::PartialMatch(arguments[1], R"(\.\w+$)")) arguments[1] += '/' + sources.front().substr(sources.front().rfind('/') + 1);
   run.write_file(arguments[1], std::string(run.state().files.at(sources.front())));
   return true;
 }

@@ -94,7 +94,9 @@ Nodes node_of_number(const World& world, const std::string& name) {
   if (!world.made_by->names.empty() && !is_path && !has_substring(name, "=")) return {};
   BrokerId id = kNoBroker;
   std::string role;
-  RE2::PartialMatch(name, kNumber, &role, &id.v);
+  // The name of a properties file says more than its folder, as in kafka1/config/server-2.properties.
+  const std::string file = name.ends_with(".properties") ? name.substr(name.find_last_of("/\\") + 1) : "";
+  if (!RE2::PartialMatch(file, kNumber, &role, &id.v)) RE2::PartialMatch(name, kNumber, &role, &id.v);
   const bool fits = role == "controller" ? std::ranges::count(world.quorum.controllers, id.v, &ControllerNode::id) > 0
                                          : is_in_cluster(world, id) && (role != "broker" || world.broker(id) != nullptr);
   if (!fits) return {};

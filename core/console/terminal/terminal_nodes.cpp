@@ -58,19 +58,16 @@ void signal_nodes(Run& run, const Nodes& nodes, Verb verb) {
       signal_zookeeper(run, node, verb);
       continue;
     }
-    auto removed = run.state().removed_containers.extract(node.id);
-    const bool is_new_container = removed && removed.mapped() && is_down(run, node);
     const std::string action = action_text(run.world(), node, verb);
     if (is_in_wanted_state(run, node, verb)) {
-      if (is_down(run, node)) run.state().removed_containers.insert(std::move(removed));
       sentences.push_back(english("console.shell.done_already"_msg, action, verb == Verb::start ? "running" : "down"));
-    } else if (is_new_container && verb == Verb::start) {
-      commands.emplace_back(cmd::BrokerAction{.verb = verb, .broker = node.id, .empty_disk = true});
-      sentences.push_back(english("console.shell.simulated_as"_msg, format_command(commands.back())));
-    } else {
-      commands.push_back(command_for(run.world(), node, verb));
-      sentences.push_back(english("console.shell.simulated_as"_msg, action));
+      continue;
     }
+    commands.push_back(command_for(run.world(), node, verb));
+    const Broker* broker = run.world().broker(node.id);
+    const bool starts_empty = verb == Verb::start && broker != nullptr && broker->disks.replaced;
+    const cmd::BrokerAction empty_start{.verb = verb, .broker = node.id, .empty_disk = true};
+    sentences.push_back(english("console.shell.simulated_as"_msg, starts_empty ? format_command(empty_start) : action));
   }
   if (!commands.empty()) run.execute(commands);
   for (const std::string& sentence : sentences) run.say(sentence);

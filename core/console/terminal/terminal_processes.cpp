@@ -6,7 +6,9 @@
 #include <string>
 #include <utility>
 
+#include "core/base/java_properties.h"
 #include "core/base/search.h"
+#include "core/cluster/settings/config_catalog.h"
 #include "core/console/terminal/terminal_nodes.h"
 
 namespace hw::scenario::terminal {
@@ -36,25 +38,66 @@ Nodes nodes_that_are_down(const Run& run) {
 }
 
 /// `is_common` says that every host may use this name. Only a node that is down can be meant, which outranks a guess.
-void start_named(Run& run, const std::string& name, bool is_common) {
+/// Returns the nodes that it starts.
+Nodes start_named(Run& run, const std::string& name, bool is_common) {
   const Nodes named = nodes_named(run, name);
-  const Nodes down = nodes_that_are_down(run);
+  Nodes down = nodes_that_are_down(run);
   const bool is_unclear = named.empty() ? is_common : named.front().is_guess && !is_down(run, named.front());
   if (is_unclear && down.size() == 1) {
     run.warn(english("console.shell.guessed_from_state"_msg, name, down.front().id.v));
-    return act_on(run, down, Verb::start);
+    act_on(run, down, Verb::start);
+    return down;
   }
   if (is_unclear && down.size() > 1) ask_which_node(run, name, Verb::start);
-  if (is_unclear && named.empty()) return run.say(english("console.shell.all_running"_msg));
-  const Nodes nodes = required_nodes(run, name, Verb::start);
+  if (is_unclear && named.empty()) {
+    run.say(english("console.shell.all_running"_msg));
+    return {};
+  }
+  Nodes nodes = required_nodes(run, name, Verb::start);
   if (!is_unclear) warn_of_guess(run, name, nodes);
   act_on(run, nodes, Verb::start);
+  return nodes;
+}
+
+/// The value that the node was started with, as a properties file would give it.
+std::string static_value(const World& world, BrokerId id, const ConfigDef& def) {
+  if (def.name == "broker.rack") {
+    const auto* controller = first_where(world.quorum.controllers, [id](const ControllerNode& each) { return each.id == id.v; });
+    return world.broker(id) != nullptr ? world.broker(id)->rack : controller != nullptr ? controller->rack : "";
+  }
+  if (const auto set = world.static_settings.find(std::string(def.name)); set != world.static_settings.end()) return set->second;
+  const char* standard = default_of(def, world.preset);
+  return standard == nullptr ? "" : standard;
+}
+
+/// A node keeps the static settings of the `cluster` line. The warning has no values, because some are passwords.
+void warn_of_unapplied_settings(Run& run, const std::string& path, const std::string& text, BrokerId id) {
+  static const RE2 kOfHost(R"((?:node|broker)\.id|process\.roles|.*listener.*|(?:metadata\.)?log\.dirs?|zookeeper\.connect)"
+                           R"(|controller\.quorum\.(?:voters|bootstrap\.servers)|(?:ssl|sasl|security)\..*)");
+  cmd::Settings given;
+  for (const JavaProperty& property : parse_java_properties(text)) given[property.key] = property.value;
+  Arguments names;
+  for (const auto& [key, value] : given) {
+    // Kafka ignores a name that it does not know.
+    const ConfigDef* def = find_config(broker_configs(), key);
+    if (def == nullptr || RE2::FullMatch(key, kOfHost)) continue;
+    const auto normalized = [def](const std::string& each) {
+      return check_config_value(*def, each).ok() ? shown_config_value(*def, each) : each;
+    };
+    if (normalized(value) != normalized(static_value(run.world(), id, *def))) names.push_back(key);
+  }
+  if (!names.empty())
+    run.warn(english("console.shell.settings_not_applied"_msg, path, id.v, fmt::format("{}", fmt::join(names, ", "))));
 }
 
 void start_server(Run& run, Arguments arguments) {
   take_options(arguments, "");
   if (arguments.size() != 1) throw ParseFault{english("console.shell.server_start"_msg)};
-  start_named(run, arguments.front(), arguments.front().ends_with("server.properties"));
+  const std::string path = run.full_path(arguments.front());
+  const Arguments files = run.files_at(path);
+  if (files.size() == 1 && files.front() != path) run.warn(english("console.shell.guessed_file"_msg, path, files.front()));
+  for (const Node& node : start_named(run, path, path.ends_with("server.properties")))
+    for (const std::string& file : files) warn_of_unapplied_settings(run, file, run.state().files.at(file), node.id);
 }
 
 void show_brokers(Run& run) {
@@ -136,7 +179,10 @@ void control_unit(Run& run, const std::string& action, std::string unit, Verb si
   if (nodes_named(run, unit).empty() && !is_common && !RE2::FullMatch(unit, R"(.*(?:kafka|broker|controller)[-_@]?\d*)"))
     return run.say(english("console.shell.other_service"_msg, unit));
   if (action == "status") return show_brokers(run);
-  if (action == "start") return start_named(run, unit, is_common);
+  if (action == "start") {
+    start_named(run, unit, is_common);
+    return;
+  }
   const Nodes nodes = required_nodes(run, is_common && kafka_nodes(run.world()).size() == 1 ? "" : unit, signal);
   act_on(run, nodes, signal);
   if (action == "restart") act_on(run, nodes, Verb::start);

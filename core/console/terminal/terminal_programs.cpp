@@ -91,10 +91,33 @@ void run_shell(Run& run, Arguments arguments) {
 /// Only our own files can be removed.
 bool remove_files(Run& run, Arguments arguments) {
   std::erase(arguments, "-f");
-  const auto is_ours = [&run](const std::string& path) { return run.state().files.contains(path.substr(path.rfind('/') + 1)); };
+  const auto is_ours = [&run](const std::string& path) { return run.state().files.contains(run.full_path(path)); };
   if (arguments.empty() || !all_of(arguments, is_ours)) return false;
   for (const std::string& path : arguments) run.remove_file(path);
   return true;
+}
+
+/// Every folder counts as existing, because the tutorial may have unpacked or made it.
+void change_folder(Run& run, const std::string& program, const Arguments& arguments) {
+  constexpr const char* kPrevious = "previous folder";
+  constexpr const char* kPushed = "pushed folders";
+  const std::string current = run.full_path(".");
+  const std::string pushed = run.variable(kPushed).value_or("");
+  // The words before the last are options, such as the /d of cmd.exe.
+  std::string next = run.full_path(arguments.empty() ? "~" : shell::without_marks(arguments.back()));
+  if (program == "popd") {
+    if (pushed.empty()) throw ParseFault{english("console.shell.no_pushed_folder"_msg)};
+    next = pushed.substr(pushed.rfind('\n') + 1);
+    run.set_variable(kPushed, pushed.substr(0, pushed.rfind('\n')));
+  } else if (program == "pushd") {
+    if (arguments.empty()) shell::refuse(english("console.shell.argument_missing"_msg));
+    run.set_variable(kPushed, pushed + '\n' + current);
+  } else if (arguments == Arguments{"-"}) {
+    next = run.variable(kPrevious).value_or(current);
+  }
+  run.set_variable(kPrevious, current);
+  run.set_variable(kFolderVariable, next);
+  run.export_variable(kFolderVariable);
 }
 
 /// `wait` outlasts the producers that `&` has started. A consumer would never end.
@@ -137,6 +160,8 @@ bool run_query(Run& run, const std::string& program, const Arguments& arguments)
 bool run_builtin(Run& run, const std::string& name, Arguments& arguments) {
   if (name == "export" || name == "unset") {
     change_variables(run, name, arguments);
+  } else if (name == "cd" || name == "set-location" || name == "pushd" || name == "popd") {
+    change_folder(run, name, arguments);
   } else if (name == "false") {
     run.return_false();
   } else if (name == "sleep") {

@@ -4,13 +4,17 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <tuple>
+#include <utility>
 #include <vector>
 
 #include "core/base/search.h"
 #include "core/base/sort.h"
+#include "core/cluster/settings/former_rules.h"
 #include "core/cluster/settings/tool_versions.h"
 #include "core/cluster/top/named.h"
 #include "core/console/describe/java_order.h"
@@ -59,7 +63,52 @@ std::string rollback_plan(const World& world, Plan plan) {
       plan, 0, plan.size(), [&world](const cmd::PartitionName& name, BrokerId id) { return log_dir_of_replica(world, name, id); });
 }
 
-void execute_plan(Run& run, const ToolOptions& options, const Plan& plan, const std::vector<Command>& commands) {
+/// As in ReassignPartitionsCommand, a throttle also covers the reassignments in progress.
+auto throttled_targets(const World& world, const Plan& plan) {
+  std::map<std::pair<std::string, std::int32_t>, std::vector<BrokerId>> targets;
+  for (const Partition& each : world.meta.partitions())
+    if (!each.deleted && each.now().is_reassigning())
+      targets[{world.meta.topic(each.tp.topic).name, each.tp.partition.v}] = each.now().adding;
+  for (const cmd::Reassign& move : plan) targets[{move.partition.topic, move.partition.partition}] = move.replicas;
+  return targets;
+}
+
+/// The settings of `--throttle`, which last until `--verify` or `--cancel` removes them. The old replicas are throttled as
+/// leaders, and the new ones as followers.
+std::vector<Command> throttle_settings(const World& world, const Plan& plan, std::int64_t rate) {
+  std::set<BrokerId> brokers;
+  std::map<std::string, std::map<std::string, std::set<std::string>>> lists;
+  for (const auto& [name, target] : throttled_targets(world, plan)) {
+    const PartitionState* state = state_of_partition(world, {name.first, name.second});
+    // The reassignment itself reports an unknown partition or broker.
+    if (state == nullptr) continue;
+    std::vector<BrokerId> sources = state->replicas;
+    std::erase_if(sources, [state](BrokerId id) { return is_among(state->adding, id); });
+    const auto add = [&, &partition = name](const char* side, BrokerId id) {
+      lists[partition.first][side].insert(fmt::format("{}:{}", partition.second, id.v));
+      if (world.broker(id) != nullptr) brokers.insert(id);
+    };
+    for (const BrokerId id : sources) add("leader", id);
+    for (const BrokerId id : target)
+      if (!is_among(sources, id)) add("follower", id);
+  }
+  std::vector<Command> settings;
+  for (const std::string side : {"leader", "follower"}) {
+    for (auto& [topic, sides] : lists) {
+      const std::string key = side + ".replication.throttled.replicas";
+      if (!sides[side].empty()) {
+        settings.emplace_back(cmd::SetTopic{topic, key, fmt::format("{}", fmt::join(sides[side], ","))});
+      } else if (world.meta.find(topic)->config.overrides.contains(key)) {
+        settings.emplace_back(cmd::SetTopic{topic, key, std::nullopt});
+      }
+    }
+    for (const BrokerId id : brokers)
+      settings.emplace_back(cmd::SetBroker{id, side + ".replication.throttled.rate", std::to_string(rate)});
+  }
+  return settings;
+}
+
+void execute_plan(Run& run, const ToolOptions& options, const Plan& plan, std::vector<Command> commands) {
   const auto twice = std::ranges::adjacent_find(plan, [](const cmd::Reassign& a, const cmd::Reassign& b) {
     return a.partition.topic == b.partition.topic && a.partition.partition == b.partition.partition;
   });
@@ -67,15 +116,22 @@ void execute_plan(Run& run, const ToolOptions& options, const Plan& plan, const 
     throw ParseFault{"Error: Partition reassignment contains duplicate topic partitions: " + partition_names({*twice})};
   if (!options.has("additional") && has_reassignment(run.world())) throw ParseFault{english("console.tool.reassign.existing"_msg)};
   const std::string rollback = rollback_plan(run.world(), plan);
+  const std::int64_t throttle = options.integer("throttle").value_or(-1);
+  // Under that former rule, the settings have no effect.
+  if (throttle > 0 && !run.world().preset.has(FormerRule::throttle_per_second)) {
+    for (Command& command : commands)
+      if (auto* move = get_if<cmd::Reassign>(&command)) move->throttle_bytes_per_s.reset();
+    const std::vector<Command> settings = throttle_settings(run.world(), plan, throttle);
+    commands.insert(commands.begin(), settings.begin(), settings.end());
+  }
   run.execute(commands);
   run.print(english("console.tool.reassign.rollback"_msg, rollback));
-  const std::int64_t throttle = options.integer("throttle").value_or(-1);
   if (throttle > 0) run.print(english("console.tool.reassign.throttle"_msg, std::to_string(throttle)));
   if (throttle == 0) run.warn(english("console.tool.no_effect"_msg, "--throttle 0"));
   run.print(fmt::format("Successfully started partition reassignment{} for {}\n", plural_for(plan.size()), partition_names(plan)));
 }
 
-/// The throttle of a simulated reassignment has ended with it. The tool also removes one that kafka-configs has set.
+/// The tool also removes a throttle that kafka-configs has set.
 void clear_throttles(Run& run, const Plan& plan) {
   const World& world = run.world();
   std::set<std::int32_t> brokers;

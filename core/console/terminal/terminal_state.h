@@ -7,15 +7,12 @@
 #include <set>
 #include <string>
 
-#include "core/base/types.h"
-
 namespace hw::scenario {
 
 /// What the lines of a terminal share. Like a shell, it is outside the cluster, so it is neither rewound nor saved.
 struct TerminalState {
   std::map<std::string, std::string> variables;
-  std::map<std::string, std::string> files;       // By name, without a folder.
-  std::map<std::string, std::string> file_paths;  // Where a file was written, if the line named a folder.
+  std::map<std::string, std::string> files;  // By Run::full_path().
   std::set<std::string> exported;
   std::set<std::string> windows_variables;  // Those that cmd.exe's `set` has assigned.
   std::size_t stored_bytes = 0;             // Of the variables and files together.
@@ -27,9 +24,8 @@ struct TerminalState {
   /// Those of these lines that do not make a whole command yet.
   std::string unfinished_lines;
   std::int64_t interrupts = 0;
-  std::int64_t next_text = 0;                   // The first PrintedText that no answer has included.
-  std::set<std::int64_t> redirected_tools;      // They run in the background, and their output does not belong on the console.
-  std::map<BrokerId, bool> removed_containers;  // With true, the broker starts without its logs.
+  std::int64_t next_text = 0;               // The first PrintedText that no answer has included.
+  std::set<std::int64_t> redirected_tools;  // They run in the background, and their output does not belong on the console.
 };
 
 }  // namespace hw::scenario

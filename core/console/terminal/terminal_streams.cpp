@@ -1,4 +1,8 @@
 // The input, output, files and variables of a terminal's programs.
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <re2/re2.h>
+
 #include <algorithm>
 #include <utility>
 
@@ -29,9 +33,10 @@ void append_to_entry(TerminalState& state, Entries& entries, const std::string& 
 
 std::string base_name(const std::string& path) { return path.substr(path.find_last_of("/\\") + 1); }
 
-/// Tutorials change folders and copy files into containers, so a name is enough unless several files have it.
-std::string file_key(const TerminalState& state, const std::string& path) {
-  return state.files.contains(path) ? path : base_name(path);
+/// It does not start from the current folder. A variable in it has no value here.
+bool is_rooted(const std::string& path) {
+  static const RE2 kRoot("^(?:[/~$%]|[A-Za-z]:)");
+  return RE2::PartialMatch(path, kRoot);
 }
 
 /// The names in a path, the last one first.
@@ -99,14 +104,32 @@ void Run::export_variable(const std::string& name) {
 
 void Run::begin_shell() { streams_.back().is_subshell = streams_.back().is_new_shell = true; }
 
+std::string Run::full_path(std::string path) const {
+  std::ranges::replace(path, '\\', '/');
+  if (!is_rooted(path)) path.insert(0, variable(kFolderVariable).value_or(".") + '/');
+  Arguments names;
+  for (const std::string& name : split_list(path, '/')) {
+    if (name == ".." && !names.empty() && names.back() != ".." && !is_rooted(names.back())) {
+      names.pop_back();
+    } else if (!name.empty() && name != ".") {
+      names.push_back(name);
+    }
+  }
+  const std::string full = fmt::format("{}{}", path.starts_with('/') ? "/" : "", fmt::join(names, "/"));
+  return full.empty() ? "." : full;
+}
+
 Arguments Run::files_at(const std::string& path) const {
+  if (state().files.contains(path)) return {path};
   const Arguments wanted = names_backwards(path);
   Arguments keys;
   std::size_t best = 1;
   for (const auto& [key, text] : state().files) {
     if (wanted.empty() || !key.ends_with(wanted.front())) continue;
-    const auto written = state().file_paths.find(key);
-    const std::size_t fit = likeness(wanted, names_backwards(written == state().file_paths.end() ? key : written->second));
+    const Arguments names = names_backwards(key);
+    // Only the place of the first folder is unknown, so a/x is not x, and /a/x is not /x.
+    if (names.size() < wanted.size() && (key.starts_with('/') || !(is_rooted(path) || path.starts_with("..")))) continue;
+    const std::size_t fit = likeness(wanted, names);
     if (fit > best) keys.clear();
     if (fit >= best) keys.push_back(key);
     best = std::max(best, fit);
@@ -117,34 +140,28 @@ Arguments Run::files_at(const std::string& path) const {
 const std::string& Run::file(const std::string& path) const {
   static const std::string kEmpty;
   if (is_null_device(path)) return kEmpty;
-  const Arguments keys = state().files.contains(path) ? Arguments() : files_at(path);
-  const auto found = state().files.find(keys.size() == 1 ? keys.front() : file_key(state(), path));
-  if (found == state().files.end()) throw NotSimulated{{english("console.shell.no_file"_msg, path)}};
-  const auto writes = [&found](const Streams& each) { return each.out.file == found->first || each.errors.file == found->first; };
-  if (any_of(streams_, writes)) shell::refuse(english("console.shell.same_file"_msg, path));
-  return found->second;
+  Arguments keys = files_at(full_path(path));
+  if (keys.empty()) {
+    // Tutorials mount their folders into containers, so a name is enough unless different files have it.
+    for (const auto& [key, text] : state().files)
+      if (base_name(key) == base_name(path)) keys.push_back(key);
+  }
+  if (keys.empty()) throw NotSimulated{{english("console.shell.no_file"_msg, path)}};
+  const std::string& text = state().files.at(keys.front());
+  for (const std::string& key : keys) {
+    const auto writes = [&key](const Streams& each) { return each.out.file == key || each.errors.file == key; };
+    if (any_of(streams_, writes)) shell::refuse(english("console.shell.same_file"_msg, path));
+    if (state().files.at(key) != text) throw ParseFault{english("console.shell.several_files"_msg, path)};
+  }
+  return text;
 }
 
-bool Run::remove_file(const std::string& path) const {
-  const std::string key = file_key(state(), path);
-  if (!state().files.contains(key)) return false;
-  erase_entry(state(), state().files, key);
-  erase_entry(state(), state().file_paths, key);
-  return true;
-}
+void Run::remove_file(const std::string& path) const { erase_entry(state(), state().files, full_path(path)); }
 
 std::string Run::write_file(const std::string& path, const std::string& text) const {
-  const std::string name = base_name(path);
-  const auto former = state().file_paths.find(name);
-  const bool has_folder = name != path && path != "./" + name;
-  if (former != state().file_paths.end() && has_folder && former->second != path && !state().files.contains(path)) {
-    // The file of the same name in another folder is now known by its path.
-    append_to_entry(state(), state().files, former->second, state().files.at(name));
-  }
-  const std::string key = file_key(state(), path);
-  remove_file(path);
+  std::string key = full_path(path);
+  erase_entry(state(), state().files, key);
   append_to_entry(state(), state().files, key, text);
-  if (has_folder && key == name) append_to_entry(state(), state().file_paths, name, path);
   return key;
 }
 
@@ -166,17 +183,15 @@ void Run::redirect(const std::string& sign, const std::string& word) {
     sink = {Sink::Kind::nowhere};
   } else if (base_name(path).empty() || path.starts_with("/dev/")) {
     shell::refuse_argument(sign, path);
-  } else if (sign == ">>" && state().files.contains(file_key(state(), path))) {
-    const auto written = state().file_paths.find(file_key(state(), path));
-    const bool is_elsewhere = written != state().file_paths.end() && written->second != path && base_name(path) != path;
-    sink = {Sink::Kind::file, is_elsewhere ? write_file(path, "") : file_key(state(), path)};
+  } else if (sign == ">>" && state().files.contains(full_path(path))) {
+    sink = {Sink::Kind::file, full_path(path)};
   } else {
     sink = {Sink::Kind::file, streams.new_files.emplace_back(write_file(path, ""))};
   }
 }
 
 void Run::discard_new_files() {
-  for (const std::string& name : std::exchange(streams_.back().new_files, {})) remove_file(name);
+  for (const std::string& key : std::exchange(streams_.back().new_files, {})) erase_entry(state(), state().files, key);
 }
 
 bool Run::has_input() const {

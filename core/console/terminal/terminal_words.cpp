@@ -23,7 +23,7 @@ void refuse_file_pattern(const TerminalState& state, const std::string& word, bo
   RE2::GlobalReplace(&pattern, R"(\\\*)", ".*");
   RE2::GlobalReplace(&pattern, R"(\\\?)", ".");
   const RE2 names(pattern, RE2::Quiet);
-  const auto matches = [&names](const auto& file) { return RE2::FullMatch(file.first, names); };
+  const auto matches = [&names](const auto& file) { return RE2::FullMatch(file.first.substr(file.first.rfind('/') + 1), names); };
   if ((is_text && has_substring(word, "*")) || any_of(state.files, matches))
     shell::refuse(english("console.shell.file_pattern"_msg, word));
 }
@@ -60,7 +60,7 @@ void Run::then_substitute(const std::string& substitution, const std::function<v
       }
       // An empty value would hide the error.
       if (status_ == Exit::error) return drop_program();
-      if (substitution.starts_with('<')) return take("/dev/fd/" + write_file(std::to_string(next_descriptor_--), inner.output));
+      if (substitution.starts_with('<')) return take(write_file("/dev/fd/" + std::to_string(next_descriptor_--), inner.output));
       inner.output.erase(inner.output.find_last_not_of('\n') + 1);
       take(std::move(inner.output));
     }});

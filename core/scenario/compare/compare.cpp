@@ -102,7 +102,7 @@ Text warning_of(const Scenario& scenario, const std::vector<Vary>& settings) {
 }
 
 /// Replaces each terminal line by the commands and waits that it comes to, so that their settings can be varied.
-Status expand_terminal_lines(Scenario& scenario) {
+Status expand_terminal_lines(Scenario& scenario, Texts* refused) {
   const auto is_terminal = [](const ScenarioStep& step) { return !step.commands.empty() && holds_alternative<cmd::Terminal>(step.commands.front()); };
   if (none_of(scenario.steps, is_terminal)) return Done{};
   Session session;
@@ -111,7 +111,11 @@ Status expand_terminal_lines(Scenario& scenario) {
     const Answer answer = session.execute(step.commands);
     const std::vector<history::Entry> journal = session.take_journal();
     if (!is_terminal(step) || !session.has_cluster()) continue;
-    if (!answer.ok && !step.expected) return Error{answer.error.code, Text::of("{0}:{1}: {2}"_msg, scenario.name, step.line, redact_echoes(answer.output, secret_tail(step.text)))};
+    if (!answer.ok && !step.expected) {
+      Text why = Text::of("{0}:{1}: {2}"_msg, scenario.name, step.line, redact_echoes(answer.output, secret_tail(step.text)));
+      if (refused == nullptr) return Error{answer.error.code, std::move(why)};
+      refused->push_back(std::move(why));
+    }
     step.commands.clear();
     // With other settings, a consumer may have ended before the line stops it.
     step.expected.emplace();
@@ -155,12 +159,13 @@ Result<Vary> read_vary(const std::string& typed) {
   return out;
 }
 
-Result<Comparison> Comparison::begin(Scenario scenario, std::vector<Vary> settings, std::int64_t seeds, AfterProduce produce) {
+Result<Comparison> Comparison::begin(Scenario scenario, std::vector<Vary> settings, std::int64_t seeds, AfterProduce produce,
+                                     Texts* refused) {
   std::int64_t combinations = 1;
   for (const Vary& v : settings)
     if ((combinations *= static_cast<std::int64_t>(v.values.size())) * seeds > kComparedRunsMax)
       return Error{ErrorCode::INVALID_REQUEST, fmt::format("the comparison would need more than {} runs", kComparedRunsMax)};
-  if (const Status expanded = expand_terminal_lines(scenario); !expanded) return expanded.error();
+  if (const Status expanded = expand_terminal_lines(scenario, refused); !expanded) return expanded.error();
   Comparison out;
   for (const Vary& v : settings) out.now_.push_back(value_now(scenario, v.name));
   out.table_ = {scenario.name, std::move(settings), seeds, combinations, {}};
@@ -234,8 +239,8 @@ void Comparison::add_to_row(const ComparedRun& run) {
   table_.rows.push_back(std::move(row_));
 }
 
-Result<CompareTable> compare(const Scenario& scenario, const std::vector<Vary>& settings, std::int64_t seeds) {
-  Result<Comparison> run = Comparison::begin(scenario, settings, seeds);
+Result<CompareTable> compare(const Scenario& scenario, const std::vector<Vary>& settings, std::int64_t seeds, Texts* refused) {
+  Result<Comparison> run = Comparison::begin(scenario, settings, seeds, AfterProduce::waits, refused);
   if (!run) return run.error();
   Result<bool> more = true;
   while (more && more.value()) more = run.value().step();

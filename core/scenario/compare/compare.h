@@ -26,9 +26,9 @@ constexpr std::int64_t kComparedRunsMax = 100000;
 /// Runs a scenario once for each combination and seed, one run after the other.
 class Comparison {
  public:
-  /// It fails if there would be too many runs.
+  /// It fails if there would be too many runs, or if a shell line is refused. With `refused`, that error goes there instead.
   static Result<Comparison> begin(Scenario scenario, std::vector<Vary> settings, std::int64_t seeds,
-                                  AfterProduce produce = AfterProduce::waits);
+                                  AfterProduce produce = AfterProduce::waits, Texts* refused = nullptr);
   /// Runs a short slice, and returns whether there is more. The first run is the scenario as it stands. It fails if that has a
   /// refused line without expected output, or creates no cluster.
   Result<bool> step();
@@ -52,7 +52,8 @@ class Comparison {
 };
 
 /// All at once.
-Result<CompareTable> compare(const Scenario& scenario, const std::vector<Vary>& settings, std::int64_t seeds);
+Result<CompareTable> compare(const Scenario& scenario, const std::vector<Vary>& settings, std::int64_t seeds,
+                             Texts* refused = nullptr);
 
 /// For people: what is the same in all rows, and zero, is left out.
 std::string show_compared(const CompareTable& table);

@@ -20,6 +20,11 @@ bool is_command(const LessonCommand& command) {
   return !command.commands.empty() && holds_alternative<T>(command.commands.front());
 }
 
+bool is_setup(const LessonCommand& command) {
+  return is_command<cmd::Advance>(command) || is_command<cmd::CreateCluster>(command) || is_command<cmd::TopicCreate>(command) ||
+         is_command<cmd::SetTopic>(command) || is_command<cmd::ProducerStart>(command) || is_command<cmd::ConsumerStart>(command);
+}
+
 /// The comment at the end of the line, with the blanks before it.
 std::string comment_of(const LessonCommand& command) {
   return command.text.substr(without_comment(command.text).find_last_not_of(" \t") + 1);
@@ -29,10 +34,7 @@ std::string comment_of(const LessonCommand& command) {
 
 void skip_setup_waits(LessonFile& file) {
   std::vector<LessonCommand>& commands = file.commands;
-  const auto first_action = std::ranges::find_if_not(commands, [](const LessonCommand& each) {
-    return is_command<cmd::Advance>(each) || is_command<cmd::CreateCluster>(each) || is_command<cmd::TopicCreate>(each) ||
-           is_command<cmd::SetTopic>(each) || is_command<cmd::ProducerStart>(each) || is_command<cmd::ConsumerStart>(each);
-  });
+  const auto first_action = std::ranges::find_if_not(commands, is_setup);
   auto ready = std::find_if(commands.begin(), first_action, is_command<cmd::ProducerStart>);
   if (ready == first_action) ready = std::find_if(commands.begin(), first_action, is_command<cmd::TopicCreate>);
   if (ready != first_action) commands.erase(std::remove_if(commands.begin(), ready, is_command<cmd::Advance>), ready);
@@ -137,6 +139,16 @@ void LessonDraft::remove_step(std::size_t step) {
     before.end = end;
     if (!before.question && !before.turn && before.goals.empty()) before.reveal = end;
   }
+}
+
+void LessonDraft::set_goals(std::size_t step, std::vector<LessonGoal> goals) {
+  LessonStep& changed = file_.lesson.steps.at(step);
+  const bool was_exercise = !std::exchange(changed.goals, std::move(goals)).empty();
+  if (changed.goals.empty()) changed.reveal = changed.end;
+  if (changed.goals.empty() || was_exercise) return;
+  changed.reveal = changed.begin;
+  if (changed.begin == changed.end || !is_command<cmd::CreateCluster>(file_.commands[changed.begin])) return;
+  while (changed.reveal < changed.end && is_setup(file_.commands[changed.reveal])) ++changed.reveal;
 }
 
 void LessonDraft::set_question(std::size_t step, std::optional<LessonQuestion> question) {

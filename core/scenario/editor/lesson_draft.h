@@ -37,6 +37,8 @@ class LessonDraft {
   /// A new question is asked before the step's commands, or after them if the step creates the cluster. One from the source returns
   /// to its place.
   void set_question(std::size_t step, std::optional<LessonQuestion> question);
+  /// The step's commands become the solution. Those that create a cluster stay before the goals.
+  void set_goals(std::size_t step, std::vector<LessonGoal> goals);
 
   /// The bytes of the file. They differ from the source only in the lines that were edited. read_lesson() says whether they are a
   /// valid lesson.

@@ -3,242 +3,252 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <cstddef>
-#include <map>
 #include <optional>
-#include <string>
-#include <string_view>
 #include <utility>
 
-#include "core/analysis/consumer_causes.h"
-#include "core/analysis/repairs.h"
 #include "core/analysis/why_parts.h"
 #include "core/base/duration_text.h"
 #include "core/base/search.h"
+#include "core/base/words.h"
 #include "core/cluster/top/client_waits.h"
 #include "core/cluster/top/obstacles.h"
-#include "core/cluster/world/causes.h"
-#include "core/cluster/world/client_records.h"
 #include "core/language/lexer.h"
-#include "core/scenario/fixes/fix_trials.h"
+#include "core/scenario/fixes/fix_finder.h"
 
 namespace hw::scenario {
 namespace {
 
+using history::Finding;
 using history::WhyRole;
 using history::WhyStep;
+using history::WhySteps;
 
-// A consumer may have nothing to read. Its wait has ended if no other obstacle follows for this long.
-constexpr Duration kQuietReadTime = secs(5);
+// It covers a restart, a session timeout and several request timeouts.
+constexpr Duration kWhyTrialTime = secs(130);
+// The question runs on the thread of the cluster, so all its trials share a limit of events.
+constexpr std::int64_t kWhyEvents = 600'000;
 
-class Trials {
- public:
-  Trials(const Cluster& start, ClientIndex client, api::ClientWait wait)
-      : start_(start), client_(client), wait_(std::move(wait)), copies_(start) {}
+/// The trouble has ended once `holds` has been true for that long.
+FixGoal goal_until(const Cluster& start, std::function<bool(const World&)> holds, Duration steadily) {
+  const auto judge = [holds = std::move(holds), steadily, begun = start.now()] {
+    return [holds, steadily, begun, since = kNever](Cluster& copy, TrialResult& fared) mutable {
+      since = holds(copy.world()) ? std::min(since, copy.now()) : kNever;
+      if (since != kNever && copy.now() - since >= steadily) fared.wait = since - begun;
+      return fared.wait.has_value();
+    };
+  };
+  // Heartbeats and retries move the end by a second or two anyway.
+  const auto is_sooner = [](const TrialResult& one, const TrialResult& other) {
+    return one.wait && (!other.wait || *one.wait + secs(3) < *other.wait);
+  };
+  return {judge, is_sooner, kWhyTrialTime};
+}
 
-  bool gave_up() const { return copies_.gave_up(); }
-  /// Whether the producer got REQUEST_TIMED_OUT in the last trial.
-  bool timed_out() const { return timed_out_; }
+/// The leader, if it runs and knows that it leads.
+BrokerId acting_leader(const World& world, Slot slot) {
+  const BrokerId leader = world.meta.partition(slot).now().leader;
+  const Replica* replica = world.replica(leader, slot);
+  const bool acts = replica != nullptr && replica->role == Replica::Role::leader && world.broker(leader)->working();
+  return acts && !world.broker(leader)->is_offline(*replica) ? leader : kNoBroker;
+}
 
-  /// When the wait ends after those commands, if it does.
-  std::optional<Time> end_after(const std::string& line) {
-    timed_out_ = false;
-    Time ended = kNever;
-    const bool ends = copies_.run(line, [&](Cluster& copy) {
-      ended = has_ended(copy.world()) ? std::min(ended, copy.now()) : kNever;
-      return ended != kNever && (has_progress(copy.world()) || copy.now() - ended >= kQuietReadTime);
-    });
-    return ends ? std::optional(ended) : std::nullopt;
+bool has_wait_ended(const World& world, ClientIndex client, const api::ClientWait& wait, Time start) {
+  const TopicPartition key = client.producer.v >= 0 ? client_records::key_of(wait.partition.partition.v) : wait.partition;
+  const bool has_progress = client_records::of(world, client).progress_of(key) > start;
+  // An aborted transaction leaves nothing to read.
+  if (wait.obstacle.detail == api::StallReason::open_transaction || (client.producer.v >= 0 && !has_progress)) return has_progress;
+  // A deposed leader also acknowledges records, which are then lost.
+  const Slot slot = world.meta.live_slot_of(wait.partition);
+  if (client.producer.v >= 0 && slot.v >= 0 && obstacles::to_writes(world, obstacles::direct_route(world, slot), false).blocks)
+    return false;
+  if (client.consumer.v >= 0 && wait.partition == TopicPartition{} &&
+      obstacles::to_group(world, world.consumers[static_cast<std::size_t>(client.consumer.v)]).blocks)
+    return false;
+  return none_of(client_waits::of(world, client), [&](const client_waits::PartitionWait& other) {
+    const bool is_same = other.gap.partition == wait.partition || other.key == TopicPartition{};
+    return is_same && (other.gap.start <= start || (client.consumer.v >= 0 && other.obstacle.blocks));
+  });
+}
+
+/// A fix must at least halve the client's mean latency, once the records that are already queued have got through.
+FixGoal goal_of_delay(const Cluster& start, ClientIndex client) {
+  const Duration span = std::clamp(history::recent_wait(start.world(), client) * 3, secs(3), secs(40));
+  const auto judge = [client, span, from = start.now() + span] {
+    return [client, span, from](Cluster& copy, TrialResult& fared) {
+      DurationHistogram& latency = client_records::edit(copy.world(), client).latency;
+      if (copy.now() <= from) latency = {};
+      if (copy.now() >= from + span && latency.percentile(50)) fared.wait = latency.mean();
+      return copy.now() >= from + span;
+    };
+  };
+  const auto is_half = [](const TrialResult& one, const TrialResult& other) {
+    return one.wait && (!other.wait || *one.wait * 2 + millis(50) < *other.wait);
+  };
+  return {judge, is_half, kWhyTrialTime};
+}
+
+TextId price_text(Price price) {
+  switch (price) {
+    case Price::unclean_election:
+      return "why.cost.unclean_election"_msg;
+    case Price::lower_min_isr:
+      return "why.cost.lower_min_isr"_msg;
+    case Price::acks_1:
+      return "why.cost.acks_1"_msg;
+    case Price::empty_disk:
+      return "why.cost.empty_disk"_msg;
+    case Price::none:
+      break;
   }
+  return {};
+}
 
- private:
-  bool has_progress(const World& world) const {
-    const TopicPartition key = client_.producer.v >= 0 ? client_records::key_of(wait_.partition.partition.v) : wait_.partition;
-    return client_records::of(world, client_).progress_of(key) > start_.now();
-  }
-
-  bool has_ended(const World& world) {
-    // An aborted transaction leaves nothing to read.
-    if (wait_.obstacle.detail == api::StallReason::open_transaction) return has_progress(world);
-    if (client_.producer.v >= 0) {
-      const Producer& producer = world.producers[static_cast<std::size_t>(client_.producer.v)];
-      if (producer.last_error_at > start_.now() && producer.last_error == ErrorCode::REQUEST_TIMED_OUT) timed_out_ = true;
-      if (!has_progress(world)) return false;
-    } else if (wait_.partition == TopicPartition{} &&
-               obstacles::to_group(world, world.consumers[static_cast<std::size_t>(client_.consumer.v)]).blocks) {
-      return false;
+/// Tries the acts, and puts each command of a fix before the answer's other advice. Returns what happens if nobody acts.
+std::optional<TrialResult> add_fixes(const Cluster& cluster, FixGoal goal, std::vector<Acts> options, WhySteps& steps) {
+  FixFinder finder(cluster, std::move(goal), repairs_of(cluster.world()), std::move(options));
+  const bool gave_up = finder.work(kWhyEvents);
+  const auto advice = std::ranges::find(steps, WhyRole::remedy, &WhyStep::role) - steps.begin();
+  const auto end = std::ssize(steps);
+  for (bool is_first_fix = true; const Fix& fix : finder.found()) {
+    for (const Act& act : fix.acts) {
+      const auto* election = get_if<cmd::Elect>(&act.command);
+      TextId text = election == nullptr                            ? "why.fix.then_run"_msg
+                    : election->kind == cmd::ElectionKind::unclean ? "why.fix.elect_when_available"_msg
+                                                                   : "why.fix.elect_when_in_sync"_msg;
+      if (&act == fix.acts.data()) text = std::exchange(is_first_fix, false) ? "why.fix.run"_msg : "why.fix.or_run"_msg;
+      WhyStep& step = history::add_step(steps, WhyRole::remedy, cluster.now(), text, {act.line});
+      step.because = price_text(act.price);
+      step.finding = &act == fix.acts.data() ? Finding::fix : Finding::fix_goes_on;
     }
-    return none_of(client_waits::of(world, client_), [this](const client_waits::PartitionWait& wait) {
-      const bool is_same = wait.gap.partition == wait_.partition || wait.key == TopicPartition{};
-      return is_same && (wait.gap.start <= start_.now() || (client_.consumer.v >= 0 && wait.obstacle.blocks));
-    });
   }
-
-  const Cluster& start_;
-  ClientIndex client_;
-  api::ClientWait wait_;
-  FixTrials copies_;
-  bool timed_out_ = false;
-};
-
-std::optional<api::ClientWait> wait_to_try(const World& world, const history::WhySteps& steps) {
-  const ClientIndex client = history::subject_of(steps).client;
-  if (client.producer.v >= 0)
-    return world.producers[static_cast<std::size_t>(client.producer.v)].real ? std::nullopt : client_waits::present(world, client);
-  const auto says = [&steps](TextId text) { return history::has_step(steps, text); };
-  if (!says("why.wait.consumer"_msg) && !says("why.wait.commits"_msg)) return std::nullopt;
-  const Consumer& consumer = world.consumers[static_cast<std::size_t>(client.consumer.v)];
-  if (consumer.real) return std::nullopt;
-  return says("why.wait.commits"_msg) ? api::ClientWait{.obstacle = obstacles::to_group(world, consumer)}
-                                      : client_waits::present(world, client);
+  std::rotate(steps.begin() + advice, steps.begin() + end, steps.end());
+  if (gave_up && finder.found().empty()) history::add_step(steps, WhyRole::rule, cluster.now(), "why.fix.untried"_msg);
+  return finder.unaided();
 }
 
-/// Returns when the wait ends by itself, or kNever.
-Time correct_outlook(Trials& trials, bool is_blocked, WhyStep blank, history::WhySteps& steps) {
-  const std::optional<Time> end = trials.end_after("");
-  std::erase_if(steps, [&](const WhyStep& step) {
-    const bool comes_true = trials.timed_out() && end.value_or(kNever) >= step.at;
-    const bool advises_nothing =
-        step.text == "why.producer.fix.refreshes_metadata"_msg || step.text == "why.producer.fix.bumps_epoch"_msg;
-    return (std::string_view(step.text.name()).starts_with("why.wait.outlook.") && !comes_true) || (advises_nothing && !end);
-  });
-  if (!end) return kNever;
-  blank.role = WhyRole::rule;
-  blank.at = *end;
-  blank.text = is_blocked ? "why.wait.outlook.ends"_msg : "why.wait.outlook.slow"_msg;
-  steps.insert(std::ranges::find(steps, WhyRole::remedy, &WhyStep::role), std::move(blank));
-  return *end;
-}
-
-/// If the answer is about a simulated client that waits, this corrects its outlook, and removes the fixes that do not end the wait.
-/// If none is left, it adds commands that do.
-void try_fixes(const Cluster& cluster, history::WhySteps& steps) {
-  const World& world = cluster.world();
-  // An injected error has only its events.
-  std::optional<api::ClientWait> wait =
-      steps.empty() || steps.back().role == WhyRole::event ? std::nullopt : wait_to_try(world, steps);
-  if (!wait) return;
-  // An error and its fixes can concern another partition than the longest wait.
-  if (history::subject_of(steps).partition.partition.v >= 0) wait->partition = history::subject_of(steps).partition;
-  const ClientIndex client = history::subject_of(steps).client;
-  WhyStep added{.role = WhyRole::remedy, .at = world.now(), .partition = wait->partition, .client = client};
-  Trials trials(cluster, client, *wait);
-  const Time unaided_end = correct_outlook(trials, wait->obstacle.blocks || wait->is_stall, added, steps);
-
-  std::map<std::string, bool> tried;
-  const auto works = [&](const std::string& line) {
-    if (!tried.contains(line)) tried[line] = trials.end_after(line) || trials.gave_up();
-    return tried[line];
-  };
-  std::erase_if(steps, [&](const WhyStep& step) { return !step.commands.empty() && !works(step.commands); });
-  const TopicPartition partition = wait->obstacle.is_known() ? wait->obstacle.partition : wait->partition;
-  const bool needs_isr = client.producer.v < 0 || world.producers[static_cast<std::size_t>(client.producer.v)].settings->acks == -1;
-  for (const std::string& line : {history::repairs_of_partition(world, client, partition, needs_isr),
-                                  std::string(unaided_end != kNever ? "" : "bring-back")}) {
-    const bool has_fix = any_of(steps, [](const WhyStep& step) { return !step.commands.empty(); });
-    if (has_fix || line.empty()) continue;
-    // A delay is worth removing even if the present request gains nothing.
-    if (trials.end_after(line).value_or(kNever) < (wait->obstacle.blocks ? unaided_end : kNever)) add_commands(added, line, steps);
+std::vector<Acts> options_of_client(const World& world, ClientIndex client, const api::ClientWait& wait) {
+  std::vector<Acts> options = options_of(world, wait.obstacle.is_known() ? wait.obstacle.partition : wait.partition);
+  for (const Producer& writer : world.producers) {
+    if (writer.real) continue;
+    if (wait.obstacle.detail == api::StallReason::open_transaction && writer.transaction.open)
+      options.push_back({act_of("producer commit " + in_quotes(writer.name))});
+    const bool can_ignore_min_isr =
+        writer.index == client.producer && writer.settings->acks == -1 && writer.settings->transactional_id.empty();
+    if (can_ignore_min_isr &&
+        (wait.obstacle.detail == api::StallReason::min_isr || writer.last_error == ErrorCode::NOT_ENOUGH_REPLICAS))
+      options.push_back({act_of(fmt::format("producer set {} acks=1{}", in_quotes(writer.name),
+                                            writer.settings->idempotence ? " enable.idempotence=false" : ""),
+                                {}, Price::acks_1)});
   }
-  if (trials.gave_up())
-    steps.push_back({.role = WhyRole::rule, .at = world.now(), .client = client, .text = "why.fix.untried"_msg});
+  return options;
 }
 
-/// The client's mean latency once the commands have taken effect. It is empty if the client gets nothing done.
-std::optional<Duration> latency_after(FixTrials& trials, const World& world, ClientIndex client, const std::string& commands) {
-  // The records that are already queued must get through first.
-  const Duration span = std::clamp(history::recent_wait(world, client) * 3, secs(3), secs(40));
-  const Time start = world.now() + span;
-  std::optional<Duration> mean;
-  trials.run(commands, [&](Cluster& copy) {
-    DurationHistogram& latency = client_records::edit(copy.world(), client).latency;
-    if (copy.now() <= start) latency = {};
-    if (copy.now() < start + span) return false;
-    if (latency.percentile(50)) mean = latency.mean();
-    return true;
-  });
-  return mean;
-}
-
-/// Adds the fixes that at least halve the latency of a slow client.
-void try_delay_fixes(const Cluster& cluster, history::WhySteps& steps) {
-  if (!history::has_step(steps, "why.delay.producer"_msg) && !history::has_step(steps, "why.delay.consumer"_msg)) return;
-  const World& world = cluster.world();
-  const ClientIndex client = history::subject_of(steps).client;
-  if (client.consumer.v >= 0 && world.consumers[static_cast<std::size_t>(client.consumer.v)].real) return;
-  FixTrials trials(cluster);
-  const std::optional<Duration> unaided = latency_after(trials, world, client, "");
+void add_outlook(const Cluster& cluster, const std::optional<TrialResult>& unaided, bool is_blocked, WhySteps& steps) {
   if (!unaided) return;
-  const auto halved_by = [&](const std::string& commands) {
-    const std::optional<Duration> latency = commands.empty() ? std::nullopt : latency_after(trials, world, client, commands);
-    return latency && *latency * 2 <= *unaided ? latency : std::nullopt;
+  const Time end = unaided->wait ? cluster.now() + *unaided->wait : kNever;
+  std::erase_if(steps, [end](const WhyStep& step) {
+    return step.finding == Finding::coming_timeout ? end < step.at : step.finding == Finding::self_recovery && end == kNever;
+  });
+  if (end != kNever)
+    history::add_step(steps, WhyRole::rule, end,
+                      is_blocked || *unaided->wait > secs(10) ? "why.wait.outlook.ends"_msg : "why.wait.outlook.slow"_msg)
+        .finding = Finding::end_of_wait;
+}
+
+void add_client_fixes(const Cluster& cluster, WhySteps& steps) {
+  const World& world = cluster.world();
+  const ClientIndex client = history::subject_of(steps).client;
+  const TopicPartition subject = history::subject_of(steps).partition;
+  // An injected error has only its events.
+  if (!client.any() || steps.back().role == WhyRole::event) return;
+  const Producer* producer = client.producer.v >= 0 ? &world.producers[static_cast<std::size_t>(client.producer.v)] : nullptr;
+  const Consumer* consumer = producer == nullptr ? &world.consumers[static_cast<std::size_t>(client.consumer.v)] : nullptr;
+  const bool is_real = producer != nullptr ? producer->real : consumer->real;
+  if (history::has_finding(steps, Finding::delay) && !is_real) {
+    std::vector<Acts> options = options_of(world, subject);
+    if (history::has_finding(steps, Finding::request_queue))
+      options.push_back(
+          {act_of(fmt::format("producer set {} max.in.flight.requests.per.connection=1", in_quotes(producer->name)))});
+    add_fixes(cluster, goal_of_delay(cluster, client), std::move(options), steps);
+  }
+  std::optional<api::ClientWait> wait = client_waits::present(world, client);
+  if (history::has_finding(steps, Finding::blocked_commits)) wait = {.obstacle = obstacles::to_group(world, *consumer)};
+  // A copy has no real client, and a producer without retries does not wait. For both, the partition must take writes again.
+  if (const Slot slot = world.meta.live_slot_of(subject); (is_real || !wait) && producer != nullptr && slot.v >= 0) {
+    const auto takes_writes = [slot](const World& copy) {
+      return !obstacles::to_writes(copy, obstacles::direct_route(copy, slot), true).blocks;
+    };
+    const api::Obstacle obstacle = obstacles::to_writes(world, obstacles::direct_route(world, slot), true);
+    if (obstacle.blocks)
+      add_fixes(cluster, goal_until(cluster, takes_writes, secs(2)), options_of_client(world, client, {.obstacle = obstacle}),
+                steps);
+  }
+  if (!wait || is_real ||
+      (consumer != nullptr && !history::has_finding(steps, Finding::wait) &&
+       !history::has_finding(steps, Finding::blocked_commits)))
+    return;
+  // An error and its fixes can concern another partition than the longest wait.
+  if (subject.partition.v >= 0) wait->partition = subject;
+  const auto has_ended = [client, wait, start = cluster.now()](const World& copy) {
+    return has_wait_ended(copy, client, *wait, start);
   };
-  std::string repairs;
-  for (const Slot slot : history::delayed_partitions(world, client))
-    repairs = both_commands(repairs, history::repairs_of_partition(world, client, world.meta.partition(slot).tp, true));
-  if (halved_by(repairs))
-    add_commands({.role = WhyRole::remedy, .at = world.now(), .partition = history::subject_of(steps).partition, .client = client},
-                 repairs, steps);
-  if (!history::has_step(steps, "why.delay.queue"_msg)) return;
-  const std::string& name = world.producers[static_cast<std::size_t>(client.producer.v)].name;
-  const std::string setting = fmt::format("producer set {} max.in.flight.requests.per.connection=1", in_quotes(name));
-  if (const std::optional<Duration> latency = halved_by(setting))
-    history::add_step(steps, WhyRole::remedy, world.now(), "why.lasting.one_request"_msg,
-                      {duration_text(*unaided, Precision::rounded), duration_text(*latency, Precision::rounded), setting});
+  // A consumer may have nothing to read. Its wait has ended if no other obstacle follows for a while.
+  FixGoal goal = goal_until(cluster, has_ended, consumer != nullptr ? secs(5) : Duration{});
+  if (history::has_finding(steps, Finding::fix)) goal.is_better = [](const TrialResult&, const TrialResult&) { return false; };
+  add_outlook(cluster, add_fixes(cluster, std::move(goal), options_of_client(world, client, *wait), steps),
+              wait->obstacle.blocks || wait->is_stall, steps);
 }
 
-/// The commands of a fix whose sentence names no broker. It is empty for other steps.
-std::optional<std::string> unnamed_commands(const World& world, const WhyStep& fix) {
-  if (fix.text == "why.producer.fix.restore_quorum"_msg) return history::repairs_of_partition(world, fix.client, {}, false);
-  if (fix.text == "why.consumer.fix.restore_offsets_replica"_msg) {
-    const Slot home = history::home_of(world, world.consumers[static_cast<std::size_t>(fix.client.consumer.v)]);
-    return history::repairs_of_partition(world, fix.client, home.v < 0 ? TopicPartition{} : world.meta.partition(home).tp, true);
+void add_leader_fixes(const Cluster& cluster, WhySteps& steps) {
+  const World& world = cluster.world();
+  const BrokerId broker = history::subject_of(steps).broker;
+  const TopicPartition partition = history::subject_of(steps).partition;
+  const Slot slot = world.meta.slot_of(partition);
+  std::vector<BrokerId> others = world.meta.partition(slot).now().replicas;
+  Acts election{act_of("elect preferred " + world.meta.name_of(partition))};
+  if (others.front() != broker) {
+    std::erase(others, broker);
+    election.insert(election.begin(),
+                    act_of(fmt::format("reassign {} replicas={},{}", world.meta.name_of(partition), broker.v, join(others))));
   }
-  if (fix.text == "why.fix.resume_or_kill_broker"_msg) {
-    std::string commands = causes::has_link_fault(world) ? "heal" : "";
-    for (const Broker& broker : world.brokers)
-      if (broker.state == ProcessState::paused) commands = both_commands(commands, fmt::format("resume broker {}", broker.id.v));
-    return commands;
+  std::vector<Acts> options{election};
+  if (world.meta.partition(slot).now().leader.v < 0) {
+    options.push_back(election);
+    options.back().insert(options.back().begin(),
+                          act_of("elect unclean " + world.meta.name_of(partition), {}, Price::unclean_election));
   }
-  const bool is_vague = fix.text == "why.producer.fix.restore_isr_or_elr_broker"_msg || fix.text == "why.wait.fix.heal_link"_msg ||
-                        fix.text == "why.producer.fix.restore_stalled_follower"_msg ||
-                        fix.text == "why.producer.fix.let_followers_catch_up"_msg;
-  return is_vague ? std::optional(fix.commands) : std::nullopt;
+  // A broker that leads only for a moment does not count.
+  const auto leads = [slot, broker](const World& copy) { return acting_leader(copy, slot) == broker; };
+  const std::optional<TrialResult> unaided = add_fixes(cluster, goal_until(cluster, leads, secs(2)), std::move(options), steps);
+  if (unaided && unaided->wait)
+    history::add_step(steps, WhyRole::rule, world.now() + *unaided->wait, "why.leader.leads_by_itself"_msg,
+                      {std::to_string(broker.v)})
+        .finding = Finding::end_of_wait;
 }
 
-/// Adds its commands to each fix that names no broker, and removes one that has nothing left to repair.
-void name_brokers(const World& world, history::WhySteps& steps) {
-  history::WhySteps named;
-  std::string known;
-  for (const WhyStep& step : steps)
-    if (step.text == "why.fix.run"_msg) known = step.commands;
-  for (std::size_t i = 0; i < steps.size(); ++i) {
-    const std::optional<std::string> commands = unnamed_commands(world, steps[i]);
-    if (commands && commands->empty()) continue;
-    named.push_back(steps[i]);
-    const bool has_further = i + 1 < steps.size() && steps[i + 1].text == "why.fix.further_repairs"_msg;
-    const std::string own = commands_except(commands.value_or(""), has_further ? steps[i + 1].args.front().english() : known);
-    if (!own.empty()) history::add_step(named, WhyRole::remedy, steps[i].at, "why.fix.commands"_msg, {own});
-  }
-  steps = std::move(named);
+void add_offline_fixes(const Cluster& cluster, WhySteps& steps) {
+  const TopicPartition partition = history::subject_of(steps).partition;
+  const Slot slot = cluster.world().meta.live_slot_of(partition);
+  if (slot.v < 0 || cluster.world().meta.partition(slot).now().leader.v >= 0) return;
+  const auto is_led = [slot](const World& copy) { return acting_leader(copy, slot) != kNoBroker; };
+  add_outlook(cluster, add_fixes(cluster, goal_until(cluster, is_led, {}), options_of(cluster.world(), partition), steps), true,
+              steps);
 }
 
 }  // namespace
 
-Result<history::WhySteps> tried_answer(const Cluster& cluster, const cmd::Why& question) {
+Result<WhySteps> tried_answer(const Cluster& cluster, const cmd::Why& question) {
+  using About = cmd::Why::About;
   const World& world = cluster.world();
-  Result<history::WhySteps> answer = history::why(world, question);
-  history::WhySteps steps = answer.ok() ? answer.value() : history::WhySteps{};
-  if (question.about == cmd::Why::About::error) {
-    try_delay_fixes(cluster, steps);
-    try_fixes(cluster, steps);
-  }
-  if (question.about == cmd::Why::About::leader && answer.ok()) try_leader_fixes(cluster, steps);
-  if (question.about == cmd::Why::About::event && answer.ok()) try_offline_fixes(cluster, steps);
-  name_brokers(world, steps);
-  if (question.about != cmd::Why::About::lost) history::add_lasting_fixes(world, steps);
+  Result<WhySteps> answer = history::why(world, question);
+  WhySteps steps = answer.ok() ? answer.value() : WhySteps{};
+  if (answer.ok() && question.about == About::error) add_client_fixes(cluster, steps);
+  if (answer.ok() && question.about == About::leader && !history::has_finding(steps, Finding::leads))
+    add_leader_fixes(cluster, steps);
+  if (question.about == About::event && history::has_finding(steps, Finding::offline)) add_offline_fixes(cluster, steps);
+  if (question.about != About::lost) history::add_lasting_fixes(world, steps);
   if (const ClientIndex client = history::client_named(world, question.client);
-      question.about == cmd::Why::About::error && client.producer.v >= 0)
+      question.about == About::error && client.producer.v >= 0)
     history::add_outcomes(world, world.producers[static_cast<std::size_t>(client.producer.v)], steps);
   if (steps.empty()) return answer;
   history::use_terms_of(world.preset, steps);

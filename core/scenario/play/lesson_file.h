@@ -50,7 +50,8 @@ inline constexpr std::array<std::string_view, 3> kLessonLanguages{"en", "zh_TW",
 
 /// Numbers that texts take from the run: "{behind t-0 2}" is how far broker 2's replica of t-0 is behind, "{lost web}" what a producer lost of its
 /// acknowledged records. Nobody types them, so they are those of the picture.
-inline constexpr std::array<std::string_view, 12> kLessonNumbers{"sent", "acknowledged", "lost", "refused", "behind", "end", "waiting", "wait", "sole", "moved", "latency", "throughput"};
+inline constexpr std::array<std::string_view, 14> kLessonNumbers{"sent", "acknowledged", "lost", "refused", "behind", "end", "waiting",
+                                                                 "wait", "sole", "moved", "latency", "throughput", "unread", "twice"};
 
 /// One text in each language: paragraphs, with "\n\n" between them.
 struct LessonText {

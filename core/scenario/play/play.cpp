@@ -160,7 +160,7 @@ class Player {
     nlohmann::ordered_json object;
     object["file"] = scenario_.name;
     object["line"] = step.line;
-    object["command"] = answer.ok ? step.text : redact_line(step.text);
+    object["command"] = redact_line(step.text);
     object["ok"] = answer.ok;
     object["output"] = answer.output;
     object["error"] = error_json(answer);
@@ -276,7 +276,7 @@ static Answer execute_until(Session& session, const Command& command, Time until
   return {};
 }
 
-Result<Session> run_scenario(const Scenario& scenario, std::optional<Time> until) {
+Result<Session> run_scenario(const Scenario& scenario, std::optional<Time> until, Texts* refused) {
   Session session;
   for (const ScenarioStep& step : scenario.steps) {
     for (const Command& given : step.commands) {
@@ -288,8 +288,10 @@ Result<Session> run_scenario(const Scenario& scenario, std::optional<Time> until
       }
       Answer answer = until && session.has_cluster() ? execute_until(session, command, *until) : session.execute(command);
       if (!answer.ok) hide_secrets(answer, secret_tail(step.text));
-      if (!answer.ok && (!step.expected || !session.has_cluster()))
-        return Error{answer.error.code, fmt::format("{}:{}: {}", scenario.name, step.line, answer.error.text)};
+      if (answer.ok || (step.expected && session.has_cluster())) continue;
+      Error error{answer.error.code, fmt::format("{}:{}: {}", scenario.name, step.line, answer.error.text)};
+      if (refused == nullptr || !session.has_cluster() || !holds_alternative<cmd::Terminal>(command)) return error;
+      refused->push_back(std::move(error.text));
     }
   }
   if (!session.has_cluster())

@@ -65,8 +65,8 @@ std::vector<Command> all_commands(const Scenario& scenario);
 void for_each_cluster(Scenario& scenario, const std::function<void(cmd::CreateCluster&)>& change);
 
 /// Runs a scenario up to a moment of virtual time (its last `advance` is cut short, or time runs on after its end), or to its end.
-/// Errors: a line that is refused and has no expected output.
-Result<Session> run_scenario(const Scenario& scenario, std::optional<Time> until = std::nullopt);
+/// Errors: a line that is refused and has no expected output. With `refused`, a shell line's error goes there, and the run goes on.
+Result<Session> run_scenario(const Scenario& scenario, std::optional<Time> until = std::nullopt, Texts* refused = nullptr);
 
 /// Carries out the steps of one file.
 class Executor {

@@ -75,11 +75,16 @@ class FileParser {
     step.line = i + 1;
     // A file has no second terminal, so our own commands run at a console producer's prompt, unless ">" precedes them.
     CommandJoiner plain;
-    CommandJoiner& joiner = joiner_.at_prompt() && !lines_[i].starts_with('>') && parse_tool_call(lines_[i]).ok() ? plain : joiner_;
-    std::optional<std::string> text = joiner.add(source_[i++].text);
+    const bool is_command = joiner_.at_prompt() && !lines_[i].starts_with('>') && parse_tool_call(lines_[i]).ok();
+    CommandJoiner& joiner = is_command && !joiner_.is_in_block() ? plain : joiner_;
+    std::optional<std::string> text = joiner.add(source_[i++].text, is_command);
     while (!text) text = i < lines_.size() && !is_rule(i) ? joiner.add(source_[i++].text) : joiner.finish();
     step.text = std::move(*text);
     Result<std::vector<Command>> commands = parse_file_line(step.text);
+    // Before a cluster, the file may be no scenario at all. A lesson must run whole.
+    if (!commands && has_cluster_ && !scenario_.lesson && names_other_program(step.text))
+      commands = std::vector<Command>{cmd::Terminal{step.text}};
+    has_cluster_ = has_cluster_ || (commands && holds_alternative<cmd::CreateCluster>(commands.value().front()));
     if (commands.ok()) step.commands = std::move(commands.value());
     else say(step.line - 1, redact_echoes(commands.error().text.english(), secret_tail(step.text)));
     if (is_rule(i)) i = read_block(i + 1, step);
@@ -119,6 +124,7 @@ class FileParser {
   const std::vector<std::string>& lines_;
   const std::vector<TextLine>& source_;  // The same lines as they are in the file, where text in quotes is unchanged.
   bool in_fence_ = false;
+  bool has_cluster_ = false;
   CommandJoiner joiner_;
   LessonReader lesson_;
   std::vector<std::string> faults_;

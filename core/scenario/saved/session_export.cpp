@@ -11,7 +11,7 @@ std::string scenario_of(const history::Timeline& timeline, const cmd::CreateClus
   const cmd::CreateCluster* own = timeline.made_by(branch);
   std::string out = format_with_rules(own != nullptr ? *own : made_by) + "\n";
   Time clock;
-  bool clients = false;
+  bool clients = timeline.at_limit() != nullptr;
   const auto advance_to = [&](Time when) {
     if (when > clock) out += fmt::format("advance {}\n", format_duration(when - clock));
     clock = when;

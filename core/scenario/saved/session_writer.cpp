@@ -3,6 +3,7 @@
 #include <map>
 #include <utility>
 
+#include "core/base/duration_text.h"
 #include "core/base/json.h"
 #include "core/cluster/apis/gate/frames.h"
 #include "core/language/with_preset.h"
@@ -94,10 +95,10 @@ class SessionWriter {
       contents_.outcome = complete(timeline.branch(timeline.current()), std::move(*contents_.tip));
       contents_.tip.reset();
     }
-    if (!contents_.outcome) return Done{};
+    if (!contents_.outcome && timeline.branch(timeline.current()).tip == nullptr) return Done{};
     for (const auto& [id, branch] : timeline.branches()) {
       const auto write = [this](const json& line) { write_line(line); };
-      if (id == timeline.current())
+      if (id == timeline.current() && contents_.outcome)
         write_outcome(*contents_.outcome, write);
       else
         write_outcome(outcome_of_parked(branch), write);
@@ -152,6 +153,22 @@ class SessionWriter {
 };
 
 }  // namespace
+
+Text cut_at_history_limit(SessionContents& contents) {
+  if (contents.timeline.at_limit() == nullptr) return {};
+  history::Timeline whole = *contents.timeline.at_limit();
+  contents.timeline = std::move(whole);
+  // The writer takes the outcome from the branch's own tip.
+  contents.tip.reset();
+  contents.outcome.reset();
+  const Time end = contents.timeline.branch(contents.timeline.current()).end.at;
+  const Text length = duration_text(end - Time{}, Precision::measured);
+  const std::int64_t mebibytes = contents.timeline.journal_bytes() >> 20;
+  contents.open_at = end;
+  contents.caption = {Text("session.file.cut.headline"_msg).english(),
+                      Text::of("session.file.cut.explanation"_msg, length, mebibytes).english()};
+  return Text::of("session.file.cut.warning"_msg, length, mebibytes);
+}
 
 Status save_session(const std::string& path, SessionContents contents, const SessionMonitor& monitor) {
   for (const auto& [id, branch] : contents.timeline.branches()) {

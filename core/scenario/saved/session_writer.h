@@ -37,6 +37,10 @@ struct SessionContents {
   os::FileAccess access = os::FileAccess::usual;
 };
 
+/// A run whose oldest history was dropped cannot be replayed. This puts its part up to that limit in its place, and returns the
+/// sentence that says so, which also becomes its caption. It returns an empty text, and changes nothing, if the run is whole.
+Text cut_at_history_limit(SessionContents& contents);
+
 /// If this fails or is cancelled, the file at `path` stays as it was. An error begins with the path.
 Status save_session(const std::string& path, SessionContents contents, const SessionMonitor& monitor = {});
 

@@ -120,10 +120,13 @@ bool repeat_placement(Session& session, const cmd::TopicCreate& wanted) {
 
 }  // namespace
 
-Result<Session> fresh_start(const World& world, const history::Timeline& timeline, const cmd::CreateCluster& made_by) {
+Result<Session> fresh_start(const World& world, const history::Timeline& timeline, const cmd::CreateCluster& made_by,
+                            std::int32_t controllers) {
   const cmd::CreateCluster* own = timeline.made_by(timeline.current());
+  cmd::CreateCluster cluster = with_nodes_of(world, own != nullptr ? *own : made_by);
+  if (cluster.voters.empty()) cluster.controllers = controllers;
   Session session;
-  if (const Answer made = session.execute(with_nodes_of(world, own != nullptr ? *own : made_by)); !made.ok) return made.error;
+  if (const Answer made = session.execute(std::move(cluster)); !made.ok) return made.error;
   std::vector<Command> commands;
   add_topics(world, timeline, commands);
   add_dynamic_settings(world, session.cluster().world(), commands);

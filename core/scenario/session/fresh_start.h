@@ -6,7 +6,9 @@
 namespace hw::scenario {
 
 /// A healthy cluster at time 0, with the nodes, distances, replica assignments, settings and simulated clients of `world`. That is
-/// a moment of the timeline's current branch, and `made_by` created the timeline's first cluster.
-Result<Session> fresh_start(const World& world, const history::Timeline& timeline, const cmd::CreateCluster& made_by);
+/// a moment of the timeline's current branch, and `made_by` created the timeline's first cluster. A cluster without a quorum gets
+/// one of that many `controllers`.
+Result<Session> fresh_start(const World& world, const history::Timeline& timeline, const cmd::CreateCluster& made_by,
+                            std::int32_t controllers = 0);
 
 }  // namespace hw::scenario

@@ -245,7 +245,6 @@ Answer Session::begin(const Command& given, std::optional<ProducerIndex>* waitin
     terminal_.next_text = 0;
     terminal_.redirected_tools.clear();
     terminal_.unfinished_lines.clear();
-    terminal_.removed_containers.clear();
     start_ = std::make_shared<const Cluster>(*cluster_);
     journal_.clear();
     cluster_->check_after_every_event(checking_);

@@ -9,6 +9,7 @@
 
 #include "core/api/source.h"
 #include "fake_snapshot.h"
+#include "shapes.h"
 #include "tests/ui/canvas_probe.h"
 #include "tests/ui/window_program.h"
 #include "ui/canvas/layout/legend.h"
@@ -105,24 +106,28 @@ class TestClicks : public QObject {
   }
   void aMarkInTheLegendSaysWhatItMeans() {
     Rig rig(fake::article());
-    const auto said = [&](int entry) {
-      const QPoint at = CanvasProbe::rectOf(rig.canvas, QStringLiteral("legend/%1").arg(entry)).center().toPoint();
-      QHelpEvent help(QEvent::ToolTip, at, rig.canvas.mapToGlobal(at));
-      QCoreApplication::sendEvent(&rig.canvas, &help);
-      return QToolTip::text();
+    const auto entry = [&](canvas::Term term) {
+      return shapesOf(CanvasProbe::shapes(rig.canvas), canvas::Shape::Kind::text, term).back().rect.center().toPoint();
     };
-    QVERIFY(said(0).contains(canvas::termMeaning(canvas::Term::committed).toHtmlEscaped()));
-    QVERIFY(said(1).contains(canvas::termMeaning(canvas::Term::high_watermark).toHtmlEscaped()));
+    for (const canvas::Term term : {canvas::Term::committed, canvas::Term::isr}) {
+      QVERIFY(CanvasProbe::rectOf(rig.canvas, "legend").contains(entry(term)));
+      QHelpEvent help(QEvent::ToolTip, entry(term), rig.canvas.mapToGlobal(entry(term)));
+      QCoreApplication::sendEvent(&rig.canvas, &help);
+      QVERIFY(QToolTip::text().contains(canvas::termMeaning(term).toHtmlEscaped()));
+    }
     QSignalSpy asked(&rig.canvas, &ClusterCanvas::wordsRequested);
-    rig.click("legend/1");
+    QTest::mouseClick(&rig.canvas, Qt::LeftButton, {}, entry(canvas::Term::isr));
     QCOMPARE(asked.size(), 1);
     QVERIFY(rig.commands.empty() && rig.selections.empty());
   }
   void aGreyedControlSaysWhy() {
-    Rig rig(fake::broken());
-    rig.click("broker/2/kill");
+    auto s = fake::broken();
+    s->producers[0].real = true;
+    Rig rig(s);
+    rig.click("producer/orders/acks/0");
     QVERIFY(rig.commands.empty());
-    QCOMPARE(rig.messages, QStringList{whyNotText(api::WhyNot::already_stopped)});
+    QCOMPARE(rig.messages, QStringList{whyNotText(api::WhyNot::real_client)});
+    QVERIFY(rig.canvas.controlRect("broker/2/kill").isEmpty());  // It is dead already.
   }
   void acksSwitch() {
     Rig rig(fake::article());
@@ -151,13 +156,45 @@ class TestClicks : public QObject {
     Rig rig(fake::article());
     rig.click("cell/test_repli-3/2");
     QCOMPARE(rig.selections.back(), Selection::ofReplica({TopicIndex{0}, PartitionIndex{3}}, BrokerId{2}));
+    rig.click("records/back");
     rig.click("partition/test_repli-1");
     QCOMPARE(rig.selections.back().kind, Selection::Kind::partition);
+    rig.click("records/back");
     rig.click("consumer/c2");
     QCOMPARE(rig.selections.back(), Selection::ofConsumer(ConsumerIndex{3}));
     rig.click("topic/test_repli");
     QCOMPARE(rig.selections.back().kind, Selection::Kind::topic);
     QVERIFY(rig.commands.empty());
+  }
+  void aClickOnARowOpensTheCloseUpAndEscapeReturns() {
+    auto s = fake::healthy(5, 6);
+    s->packets.clear();
+    Rig rig(s);
+    QVERIFY(QTest::qWaitForWindowExposed(&rig.canvas));
+    QSignalSpy activated(&rig.canvas, &ClusterCanvas::activated);
+    for (int number = 0; number < 6; ++number) {
+      const TopicPartition partition{TopicIndex{0}, PartitionIndex{number}};
+      const QRect row =
+          CanvasProbe::scene(rig.canvas).layout.rowRect(CanvasProbe::scene(rig.canvas).layout.rowOf(partition)).toRect();
+      // These are the label, the gate, the replicas, and the brokers without one.
+      for (int x = row.left() + 5; x < row.right(); x += 70) {
+        const QPoint at(x, row.center().y());
+        const Selection place = CanvasProbe::scene(rig.canvas).placeAt(at);
+        rig.selections.clear();
+        rig.canvas.select({});
+        QTest::mouseClick(&rig.canvas, Qt::LeftButton, {}, at);
+        QCOMPARE(rig.canvas.recordsShown(), partition);
+        // The second click of a double click lands on a record, a slider or a button.
+        QMouseEvent second(QEvent::MouseButtonDblClick, at, rig.canvas.mapToGlobal(at), Qt::LeftButton, Qt::LeftButton, {});
+        QCoreApplication::sendEvent(&rig.canvas, &second);
+        QTest::mouseRelease(&rig.canvas, Qt::LeftButton, {}, at);
+        QCOMPARE(rig.canvas.recordsShown(), partition);
+        QCOMPARE(rig.selections, std::vector{place});
+        QVERIFY(rig.commands.empty() && activated.empty() && !QApplication::activePopupWidget());
+        QTest::keyClick(&rig.canvas, Qt::Key_Escape);
+        QCOMPARE(rig.canvas.recordsShown(), TopicPartition{});
+      }
+    }
   }
   void aPacketCanBeClicked() {
     auto s = fake::article();
@@ -349,23 +386,25 @@ class TestClicks : public QObject {
     QCOMPARE(rig.commands.size(), 1U);
   }
   void screenReadersSeeTheControls() {
-    Rig rig(fake::broken());
+    auto s = fake::broken();
+    s->producers[0].real = true;
+    Rig rig(s);
     QAccessibleInterface* root = QAccessible::queryAccessibleInterface(&rig.canvas);
     QVERIFY(root);
     QVERIFY(root->childCount() > 30);
     QAccessibleInterface* power = nullptr;
-    QAccessibleInterface* kill = nullptr;
+    QAccessibleInterface* acks = nullptr;
     for (int i = 0; i < root->childCount(); ++i) {
       QAccessibleInterface* c = root->child(i);
       QVERIFY(c);
       QVERIFY2(!c->text(QAccessible::Name).isEmpty(), qPrintable(rig.canvas.controlIds().at(i)));
       QCOMPARE(root->indexOfChild(c), i);
       if (c->text(QAccessible::Name) == QLatin1String("Stop broker 1 (controlled shutdown)")) power = c;
-      if (c->text(QAccessible::Name) == QLatin1String("Kill broker 2")) kill = c;
+      if (c->text(QAccessible::Name) == QLatin1String("acks 0 for producer orders")) acks = c;
     }
-    QVERIFY(power && kill);
+    QVERIFY(power && acks);
     QVERIFY(!power->state().disabled);
-    QVERIFY(kill->state().disabled);
+    QVERIFY(acks->state().disabled);
     QCOMPARE(power->role(), QAccessible::Button);
     power->actionInterface()->doAction(QAccessibleActionInterface::pressAction());
     QCOMPARE(rig.last<cmd::BrokerAction>()->broker->v, 1);
@@ -396,13 +435,15 @@ class TestClicks : public QObject {
   }
   void detailIsAskedForWhatIsSeen() {
     ClusterCanvas c;
-    QSignalSpy spy(&c, &ClusterCanvas::detailWanted);
+    std::vector<TopicPartition> wanted;
+    connect(&c, &ClusterCanvas::recordsWanted, [&](const api::RecordsWanted& each) { wanted.push_back(each.partition); });
     c.resize(1280, 720);
     c.apply(fake::article());
-    QVERIFY(!spy.empty());
-    QCOMPARE(spy.back()[0].value<std::vector<TopicPartition>>().size(), std::size_t{6});
-    c.apply(fake::big(100, 2000));
-    QCOMPARE(spy.back()[0].value<std::vector<TopicPartition>>().size(), std::size_t{0});
+    QVERIFY(wanted.empty());
+    const TopicPartition partition{TopicIndex{0}, PartitionIndex{4}};
+    c.showRecords(partition);
+    c.showRecords({});
+    QCOMPARE(wanted, (std::vector{partition, TopicPartition{}}));
   }
   void scrollBarsShowTheRestAndItsTrouble() {
     Rig rig(fake::big(12, 300));

@@ -2,15 +2,16 @@
 #include <QAccessible>
 #include <QImage>
 #include <QPainter>
+#include <QScreen>
 #include <QSignalSpy>
 #include <QtTest>
 
 #include "alike.h"
 #include "fake_snapshot.h"
+#include "shapes.h"
 #include "tests/ui/window_program.h"
 #include "ui/canvas/layout/cell_layout.h"
 #include "ui/canvas/layout/difference_words.h"
-#include "ui/canvas/paint/row_cache.h"
 #include "ui/canvas/widget/cluster_canvas.h"
 
 namespace test_differences {
@@ -191,7 +192,7 @@ class TestDifferences : public QObject {
     QVERIFY(marked(picture(c)) > none);
   }
 
-  void theCacheFollows() {
+  void theScreenFollows() {
     auto a = fake::article();
     a->packets.clear();
     const auto b = with(*a, 0, 2, [](api::PartitionView& p) { leadBy(p, p.replicas[1].broker); });
@@ -200,10 +201,9 @@ class TestDifferences : public QObject {
     c.resize(1280, 720);
     c.apply(a);
     c.show();
-    c.grab();
     for (const auto& other : {b, a, b}) {
       c.setCompared(compared(*a, *other));
-      QVERIFY(alike(c.grab().toImage().convertToFormat(QImage::Format_RGB32), picture(c)));
+      QTRY_VERIFY(alike(c.screen()->grabWindow(c.winId()).toImage().convertToFormat(QImage::Format_RGB32), picture(c)));
     }
   }
 
@@ -238,20 +238,19 @@ class TestDifferences : public QObject {
     for (const auto& p : s->topics[0]->partitions)
       for (const api::ReplicaView& r : p->replicas)
         for (const double w : {78.0, 96.0, 130.0, 180.0, 260.0, 420.0})
-          for (const std::uint8_t what : {std::uint8_t{63}, differs::leader, differs::isr, differs::log_end}) {
-            const QRectF cell(10, 10, w, 84);
-            const OffsetScale scale = offsetScale(*p, cell, Level::middle, f);
-            const CellLayout c = layoutCell(*p, r, cell, Level::middle, scale, f, what);
-            bool sign = false;
-            for (const Glyph& g : c.glyphs) {
-              sign = sign || g.icon == Icon::differs;
-              QVERIFY(cell.contains(g.rect));
-            }
-            QVERIFY(sign);
-            for (std::size_t i = 0; i < c.texts.size(); ++i) {
-              QVERIFY2(cell.contains(c.texts[i].rect), qPrintable(c.texts[i].text));
+          for (const double h : {26.0, 40.0, 54.0, 84.0}) {
+            const QRectF cell(10, 10, w, h);
+            Picture c(f);
+            addCell(c, *s, *p, r, cellNoteOf(*s, {.details = true}, *p, r), api::landmarks_of(*p), cell);
+            QVERIFY(!c.shapes.empty());
+            std::vector<Shape> texts;
+            std::ranges::copy_if(c.shapes, std::back_inserter(texts), isVisibleText);
+            for (std::size_t i = 0; i < texts.size(); ++i) {
+              // The mark of a difference takes the outer two pixels.
+              QVERIFY2(shrunk(cell, 2).contains(lettersOf(texts[i])), qPrintable(texts[i].text));
               for (std::size_t k = 0; k < i; ++k)
-                QVERIFY2(!c.texts[i].rect.intersects(c.texts[k].rect), qPrintable(c.texts[i].text + QStringLiteral(" on ") + c.texts[k].text));
+                QVERIFY2(!lettersOf(texts[i]).intersects(lettersOf(texts[k])),
+                         qPrintable(texts[i].text + QStringLiteral(" on ") + texts[k].text));
             }
           }
   }

@@ -1,4 +1,4 @@
-// Every landmark of a partition is on the screen, for random logs and window sizes, in the matrix and in the records view.
+// Every landmark of a partition is on the screen, for random logs and window sizes, in the matrix and in the close-up.
 // This includes the core before Qt, which defines `slots` as a macro.
 #include "tests/ui/hand_window.h"
 
@@ -7,6 +7,7 @@
 #include <random>
 
 #include "fake_snapshot.h"
+#include "shapes.h"
 #include "tests/seeds.h"
 #include "tests/ui/window_program.h"
 #include "ui/canvas/layout/cell_layout.h"
@@ -19,7 +20,6 @@ namespace test_landmarks {
 using namespace hw;
 using namespace hw::ui;
 using namespace hw::ui::canvas;
-using Look = RecordBox::Look;
 
 /// A cluster of three brokers whose first partition has random logs and one reader.
 struct RandomCluster {
@@ -45,6 +45,7 @@ struct RandomCluster {
 
   void randomize(api::ReplicaView& replica) {
     replica.tail.clear();
+    replica.epochs.resize(1);
     replica.online = replica.leader || below(3) > 0;
     replica.in_isr = replica.leader;
     replica.log_start = Offset{start};
@@ -65,14 +66,14 @@ struct RandomCluster {
   std::int64_t start = 0, end = 0, high_watermark = 0, position = 0, group_offset = 0;
 };
 
-bool looksRight(const RandomCluster& cluster, const api::ReplicaView& replica, Look look, std::int64_t offset) {
-  if (offset < cluster.start) return look == Look::deleted;
-  if (replica.divergent_from.v >= 0 && offset >= replica.divergent_from.v) return look == Look::divergent;
-  return look == Look::alone || look == (offset < cluster.high_watermark ? Look::committed : Look::uncommitted);
+bool looksRight(const RandomCluster& cluster, const api::ReplicaView& replica, Term look, std::int64_t offset) {
+  if (offset < cluster.start) return look == Term::deleted;
+  if (replica.divergent_from.v >= 0 && offset >= replica.divergent_from.v) return look == Term::divergent;
+  return look == Term::alone || look == (offset < cluster.high_watermark ? Term::committed : Term::uncommitted);
 }
 
 /// Returns what is wrong with one replica's log, or nothing. The boxes must cover every offset once, each in its true state.
-QString faultOf(const RandomCluster& cluster, const api::ReplicaView& replica, const LogLayout& log, double high_watermark_x) {
+QString faultOf(const RandomCluster& cluster, const api::ReplicaView& replica, const RecordsRow& log, double high_watermark_x) {
   if (!QRectF(QPointF(), cluster.view.size).contains(log.lane)) return QStringLiteral("the log leaves the window");
   std::int64_t next = 0;
   for (const RecordBox& box : log.boxes) {
@@ -87,12 +88,19 @@ QString faultOf(const RandomCluster& cluster, const api::ReplicaView& replica, c
       return QStringLiteral("a box on the wrong side of the high watermark") + where;
   }
   if (next != replica.leo.v) return QStringLiteral("the log ends at %1, not at %2").arg(next).arg(replica.leo.v);
-  if (log.gap.isEmpty() != (replica.leo.v >= cluster.end)) return QStringLiteral("a wrong gap");
   return {};
 }
 
-bool names(const std::vector<TextBox>& texts, const QString& start) {
-  return std::any_of(texts.begin(), texts.end(), [&](const TextBox& text) { return text.text.startsWith(start); });
+/// The number of records that a replica's marks of one term stand for. A mark outside `area` does not count.
+std::int64_t marked(const Scene& scene, Term term, BrokerId broker, const QRectF& area) {
+  std::int64_t records = 0;
+  for (const Shape& mark : shapesOf(scene.picture.shapes, Shape::Kind::box, term, broker))
+    if (grown(area, 1.5).contains(mark.rect)) records += mark.subject.count;
+  return records;
+}
+
+bool names(const Scene& scene, const QRectF& area, const QString& text) {
+  return textsIn(scene.picture.shapes, area).contains(text);
 }
 
 class TestLandmarks : public QObject {
@@ -103,122 +111,87 @@ class TestLandmarks : public QObject {
 
  private slots:
   void everyLandmarkIsInTheMatrix() {
-    // Here, the log end offset and a long high watermark compete for the only line of a cell.
-    constexpr int kCrowdedLine = 1203;
-    // Here, long offsets have the narrowest lane beside a role.
-    constexpr int kNarrowLane = 5032;
-    for (int run = -2; run < seeds_; ++run) {
-      const int seed = run == -2 ? kCrowdedLine : run == -1 ? kNarrowLane : run;
+    for (int seed = 0; seed < seeds_; ++seed) {
       RandomCluster cluster(seed);
       cluster.view.details = seed % 2 == 1;
-      const QString name = QStringLiteral("seed %1: ").arg(seed);
-      const Scene scene = makeScene(cluster.snapshot, cluster.view, fonts_, {}, {});
-      const api::PartitionView& partition = *cluster.partition;
-      const int row = scene.layout.rowOf(partition.id);
-      const std::optional<QRectF> uncommitted =
-          recordRect(scene, fonts_, partition.id, partition.leader, Offset{cluster.high_watermark});
-      QVERIFY2(uncommitted.has_value(), qPrintable(name));
-      const double from_left = uncommitted->left() - scene.layout.cellRect(row, scene.layout.columnOf(partition.leader)).left();
-      for (const api::ReplicaView& replica : partition.replicas) {
-        const QRectF rect = scene.layout.cellRect(row, scene.layout.columnOf(replica.broker));
-        const CellLayout cell = layoutCell(partition, replica, rect, scene.layout.level, shownScale(scene, row), fonts_, 0,
-                                           cellNoteOf(*cluster.snapshot, cluster.view, partition, replica));
-        QCOMPARE(name + faultOf(cluster, replica, cell.log, rect.left() + from_left), name);
-        // Tiles lose their numbers only if they are too low, or had to shrink to make room for all landmarks.
-        const double needed = numberedRecordWidth(scene.scaleOf(row)->landmarks.end, FontRole::tiny, fonts_);
-        for (const RecordBox& box : cell.log.boxes)
-          QVERIFY2(
-              box.count > 1 || box.rect.height() < 13 || shownAxis(scene, row).record_width() < needed || !box.number.isEmpty(),
-              qPrintable(name));
-        if (!replica.leader) continue;
-        QVERIFY2(std::abs(cell.hw_x - uncommitted->left()) <= 0.5, qPrintable(name));
-        const bool has_line = cluster.view.details && cellFrame(rect, scene.layout.level, true, fonts_).is_stacked;
-        QVERIFY2(names(cell.texts, QStringLiteral("HW")) == has_line, qPrintable(name));
-        QCOMPARE(cell.groups.size(), cluster.view.details ? 1U : 0U);
-        if (cell.groups.empty()) continue;
-        const GroupMark mark = cell.groups.front();
-        QVERIFY2(rect.left() < mark.group_offset && mark.group_offset <= mark.position && mark.position <= cell.hw_x,
-                 qPrintable(name));
+      const QString name = QStringLiteral("seed %1").arg(seed);
+      const Scene scene = makeScene(cluster.snapshot, cluster.view, fonts_);
+      for (const api::ReplicaView& replica : cluster.partition->replicas) {
+        const QRectF cell = scene.replicaRect(cluster.partition->id, replica.broker);
+        const auto records = [&](Term term) { return marked(scene, term, replica.broker, cell); };
+        const bool diverges = replica.divergent_from.v >= 0;
+        const std::int64_t common = diverges ? replica.divergent_from.v : replica.leo.v;
+        QVERIFY2((records(Term::committed) > 0) == (replica.hw.v > cluster.start), qPrintable(name));
+        QVERIFY2(records(Term::uncommitted) + records(Term::alone) == common - replica.hw.v, qPrintable(name));
+        QVERIFY2(records(Term::divergent) == replica.leo.v - common, qPrintable(name));
+        QVERIFY2(records(Term::missing) == (diverges ? 0 : cluster.end - common), qPrintable(name));
+        const bool has_offset = !textsIn(scene.picture.shapes, cell).filter("LEO " + offsetText(replica.leo.v)).isEmpty();
+        QVERIFY2(cluster.view.details ? has_offset || cell.height() < 46 : !has_offset, qPrintable(name));
       }
     }
   }
 
-  void everyLandmarkIsInTheRecordsView() {
+  void everyLandmarkIsInTheCloseUp() {
     for (int seed = 0; seed < seeds_; ++seed) {
       RandomCluster cluster(seed);
       const QString name = QStringLiteral("seed %1: ").arg(seed);
       cluster.view.records = cluster.partition->id;
+      cluster.view.details = true;
       if (seed % 4 == 0) cluster.view.records_from = cluster.before(cluster.end);
-      const Scene scene = makeScene(cluster.snapshot, cluster.view, fonts_, {}, {});
-      const RecordsLayout& records = *scene.records;
-      QVERIFY2(names(records.texts, QStringLiteral("High watermark ") + offsetText(cluster.high_watermark)), qPrintable(name));
-      const double high_watermark = records.hw_line.x1();
+      const Scene scene = makeScene(cluster.snapshot, cluster.view, fonts_);
+      const auto first = [&scene](Shape::Kind kind, Term term) { return shapesOf(scene.picture.shapes, kind, term).at(0); };
+      QVERIFY2(first(Shape::Kind::text, Term::high_watermark).text.contains(offsetText(cluster.high_watermark)), qPrintable(name));
+      const double high_watermark = first(Shape::Kind::box, Term::high_watermark).rect.center().x();
       for (const api::ReplicaView& replica : cluster.partition->replicas) {
-        const RecordsRow& row = *records.row(replica.broker);
-        QCOMPARE(name + faultOf(cluster, replica, row.log, high_watermark), name);
-        QVERIFY2(names(row.texts, QStringLiteral("log end ") + offsetText(replica.leo.v)), qPrintable(name));
+        const RecordsRow& row = *scene.records->row(replica.broker);
+        QCOMPARE(name + faultOf(cluster, replica, row, high_watermark), name);
+        QVERIFY2(marked(scene, Term::missing, replica.broker, row.lane) == std::max<std::int64_t>(0, cluster.end - replica.leo.v),
+                 qPrintable(name));
+        // A lower row has no line for labels.
+        const QString end = offsetText(replica.leo.v);
+        QVERIFY2(row.rect.height() < 58 || names(scene, row.rect, "log end " + end),
+                 qPrintable(name + end + " is not among " + textsIn(scene.picture.shapes, row.rect).join('|')));
       }
-      QCOMPARE(records.groups.size(), std::size_t{1});
-      const RecordsGroupRow& group = records.groups.front();
-      const GroupTrack& track = group.tracks.front();
-      QVERIFY2(track.group_offset_x >= records.scale.left, qPrintable(name));
-      QCOMPARE(track.group_offset_x < track.position_x, cluster.group_offset < cluster.position);
-      QCOMPARE(track.position_x < high_watermark, cluster.position < cluster.high_watermark);
-      QVERIFY2(names(group.texts, QStringLiteral("position ")) && names(group.texts, QStringLiteral("group offset ")),
+      const QRectF position = first(Shape::Kind::polygon, Term::position).rect;
+      const double group_offset = first(Shape::Kind::icon, Term::group_offset).rect.center().x();
+      QVERIFY2(group_offset >= scene.records->scale.left && position.bottom() < cluster.view.size.height(), qPrintable(name));
+      QCOMPARE(group_offset + 0.6 < position.right(), cluster.group_offset < cluster.position);
+      QCOMPARE(position.right() + 0.6 < high_watermark, cluster.position < cluster.high_watermark);
+      const QRectF card = scene.find("consumer/c1")->rect;
+      const QRectF line(0, card.top(), cluster.view.size.width(), card.height());
+      QVERIFY2(card.height() < 50 || (names(scene, line, "position " + offsetText(cluster.position)) &&
+                                      names(scene, line, "group offset " + offsetText(cluster.group_offset))),
                qPrintable(name));
-      QVERIFY2(group.rect.bottom() <= records.area.bottom() + 1, qPrintable(name));
     }
   }
 
-  void aFoldOfTheDefaultClusterHasItsSizeAtEveryHeight() {
+  void theCloseUpLabelsEveryTileAndBarAtEveryHeight() {
     const auto snapshot = fake::healthy(3, 6);
-    // The default cluster has no racks, whose band would take some of the height.
-    for (auto& broker : snapshot->brokers) {
-      auto without_rack = std::make_shared<api::BrokerView>(*broker);
-      without_rack->rack.clear();
-      broker = std::move(without_rack);
-    }
-    int folds = 0;
-    for (int height = 478; height <= 900; height += 4) {
-      ViewState view;
-      view.details = true;
-      view.size = {1280, static_cast<double>(height)};
-      const Scene scene = makeScene(snapshot, view, fonts_, {}, {});
-      const api::PartitionView& partition = *snapshot->topics.front()->partitions.front();
-      const int row = scene.layout.rowOf(partition.id);
-      const CellLayout cell = layoutCell(partition, partition.replicas.front(), scene.layout.cellRect(row, 0), scene.layout.level,
-                                         shownScale(scene, row), fonts_);
-      for (const RecordBox& box : cell.log.boxes) {
-        folds += box.count > 1 ? 1 : 0;
-        QVERIFY2(box.count == 1 || !box.number.isEmpty(), qPrintable(QStringLiteral("height %1").arg(height)));
-      }
-    }
-    QVERIFY(folds > 100);
-  }
-
-  void aTallCellShowsNumberedRecords() {
-    ViewState view;
-    view.size = {1280, 520};
-    const auto snapshot = fake::healthy(3, 1);
-    const Scene scene = makeScene(snapshot, view, fonts_, {}, {});
     const api::PartitionView& partition = *snapshot->topics.front()->partitions.front();
-    const int row = scene.layout.rowOf(partition.id);
-    const CellLayout cell = layoutCell(partition, partition.replicas.front(), scene.layout.cellRect(row, 0), scene.layout.level,
-                                       shownScale(scene, row), fonts_);
-    QVERIFY(cell.rect.height() > 200);
-    const RecordBox& newest = cell.log.boxes.back();
-    QCOMPARE(newest.number, offsetEndText(partition.replicas.front().leo.v - 1));
-    QVERIFY(newest.rect.height() < 2.5 * newest.rect.width());
+    int bars = 0;
+    for (int height = 478; height <= 900; height += 4) {
+      const Scene scene = makeScene(snapshot, {.size = QSizeF(1280, height), .records = partition.id}, fonts_);
+      const std::vector<RecordBox>& boxes = scene.records->row(partition.leader)->boxes;
+      for (const RecordBox& box : boxes) {
+        bars += box.count > 1 ? 1 : 0;
+        QVERIFY2(textsIn(scene.picture.shapes, box.rect).join(' ').contains(QRegularExpression("\\d")),
+                 qPrintable(QStringLiteral("height %1, offset %2").arg(height).arg(box.offset)));
+      }
+      const std::int64_t newest = partition.replicas.front().leo.v - 1;
+      QVERIFY(names(scene, boxes.back().rect, offsetEndText(newest)) || names(scene, boxes.back().rect, QString::number(newest)));
+      QVERIFY(boxes.back().rect.height() < 2.5 * boxes.back().rect.width());
+    }
+    QVERIFY(bars > 100);
   }
 
   void theAxisGlidesToItsNextStepAndRests() {
     const auto axis_at = [](std::int64_t end) {
-      return api::OffsetAxis({.end = end, .width = 200, .record_width = 10, .fold_width = 40});
+      return OffsetAxis({.end = end, .width = 200, .record_width = 10, .fold_width = 40});
     };
     OffsetMotion motion;
     const double before = motion.shown({}, axis_at(99)).x(98);
     QVERIFY(!motion.advance(16));
-    const api::OffsetAxis next = axis_at(100);
+    const OffsetAxis next = axis_at(100);
     QCOMPARE(motion.shown({}, next).x(98), before);
     QVERIFY(motion.advance(16));
     const double between = motion.shown({}, next).x(98);

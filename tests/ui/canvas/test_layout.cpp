@@ -3,9 +3,12 @@
 #include <QtTest>
 
 #include "fake_snapshot.h"
+#include "shapes.h"
 #include "tests/ui/window_program.h"
 #include "ui/canvas/layout/cell_layout.h"
+#include "ui/canvas/layout/lag_scale.h"
 #include "ui/canvas/layout/records_layout.h"
+#include "ui/canvas/layout/records_shares.h"
 #include "ui/canvas/layout/routes.h"
 #include "ui/canvas/layout/scene.h"
 #include "ui/canvas/layout/traffic.h"
@@ -25,10 +28,6 @@ struct Box {
   QRectF rect;
 };
 
-void add(std::vector<Box>& out, const QString& owner, const std::vector<TextBox>& texts) {
-  for (const TextBox& t : texts) out.push_back({owner + QStringLiteral(" '") + t.text + QLatin1Char('\''), t.rect});
-}
-
 // The first two that overlap by more than rounding, as a sentence; empty when none do.
 QString overlapIn(const std::vector<Box>& boxes) {
   for (std::size_t i = 0; i < boxes.size(); ++i)
@@ -41,63 +40,45 @@ QString overlapIn(const std::vector<Box>& boxes) {
   return {};
 }
 
-QString outsideOf(const QRectF& owner, const std::vector<TextBox>& texts) {
-  for (const TextBox& t : texts)
-    if (!owner.adjusted(-1, -1, 1, 1).contains(t.rect)) return QStringLiteral("'%1' leaves its box").arg(t.text);
-  return {};
-}
-
-std::vector<Box> headerBoxes(const HeaderLayout& h, int column) {
+// The texts and the controls that are drawn. A control stands for its own text.
+std::vector<Box> boxesOf(const Scene& s) {
   std::vector<Box> out;
-  const QString name = QStringLiteral("header %1").arg(column);
-  add(out, name, h.texts);
-  for (const QRectF& r : {h.buttons.power, h.buttons.kill, h.lag, h.state_glyph})
-    if (!r.isEmpty()) out.push_back({name + QStringLiteral(" control"), r});
-  return out;
-}
-
-std::vector<Box> sideBoxes(const SideLayout& s) {
-  std::vector<Box> out;
-  add(out, QStringLiteral("title"), s.titles);
-  out.push_back({QStringLiteral("add producer"), s.add_producer});
-  out.push_back({QStringLiteral("add consumer"), s.add_consumer});
-  for (const ProducerCard& c : s.producers) {
-    add(out, QStringLiteral("producer %1").arg(c.index), c.texts);
-    for (const QRectF& r : c.acks) out.push_back({QStringLiteral("acks"), r});
+  std::vector<Shape> shapes = s.picture.shapes;
+  // The what-if card lies on top of the rest while a broker is pointed at.
+  const Control* card = s.find("died");
+  for (std::size_t i = 0; card && i < card->shapes.first; ++i)
+    if (shapes[i].kind != Shape::Kind::text && shapes[i].rect.intersects(card->rect)) shapes[i].opacity = 0;
+  for (const Control& c : s.controls) {
+    if (!isControlDrawn(c)) continue;
+    if (!card || !c.seen.intersects(card->rect)) out.push_back({c.id, c.seen});
+    for (std::size_t i = c.shapes.first; i < c.shapes.second; ++i) shapes[i].opacity = 0;
   }
-  for (const ConsumerCard& c : s.consumers) add(out, QStringLiteral("consumer %1").arg(c.index), c.texts);
-  for (const GroupHeading& g : s.groups) add(out, g.id, g.texts);
-  return out;
-}
-
-std::vector<Box> cellBoxes(const Scene& s, const Fonts& f, QString* outside) {
-  std::vector<Box> out;
-  const Layout& l = s.layout;
-  for (const TopicHeading& h : s.topics) {
-    add(out, QStringLiteral("topic"), h.texts);
-    if (outside->isEmpty()) *outside = outsideOf(h.rect, h.texts);
-  }
-  for (const RowLabel& r : s.labels) {
-    add(out, QStringLiteral("label"), r.texts);
-    if (!r.glyph.isEmpty()) out.push_back({QStringLiteral("label glyph"), r.glyph});
-    if (outside->isEmpty()) *outside = outsideOf(r.rect.adjusted(-4, 0, 4, 0), r.texts);
-  }
-  const auto [a, b] = l.visibleRows();
-  if (l.level == Level::overview) return out;
-  for (int row = a; row < b; ++row) {
-    const api::PartitionView* p = partitionOf(*s.snapshot, l.rows[static_cast<std::size_t>(row)]);
-    if (!p) continue;
-    for (const api::ReplicaView& r : p->replicas) {
-      const QRectF rect = l.cellRect(row, l.columnOf(r.broker));
-      const OffsetScale scale = offsetScale(*p, rect, l.level, f, {}, l.view.details);
-      const CellLayout c = layoutCell(*p, r, rect, l.level, scale, f, 0, cellNoteOf(*s.snapshot, l.view, *p, r));
-      const QString name = QStringLiteral("cell %1/%2").arg(QString::fromStdString(p->name)).arg(r.broker.v);
-      add(out, name, c.texts);
-      for (const Glyph& g : c.glyphs) out.push_back({name + QStringLiteral(" glyph"), g.rect});
-      if (outside->isEmpty()) *outside = outsideOf(rect, c.texts);
+  for (const Shape& shape : shapes) {
+    if (isVisibleText(shape)) out.push_back({QLatin1Char('\'') + shape.text + QLatin1Char('\''), lettersOf(shape)});
+    if (shape.kind == Shape::Kind::icon && shape.opacity > 0) {
+      const double side = std::min(shape.rect.width(), shape.rect.height());
+      out.push_back({QStringLiteral("an icon"), centered(shape.rect.center(), side, side) & shape.bounds()});
     }
   }
   return out;
+}
+
+// The first text that leaves the cell, header, card or button that it is in, as a sentence.
+QString outsideIn(const Scene& s) {
+  for (const Shape& shape : s.picture.shapes) {
+    if (!isVisibleText(shape)) continue;
+    const auto owner = std::find_if(s.controls.rbegin(), s.controls.rend(), [&](const Control& c) {
+      const bool is_hidden = (c.isButton() || c.kind == ControlKind::lag) && !isControlDrawn(c);
+      return !is_hidden && c.seen.contains(lettersOf(shape).center());
+    });
+    if (owner != s.controls.rend() && !grown(owner->rect, 1).contains(lettersOf(shape)))
+      return QStringLiteral("'%1' leaves %2").arg(shape.text, owner->id);
+  }
+  return {};
+}
+
+Scene closeUpOf(std::shared_ptr<const api::Snapshot> snapshot, int partition, const Fonts& fonts) {
+  return makeScene(std::move(snapshot), {.records = {TopicIndex{0}, PartitionIndex{partition}}}, fonts);
 }
 
 }  // namespace
@@ -160,45 +141,47 @@ class TestLayout : public QObject {
       const auto& [scale, snapshot] = cases[run / 2];
       view.details = run % 2 == 1;
       const Fonts f(QGuiApplication::font(), scale);
-      const Scene s = makeScene(snapshot, view, f, {}, {});
-      for (int c = 0; c < s.layout.columns(); ++c) {
-        const HeaderLayout& h = s.headers[static_cast<std::size_t>(c)];
-        const QString bad = overlapIn(headerBoxes(h, c));
-        QVERIFY2(bad.isEmpty(), qPrintable(bad));
-        const QString out = outsideOf(h.rect, h.texts);
-        QVERIFY2(out.isEmpty(), qPrintable(out));
+      for (const BrokerId pointed : {kNoBroker, BrokerId{1}}) {
+        view.pointed = pointed;
+        const Scene s = makeScene(snapshot, view, f);
+        QCOMPARE(overlapIn(boxesOf(s)), QString());
+        QCOMPARE(outsideIn(s), QString());
       }
-      QString bad = overlapIn(sideBoxes(s.sides));
-      QVERIFY2(bad.isEmpty(), qPrintable(bad));
-      QString outside;
-      bad = overlapIn(cellBoxes(s, f, &outside));
-      QVERIFY2(bad.isEmpty(), qPrintable(bad));
-      QVERIFY2(outside.isEmpty(), qPrintable(outside));
-      for (const ProducerCard& c : s.sides.producers)
-        QVERIFY2(outsideOf(c.rect, c.texts).isEmpty(), qPrintable(outsideOf(c.rect, c.texts)));
-      for (const ConsumerCard& c : s.sides.consumers)
-        QVERIFY2(outsideOf(c.rect, c.texts).isEmpty(), qPrintable(outsideOf(c.rect, c.texts)));
-      QVERIFY2(outsideOf(s.sides.died.rect, s.sides.died.texts).isEmpty(), "died card");
     }
+    view.pointed = BrokerId{0};
+    const Fonts f(QGuiApplication::font());
+    const Scene s = makeScene(fake::broken(), view, f);
+    QVERIFY(s.find("died"));
+    QCOMPARE(outsideIn(s), QString());
   }
   void incidentsAreShownWhereTheyHappen() {
     const Fonts f(QGuiApplication::font());
-    const Scene s = makeScene(fake::incidents(), {.size = QSizeF(1920, 1080)}, f, {}, {});
-    const auto says = [](const auto& part, const char* words) {
-      return std::any_of(part.texts.begin(), part.texts.end(), [&](const TextBox& t) { return t.text.contains(words); });
-    };
-    QVERIFY(says(s.headers[0], "nearly full") && says(s.headers[0], "128 KB") && says(s.headers[1], "Slow disk"));
-    QCOMPARE(s.headers[0].indicators.gauges.at(0).fraction, 1800.0 / 2048);
-    QVERIFY(!s.headers[2].indicators.gauges.at(0).broken && s.headers[2].indicators.gauges.at(1).broken);
-    const ConsumerCard &slow = s.sides.consumers[0], &blocked = s.sides.consumers[1];
-    QVERIFY(says(slow, "clears in 12 s") && says(slow, "in 40 s") && says(blocked, "blocked") && says(blocked, "Poll interval"));
-    QVERIFY(says(s.sides.groups[0], "stopped") && says(s.sides.groups[0], "120 processed twice"));
-    QVERIFY(says(s.sides.producers[0], "injected") && !says(slow, "injected"));  // The consumer's rule is used up.
+    const auto snapshot = fake::incidents();
+    Scene s = makeScene(snapshot, {.size = QSizeF(1920, 1080)}, f);
+    for (const auto& [id, words] : std::initializer_list<std::pair<const char*, const char*>>{
+             {"broker/0", "nearly full"}, {"broker/0", "128 KB"}, {"broker/1", "Slow disk"}, {"broker/2", "/data/b"},
+             {"consumer/c1", "in 40 s"}, {"consumer/c2", "blocked"}, {"consumer/c2", "Poll interval"},
+             {"group/g1", "120 processed twice"}, {"producer/orders", "injected"},
+             {"cell/test_repli-0/2", "Disk offline"}, {"cell/test_repli-1/2", "Throttled"}})
+      QVERIFY2(wordsOn(s, id).contains(words), qPrintable(QStringLiteral("%1: %2").arg(id, wordsOn(s, id))));
+    QVERIFY(!wordsOn(s, "consumer/c1").contains("injected"));  // The consumer's rule is used up.
+    // The last two boxes of a header are the track and the bar of its last gauge.
+    const std::vector<Shape> filling = shapesOf(s.picture.shapes, Shape::Kind::box, Term::broker, BrokerId{0});
+    QVERIFY(std::abs(filling.back().rect.width() - filling.end()[-2].rect.width() * 1800 / 2048) <= 1);
+    const std::vector<Shape> failed = shapesOf(s.picture.shapes, Shape::Kind::box, Term::broker, BrokerId{2});
+    QVERIFY(failed.back().fill == Tone::loss && failed.end()[-3].fill != Tone::loss);
+    // Nobody owns partition 5, so its unread records have no card beside them.
+    const Shape unread = shapesOf(s.picture.shapes, Shape::Kind::box, Term::unread).back();
+    QCOMPARE(unread.subject, (Subject{Term::unread, {TopicIndex{0}, PartitionIndex{5}}, kNoBroker, 95}));
+    QVERIFY(!s.at({s.layout.consumers.center().x(), unread.rect.center().y()}));
     const auto cell = [&](std::size_t partition) {
       return cellStateTexts(*findReplica(*s.snapshot->topics[0]->partitions[partition], BrokerId{2}), {}).front();
     };
     QCOMPARE(cell(0), QStringLiteral("Log directory offline"));
     QCOMPARE(cell(1), QStringLiteral("Throttled · 340 behind"));
+    snapshot->groups[0].partitions[1] = {.partition = {TopicIndex{0}, PartitionIndex{1}}, .owner = ConsumerIndex{2}};
+    s = makeScene(snapshot, {.size = QSizeF(1920, 1080)}, f);
+    QVERIFY(wordsOn(s, "consumer/c1").contains("clears in 12 s"));
   }
   void distantRetentionIsNoAlarm() {
     api::GroupPartitionView partition{.owner = ConsumerIndex{2}, .lag = 500, .retention_overtakes_at = Time{} + secs(7 * 86400)};
@@ -210,26 +193,38 @@ class TestLayout : public QObject {
   }
   void aHealthyGroupDrawsNothingNew() {
     const Fonts f(QGuiApplication::font());
-    const Scene plain = makeScene(fake::article(), {}, f, {}, {});
-    const Scene healthy = makeScene(fake::withOwners({2, 2, 2, 3, 3, 3}), {}, f, {}, {});
+    const Scene plain = makeScene(fake::article(), {}, f);
+    const Scene healthy = makeScene(fake::withOwners({2, 2, 2, 3, 3, 3}), {}, f);
     QCOMPARE(healthy.layout.notes_h, 0.0);
-    QCOMPARE(healthy.sides.consumers.back().rect, plain.sides.consumers.back().rect);
+    QCOMPARE(healthy.find("consumer/c2")->rect, plain.find("consumer/c2")->rect);
+    QCOMPARE(wordsOn(healthy, "group/g1"), wordsOn(plain, "group/g1"));
     // The default cluster starts with a group that waits for its first assignment.
-    const auto joining = fake::withOwners({-1, -1, -1, -1, -1, -1});
-    QCOMPARE(makeScene(joining, {}, f, {}, {}).sides.groups[0].indicators.chips.size(), std::size_t{6});
-    joining->groups[0].processing = api::ProcessingView{};
-    QCOMPARE(makeScene(joining, {}, f, {}, {}).sides.groups[0].rect, plain.sides.groups[0].rect);
+    const Scene joining = makeScene(fake::withOwners({-1, -1, -1, -1, -1, -1}), {}, f);
+    QCOMPARE(joining.layout.rows_area, plain.layout.rows_area);
+    QCOMPARE(wordsOn(joining, "group/g1"), wordsOn(plain, "group/g1"));
+    QVERIFY(wordsOn(joining, "consumer/c1").contains("no partition") && wordsOn(joining, "consumer/c2").contains("no partition"));
   }
-  void aLongAssignmentListsItsWorstPartitions() {
+  void aCardIsBesideTheRowsThatItOwns() {
+    const Fonts f(QGuiApplication::font());
+    for (const std::vector<int>& owners : {std::vector{2, 2, 2, 3, 3, 3}, {2, 2, 3, 3, 3, -1}, {2, 3, 2, 3, -1, 2}}) {
+      const Scene s = makeScene(fake::withOwners(owners), {}, f);
+      for (int partition = 0; const int owner : owners) {
+        const QRectF row = s.layout.rowRect(s.layout.rowOf({TopicIndex{0}, PartitionIndex{partition++}}));
+        const Control* card = s.at({s.layout.consumers.center().x(), row.center().y()});
+        QCOMPARE(card ? card->target.client.consumer.v : -1, owner);
+      }
+    }
+  }
+  void aLongAssignmentShowsItsWorstPartition() {
     const auto snapshot = fake::withOwners({});
     auto& partitions = snapshot->groups[0].partitions;
     for (int i = 0; i < 30; ++i) partitions.push_back({.partition = {TopicIndex{0}, PartitionIndex{i}}, .owner = ConsumerIndex{2}});
     partitions[20].lag = 5000;
+    partitions[20].lag_clears_at = snapshot->now + secs(12);
+    const Fonts f(QGuiApplication::font());
+    QVERIFY(wordsOn(makeScene(snapshot, {}, f), "consumer/c1").contains("clears in 12 s"));
     partitions[29].blocked_at = Offset{7};
-    const ConsumerCard card = makeScene(snapshot, {}, Fonts(QGuiApplication::font()), {}, {}).sides.consumers[0];
-    QCOMPARE(card.indicators.chips.size(), std::size_t{7});
-    QVERIFY(card.indicators.chips[0].partition.partition.v == 29 && card.indicators.chips[1].partition.partition.v == 20);
-    QVERIFY(card.texts.back().text.startsWith("23 more"));
+    QVERIFY(wordsOn(makeScene(snapshot, {}, f), "consumer/c1").contains("blocked at 7"));
   }
   void aLongLibraryNameGivesWayToTheClientsName() {
     const auto snapshot = std::make_shared<api::Snapshot>(*fake::article());
@@ -240,12 +235,12 @@ class TestLayout : public QObject {
     };
     makeReal(snapshot->producers.at(0));
     makeReal(snapshot->consumers.at(0));
-    const auto scene = makeScene(snapshot, {}, Fonts(QGuiApplication::font()), {}, {});
-    for (const auto& texts : {scene.sides.producers[0].texts, scene.sides.consumers[0].texts})
-      QCOMPARE(std::ranges::count(texts, QStringLiteral("payments"), &TextBox::text), 1);
+    const Fonts f(QGuiApplication::font());
+    const Scene s = makeScene(snapshot, {}, f);
+    for (const char* id : {"producer/payments", "consumer/payments"})
+      QCOMPARE(textsIn(s.picture.shapes, s.find(id)->rect).count("payments"), 1);
   }
-  // Two missing brokers need more letters than one: the sign of trouble must not stand on them.
-  void theSignStandsBesideSeveralMissingBrokers() {
+  void aShrunkenIsrIsListedInEveryFontSize() {
     auto snapshot = std::make_shared<api::Snapshot>(*fake::article());
     auto topic = std::make_shared<api::TopicView>(*snapshot->topics[0]);
     for (auto& p : topic->partitions) {
@@ -262,61 +257,60 @@ class TestLayout : public QObject {
     for (int points = 8; points <= 14; ++points) {
       QFont font = QGuiApplication::font();
       font.setPointSize(points);
-      const Scene s = makeScene(snapshot, view, Fonts(font), {}, {});
-      QVERIFY(!s.labels.empty());
-      for (const RowLabel& r : s.labels) {
-        QVERIFY(!r.glyph.isEmpty());
-        for (const TextBox& t : r.texts) QVERIFY2(!t.rect.intersects(r.glyph), qPrintable(QStringLiteral("%1 at %2 points").arg(t.text).arg(points)));
-      }
+      const Fonts f(font);
+      const Scene s = makeScene(snapshot, view, f);
+      QCOMPARE(overlapIn(boxesOf(s)), QString());
+      QCOMPARE(textsIn(s.picture.shapes, s.find("partition/test_repli-2")->rect).mid(0, 3), (QStringList{"P2", "2,0,1", "2"}));
     }
   }
-  // A link may cross a panel's edge, but neither a text nor a cell it does not belong to.
-  void linksKeepClearOfTexts() {
+  void pathsKeepClearOfTexts() {
     const Fonts f(QGuiApplication::font());
-    ViewState view;
-    view.size = QSizeF(1440, 900);
-    const Scene s = makeScene(fake::article(), view, f, {}, {});
-    QString outside;
-    std::vector<Box> texts = cellBoxes(s, f, &outside);
-    Router router(s);
+    const Scene s = makeScene(fake::article(), {.size = QSizeF(1440, 900)}, f);
+    const std::vector<Box> texts = boxesOf(s);
     int routes = 0;
     for (const auto& part : s.snapshot->topics[0]->partitions) {
-      std::vector<const Route*> all;
+      std::vector<NodeId> ends{{NodeKind::producer, 0}, {NodeKind::consumer, 2}};
       for (const auto& r : part->replicas)
-        if (!r.leader) all.push_back(router.route(node(r.broker), node(part->leader), part->id));
-      all.push_back(router.route({NodeKind::producer, 0}, node(part->leader), part->id));
-      all.push_back(router.route(node(part->leader), {NodeKind::consumer, 2}, part->id));
-      for (const Route* r : all) {
-        QVERIFY(r);
+        if (!r.leader) ends.push_back(node(r.broker));
+      for (const NodeId end : ends) {
+        const QPolygonF route = routeOf(s, end, node(part->leader), part->id);
+        QVERIFY(s.replicaRect(part->id, part->leader).contains(route.back()));
         ++routes;
         for (int i = 0; i <= 400; ++i)
           for (const Box& t : texts)
-            QVERIFY2(!t.rect.contains(r->at(i / 400.0)), qPrintable(QStringLiteral("a link runs over ") + t.what));
+            if (t.rect.contains(placeOnRoute(route, i / 400.0).p1()))
+              QFAIL(qPrintable(QStringLiteral("a path runs over ") + t.what));
       }
     }
     QCOMPARE(routes, 24);
   }
   void replicasOfAPartitionShareOneScale() {
-    const auto s = fake::broken();
     const Fonts f(QGuiApplication::font());
-    const api::PartitionView& p = *s->topics[0]->partitions[2];
-    const QRectF cell(0, 0, 236, 60);
-    const OffsetScale scale = offsetScale(p, cell, Level::middle, f);
-    const CellLayout lead = layoutCell(p, p.replicas[1], cell, Level::middle, scale, f);
-    const CellLayout late = layoutCell(p, p.replicas[2], cell, Level::middle, scale, f);
-    QCOMPARE(lead.state, ReplicaState::leader);
-    QCOMPARE(late.state, ReplicaState::out_of_sync);
-    QCOMPARE(lead.hw_x, late.hw_x);  // the same high watermark stands at the same place
-    QCOMPARE(late.log.gap.right(), lead.log.boxes.back().rect.right());
+    const Scene s = closeUpOf(fake::broken(), 2, f);
+    const std::vector<RecordBox>&lead = s.records->row(BrokerId{0})->boxes, &late = s.records->row(BrokerId{1})->boxes;
+    QVERIFY(late.size() > 3 && late.size() < lead.size());
+    for (std::size_t i = 0; i < late.size(); ++i)
+      QVERIFY(late[i].offset == lead[i].offset && late[i].rect.left() == lead[i].rect.left());
+    QCOMPARE(shapesOf(s.picture.shapes, Shape::Kind::box, Term::missing, BrokerId{1}).back().rect.right(),
+             lead.back().rect.right());
   }
   void aHighWatermarkFarBelowTheLogEndIsDrawnAndNamed() {
     const Fonts f(QGuiApplication::font());
-    api::PartitionView p = *fake::broken()->topics[0]->partitions[2];
-    p.replicas[1].hw = Offset{43};
-    for (api::ReplicaView& r : p.replicas) r.leo = Offset{900};
-    const CellLayout lead = layoutCell(p, p.replicas[1], QRectF(0, 0, 236, 60), Level::middle, offsetScale(p, QRectF(0, 0, 236, 60), Level::middle, f), f);
-    QVERIFY(lead.hw_x > lead.log.lane.left() && lead.hw_x < lead.log.lane.right());
-    QVERIFY(std::any_of(lead.texts.begin(), lead.texts.end(), [](const TextBox& t) { return t.text == QStringLiteral("HW 43"); }));
+    const auto snapshot = fake::article();
+    auto topic = std::make_shared<api::TopicView>(*snapshot->topics[0]);
+    auto p = std::make_shared<api::PartitionView>(*topic->partitions[2]);
+    for (api::ReplicaView& r : p->replicas) {
+      r.hw = Offset{43};
+      r.epochs.resize(1);
+    }
+    topic->partitions[2] = p;
+    snapshot->topics[0] = topic;
+    const Scene s = closeUpOf(snapshot, 2, f);
+    const double x = shapesOf(s.picture.shapes, Shape::Kind::box, Term::high_watermark).at(0).rect.center().x();
+    QVERIFY(x > s.records->scale.left && x < s.records->scale.right);
+    QCOMPARE(shapesOf(s.picture.shapes, Shape::Kind::text, Term::high_watermark).at(0).text,
+             QStringLiteral("High watermark: offset 43"));
+    QVERIFY(wordsOn(makeScene(snapshot, {.size = QSizeF(1440, 900), .details = true}, f), "cell/test_repli-2/2").contains("HW 43"));
   }
   void lagSliderGoesThereAndBack() {
     const QRectF track(100, 0, 160, 20);
@@ -352,7 +346,7 @@ class TestLayout : public QObject {
     view.show_internal = true;
     QCOMPARE(static_cast<int>(makeLayout(*fake::article(), view, f).rows.size()), 9);
   }
-  void aQuickPacketOnlyLightsItsWire() {
+  void aQuickPacketOnlyLightsItsPath() {
     auto s = std::make_shared<api::Snapshot>(*fake::article());
     s->packets = {s->packets[0]};
     s->packets[0].delivered = true;
@@ -386,21 +380,28 @@ class TestLayout : public QObject {
     seen.shares.push_back({"work", Offset{2}, Offset{9}, 5,
                            {{Offset{2}, Offset{6}, api::Shared::held, 2, "w1", kNever}, {Offset{7}, Offset{7}, api::Shared::acknowledged, 1, {}, kNever},
                             {Offset{8}, Offset{8}, api::Shared::archived, 5, {}, kNever}}});
-    const LogScale scale{{{}, api::OffsetAxis({.end = 15, .width = 700, .record_width = 30, .fold_width = 60}), true}, 200, 900};
-    const std::vector<SharesRow> rows = layoutShares(seen, Offset{15}, scale, QRectF(0, 0, 900, 600), 20, 100, Fonts(QGuiApplication::font()));
-    QCOMPARE(rows.size(), std::size_t{1});
-    QCOMPARE(rows[0].boxes.size(), std::size_t{5});
-    QCOMPARE(rows[0].boxes[4].text.text, QStringLiteral("available"));
-    QCOMPARE(rows[0].boxes[0].text.text, QStringLiteral("done"));
-    QCOMPARE(rows[0].boxes[1].text.text, QStringLiteral("acquired by w1 ×2"));
-    std::vector<Box> all;
-    add(all, QStringLiteral("group"), rows[0].texts);
-    for (const SharedBox& b : rows[0].boxes) {
-      all.push_back({b.text.text, b.rect});
-      QVERIFY(!b.text.text.isEmpty() || !b.sign.isEmpty());
+    const LogScale scale{
+        {.high_watermark = 15}, OffsetAxis({.end = 15, .width = 700, .record_width = 30, .fold_width = 60}), 200, 900};
+    const Fonts f(QGuiApplication::font());
+    Scene s;
+    s.picture = Picture(f);
+    QRectF room(0, 0, 900, 600);
+    addShares(s, seen, scale, room);
+    const std::vector<Shape>& shapes = s.picture.shapes;
+    std::vector<Box> runs;
+    for (std::size_t i = 0; i < shapes.size(); ++i) {
+      if (shapes[i].kind != Shape::Kind::box) continue;
+      const Shape& label = shapes.at(i + 1);
+      QVERIFY(label.kind != Shape::Kind::box && shapes[i].rect.contains(label.rect.center()));
+      runs.push_back({label.text, shapes[i].rect});
     }
-    QCOMPARE(overlapIn(all), QString());
-    QCOMPARE(rows[0].start_x, 260.0);
+    QCOMPARE(runs.size(), std::size_t{5});
+    QCOMPARE(runs[0].what, QStringLiteral("done"));
+    QCOMPARE(runs[1].what, QStringLiteral("acquired by w1 ×2"));
+    QCOMPARE(runs[4].what, QStringLiteral("available"));
+    QVERIFY(runs[0].rect.right() < 260 && runs[1].rect.left() > 260);
+    QCOMPARE(overlapIn(runs), QString());
+    QCOMPARE(overlapIn(boxesOf(s)), QString());
     QCOMPARE(sharesSentence(seen.shares[0]), QStringLiteral("Share group work: start offset 2; 2 to 6 acquired by w1, delivery 2 of 5; 7 acknowledged; 8 archived: will not be redelivered"));
     QCOMPARE(sharedLine(seen.shares[0], Offset{1}), QStringLiteral("group work: done (below the start offset)"));
   }

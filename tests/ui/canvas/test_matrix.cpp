@@ -7,6 +7,7 @@
 
 #include "painted_texts.h"
 #include "tests/ui/canvas_probe.h"
+#include "tests/ui/shape_search.h"
 #include "tests/ui/window_program.h"
 #include "ui/language/language.h"
 #include "ui/shell/stage.h"
@@ -19,6 +20,10 @@ namespace test_matrix {
 
 using namespace hw;
 using namespace hw::ui;
+using canvas::Shape;
+using canvas::Term;
+
+constexpr TopicPartition kFirst{TopicIndex{0}, PartitionIndex{0}};
 
 class TestMatrix : public QObject, private HandWindow {
   Q_OBJECT
@@ -66,10 +71,9 @@ class TestMatrix : public QObject, private HandWindow {
       for (int x = 0; x < image.width(); ++x) count += image.pixelColor(x, y) == Theme::instance().color(tone);
     return count;
   }
-  int legendEntries() {
-    int count = 0;
-    while (!CanvasProbe::rectOf(canvas(), QStringLiteral("legend/%1").arg(count)).isEmpty()) ++count;
-    return count;
+  QString legend() { return textsIn(CanvasProbe::rectOf(canvas(), "legend")); }
+  std::int64_t marked(Term term, int broker) {
+    return canvas::recordsMarked(CanvasProbe::shapes(canvas()), {term}, kFirst, BrokerId{broker});
   }
 
   /// Clicks the control, and answers the question that it raises. Returns the question.
@@ -100,59 +104,61 @@ class TestMatrix : public QObject, private HandWindow {
   void theControllerWaitsForASilentBrokerAndTheHeirIsMarked() {
     openOrders();
     QVERIFY(textsIn(canvas().rect()).contains("Controller"));
-    QCOMPARE(textsIn("heartbeat/1"), "");
-    QVERIFY(canvas().controlRect("heartbeat/1").bottom() < canvas().controlRect("broker/1").top());
+    QVERIFY(canvas().controlRect("heartbeat/1").isEmpty());
     run("kill broker 1");
     run("advance 1s");
-    const int early = pixelsIn("heartbeat/1", Tone::trouble);
+    QVERIFY(canvas().controlRect("broker/1").contains(canvas().controlRect("heartbeat/1")));
+    const int early = pixelsIn("heartbeat/1", Tone::waiting);
     run("advance 4s");
-    QCOMPARE(textsIn("heartbeat/1"), "No heartbeat");
-    QVERIFY(pixelsIn("heartbeat/1", Tone::trouble) > early + 20);
+    QVERIFY(pixelsIn("heartbeat/1", Tone::waiting) < early - 20);
     QVERIFY(QTest::qWaitFor([this] { return (show(), !CanvasProbe::rectOf(canvas(), "heir/orders-1/2").isEmpty()); },
                             tests::kPatienceMs));
+    QCOMPARE(textsIn("heartbeat/1"), "3 s");
+    expectText("broker/1", "Controller notices in");
     expectText("cell/orders-4/0", "Next");
-    expectText("cell/orders-4/1", "Leader | Unreachable");
+    expectText("cell/orders-4/1", "Dead leader");
     canvas().setShowDetails(true);
-    expectText("heartbeat/1", "6 of 9 s since the last heartbeat");
-    expectText("cell/orders-4/0", "Becomes leader in 3.0 s");
+    expectText("cell/orders-4/0", "in 3.0 s");
     QVERIFY(CanvasProbe::rectOf(canvas(), "heir/orders-1/0").isEmpty());
-    expectText("producer/checkout", "losses");
-    // A dead leader is louder than a healthy one.
-    QVERIFY(pixelsIn("cell/orders-1/1", Tone::loss) > 1.5 * pixelsIn("cell/orders-0/0", Tone::leader));
+    expectText("producer/checkout", "Waiting");
+    // A dead leader is louder than a healthy one: it has the only red, on the only dark ground.
+    QVERIFY(pixelsIn("cell/orders-1/1", Tone::lost) > 1000 && pixelsIn("cell/orders-1/1", Tone::slab) > 1000);
+    QCOMPARE(pixelsIn("cell/orders-0/0", Tone::lost) + pixelsIn("cell/orders-0/0", Tone::slab), 0);
     run("advance 4s");
-    QCOMPARE(textsIn("heartbeat/1"), "fenced");
+    QVERIFY(canvas().controlRect("heartbeat/1").isEmpty());
+    expectText("cell/orders-1/1", "Out of ISR");
     expectText("cell/orders-1/2", "New leader");
     QVERIFY(CanvasProbe::rectOf(canvas(), "heir/orders-1/2").isEmpty());
   }
 
-  void aQuorumUsesTheSamePlace() {
+  void aQuorumIsAboveTheBrokers() {
     open({"cluster brokers=3 controllers=3", "topic create t partitions=2", "advance 5s"});
-    QVERIFY(canvas().controlRect("controller/101").bottom() <= canvas().controlRect("heartbeat/0").top());
-    run("kill controller 101");
-    run("kill controller 102");
-    run("advance 10s");
-    QCOMPARE(textsIn("heartbeat/0"), "not checked");
+    QVERIFY(!canvas().controlRect("controller/101").isEmpty());
+    QVERIFY(canvas().controlRect("controller/101").bottom() <= canvas().controlRect("broker/0").top());
+    for (const char* line : {"kill controller 101", "kill controller 102", "advance 10s", "kill broker 0", "advance 3s"}) run(line);
+    QVERIFY(textsIn(canvas().rect()).contains("quorum"));
+    // Nobody checks the heartbeats, so no countdown runs.
+    QVERIFY(canvas().controlRect("heartbeat/0").isEmpty());
   }
 
-  void epochsOffsetsAndFoldSizesAreDetails() {
+  void epochsAndOffsetsAreDetails() {
     openOrders();
     run("lag broker 2 40s");
     run("advance 9s");
-    QCOMPARE(textsIn("cell/orders-0/0"), "41 | +17 | 59 | Leader");
-    expectText("cell/orders-0/2", "41 | \u201318 | Follower | Lagging");
-    QCOMPARE(pixelsIn("cell/orders-0/0", Tone::packet_consume), 0);
-    QVERIFY(legendEntries() >= 4 && legendEntries() <= 6);
+    QCOMPARE(textsIn("cell/orders-0/0"), "Leader | 18");
+    QCOMPARE(marked(Term::uncommitted, 0), 18);
+    QCOMPARE(textsIn("cell/orders-0/2"), "Lagging, in ISR | \u201318");
+    QCOMPARE(marked(Term::missing, 2), 18);
+    QCOMPARE(legend(), "ISR (in-sync replicas) | committed | uncommitted | not fetched");
     QTest::keyClick(&canvas(), Qt::Key_O);
-    expectText("cell/orders-0/0", "HW 42");
-    expectText("cell/orders-0/1", "+41");
-    QVERIFY(pixelsIn("cell/orders-0/0", Tone::packet_consume) > 0);
-    QCOMPARE(legendEntries(), 6);
-    click("partition/orders-0/records");
-    QCOMPARE(canvas().recordsShown().partition.v, 0);
-    QVERIFY(legendEntries() >= 3 && legendEntries() <= 6);
+    expectText("cell/orders-0/0", "LEO 60 \u00b7 HW 42 \u00b7 epoch 0");
+    expectText("cell/orders-0/2", "LEO 42");
+    click("partition/orders-0");
+    QCOMPARE(canvas().recordsShown(), kFirst);
+    QVERIFY2(legend().contains("not fetched | consumer position | group offset"), qPrintable(legend()));
   }
 
-  void theWhatIfCardNeedsThePointerOrTheDetails() {
+  void theWhatIfCardNeedsThePointerOrTheFocus() {
     openOrders();
     run("stop broker 2");
     run("advance 5s");
@@ -163,19 +169,19 @@ class TestMatrix : public QObject, private HandWindow {
     expectText("died", "If broker 1 died now");
     leave();
     QVERIFY(canvas().controlRect("died").isEmpty());
-    canvas().setShowDetails(true);
+    canvas().focusControl("broker/0/kill");
     expectText("died", "under min ISR");
   }
 
   void aProducerThatLostRecordsIsNeverGreen() {
     openOrders();
-    QVERIFY(pixelsIn("producer/checkout", Tone::good) > 0);
+    QVERIFY(pixelsIn("producer/checkout", Tone::leader) > 0);
     for (const char* line :
          {"lag broker 1 20s", "lag broker 2 20s", "advance 5s", "kill broker 0", "advance 12s", "bring-back", "advance 60s"})
       run(line);
     QVERIFY(shown().producers[0].ledger.acked_then_lost > 0);
-    expectText("producer/checkout", "after a loss");
-    QCOMPARE(pixelsIn("producer/checkout", Tone::good), 0);
+    expectText("producer/checkout", "lost");
+    QCOMPARE(pixelsIn("producer/checkout", Tone::leader), 0);
   }
 
   void aChangeOfSixPartitionsIsToldOnce() {
@@ -189,12 +195,13 @@ class TestMatrix : public QObject, private HandWindow {
     QVERIFY(texts.filter(QRegularExpression("new leader.*new leader")).isEmpty());
   }
 
-  void lowRowsKeepTheHighWatermark() {
+  void lowRowsKeepTheLeaderAndTheUncommittedRecords() {
     openOrders();
     run("topic create more partitions=4 replication=3");
-    run("advance 1s");
-    expectText("cell/orders-0/0", "45 | Leader");
-    QVERIFY(pixelsIn("cell/orders-0/0", Tone::high_watermark) > 20);
+    run("lag broker 2 40s");
+    run("advance 2s");
+    expectText("cell/orders-0/0", "Leader");
+    QVERIFY(marked(Term::committed, 0) > 0 && marked(Term::uncommitted, 0) > 0);
   }
 
   void theReplicationFactorWarnsAndItsCopyIsSeen() {
@@ -211,18 +218,24 @@ class TestMatrix : public QObject, private HandWindow {
     run("advance 1s");
     run("reassign t-1 replicas=1");
     run("advance 1s");
-    expectText("topic/t", "replication factor 1 to 2");
     expectText("topic/t", "min ISR capped at 1");
+    QVERIFY(!CanvasProbe::scene(canvas()).find("topic/t/replication/1")->on);
+    QVERIFY(!CanvasProbe::scene(canvas()).find("topic/t/replication/2")->on);
+    // The warning comes first, and the facts get the room that it leaves.
+    window_->resize(1920, 1080);
+    settle();
+    expectText("topic/t", "replication factor 1 to 2");
     click("add/topic");
     QVERIFY(qobject_cast<QDialog*>(QApplication::activeModalWidget()) != nullptr);
   }
 
   void theLagSliderExplainsItself() {
     open({"cluster brokers=3", "topic create t assignment=0:1,0:2"});
-    canvas().setShowDetails(true);
-    expectText("broker/1", "15+ s: may leave ISR");
-    expectText("broker/1", "10 s");
-    expectText("broker/0", "Lag delays only followers");
+    const QString tip = CanvasProbe::tipAt(canvas(), canvas().controlRect("broker/1/lag").center());
+    QVERIFY2(tip.contains("followers") && tip.contains("ISR"), qPrintable(tip));
+    run("lag broker 1 10s");
+    expectText("broker/1", "+10 s");
+    expectText("broker/1", "Fetches slowly");
   }
 
   void aSolePartitionOpensInTheRecordsView() {
@@ -238,12 +251,13 @@ class TestMatrix : public QObject, private HandWindow {
     QCOMPARE(canvas().recordsShown().partition.v, -1);
   }
 
-  void anEmptyConsumerColumnGoesToTheBrokers() {
+  void aFirstConsumerMovesNoBroker() {
     open({"cluster brokers=3", "topic create t partitions=2"});
-    const double wide = canvas().controlRect("broker/0").width();
+    const QRectF before = canvas().controlRect("broker/2");
     click("add/consumer");
     run("advance 1s");
-    QVERIFY(canvas().controlRect("broker/0").width() < wide - 30);
+    QCOMPARE(shown().consumers.size(), 1U);
+    QCOMPARE(canvas().controlRect("broker/2"), before);
   }
 
   void twelveBrokersFit() {
@@ -271,7 +285,8 @@ class TestMatrix : public QObject, private HandWindow {
     settle();
     QCOMPARE(sizes(), before);
     QVERIFY(canvas().controlRect("cell/orders-0/0").height() > cell);
-    QCOMPARE(legendEntries(), 0);
+    // The marks have no words, so the audience needs the legend.
+    QVERIFY(legend().contains("committed"));
     QVERIFY(window_->timeBar().track()->story().rows().rows().empty());
     QCOMPARE(textFaults(*window_), QStringList());
     point({400, 300});

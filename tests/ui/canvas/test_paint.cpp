@@ -1,16 +1,18 @@
-// Pictures: each level paints; the cache shows what a fresh picture shows; leaders and the dead look different.
+// Painting: a frame that is painted from its differences equals one that is painted whole, and the dead look different.
 #include <QBuffer>
 #include <QImage>
 #include <QPainter>
+#include <QScreen>
 #include <QSvgGenerator>
 #include <QtTest>
+#include <random>
 
 #include "alike.h"
 #include "fake_snapshot.h"
+#include "tests/seeds.h"
+#include "tests/ui/canvas_probe.h"
 #include "tests/ui/window_program.h"
-#include "ui/canvas/paint/assignment_motion.h"
-#include "ui/canvas/paint/leader_motion.h"
-#include "ui/canvas/paint/row_cache.h"
+#include "ui/canvas/paint/paint.h"
 #include "ui/canvas/widget/cluster_canvas.h"
 #include "ui/shared/style.h"
 #include "ui/theme/theme.h"
@@ -19,6 +21,7 @@ namespace test_paint {
 
 using namespace hw;
 using namespace hw::ui;
+using namespace hw::ui::canvas;
 
 namespace {
 
@@ -43,6 +46,31 @@ int count(const QImage& image, const QColor& c) {
   return n;
 }
 
+/// A canvas on the screen that knows how much of itself it has painted.
+struct ShownCanvas : ClusterCanvas {
+  explicit ShownCanvas(std::shared_ptr<const api::Snapshot> s) {
+    setReducedMotion(true);
+    resize(1280, 720);
+    apply(std::move(s));
+    show();
+  }
+  void paintEvent(QPaintEvent* event) override {
+    parts += event->region() != rect();
+    ClusterCanvas::paintEvent(event);
+  }
+  /// QWidget::grab() would paint everything again, so this reads what the frames have left on the screen.
+  bool showsAWholePicture() {
+    return alike(screen()->grabWindow(winId()).toImage().convertToFormat(QImage::Format_RGB32), picture(*this));
+  }
+  bool catchesUp() { return QTest::qWaitFor([this] { return showsAWholePicture(); }, tests::kPatienceMs); }
+  int parts = 0;
+};
+
+std::shared_ptr<api::Snapshot> paused(std::shared_ptr<api::Snapshot> s) {
+  s->paused = true;
+  return s;
+}
+
 }  // namespace
 
 class TestPaint : public QObject {
@@ -50,14 +78,13 @@ class TestPaint : public QObject {
  private slots:
   void initTestCase() { applyStyle(*qApp, {}); }  // of scroll bars too
   void init() { Theme::instance().setMode(ThemeMode::light); }
-  void farLevelPaintsAMarkForEachReplica() {
+  void aHugeClusterPaintsWhatIsInSight() {
     ClusterCanvas c;
     c.resize(1440, 900);
     c.apply(fake::big(100, 10000));
-    const QImage image = picture(c);
-    QVERIFY(count(image, Theme::instance().color(Tone::leader)) > 1500);
-    QVERIFY(count(image, Theme::instance().color(Tone::out_of_sync)) > 5);
-    QVERIFY(c.controlRect("cell/clicks-0/0").isEmpty());  // no control for each of 30,000 marks
+    QVERIFY(count(picture(c), Theme::instance().color(Tone::healthy)) > 1500);
+    QVERIFY(!c.controlRect("cell/clicks-0/0").isEmpty());
+    QVERIFY(CanvasProbe::shapes(c).size() < 2000);  // not one for each of 30,000 replicas
   }
   void stoppedBrokerLooksStopped() {
     ClusterCanvas c;
@@ -70,125 +97,83 @@ class TestPaint : public QObject {
     QVERIFY(calm.copy(header) != broken.copy(header));
     QVERIFY(colours(broken, header) > 3);
   }
-  void cacheShowsWhatAFreshPictureShows() {
-    auto s = fake::article();
-    s->packets.clear();
-    ClusterCanvas c;
-    c.setReducedMotion(true);
-    c.resize(1280, 720);
-    c.apply(s);
-    c.show();
-    c.grab();
-    for (int i = 0; i < 12; ++i) {
-      s = fake::withOneMoreRecord(*s, 0, i % 6);
-      c.apply(s);
-      const QImage cached = c.grab().toImage().convertToFormat(QImage::Format_RGB32);
-      QVERIFY(alike(cached, picture(c)));
-    }
-  }
-  // Headers, cards and labels are kept too: whatever their look depends on must bring a new one.
-  void keptPartsChangeWithWhatTheyShow() {
-    ClusterCanvas c;
-    c.setReducedMotion(true);
-    c.resize(1280, 720);
-    c.show();
-    const auto still = [](std::shared_ptr<api::Snapshot> s) {
-      s->packets.clear();
-      return s;
-    };
-    const auto same = [&] { return alike(c.grab().toImage().convertToFormat(QImage::Format_RGB32), picture(c)); };
-    for (const auto& s : {still(fake::article()), still(fake::broken()), still(fake::article())}) {
-      c.apply(s);
-      QVERIFY(same());
-      for (const char* id : {"broker/1/power", "producer/orders/acks/1", "broker/0/lag"}) {
-        QTest::mouseMove(&c, c.controlRect(QString::fromLatin1(id)).center().toPoint());
-        QVERIFY2(same(), id);
+  void aFrameFromItsDifferencesEqualsAWholeOne() {
+    const std::vector states{paused(fake::article()), paused(fake::broken()), paused(fake::everything()), paused(fake::incidents()),
+                             paused(fake::withOwners({2, 3, 2, 3, -1, 2}))};
+    for (int seed = 0; seed < tests::seeds(2, 10); ++seed) {
+      std::mt19937 random(static_cast<unsigned>(seed));
+      const auto below = [&random](auto limit) { return static_cast<int>(random() % static_cast<unsigned>(limit)); };
+      auto s = states.front();
+      ShownCanvas c(s);
+      for (int step = 0; step < 40; ++step) {
+        const TopicPartition partition{TopicIndex{0}, PartitionIndex{below(6)}};
+        const int change = below(12);
+        if (change < 4)
+          c.apply(s = fake::withOneMoreRecord(*s, 0, c.recordsShown().partition.v >= 0 ? c.recordsShown().partition.v : below(6)));
+        else if (change < 6) c.apply(s = states[static_cast<std::size_t>(below(states.size()))]);
+        else if (change == 6)
+          c.select(below(2) == 0 ? Selection::ofBroker(BrokerId{below(3)}) : Selection::ofReplica(partition, BrokerId{0}));
+        else if (change == 7) c.setShowDetails(!c.showDetails());
+        else if (change == 8) c.showRecords(c.recordsShown() == TopicPartition{} ? partition : TopicPartition{});
+        else if (change == 9) Theme::instance().setMode(Theme::instance().isDark() ? ThemeMode::light : ThemeMode::dark);
+        else {
+          const QPointF at = c.controlRect(c.controlIds().at(below(c.controlIds().size()))).center();
+          QMouseEvent move(QEvent::MouseMove, at, c.mapToGlobal(at), Qt::NoButton, Qt::NoButton, {});
+          QCoreApplication::sendEvent(&c, &move);
+        }
+        QVERIFY2(c.catchesUp(), qPrintable(QStringLiteral("seed %1, step %2, change %3").arg(seed).arg(step).arg(change)));
       }
-      c.select(Selection::ofBroker(BrokerId{1}));
-      QVERIFY(same());
-      c.select(Selection::ofPartition({TopicIndex{0}, PartitionIndex{1}}));
-      QVERIFY(same());
-      Theme::instance().setMode(ThemeMode::dark);
-      QVERIFY(same());
-      Theme::instance().setMode(ThemeMode::light);
-      c.showRecords({TopicIndex{0}, PartitionIndex{1}});
-      QVERIFY(same());
-      c.select(Selection::ofReplica({TopicIndex{0}, PartitionIndex{1}}, BrokerId{0}));
-      QVERIFY(same());
-      c.showRecords({});
+      QVERIFY(c.parts > 5);
     }
   }
   // A directory fills without an event, so the frame must find out by itself that the header has changed.
   void aGaugeIsRepaintedAsItsDirectoryFills() {
-    struct Recorder : ClusterCanvas {
-      QRegion painted;
-      void paintEvent(QPaintEvent* event) override {
-        painted += event->region();
-        ClusterCanvas::paintEvent(event);
-      }
-    } c;
-    auto s = fake::incidents();
-    s->packets.clear();
-    c.resize(1280, 720);
-    c.show();
-    QVERIFY(QTest::qWaitForWindowExposed(&c));
+    auto s = paused(fake::incidents());
+    ShownCanvas c(s);
+    QVERIFY(c.catchesUp());
     for (const std::int64_t used : {100 << 10, 500 << 10, 900 << 10, 1900 << 10}) {
       s = std::make_shared<api::Snapshot>(*s);
       const auto broker = std::make_shared<api::BrokerView>(*s->brokers[0]);
       broker->log_dirs[0].used_bytes = used;
       s->brokers[0] = broker;
-      c.painted = {};
       c.apply(s);
-      QTRY_VERIFY(c.painted.contains(c.controlRect("broker/0").center().toPoint()));
+      QVERIFY(!c.showsAWholePicture());
+      QVERIFY(c.catchesUp());
     }
-    QVERIFY(alike(c.grab().toImage().convertToFormat(QImage::Format_RGB32), picture(c)));
+    QVERIFY(c.parts >= 4);
   }
-  void aChipTravelsToItsNewOwner() {
-    using namespace hw::ui::canvas;
-    const Fonts f(QGuiApplication::font());
-    const Scene before = makeScene(fake::withOwners({2, 2, 2, 3, 3, 3}), {}, f, {}, {});
-    const Scene after = makeScene(fake::withOwners({2, 2, 3, 3, 3, -1}), {}, f, {}, {});
-    AssignmentMotion motion;
-    const auto chip = [&](int partition) { return motion.chipRect(after, "g1", {TopicIndex{0}, PartitionIndex{partition}}, f); };
-    motion.start(before, *after.snapshot, f, 0);
-    QVERIFY(chip(0).isEmpty());
-    QVERIFY(before.sides.consumers[0].rect.contains(chip(2).center()));
-    QVERIFY(motion.advance(LeaderMotion::kTravelMs - 1));
-    QVERIFY(after.sides.consumers[1].rect.contains(chip(2).center()));
-    QVERIFY(after.sides.groups[0].indicators.chips.at(0).rect.contains(chip(5).center()));
-    QVERIFY(motion.advance(LeaderMotion::kTravelMs) && !motion.advance(LeaderMotion::kTravelMs + 1));
-
-    api::Snapshot rewound = *after.snapshot;
-    rewound.now = Time{};
-    motion.start(before, rewound, f, 0);
-    QVERIFY(chip(2).isEmpty());
-  }
-  void chipsDoNotTravelWithReducedMotion() {
-    for (const bool reduced : {false, true}) {
-      ClusterCanvas c;
-      c.setReducedMotion(reduced);
-      c.resize(1280, 720);
-      for (const auto& s : {fake::withOwners({2, 2, 2, 3, 3, 3}), fake::withOwners({2, 2, 3, 3, 3, 3})}) {
-        s->packets.clear();
-        c.apply(s);
-      }
-      // An exported picture has no chips in it.
-      QCOMPARE(alike(c.grab().toImage().convertToFormat(QImage::Format_RGB32), picture(c)), reduced);
-    }
+  void changedRectsMissesNoField() {
+    const Shape first{.rect = QRectF(0, 0, 10, 10)}, middle{.rect = QRectF(100, 0, 10, 10)}, last{.rect = QRectF(200, 0, 10, 10)};
+    const std::vector before{first, middle, last};
+    QVERIFY(changedRects(before, before).empty());
+    Shape changed = middle;
+    // This line stops compiling when a shape gets another field.
+    auto& [rect, kind, fill, edge, line, style, radius, fraction, opacity, font, icon, text, points, clip, subject] = changed;
+    const auto isFound = [&](auto& field, const std::remove_reference_t<decltype(field)>& value) {
+      changed = middle;
+      field = value;
+      return changedRects(before, {first, changed, last}) == std::vector{changed.bounds(), middle.bounds()};
+    };
+    QVERIFY(isFound(rect, QRectF(100, 1, 10, 10)) && isFound(kind, Shape::Kind::arc) && isFound(clip, QRectF(100, 0, 5, 5)));
+    QVERIFY(isFound(fill, Tone::lost) && isFound(edge, Tone::lost) && isFound(line, 2) && isFound(style, Qt::DashLine));
+    QVERIFY(isFound(radius, 3) && isFound(fraction, 0.5) && isFound(opacity, 0.5) && isFound(points, QPolygonF(middle.rect)));
+    QVERIFY(isFound(font, FontRole::title) && isFound(icon, Icon::crown) && isFound(text, "a") && isFound(subject, {Term::lost}));
+    QCOMPARE(changedRects(before, {first, last}), std::vector{middle.bounds()});
+    QCOMPARE(changedRects({first, last}, before), std::vector{middle.bounds()});
+    QCOMPARE(changedRects(before, {first, middle}), std::vector{last.bounds()});
+    // Of two shapes that swap their order, another one is on top.
+    QVERIFY(!changedRects(before, {middle, first, last}).empty());
   }
   void onlyChangedRowsArePaintedAgain() {
-    using namespace hw::ui::canvas;
-    auto s = fake::article();
+    const auto s = fake::article();
     const Fonts f(QGuiApplication::font());
-    ViewState view;
-    view.size = QSizeF(1280, 720);
-    RowCache cache;
-    cache.update(f, makeScene(s, view, f, {}, {}), {}, 1);
-    QVERIFY(cache.painted() >= 6);
-    cache.update(f, makeScene(s, view, f, {}, {}), {}, 1);
-    QCOMPARE(cache.painted(), 0);
-    cache.update(f, makeScene(fake::withOneMoreRecord(*s, 0, 3), view, f, {}, {}), {}, 1);
-    QCOMPARE(cache.painted(), 1);
+    const ViewState view{.size = QSizeF(1280, 900), .details = true};
+    const Scene before = makeScene(s, view, f);
+    QVERIFY(changedRects(before.picture.shapes, makeScene(s, view, f).picture.shapes).empty());
+    const std::vector<QRectF> changed =
+        changedRects(before.picture.shapes, makeScene(fake::withOneMoreRecord(*s, 0, 3), view, f).picture.shapes);
+    QVERIFY(!changed.empty());
+    for (const QRectF& rect : changed) QCOMPARE(before.placeAt(rect.center()).partition.partition.v, 3);
   }
   void themesDiffer() {
     ClusterCanvas c;

@@ -1,7 +1,12 @@
 // Words must be readable, and states told apart without hue.
+// This includes the core before Qt, which defines `slots` as a macro.
+#include "simulated.h"
+
 #include <QtTest>
 #include <cmath>
 
+#include "fake_snapshot.h"
+#include "shapes.h"
 #include "tests/ui/window_program.h"
 #include "ui/theme/theme.h"
 
@@ -57,6 +62,43 @@ class TestTheme : public QObject {
       QVERIFY2(std::abs(luminance(t.epochColor(e)) - luminance(t.epochColor(e + 1))) > (dark ? 0.03 : 0.15),
           qPrintable(QString::number(e)));
     }
+  }
+  // The pairs come from the scenes: each text, and the topmost fill below it.
+  void theCanvasIsReadable() {
+    using namespace hw::ui::canvas;
+    auto states = simulated::statesOfTheDefaultCluster();
+    states.insert(states.end(),
+                  {{"everything", fake::everything()}, {"incidents", fake::incidents()}, {"narrow", fake::big(20, 20)}});
+    const Fonts fonts(QGuiApplication::font());
+    std::map<std::pair<Tone, Tone>, QString> pairs;
+    for (const auto& [state, snapshot] : states)
+      for (const int view : {0, 1, 2, 3}) {
+        const Scene scene = makeScene(snapshot, {.size = {1366, 700}, .details = view % 2 == 1, .pointed = hw::BrokerId{0},
+                                                 .records = view < 2 ? hw::TopicPartition{} : simulated::kClosePartition}, fonts);
+        const std::vector<Shape>& shapes = scene.picture.shapes;
+        for (auto text = shapes.rbegin(); text != shapes.rend(); ++text) {
+          const QPointF at = text->rect.center();
+          const Control* control = scene.at(at);
+          if (!isVisibleText(*text) || (control && !control->enabled())) continue;
+          const auto ground = std::find_if(text, shapes.rend(), [at](const Shape& s) {
+            return s.kind == Shape::Kind::box && s.fill && s.rect.contains(at) && s.bounds().contains(at);
+          });
+          pairs.emplace(std::pair(*text->fill, ground == shapes.rend() ? Tone::canvas : *ground->fill), state + ": " + text->text);
+        }
+      }
+    for (const Tone ground : {Tone::canvas, Tone::healthy, Tone::healthy_mark, Tone::healthy_fill, Tone::waiting,
+                              Tone::waiting_fill, Tone::slow, Tone::lost, Tone::slab, Tone::slab_mark})
+      QVERIFY2(std::ranges::any_of(pairs, [ground](const auto& each) { return each.first.second == ground; }),
+               qPrintable(QString::number(static_cast<int>(ground))));
+    Theme& t = Theme::instance();
+    QStringList faint;
+    for (const ThemeMode mode : {ThemeMode::light, ThemeMode::dark}) {
+      t.setMode(mode);
+      for (const auto& [tones, where] : pairs)
+        if (const double c = contrast(t.color(tones.first), t.color(tones.second)); c < 4.5)
+          faint << QStringLiteral("%1 (%2)").arg(where).arg(c);
+    }
+    QVERIFY2(faint.isEmpty(), qPrintable(faint.join('\n')));
   }
   void highContrastIsFollowedAndChosen() {
     Theme& t = Theme::instance();

@@ -9,6 +9,7 @@
 #include "ui/caption/caption_strip.h"
 #include "ui/caption/claim_words.h"
 #include "ui/caption/word_limit.h"
+#include "ui/docks/why_panel.h"
 #include "ui/language/language.h"
 #include "ui/models/event_model.h"
 #include "ui/shared/coming.h"
@@ -141,7 +142,7 @@ QStringList wordingFaults(const NarratedRun& run, bool is_english) {
     if (consumer.wait && consumer.wait->is_stall) stalled << text::qs(consumer.name);
   const bool names_all = std::ranges::all_of(stalled, [&text](const QString& name) { return text.contains(name); });
   const bool counts_all =
-      text.contains(QRegularExpression(QStringLiteral("\\b%1 (producers|consumers|clients) stalled\\.").arg(stalled.size())));
+      text.contains(QRegularExpression(QStringLiteral("\\b%1 (producers|consumers|clients) stalled\\b").arg(stalled.size())));
   if (is_english && !stalled.isEmpty() && !(text.contains("stalled") && (names_all || counts_all)))
     faults << "omits a stalled client";
   if (is_english && stalled.isEmpty() && text.contains(QRegularExpression("(is|are|s) stalled[.:]|is stalled on")))
@@ -185,13 +186,12 @@ class TestCaptions : public QObject, private HandWindow {
             "acks=0; lag broker 1 60s; kill broker 0; advance 36112ms",
         "Brokers 1, 2 lag. Broker 0 killed. 1 partition under min ISR.", "Consumer c1 is stalled.", "ISR shrinks in 8.9 s");
     row("both kills are named", six + "advance 10s; kill broker 0; advance 3s; kill broker 1; advance 2s",
-        "Brokers 0, 1 killed. 4 leaders unreachable.", "Producer orders and consumer c1 are stalled. Commits wait for broker 0.",
-        "Election in 2.5 s");
+        "Brokers 0, 1 killed. 4 leaders unreachable.", "Producer orders and consumer c1 are stalled.", "Election in 2.5 s");
     row("an offline partition waits for its ELR", six + kAllKilled,
-        "Broker 1 killed. Broker 2 killed and restarted. 6 partitions offline.", "2 clients stalled. Kafka waits for broker 1.",
+        "Broker 1 killed. Brokers 0, 2 killed and restarted. 6 partitions offline.", "2 clients stalled. Kafka waits for broker 1.",
         "Records fail in 82 s");
     row("the last known leader is elected", six + kAllKilled + "; start broker 1; advance 8s",
-        "Broker 1 started. 6 unclean elections.", "With no ISR or ELR, the last known leader is elected.",
+        "Broker 2 killed and restarted. Broker 1 started.", "With no ISR or ELR, the last known leader is elected.",
         "Preferred election in 250 s");
     row("min ISR rejects acks=all",
         six + "advance 10s; kill broker 1; advance 15s; set topic test_repli min.insync.replicas=3; advance 5s",
@@ -204,10 +204,8 @@ class TestCaptions : public QObject, private HandWindow {
         "Broker 1 killed. Min ISR set to 3. Now 6 partitions under min ISR.", "Consumer c1 is stalled.");
     row("a later start is not blamed for an earlier kill",
         QString(kThreePartitions) + "stop broker 2; advance 14s; kill broker 0; advance 1s; start broker 2; advance 21s",
-        "Broker 0 killed. 2 new leaders.", "Writes resumed after 8.5 s. Nothing was lost or duplicated.",
-        "Preferred election in 261 s");
-    row("a follower that resumes is not blamed for a loss", kFrozenFollowers, "Broker 0 killed. 5 records lost.",
-        "The lost writes did not use acks=all. Writes resumed after 7.6 s.");
+        "Broker 0 killed. 2 new leaders.", "Nothing was lost or duplicated.", "Preferred election in 261 s");
+    row("causes that do not fit are all left out", kFrozenFollowers, "5 records lost.", "The lost writes did not use acks=all.");
     row("a truncation is a headline", QString(kFrozenFollowers) + "; start broker 0; advance 10s", "Broker 0 truncated 5 records.",
         "Records so far: 5 lost.", "Preferred election in 274 s");
     row("each broker has its own failure",
@@ -221,16 +219,32 @@ class TestCaptions : public QObject, private HandWindow {
         "ISR shrinks in 35 s");
     row("a slow disk on a dead broker is no cause",
         QString(kThreePartitions) + "slow-disk broker 1 20ms; advance 2s; kill broker 1; advance 4s",
-        "Broker 1 killed. 1 leader unreachable.", "Producer checkout is stalled. Commits wait for broker 1.", "Election in 5.0 s");
+        "Broker 1 killed. 1 leader unreachable.", "Producer checkout is stalled.", "Election in 5.0 s");
     row("a lag that has ended is not called present",
         QString(kThreePartitions) + "lag broker 1 60s; advance 20s; lag broker 1 2s; advance 20s",
-        "Broker 1 lags by 2 s. Commits wait on 2 partitions.", "Producer checkout waits 11 s for acks.");
+        "Broker 1 lags by 2 s. Commits wait on 2 partitions.", "Requests queue up, so writes wait 11 s.");
     row("an old truncation does not hide a client that waits",
         "cluster brokers=3; topic create orders assignment=0:1:2; topic create logs assignment=2:1; producer start app "
         "topic=orders "
         "rate=20/s acks=1; producer start logger topic=logs rate=20/s acks=all; advance 10s; lag broker 1 5s; advance 20s; isolate "
         "broker 0; advance 45s; heal broker 0; advance 20s",
-        "Broker 1 lags by 5 s. Commits wait on 1 partition.", "Producer logger waits 29 s for acks.");
+        "Broker 1 lags by 5 s. Commits wait on 1 partition.", "Requests queue up, so writes wait 29 s.");
+    row("a power loss of all brokers is counted together",
+        six +
+            "set topic test_repli min.insync.replicas=2; advance 10s; kill broker 0,1,2 lose=3; advance 12s; start all; advance "
+            "10s",
+        "3 brokers lost power and restarted. 18 records lost.", "With no ISR or ELR, the last known leader is elected.",
+        "Preferred election in 268 s");
+    row("a leader that is cut off still acts as one",
+        six + "producer set orders acks=1; advance 10s; cut 1<->0; cut 1<->2; cut 1<->controller; advance 20s",
+        "Broker 1 is cut off. 73 records lost.", "c1 stalled on 2 partitions. Broker 1 still acts as a leader.",
+        "Record loss in 500 ms");
+    row("the count is that of the gates",
+        "cluster brokers=3; topic create orders partitions=6 replication=3; producer start p topic=orders rate=20/s key=sequence; "
+        "advance 15s; lag broker 2 4s; advance 12s",
+        "Broker 2 lags by 4 s.", "Producer p is stalled or delayed on 4 of 6 partitions.");
+    row("a consumer has stopped", six + "advance 10s; consumer stop c1; advance 30s", "Consumer c1 stopped.", "");
+    row("old news expires", six + "advance 10s; kill broker 1; advance 140s", "Broker 1 killed.", "6 partitions under-replicated.");
     row("a lost quorum",
         "cluster ids=1,2 combined=2; topic create orders assignment=1:2,2:1; producer start shop topic=orders rate=5/s keys=10; "
         "advance 10s; kill broker 1; advance 30s",
@@ -243,7 +257,7 @@ class TestCaptions : public QObject, private HandWindow {
     const QString three = kThreePartitions;
     row("healthy", six + "advance 10s", "All replicas are in sync.", "3 brokers · 6 partitions");
     row("a kill stalls both clients", six + "advance 10s; kill broker 1; advance 4s", "Broker 1 killed. 2 leaders unreachable.",
-        "Producer orders and consumer c1 are stalled. Commits wait for broker 1.", "Election in 4.0 s");
+        "Producer orders and consumer c1 are stalled.", "Election in 4.0 s");
     row("a failover is summed up", six + "advance 10s; kill broker 1; advance 15s", "Broker 1 killed. 2 new leaders.",
         "Writes resumed after 8 s. Nothing was lost or duplicated.");
     row("a controlled shutdown", three + "stop broker 2; advance 1s", "Broker 2 shutting down. 1 new leader.",
@@ -256,8 +270,7 @@ class TestCaptions : public QObject, private HandWindow {
         "Broker 0 killed and restarted. 1 new leader.", "Writes resumed within 8.6 s. Nothing was lost.",
         "Preferred election in 275 s");
     row("a returning broker leads nothing", three + "stop broker 2; advance 12s; start broker 2; advance 10s",
-        "Broker 2 started. It joined 3 ISRs.", "Preferred leaders await the controller's check. All replicas are in sync.",
-        "Preferred election in 275 s");
+        "Broker 2 started. It joined 3 ISRs.", "Preferred leaders await the controller's check.", "Preferred election in 275 s");
     row("a new topic is not credited with the rebalance",
         three + "stop broker 2; advance 5s; start broker 2; advance 5s; topic create tour replication=3; advance 300s",
         "Automatic leader rebalance. 1 new leader.", "Writes did not stop. Nothing was lost or duplicated.");
@@ -265,9 +278,9 @@ class TestCaptions : public QObject, private HandWindow {
         "Broker 2 lags by 60 s. Commits wait on 1 partition.", "Producer checkout and consumer billing are stalled.",
         "ISR shrinks in 18 s");
     row("a short lag queues the writes", six + "advance 10s; lag broker 1 950ms; advance 30s", "Broker 1 lags by 950 ms.",
-        "Producer orders waits 4 s for acks.");
+        "Producer orders waits 4 s for acks, as requests queue up.");
     row("reads are late without a stall", six + "producer set orders acks=1; advance 5s; lag broker 2 4600ms; advance 60s",
-        "Broker 2 lags by 4600 ms. Commits wait on 4 partitions.", "Consumer c1 reads records up to 9 s late.");
+        "Broker 2 lags by 4600 ms. Commits wait on 4 partitions.", "Reads trail the leader by 9 s.");
     row("an idle follower stays in the ISR",
         "cluster brokers=3; topic create t assignment=0:1:2; advance 2s; lag broker 1 40s; advance 50s", "Broker 1 lags by 40 s.",
         "The ISR keeps broker 1 where no record is missing.");
@@ -284,19 +297,23 @@ class TestCaptions : public QObject, private HandWindow {
     row("a killed member's partitions have no reader",
         six + "consumer start c2 group=g1 topic=test_repli; advance 14s; consumer kill c1; advance 10s", "Consumer c1 killed.",
         "No consumer is reading 3 of 6 partitions.", "Rebalance in 33 s");
+    row("a group without a running member has no reader",
+        six +
+            "consumer start c2 group=g1 topic=test_repli; advance 14s; consumer kill c1; advance 5s; consumer stop c2; advance 5s",
+        "At 00:14: Consumer c1 killed.", "No consumer is reading 6 of 6 partitions.", "Rebalance in 33 s");
     row("a new controller",
         "cluster ids=1,2,3 controllers=3; topic create orders assignment=1:2:3; advance 3s; kill controller 101; advance 5s",
-        "Controller 101 killed. Controller 102 is the active controller, epoch 3.", "All replicas are in sync.");
+        "Controller 101 killed. Controller 102 is the active controller, epoch 3.", "");
     row("a compaction",
         "cluster brokers=1; topic create users assignment=0 cleanup.policy=compact segment.ms=1000; advance 1s; producer start web "
         "topic=users rate=5/s key=fixed:a; advance 40s",
         "Partition users-0: compaction removed 78 of 79 records.", "");
     row("a finished command",
         "cluster brokers=3; topic create orders assignment=0:1; advance 1s; produce orders count=1; advance 40s",
-        "Producer produce1 has finished.", "All replicas are in sync.");
+        "Producer produce1 has finished.", "");
     row("a finished reassignment",
         "cluster brokers=3; topic create orders assignment=0:1; advance 1s; reassign orders-0 replicas=0,1,2; advance 40s",
-        "Partition orders-0: reassignment complete, replicas 0,1,2. Broker 2 joined 1 ISR.", "All replicas are in sync.");
+        "Partition orders-0: reassignment complete, replicas 0,1,2. Broker 2 joined 1 ISR.", "");
   }
 
  private slots:
@@ -317,10 +334,37 @@ class TestCaptions : public QObject, private HandWindow {
     QCOMPARE(run.headline() + " / " + run.line() + " / " + run.countdown(), headline + " / " + line + " / " + countdown);
   }
 
+  void damageIsNotPushedOutByLaterNews() {
+    using enum explain::Damage::Kind;
+    const auto damage = [](const QString& script) {
+      std::map<explain::Damage::Kind, std::int64_t> counts;
+      for (const explain::Damage& each : NarratedRun(linesOf(kSixPartitions + script)).situation().damage)
+        counts[each.kind] = each.count;
+      return counts;
+    };
+    using Counts = std::map<explain::Damage::Kind, std::int64_t>;
+    QVERIFY(damage("advance 10s").empty());
+    QVERIFY(damage("advance 10s; kill broker 1; advance 12s; broker add 3; advance 10s") ==
+            (Counts{{brokers_down, 1}, {under_replicated, 6}}));
+    QVERIFY(damage("advance 10s; consumer stop c1; advance 30s") == (Counts{{unread, 300}}));
+    QVERIFY(damage("advance 10s; kill broker 0,1,2 lose=3; advance 12s; start all; advance 200s").contains(lost));
+  }
+
+  void aClickOnTheDamageAsksWhy() {
+    with_panels_ = false;
+    start(scenario::Session::article(), {.paused = true}, {1280, 720});
+    for (const char* line : {"advance 10s", "kill broker 1", "advance 12s", "broker add 3", "advance 10s"}) run(line);
+    settle();
+    DamageLine* line = window_->captionStrip().damage();
+    QCOMPARE(line->figures(), (QStringList{"1 broker down", "6 under-replicated"}));
+    QTest::mouseClick(line, Qt::LeftButton, {}, QPoint(12, line->height() / 2));
+    QVERIFY(until([&] { return window_->panels().why().shown() > 0; }));
+  }
+
   void chineseSentencesHaveChineseUnitsAndSeparators() {
     Language::instance().choose("zh_TW");
-    NarratedRun run(linesOf(QString(kSixPartitions) + "advance 12s; lag broker 1 50s; advance 14s"));
-    QCOMPARE(run.headline(), QString("Broker 1 的抓取延遲 50 秒。2 個分割區的訊息等待提交。"));
+    NarratedRun run(linesOf(QString(kSixPartitions) + "producer set orders acks=1; advance 12s; lag broker 1 50s; advance 14s"));
+    QCOMPARE(run.headline(), QString("Broker 1 的抓取延遲 50 秒。4 個分割區的訊息等待提交。"));
     QCOMPARE(canvas::spacedBrokerList({BrokerId{0}, BrokerId{2}}), QString("0、2"));
     QCOMPARE(withNumbersApart("請求仍送往 broker 1。2 個分割區離線。"), QString("請求仍送往 broker 1。目前 2 個分割區離線。"));
   }
@@ -357,8 +401,9 @@ class TestCaptions : public QObject, private HandWindow {
   void aSlowProducerKeepsItsNameAfterAStalledOne() {
     const NarratedRun run(linesOf(QString(kOnePartition) + "advance 1s"));
     const explain::Claim stalled{.kind = explain::ClaimKind::stalled, .clients = {run.now()->producers.at(0).index}};
-    const explain::Claim slow{
-        .kind = explain::ClaimKind::slow_writes, .clients = {run.now()->producers.at(1).index}, .duration = secs(2)};
+    const explain::Claim slow{.kind = explain::ClaimKind::slow_writes,
+                              .facts = explain::claim::Latency{secs(2)},
+                              .clients = {run.now()->producers.at(1).index}};
     const explain::RecentEvents recent;
     QCOMPARE(ClaimWords(*run.now(), recent).forms(slow, &stalled), QStringList{"Producer logs waits 2 s for acks."});
   }

@@ -71,7 +71,7 @@ class TestApplicationView : public QObject, private HandWindow {
     play("set topic test_repli min.insync.replicas=2;advance 1s;kill broker 1;advance 15s");
     HW_SHOWS(R"(Writes resumed after 9 s\. Nothing was lost or duplicated\.)");
     QCOMPARE(painted().count(" s: broker 1 unavailable"), 2);
-    QCOMPARE(painted().count("ISR 2 of 3, needs 2"), 6);
+    QCOMPARE(painted().count(QRegularExpression(R"(P\d \d,\d,\d [02],[02] under-replicated)")), 6);
     HW_SHOWS("Has read every acked record since it joined");
     const api::RecordFlow& writes = shown().experience->writes;
     QCOMPARE(std::accumulate(writes.per_second.begin(), writes.per_second.end(), 0.0), 260.0);
@@ -141,7 +141,7 @@ class TestApplicationView : public QObject, private HandWindow {
 
   void aRowNamesTheMinIsrInForce() {
     play("topic alter test_repli replication=1;advance 5s;set topic test_repli min.insync.replicas=2;advance 1s");
-    QCOMPARE(painted().count("ISR 1 of 1, needs 1"), 6);
+    QCOMPARE(painted().count("ISR has 1, needs 1"), 6);
   }
 
   void anImpossibleReplicationFactorIsRefusedWithoutAQuestion() {
@@ -206,7 +206,9 @@ class TestApplicationView : public QObject, private HandWindow {
 
   void aRestartedFollowerIsNotOffline() {
     play("kill broker 1;advance 2s;start broker 1;advance 4s");
-    QCOMPARE(painted().count("Starting, still in the ISR"), 4);
+    QCOMPARE(painted().count("Still in ISR"), 4);
+    HW_SHOWS("Broker 1 Starting");
+    QVERIFY2(!painted().contains("Offline"), qPrintable(painted()));
     HW_SHOWS("Broker 1 killed and restarted. 2 leaders unreachable.");
   }
 
@@ -290,7 +292,8 @@ class TestApplicationView : public QObject, private HandWindow {
     play(
         "set topic test_repli min.insync.replicas=2;lag broker 1 58s;advance 50s;stop broker 0;advance 8s;"
         "topic alter test_repli replication=2;lag broker 1 0s;advance 10s");
-    HW_SHOWS(" more at min ISR");
+    HW_SHOWS("4 under-replicated");
+    QCOMPARE(painted().count("1,2 at min ISR"), 2);
     QTimer::singleShot(0, this, [] {
       auto* box = qobject_cast<QMessageBox*>(QApplication::activeModalWidget());
       QVERIFY(box != nullptr);
@@ -311,7 +314,7 @@ class TestApplicationView : public QObject, private HandWindow {
 
   void aWaitIsAsLongAsTheLatencyAndNotBlamedOnALaterLag() {
     play("lag broker 2 900ms;advance 12s;lag broker 1 58s;advance 14s");
-    HW_SHOWS(R"(Waiting (\d+) s, now for broker.*> \1 s)");
+    HW_SHOWS(R"(Latency > (\d+) s .*Waiting \1 s, now for broker)");
   }
 
   void theEndOfAStallIsNotForecastBeforeItBegins() {
@@ -362,7 +365,7 @@ class TestApplicationView : public QObject, private HandWindow {
     play(
         "producer set orders acks=1;freeze replica test_repli-0 1;advance 8s;freeze replica test_repli-1 1;advance 4s;thaw replica "
         "test_repli-0 1;advance 3s");
-    HW_SHOWS(R"(Lag: unknown 1 of 6 partitions stalled for up to \d s)");
+    HW_SHOWS(R"(1 of 6 partitions stalled for up to \d s.* Lag: unknown)");
   }
 
   void aRejectedReplicationFactorNamesBothConditions() {
@@ -506,10 +509,12 @@ class TestApplicationView : public QObject, private HandWindow {
     play(
         "cluster brokers=2;topic create t assignment=0:1,0:1 min.insync.replicas=2;producer start p topic=t rate=10/s acks=1;lag "
         "broker 1 8s;advance 30s;kill broker 0;advance 15s");
-    HW_SHOWS("committed high watermark above the HW");
+    HW_SHOWS("committed above the HW");
     QVERIFY2(!painted().contains(QRegularExpression("(un|not )committed")), qPrintable(painted()));
     window_->canvas().showRecords(shown().topics.front()->partitions.front()->id);
-    QVERIFY2(until([this] { return painted().contains("Not known to be committed"); }, 2000), qPrintable(painted()));
+    QVERIFY2(until([this] { return painted().contains("last known to the new leader"); }, 2000), qPrintable(painted()));
+    HW_SHOWS("committed above the HW");
+    QVERIFY2(!painted().contains(QRegularExpression("([Uu]n|not )committed")), qPrintable(painted()));
   }
 
   void startOverKeepsTheCoordinator() {
@@ -617,8 +622,17 @@ class TestApplicationView : public QObject, private HandWindow {
 
   void twelveBrokersKeepTheirLabels() {
     play("cluster brokers=12;topic create t partitions=12 replication=3;advance 1s;kill broker 3;advance 12s");
-    QCOMPARE(painted().count(" Lag "), 12 + painted().count("Failover Lag"));
-    HW_SHOWS("none offline");
+    for (int broker = 0; broker < 12; ++broker) {
+      const QString id = QStringLiteral("broker/%1").arg(broker);
+      const QRectF header = window_->canvas().controlRect(id).translated(window_->canvas().mapTo(window_.get(), QPoint()));
+      const auto names_it = [&](const PaintedText& text) {
+        return text.text == QString::number(broker) && header.contains(text.rect);
+      };
+      QVERIFY2(std::ranges::any_of(paintedTexts(*window_), names_it), qPrintable(id));
+      QVERIFY2(has(id + "/power") && has(id + "/lag") == (broker != 3), qPrintable(id));
+    }
+    HW_SHOWS(" 3 Killed ");
+    QCOMPARE(painted().count(QRegularExpression(R"(\d,\d under-replicated)")), 3);
   }
 
   void theInspectorShowsADeadMemberOfTheIsr() {

@@ -22,14 +22,7 @@ namespace test_client_cards {
 using namespace hw;
 using namespace hw::ui;
 
-#define HW_CARD_SAYS(card, part) QVERIFY2(wordsOf(card).contains(part), qPrintable(wordsOf(card)))
-
-template <class Card>
-QString wordsOf(const Card& card) {
-  QStringList words;
-  for (const canvas::TextBox& text : card.texts) words << text.text;
-  return words.join(' ');
-}
+#define HW_CARD_SAYS(words, part) QVERIFY2((words).contains(part), qPrintable(words))
 
 std::shared_ptr<api::Snapshot> snapshotAfter(const QString& scenario, bool with_what_if = false) {
   scenario::Session session;
@@ -40,10 +33,44 @@ std::shared_ptr<api::Snapshot> snapshotAfter(const QString& scenario, bool with_
   return api::SnapshotBuilder().build(session.cluster().world(), {}, pace);
 }
 
-canvas::SideLayout cardsOf(const std::shared_ptr<api::Snapshot>& snapshot, BrokerId pointed = kNoBroker, bool details = true) {
-  const canvas::ViewState view{.size = QSizeF(1280, 560), .details = details, .pointed = pointed};
-  return canvas::makeScene(snapshot, view, canvas::Fonts(QGuiApplication::font()), {}, {}).sides;
-}
+/// The canvas of a window of 1280x720.
+class Cards {
+ public:
+  explicit Cards(const std::shared_ptr<api::Snapshot>& snapshot, canvas::ViewState view = {.details = true})
+      : fonts_(QGuiApplication::font()) {
+    view.size = QSizeF(1280, 480);
+    scene_ = canvas::makeScene(snapshot, view, fonts_);
+  }
+
+  /// The texts inside a control.
+  std::vector<canvas::Shape> texts(const QString& id) const {
+    const canvas::Control* control = scene_.find(id);
+    std::vector<canvas::Shape> found;
+    if (control == nullptr) QTest::qFail(qPrintable("There is no control " + id), __FILE__, __LINE__);
+    for (const canvas::Shape& shape : scene_.picture.shapes)
+      if (control && shape.kind == canvas::Shape::Kind::text && shape.opacity > 0 && control->rect.contains(shape.rect.center()))
+        found.push_back(shape);
+    return found;
+  }
+
+  QString words(const QString& id) const {
+    QStringList all;
+    for (const canvas::Shape& text : texts(id)) all << text.text;
+    return all.join(' ');
+  }
+
+  /// Whether the producer's card has the solid banner of a wait or the outlined one of a risk.
+  bool warns() const {
+    return std::ranges::any_of(scene_.picture.shapes, [](const canvas::Shape& shape) {
+      return shape.subject.term == canvas::Term::producer && shape.kind == canvas::Shape::Kind::box &&
+             (shape.fill == Tone::waiting || shape.edge == Tone::lost);
+    });
+  }
+
+ private:
+  canvas::Fonts fonts_;
+  canvas::Scene scene_;
+};
 
 constexpr const char* kOnlyTheLeaderRuns =
     "topic create t assignment=0:1:2 min.insync.replicas=2;stop broker 1,2;advance 5s;"
@@ -81,19 +108,19 @@ class TestClientCards : public QObject, private HandWindow {
     record->real.blocker = {.reason = api::StallReason::min_isr, .detail = api::StallReason::min_isr, .blocks = true};
     producer.real = true;
     producer.record = record;
-    const auto card = cardsOf(snapshot).producers.at(0);
+    const QString card = Cards(snapshot).words("producer/p");
     HW_CARD_SAYS(card, "connection lost");
     HW_CARD_SAYS(card, "Under min ISR");
-    HW_CARD_SAYS(card, "36 Sent, not acked");
+    HW_CARD_SAYS(card, "Sent, not acked 36");
     HW_CARD_SAYS(card, QChar(0x2265));
-    QVERIFY2(!wordsOf(card).contains("failed", Qt::CaseInsensitive), qPrintable(wordsOf(card)));
+    QVERIFY2(!card.contains("failed", Qt::CaseInsensitive), qPrintable(card));
   }
 
   void theWhatIfCardCountsRecordsThatExistOnlyOnThatBroker() {
     const auto snapshot = snapshotAfter(kOnlyTheLeaderRuns, true);
-    const canvas::DiedCard card = cardsOf(snapshot, BrokerId{0}).died;
+    const QString card = Cards(snapshot, {.pointed = BrokerId{0}}).words("died");
     HW_CARD_SAYS(card, "16 acked records exist only on broker 0");
-    QVERIFY2(!wordsOf(card).contains(QRegularExpression("\\b0 (ack|lost)")), qPrintable(wordsOf(card)));
+    QVERIFY2(!card.contains(QRegularExpression("\\b0 (ack|lost)")), qPrintable(card));
 
     WhatIfModel failures;
     failures.apply(*snapshot);
@@ -110,76 +137,97 @@ class TestClientCards : public QObject, private HandWindow {
   }
 
   void aProducerIsNotGreenWhileItsRecordsAreOnOneBroker() {
-    const canvas::ProducerCard card = cardsOf(snapshotAfter(kOnlyTheLeaderRuns)).producers.at(0);
-    QCOMPARE(card.verdict_tone, Tone::notice);
+    const Cards cards(snapshotAfter(kOnlyTheLeaderRuns));
+    const QString card = cards.words("producer/p");
+    QVERIFY(cards.warns());
     HW_CARD_SAYS(card, "16 acked records at risk");
-    HW_CARD_SAYS(card, "16 On one broker only");
+    HW_CARD_SAYS(card, "On one broker only 16");
   }
 
   void theCardsSayWhatALaggingFollowerBlocks() {
-    const canvas::SideLayout cards = cardsOf(snapshotAfter(kFollowerLags));
-    HW_CARD_SAYS(cards.producers.at(0), "Waiting 22 s for broker 2");
-    HW_CARD_SAYS(cards.producers.at(0), "23 Waiting");
-    QCOMPARE(cards.producers.at(1).verdict_tone, Tone::notice);
-    HW_CARD_SAYS(cards.producers.at(1), "45 Acked, above the HW");
-    HW_CARD_SAYS(cards.consumers.at(0), "Stalled for 21 s: waiting for broker 2");
+    const auto snapshot = snapshotAfter(kFollowerLags);
+    const Cards cards(snapshot);
+    HW_CARD_SAYS(cards.words("producer/all"), "Waiting 22 s for broker 2");
+    HW_CARD_SAYS(cards.words("producer/all"), "Waiting 23");
+    HW_CARD_SAYS(cards.words("consumer/c"), "Stalled for 21 s: waiting for broker 2");
+    const Cards second(snapshot, {.details = true, .producer = snapshot->producers.at(1).index});
+    QVERIFY(second.warns());
+    HW_CARD_SAYS(second.words("producer/one"), "Above the HW 45");
   }
 
   void aProducerAtItsCountOffersNothing() {
-    const canvas::SideLayout cards = cardsOf(
+    const Cards cards(
         snapshotAfter("topic create t assignment=0:1;lag broker 1 60s;producer start p topic=t rate=2/s count=4;advance 5s"));
-    HW_CARD_SAYS(cards.producers.at(0), "offers 0");
+    HW_CARD_SAYS(cards.words("producer/p"), "Offers 0");
+  }
+
+  void noCountOfAFaultGivesWayToAHealthyOne() {
+    const auto snapshot = snapshotAfter(kOnlyTheLeaderRuns);
+    snapshot->producers.at(0).ledger.kept_unacked = 3;
+    snapshot->producers.at(0).ledger.out_of_order = 4;
+    snapshot->producers.at(0).longest_ack_wait = secs(5);
+    const QString card = Cards(snapshot).words("producer/p");
+    for (const char* part : {"Failed but written 3", "Out of order 4", "Slowest"}) HW_CARD_SAYS(card, part);
+  }
+
+  void aProducerThatLostRecordsIsStillSeenToBeStopped() {
+    const auto snapshot = snapshotAfter("topic create t;producer start p topic=t;advance 3s;producer stop p;advance 1s");
+    snapshot->producers.at(0).ledger.acked_then_lost = 5;
+    HW_CARD_SAYS(Cards(snapshot, {}).words("producer/p"), QRegularExpression("5 .*lost.*stopped"));
   }
 
   void aWaitIsNotBlamedOnABrokerThatFailedDuringIt() {
     const QString run =
         "topic create t assignment=0:1:2;producer start p topic=t rate=10/s;advance 1s;lag broker 1 25s;advance 9s;kill broker 0;";
-    HW_CARD_SAYS(cardsOf(snapshotAfter(run + "advance 6s")).producers.at(0), "now for broker 0");
+    HW_CARD_SAYS(Cards(snapshotAfter(run + "advance 6s")).words("producer/p"), "now for broker 0");
   }
 
   void anUncleanlyElectedPartitionCountsAsUnderReplicated() {
     const auto snapshot = snapshotAfter(
         "topic create t assignment=0:1;advance 1s;stop broker 1;advance 2s;kill broker 0;advance 12s;"
         "start broker 1;advance 12s;elect unclean t-0;advance 1s");
-    const canvas::Fonts fonts(QGuiApplication::font());
-    const auto scene = canvas::makeScene(snapshot, {.size = QSizeF(1280, 560), .details = true}, fonts, {}, {});
-    QStringList words;
-    for (const auto& box : canvas::layoutTopicHeading(*snapshot, scene.layout, 0, fonts).texts) words << box.text;
-    QVERIFY2(words.join(' ').contains("1 under-replicated"), qPrintable(words.join(' ')));
+    HW_CARD_SAYS(Cards(snapshot).words("topic/t"), "1 under-replicated");
   }
 
   void aStallIsNotBlamedOnItsLatestReason() {
     const QString run =
         "topic create t assignment=0:1;producer start p topic=t rate=10/s acks=1;consumer start c group=g topic=t;advance 5s;"
         "lag broker 1 25s;advance 9s;kill broker 0;advance 6s";
-    HW_CARD_SAYS(cardsOf(snapshotAfter(run)).consumers.at(0), "s. Now: ");
+    HW_CARD_SAYS(Cards(snapshotAfter(run)).words("consumer/c"), "s. Now: ");
   }
 
   void aCardCountsOnlyThePartitionsThatAreStalledNow() {
-    const canvas::SideLayout cards =
-        cardsOf(snapshotAfter("topic create t assignment=0:1,0:2;producer start p topic=t acks=1 key=sequence rate=20/s;consumer "
-                              "start c group=g topic=t;consumer start d group=h topic=t;advance 10s;"
-                              "lag broker 1 60s;advance 10s;lag broker 2 60s;advance 5s;lag broker 1 0s;advance 5800ms"));
-    HW_CARD_SAYS(cards.consumers.at(0), "1 of 2 partitions stalled for up to 10 s. Now: waiting for broker 2");
-    HW_CARD_SAYS(cards.consumers.at(1), "1 of 2 partitions stalled for up to 10 s. Now: waiting for broker 2");
+    const auto snapshot = snapshotAfter(
+        "topic create t assignment=0:1,0:2;producer start p topic=t acks=1 key=sequence rate=20/s;consumer "
+        "start c group=g topic=t;consumer start d group=h topic=t;advance 10s;"
+        "lag broker 1 60s;advance 10s;lag broker 2 60s;advance 5s;lag broker 1 0s;advance 5800ms");
+    const QString stall = "1 of 2 partitions stalled for up to 10 s. Now: waiting for broker 2";
+    HW_CARD_SAYS(Cards(snapshot).words("consumer/c"), stall);
+    HW_CARD_SAYS(Cards(snapshot, {.details = true, .group = "h"}).words("consumer/d"), stall);
   }
 
   void onlyAReadCommittedConsumerIsSaidToStopAtTheLso() {
-    const canvas::SideLayout cards =
-        cardsOf(snapshotAfter("topic create t assignment=0:1:2;consumer start a group=g topic=t;consumer start b group=h topic=t "
-                              "isolation.level=read_committed;producer start p topic=t transactional.id=T keys=7;"
-                              "advance 20s"));
-    QVERIFY2(!wordsOf(cards.consumers.at(0)).contains("LSO"), qPrintable(wordsOf(cards.consumers.at(0))));
-    HW_CARD_SAYS(cards.consumers.at(1), "LSO");
+    const auto snapshot = snapshotAfter(
+        "topic create t partitions=6 replication=3;consumer start a group=g topic=t;consumer start b group=h topic=t "
+        "isolation.level=read_committed;producer start p topic=t transactional.id=T keys=7;advance 20s");
+    const QString uncommitted = Cards(snapshot).words("consumer/a");
+    QVERIFY2(!uncommitted.contains("LSO"), qPrintable(uncommitted));
+    HW_CARD_SAYS(Cards(snapshot, {.details = true, .group = "h"}).words("consumer/b"), "LSO");
   }
 
   void aKilledConsumerOwnsItsPartitionsWithACountdown() {
     const auto snapshot = snapshotAfter(kConsumerIsKilled);
-    const canvas::SideLayout cards = cardsOf(snapshot);
     const std::int64_t left = ((*snapshot->consumers[0].lingering->session_ends - snapshot->now).ms() + 500) / 1000;
-    HW_CARD_SAYS(cards.consumers.at(0), QStringLiteral("killed c Still owns partitions 0, 1 Session ends in %1 s").arg(left));
-    QVERIFY(cards.groups.at(0).indicators.chips.empty());
-    HW_CARD_SAYS(cardsOf(snapshotAfter(QString(kConsumerIsKilled) + ";advance 45s")).consumers.at(0), "no partition");
+    HW_CARD_SAYS(Cards(snapshot).words("consumer/c"), QStringLiteral("c Killed Keeps its partitions for %1 s").arg(left));
+    const QString evicted = Cards(snapshotAfter(QString(kConsumerIsKilled) + ";advance 45s")).words("consumer/c");
+    QVERIFY2(evicted.contains("Killed") && !evicted.contains("partitions"), qPrintable(evicted));
+  }
+
+  void aRestartedConsumerIsNotSaidToKeepThePartitionsOfItsPreviousProcess() {
+    const auto snapshot = snapshotAfter(QString(kConsumerIsKilled) + ";consumer start c group=g topic=t;advance 1s");
+    const QString card = Cards(snapshot, {}).words("consumer/c");
+    HW_CARD_SAYS(card, "Its previous process still owns partitions 0, 1");
+    QVERIFY2(!card.contains("Keeps"), qPrintable(card));
   }
 
   void aSlowConsumerShowsOneLag() {
@@ -189,9 +237,9 @@ class TestClientCards : public QObject, private HandWindow {
     const api::GroupView& group = snapshot->groups.at(0);
     const std::int64_t lag = group.partitions.at(0).lag + group.partitions.at(1).lag;
     QVERIFY(group.lag > lag);
-    const canvas::SideLayout cards = cardsOf(snapshot);
-    HW_CARD_SAYS(cards.consumers.at(0), QStringLiteral("Lag: %1 records").arg(lag));
-    QVERIFY2(!wordsOf(cards.groups.at(0)).contains("lag", Qt::CaseInsensitive), qPrintable(wordsOf(cards.groups.at(0))));
+    const Cards cards(snapshot);
+    HW_CARD_SAYS(cards.words("consumer/c"), QStringLiteral("Lag: %1 records").arg(lag));
+    QVERIFY2(!cards.words("group/g").contains("lag", Qt::CaseInsensitive), qPrintable(cards.words("group/g")));
     const canvas::Control card{{}, canvas::ControlKind::consumer, {}, Selection::ofConsumer(snapshot->consumers[0].index)};
     QVERIFY(canvas::controlTip(*snapshot, card)
                 .words()
@@ -205,24 +253,23 @@ class TestClientCards : public QObject, private HandWindow {
         "topic create t partitions=2 replication=3;consumer start a group=g topic=t work.ms=200;consumer start b group=g topic=t "
         "work.ms=400;"
         "advance 8s;producer start p topic=t rate=20/s key=sequence;advance 20s");
-    HW_CARD_SAYS(cardsOf(snapshot).groups.at(0),
+    HW_CARD_SAYS(Cards(snapshot).words("group/g"),
                  QStringLiteral("Total lag: %1 records").arg(snapshot->consumers[0].lag + snapshot->consumers[1].lag));
   }
 
   void withoutTheDetailsACardHasOneStatus() {
-    const canvas::SideLayout cards = cardsOf(snapshotAfter(kFollowerLags), kNoBroker, false);
-    QCOMPARE(wordsOf(cards.producers.at(0)), "all acks Send one 23 waiting");
-    QCOMPARE(wordsOf(cards.consumers.at(0)), "c Waiting");
-    QCOMPARE(wordsOf(cards.groups.at(0)), "group g");
+    const Cards cards(snapshotAfter(kFollowerLags), {});
+    HW_CARD_SAYS(cards.words("producer/all"), QRegularExpression(R"(^acks 0 1 all Send one all one 23 record(s|\(s\)) wait$)"));
+    QCOMPARE(cards.words("consumer/c"), "Stop Kill c Waiting for broker 2");
+    QCOMPARE(cards.words("group/g"), "Consumer group g");
   }
 
   void aNewGroupIsCalm() {
-    const canvas::SideLayout cards =
-        cardsOf(snapshotAfter("topic create t partitions=2 replication=3;consumer start c group=g topic=t"));
-    HW_CARD_SAYS(cards.groups.at(0), "finding its coordinator");
-    for (const auto* texts : {&cards.groups.at(0).texts, &cards.consumers.at(0).texts})
-      for (const canvas::TextBox& text : *texts)
-        QVERIFY2(text.text.isEmpty() || text.tone == Tone::text || text.tone == Tone::text_dim, qPrintable(text.text));
+    const Cards cards(snapshotAfter("topic create t partitions=2 replication=3;consumer start c group=g topic=t"));
+    HW_CARD_SAYS(cards.words("consumer/c"), "connecting");
+    for (const char* id : {"group/g", "consumer/c"})
+      for (const canvas::Shape& text : cards.texts(id))
+        QVERIFY2(text.fill == Tone::text || text.fill == Tone::text_dim || text.fill == Tone::accent, qPrintable(text.text));
   }
 
   void noCardShortensItsWordsInAnyLanguage() {
@@ -230,14 +277,13 @@ class TestClientCards : public QObject, private HandWindow {
       const auto snapshot = snapshotAfter(scenario, true);
       for (const QString& language : Language::all()) {
         Language::instance().choose(language);
-        QString words;
         for (const bool details : {false, true}) {
-          const canvas::SideLayout cards = cardsOf(snapshot, BrokerId{0}, details);
-          words += wordsOf(cards.died);
-          for (const canvas::ProducerCard& card : cards.producers) words += wordsOf(card);
-          for (const canvas::ConsumerCard& card : cards.consumers) words += wordsOf(card);
+          QStringList cards{Cards(snapshot, {.details = details, .pointed = BrokerId{0}}).words("died")};
+          for (const api::ProducerView& each : snapshot->producers)
+            cards << Cards(snapshot, {.details = details, .producer = each.index}).words(QString("producer/") + each.name.c_str());
+          if (!snapshot->consumers.empty()) cards << Cards(snapshot, {.details = details}).words("consumer/c");
+          QVERIFY2(!cards.join(' ').contains(QChar(0x2026)), qPrintable(cards.join(' ')));
         }
-        QVERIFY2(!words.contains(QChar(0x2026)), qPrintable(words));
       }
     }
     Language::instance().choose("en");

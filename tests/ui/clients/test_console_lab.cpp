@@ -108,7 +108,7 @@ class TestConsoleLab : public QObject, private HandWindow {
     QVERIFY2(!console().output().contains("records sent"), qPrintable(console().output()));
   }
 
-  void typedTextIsSeenInTheMatrix() {
+  void typedTextIsSeenInTheCloseUp() {
     window_->resize(1280, 720);
     run("topic create other partitions=3 replication=3");
     typeToAConsumer();
@@ -116,6 +116,8 @@ class TestConsoleLab : public QObject, private HandWindow {
     QVERIFY(prints(">second\nsecond"));
     pass(3000);
     console().hide();
+    QVERIFY(window_->canvas().activate("partition/t-0"));
+    pass(100);
     QVERIFY2(painted().count("second") >= 3 && painted().contains("waits for input"), qPrintable(painted()));
   }
 
@@ -197,7 +199,7 @@ class TestConsoleLab : public QObject, private HandWindow {
     QVERIFY(window_->canvas().controlRect(cell).isEmpty());
     run("kill broker " + std::to_string(group.coordinator.v));
     run("advance 20s");
-    QVERIFY2(painted().contains("Consumer c is stalled: coordinator unavailable."), qPrintable(painted()));
+    QVERIFY2(painted().contains("Consumer c is stalled on 1 of 3 partitions: coordinator unavailable."), qPrintable(painted()));
     QVERIFY(!window_->canvas().controlRect(cell).isEmpty());
   }
 

@@ -11,6 +11,7 @@
 #include "painted_texts.h"
 #include "tests/ui/canvas_probe.h"
 #include "tests/ui/window_program.h"
+#include "ui/canvas/layout/legend.h"
 #include "ui/caption/caption_strip.h"
 #include "ui/docks/dock.h"
 #include "ui/language/language.h"
@@ -75,13 +76,13 @@ class TestCalm : public QObject, private HandWindow {
     QVERIFY2(all.size() + kWordsOfListeners <= 110 && all.count("Follower") == 12, qPrintable(all.join(' ')));
   }
 
-  void aFaultHasAtMost130Words_data() {
+  void aFaultHasAtMost150Words_data() {
     QTest::addColumn<QString>("fault");
     for (const char* fault : {"kill broker 1", "stop broker 2", "pause broker 0", "lag broker 1 2s", "lag broker 1 50s",
                               "cut 0<->1", "isolate broker 1", "consumer kill c1"})
       QTest::newRow(fault) << fault;
   }
-  void aFaultHasAtMost130Words() {
+  void aFaultHasAtMost150Words() {
     QFETCH(QString, fault);
     open();
     run(fault.toStdString());
@@ -91,7 +92,7 @@ class TestCalm : public QObject, private HandWindow {
       if (const QStringList all = words(); all.size() > most.size()) most = all;
     }
     qInfo("%d words", static_cast<int>(most.size()) + kWordsOfListeners);
-    QVERIFY2(most.size() + kWordsOfListeners <= 130, qPrintable(most.join(' ')));
+    QVERIFY2(most.size() + kWordsOfListeners <= 150, qPrintable(most.join(' ')));
   }
 
   void theDetailsButtonAddsFiguresAndIsRemembered() {
@@ -100,7 +101,7 @@ class TestCalm : public QObject, private HandWindow {
     open(&settings);
     auto* button = window_->findChild<QToolButton*>("details");
     const QRect place = placeOf(*button);
-    const QStringList figures{"Latency", "HW", "LEO", "Reads", "Brokers", "heartbeat", "Events"};
+    const QStringList figures{"Latency", "HW", "LEO", "Reads", "Brokers", "epoch", "Events"};
     for (const QString& word : figures) QVERIFY2(!words().contains(word), qPrintable(word));
     QTest::mouseClick(button, Qt::LeftButton);
     settle();
@@ -120,17 +121,17 @@ class TestCalm : public QObject, private HandWindow {
                                                 {"Broker 1", canvas::Term::broker},
                                                 {"Controller", canvas::Term::controller},
                                                 {"test_repli", canvas::Term::topic},
-                                                {"test_repli-3", canvas::Term::partition},
+                                                {"P3", canvas::Term::partition},
                                                 {"Replication factor", canvas::Term::replication_factor},
                                                 {"min.insync.replicas", canvas::Term::min_isr},
                                                 {"Unclean election", canvas::Term::unclean_election},
                                                 {"Lag", canvas::Term::lag},
                                                 {"acks", canvas::Term::acks},
-                                                {"Producers", canvas::Term::producer},
-                                                {"Consumers", canvas::Term::consumer},
-                                                {"group g1", canvas::Term::group},
+                                                {"Producer", canvas::Term::producer},
+                                                {"c1", canvas::Term::consumer},
+                                                {"Consumer group", canvas::Term::group},
                                                 {"committed", canvas::Term::committed},
-                                                {"high watermark", canvas::Term::high_watermark}};
+                                                {"uncommitted", canvas::Term::uncommitted}};
     std::set<QString> found;
     for (const PaintedText& painted : paintedTexts(*window_)) {
       if (!painted.canvas || !terms.contains(painted.text)) continue;

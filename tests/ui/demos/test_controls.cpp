@@ -116,7 +116,7 @@ class TestControls : public QObject, private HandWindow {
 
   void electNowEndsTheWaitForAnUncleanElection() {
     awaitUncleanElection();
-    QVERIFY2(caption().contains("The election awaits the controller's check."), qPrintable(caption()));
+    QVERIFY2(caption().contains("Elections await the controller's check."), qPrintable(caption()));
     QCOMPARE(window_->timeBar().nextLine()->text(), "Unclean election in 240 s");
     press(button(Button::elect));
     QCOMPARE(partition(0).leader, BrokerId{0});
@@ -170,6 +170,7 @@ class TestControls : public QObject, private HandWindow {
 
   void aRefusedButtonSaysWhyBesideIt() {
     open();
+    run("stop broker 2");
     core_->engine().set_precise(true);
     run("advance 1ms");
     press(window_->topBar().startOverButton());

@@ -1,4 +1,5 @@
-// The five demos, on a core whose clock the test turns. HIGHWATER_PICTURES=FOLDER keeps a screenshot of each pause and each result.
+// The six demos, on a core whose clock the test turns. HIGHWATER_PICTURES=FOLDER keeps a screenshot of each pause and each result.
+#include "core/api/snapshot_lookup.h"
 #include "core/explain/outlook.h"
 #include "tests/ui/hand_window.h"
 
@@ -36,17 +37,18 @@ namespace {
 QString expectedResult(Demo demo, bool variant) {
   switch (demo) {
     case Demo::leader_failover:
-      return variant ? "Result: 2 leaders moved. Writes waited 0 s. Acked records lost: 0."
-                     : "Result: 2 leaders moved. Writes waited 8.5 s. Acked records lost: 0.";
+      return variant ? "2 leaders moved, and no partition stalled."
+                     : "2 leaders moved, but all six partitions stalled for up to 8.5 s.";
     case Demo::follower_lag:
-      return variant ? "Result: acks=all writes waited 14 s for broker 2. Acked records lost: 0."
-                     : "Result: acks=all writes waited 39 s for broker 2. Acked records lost: 0.";
+      return variant ? "acks=all waited 12 s, although min ISR was met." : "acks=all waited 37 s, although min ISR was met.";
     case Demo::acks:
-      return variant ? "acks=1 wrote 1.5 times as much as acks=all, and has lost nothing so far."
-                     : "acks=1 wrote 1.6 times as much as acks=all, but lost 199 acknowledged records.";
+      return variant ? "acks=all lost 0 records, but its writes had to wait." : "acks=1 lost 5 acknowledged records.";
     case Demo::min_isr:
-      return variant ? "Result: acks=all had 0 writes rejected, and acks=1 had 0."
-                     : "Result: acks=all had 56 writes rejected, and acks=1 had 0.";
+      return variant ? "Min ISR 1 rejected 0 writes, and lost 5 acknowledged records."
+                     : "Min ISR 2 rejected 5 writes, and lost 0 acknowledged records.";
+    case Demo::rebalance:
+      return variant ? "No record waited for a timeout, and 0 were processed twice."
+                     : "173 records waited for the timeout, and 10 were processed twice.";
     case Demo::unclean_election:
       return variant ? "Result: writes waited over a minute for broker 0. Acked records lost: 0."
                      : "Result: broker 0 truncated its log, and 8 acknowledged records are lost.";
@@ -62,7 +64,9 @@ QString expectedOffer(Demo demo, bool variant) {
     case Demo::follower_lag:
       return variant ? "Try replica.lag.time.max.ms=30000" : "Try replica.lag.time.max.ms=10000";
     case Demo::acks:
-      return variant ? "Try followers that lag" : "Try followers that keep up";
+      return variant ? "Try acks=1" : "Try acks=all";
+    case Demo::rebalance:
+      return variant ? "Try a kill (SIGKILL)" : "Try a clean stop";
     case Demo::min_isr:
       return variant ? "Try min.insync.replicas=2" : "Try min.insync.replicas=1";
     case Demo::unclean_election:
@@ -80,11 +84,14 @@ class TestDemos : public QObject, private HandWindow {
   tests::CoreByHand* sandbox_ = nullptr;
 
   Demos& demos() { return window_->demos(); }
-  ComparisonView& comparison() { return window_->reruns().view(); }
+
   CaptionStrip& strip() { return window_->captionStrip(); }
   QString headline() { return strip().text().headline.value(0); }
 
-  /// Forecasting the acks demo takes most of its time, so only the tests that play all five demos do that.
+  /// After both variants, the result is beside the other one, and the caption has its lesson.
+  QString result() { return demos().results().empty() ? headline() : demos().results().back().sentence; }
+
+  /// Forecasts take most of a demo's time, so only the tests that need them have them.
   enum class Forecasts : std::uint8_t { on, off };
 
   void open(Forecasts forecasts = Forecasts::on) {
@@ -109,11 +116,6 @@ class TestDemos : public QObject, private HandWindow {
       window_->bridge().poll();
       core_->pass(std::chrono::milliseconds{frame_ms});
       sandbox_->pass(std::chrono::milliseconds{frame_ms});
-    }
-    // The acks demo ends on a comparison, which takes a few more turns.
-    for (int turns = 0; turns < 10'000 && window_->reruns().showsView() && comparison().row("all") == nullptr; ++turns) {
-      sandbox_->pass(std::chrono::milliseconds{0});
-      show();
     }
     return demos().state() == state;
   }
@@ -206,27 +208,32 @@ class TestDemos : public QObject, private HandWindow {
     open();
     click(window_->topBar().demoButton(demo));
     for (const bool variant : {false, true}) {
-      QVERIFY(strip().text().explanation.value(0).startsWith("Demo cluster:"));
+      QVERIFY(strip().text().explanation.value(0).endsWith("Your cluster is kept."));
       QVERIFY(playsUntil(DemoState::paused, 20));
       QVERIFY(shown().paused);
-      // The partition of the last demo is offline already, and the pause offers the choice.
+      // The partition of the Unclean demo is offline already, and the pause offers the choice.
       const auto coming = explain::expected_events(shown());
-      const auto decisive = std::ranges::find(coming, true, &api::Coming::decisive);
-      QVERIFY(demo == Demo::unclean_election || (decisive != coming.end() && (*decisive)->at - shown().now <= millis(1)));
+      const auto decisive = std::ranges::find_if(
+          coming, [](const api::Coming* each) { return each->decisive || each->kind == EventKind::group_rebalance; });
+      // The Rebalance demo pauses just before the session ends, and the other members then need a round trip to rejoin.
+      const Duration lead = millis(demo == Demo::rebalance ? 10 : 1);
+      QVERIFY(demo == Demo::unclean_election || (decisive != coming.end() && (*decisive)->at - shown().now <= lead));
       if (!variant) lookAt(QString(demoId(demo)) + "-pause");
       click(strip().button(Button::proceed));
       QVERIFY(playsUntil(DemoState::finished, 20));
       QVERIFY2(sandbox_->turned() < std::chrono::seconds{30}, qPrintable(QString::number(sandbox_->turned().count())));
-      QCOMPARE(headline(), expectedResult(demo, variant));
+      QCOMPARE(result(), expectedResult(demo, variant));
+      QCOMPARE(demos().results().size(), variant ? 2U : 0U);
+      if (variant) QCOMPARE(demos().results().front().sentence, expectedResult(demo, false));
       QCOMPARE(strip().button(Button::other_setting)->text(), expectedOffer(demo, variant));
-      if (!variant) lookAt(QString(demoId(demo)) + "-result");
+      lookAt(QString(demoId(demo)) + (variant ? "-both" : "-result"));
       click(strip().button(Button::other_setting));
     }
     playToTheEnd(1700);
-    QCOMPARE(headline(), expectedResult(demo, false));
+    QCOMPARE(result(), expectedResult(demo, false));
     click(strip().button(Button::replay));
     playToTheEnd();
-    QCOMPARE(headline(), expectedResult(demo, false));
+    QCOMPARE(result(), expectedResult(demo, false));
   }
 
   void onlyTheFailoverAndTheUsersClusterShowTheMatrix() {
@@ -245,10 +252,6 @@ class TestDemos : public QObject, private HandWindow {
 
   void theDemosEndWithTheirConsequences() {
     open(Forecasts::off);
-    click(window_->topBar().demoButton(Demo::min_isr));
-    playToTheEnd(1000);
-    QVERIFY(!shown().experience->writes.stalls.empty() && !shown().experience->reads.stalls.empty());
-    QVERIFY(!shown().experience->writes.is_stalled() && !shown().experience->reads.is_stalled());
     click(window_->topBar().demoButton(Demo::unclean_election));
     QVERIFY(playsUntil(DemoState::paused, 1000));
     QVERIFY(!shown().topics.front()->unclean_enabled);
@@ -257,18 +260,50 @@ class TestDemos : public QObject, private HandWindow {
     QCOMPARE(std::ranges::count(*shown().time.story->notes, EventKind::truncated, &history::Note::kind), 1);
   }
 
-  void theAcksDemoEndsOnTheComparison() {
+  void theFailoverStallsEveryPartition() {
     open(Forecasts::off);
-    click(window_->topBar().demoButton(Demo::acks));
-    playToTheEnd(1000);
-    QCOMPARE(shown().producers.size(), 1U);
-    QVERIFY(comparison().isVisible() && comparison().row("1")->row().is_own_run);
-    const auto result = [this](const char* acks) { return comparison().row(acks)->row().result; };
-    QVERIFY(result("0").records_per_s > result("1").records_per_s && result("1").records_per_s > result("all").records_per_s);
-    QVERIFY(result("0").lost_unconfirmed > result("1").lost && result("1").lost > 0 && result("all").lost == 0);
-    QVERIFY2(strip().text().explanation.value(0).startsWith("acks=0 lost more: "), qPrintable(strip().text().explanation.value(0)));
-    click(comparison().closeButton());
-    QCOMPARE(headline(), "Result: acks=1 lost 199 acknowledged records.");
+    for (const bool is_controlled : {false, true}) {
+      demos().start(Demo::leader_failover, is_controlled);
+      QVERIFY(playsUntil(DemoState::paused, 1000));
+      settle();
+      QCOMPARE(std::ranges::count(shown().producers.front().record->waits, true, &api::WaitView::is_stall), is_controlled ? 0 : 6);
+      playToTheEnd(1000);
+      QCOMPARE(shown().experience->writes.stalls.empty(), is_controlled);
+    }
+  }
+
+  void aClickerGivesEveryDemoWithBothVariants() {
+    open(Forecasts::off);
+    action("view.stage")->trigger();
+    action(demoId(kDemos.front()))->trigger();
+    const auto press = [this](Qt::Key key) { QTest::keyClick(&window_->canvas(), key); };
+    QVERIFY(playsUntil(DemoState::paused, 500));
+    QCOMPARE(demos().player().step(), 0);
+    press(Qt::Key_PageDown);
+    QVERIFY(playsUntil(DemoState::paused, 500));
+    QCOMPARE(demos().player().step(), 1);
+    press(Qt::Key_PageUp);
+    QVERIFY(playsUntil(DemoState::paused, 500));
+    QCOMPARE(demos().player().step(), 0);
+    QVERIFY(api::is_up(*shown().brokers.back()));
+    for (const Demo demo : kDemos) {
+      for (const bool variant : {false, true}) {
+        QCOMPARE(demos().demo(), std::optional(demo));
+        for (int clicks = 0; clicks < 12 && !playsUntil(DemoState::finished, 1000); ++clicks) press(Qt::Key_PageDown);
+        QCOMPARE(result(), expectedResult(demo, variant));
+        press(Qt::Key_PageDown);
+      }
+    }
+    // Page Up returns to the pause before a result, and from a first step to the run before it.
+    press(Qt::Key_PageUp);
+    QVERIFY(playsUntil(DemoState::paused, 500));
+    QVERIFY2(headline().startsWith("Paused: the group is about to rebalance"), qPrintable(headline()));
+    for (int step = demos().player().step(); step >= 0; --step) {
+      press(Qt::Key_PageUp);
+      QVERIFY(playsUntil(DemoState::paused, 1000));
+    }
+    QVERIFY2(headline().startsWith("Paused: the session of c2"), qPrintable(headline()));
+    action("view.stage")->trigger();
   }
 
   void waitingForTheCompleteReplicaIsACleanElection() {

@@ -73,6 +73,30 @@ class TestFirstScreen : public QObject, private HandWindow {
     QVERIFY2(all.contains(part), qPrintable(id + ": " + all));
   }
 
+  /// The number of records that the marks of this term stand for, in one cell or anywhere.
+  std::int64_t recordsMarked(canvas::Term term, const QString& cell = {}) {
+    const QRectF rect = cell.isEmpty() ? QRectF(canvas().rect()) : canvas().controlRect(cell);
+    std::int64_t count = 0;
+    for (const canvas::Shape& shape : CanvasProbe::scene(canvas()).picture.shapes)
+      if (shape.subject.term == term && shape.kind == canvas::Shape::Kind::box && rect.contains(shape.rect.center()))
+        count += shape.subject.count;
+    return count;
+  }
+
+  bool isInsideIsr(const QString& cell) {
+    const QPointF center = canvas().controlRect(cell).center();
+    return std::ranges::any_of(CanvasProbe::scene(canvas()).picture.shapes, [center](const canvas::Shape& shape) {
+      return shape.subject.term == canvas::Term::isr && shape.subject.count > 0 && shape.rect.contains(center);
+    });
+  }
+
+  /// The broker from which the crown of a partition of the first topic came.
+  int formerLeaderOf(std::size_t partition) {
+    const auto& leaders = canvas().recentChanges()->leaders;
+    const auto change = leaders.find(shown().topics[0]->partitions[partition]->id);
+    return change == leaders.end() ? -2 : change->second.from.v;
+  }
+
   static QAction* entryOf(QMenu& menu, const QString& text) {
     for (QAction* entry : menu.findChildren<QAction*>())
       if (entry->text().startsWith(text)) return entry;
@@ -152,7 +176,7 @@ class TestFirstScreen : public QObject, private HandWindow {
       expectText("broker/2/kill", "Kill");
       click("broker/2/power");
       run("advance 100ms");
-      expectText("cell/test_repli-0/0", "Leader");
+      QCOMPARE(textsIn("cell/test_repli-0/0").filter(QRegularExpression("^(Leader|New leader)$")).size(), 1);
       QCOMPARE(textFaults(*window_), QStringList());
     }
   }
@@ -161,7 +185,7 @@ class TestFirstScreen : public QObject, private HandWindow {
     open();
     const auto places = [this] {
       QList<QRectF> rects{canvas().geometry(), QRect(canvas().mapTo(window_.get(), QPoint()), QSize(1, 1))};
-      for (const char* id : {"broker/0/power", "broker/2/kill", "broker/0/lag", "cell/test_repli-5/2", "topic/test_repli/unclean"})
+      for (const char* id : {"broker/2/power", "broker/0/kill", "broker/0/lag", "cell/test_repli-5/2", "topic/test_repli/unclean"})
         rects << canvas().controlRect(id);
       return rects;
     };
@@ -201,38 +225,34 @@ class TestFirstScreen : public QObject, private HandWindow {
     run("advance 60s");
     QCOMPARE(headline(), "Broker 2 stopped. 2 new leaders.");
     QCOMPARE(explanation(), "Writes did not stop. Nothing was lost or duplicated.");
-    expectText("cell/test_repli-0/0", "New leader, from broker 2");
-    expectText("cell/test_repli-4/1", "New leader, from broker 2");
-    expectText("cell/test_repli-0/2", "was leader");
+    expectText("cell/test_repli-0/0", "New leader");
+    expectText("cell/test_repli-4/1", "New leader");
+    QCOMPARE(formerLeaderOf(0), 2);
+    expectText("cell/test_repli-0/2", "Out of ISR");
+    QVERIFY(!isInsideIsr("cell/test_repli-0/2"));
     expectText("broker/2/power", "Start");
     click("broker/2/power");
     run("advance 10s");
     QCOMPARE(textsIn("cell/test_repli-0/0").filter("eader"), QStringList{"Leader"});
-    expectText("cell/test_repli-0/2", "Joined the ISR");
+    QVERIFY(isInsideIsr("cell/test_repli-0/2"));
   }
 
   void everyKindOfElectionIsMarkedAndExplained_data() {
     QTest::addColumn<QStringList>("lines");
     QTest::addColumn<QString>("cell");
-    QTest::addColumn<QString>("mark");
+    QTest::addColumn<int>("former");
     QTest::addColumn<QString>("reason");
-    QTest::newRow("kill") << QStringList{"kill broker 2"} << "0"
-                          << "from broker 2"
-                          << "Broker 2 killed";
-    QTest::newRow("preferred") << QStringList{"stop broker 2", "start broker 2", "elect preferred all"} << "2"
-                               << "from broker 0"
+    QTest::newRow("kill") << QStringList{"kill broker 2"} << "0" << 2 << "Broker 2 killed";
+    QTest::newRow("preferred") << QStringList{"stop broker 2", "start broker 2", "elect preferred all"} << "2" << 0
                                << "Preferred election requested";
     QTest::newRow("unclean") << QStringList{"stop broker 0,1", "kill broker 2", "start broker 1", "elect unclean test_repli"} << "1"
-                             << "New leader"
-                             << "Unclean election";
-    QTest::newRow("reassignment") << QStringList{"reassign test_repli-0 replicas=1,0"} << "1"
-                                  << "from broker 2"
-                                  << "reassignment";
+                             << kNoBroker.v << "Unclean election";
+    QTest::newRow("reassignment") << QStringList{"reassign test_repli-0 replicas=1,0"} << "1" << 2 << "reassignment";
   }
   void everyKindOfElectionIsMarkedAndExplained() {
     QFETCH(QStringList, lines);
     QFETCH(QString, cell);
-    QFETCH(QString, mark);
+    QFETCH(int, former);
     QFETCH(QString, reason);
     open();
     canvas().setShowDetails(true);
@@ -241,7 +261,8 @@ class TestFirstScreen : public QObject, private HandWindow {
       run(line.toStdString());
       run("advance 12s");
     }
-    expectText("cell/test_repli-0/" + cell, mark);
+    expectText("cell/test_repli-0/" + cell, "New leader");
+    QCOMPARE(formerLeaderOf(0), former);
     QVERIFY2(headline().contains(reason), qPrintable(headline() + " " + explanation()));
     QVERIFY(CanvasProbe::rectOf(canvas(), "crown/test_repli-0").isEmpty());
   }
@@ -254,10 +275,14 @@ class TestFirstScreen : public QObject, private HandWindow {
     run("lag broker 1 60s");
     run("advance 10s");
     QTRY_VERIFY((settle(), shown().future && !shown().future->coming.empty()));
-    expectText("cell/test_repli-0/1", "behind");
-    expectText("cell/test_repli-0/1", "Leaves the ISR in");
+    const std::int64_t behind = api::replica_in(*shown().topics[0]->partitions[0], BrokerId{1})->behind;
+    QVERIFY(behind > 0);
+    QCOMPARE(recordsMarked(canvas::Term::missing, "cell/test_repli-0/1"), behind);
+    expectText("cell/test_repli-0/1", "Leaves in");
+    QVERIFY(isInsideIsr("cell/test_repli-0/1"));
     run("advance 40s");
-    expectText("cell/test_repli-0/1", "Left the ISR");
+    expectText("cell/test_repli-0/1", "Out of ISR");
+    QVERIFY(!isInsideIsr("cell/test_repli-0/1"));
     QVERIFY2(headline().contains("It left 4 ISRs."), qPrintable(headline()));
   }
 
@@ -288,6 +313,8 @@ class TestFirstScreen : public QObject, private HandWindow {
     run("consumer kill c1");
     run("advance 30s");
     QVERIFY(shown().groups.front().lag >= 299);
+    QCOMPARE(recordsMarked(canvas::Term::unread), shown().groups.front().lag);
+    canvas().setShowDetails(true);
     expectText("consumer/c1", QStringLiteral("Lag: %1 records").arg(shown().groups.front().lag));
   }
 

@@ -5,7 +5,9 @@
 #include <QScrollBar>
 
 #include "tests/seeds.h"
+#include "tests/ui/canvas_probe.h"
 #include "tests/ui/window_program.h"
+#include "ui/canvas/layout/spotlight.h"
 #include "ui/shell/stage.h"
 #include "where.h"
 
@@ -126,6 +128,43 @@ class TestLessonRoutes : public LessonWindow {
       breathe();
     }
     window_->stage().leave();
+  }
+
+  void theButtonOfATurnIsDrawnAndEndsTheTurn_data() {
+    QTest::addColumn<QByteArray>("lesson");
+    QTest::addColumn<QStringList>("buttons");
+    const auto row = [](const char* name, const char* lesson, const QStringList& buttons) {
+      QTest::newRow(name) << QByteArray(lesson) << buttons;
+    };
+    row("narrow brokers", "19-rack-loss", {"broker/0/kill", "broker/1/kill"});
+    row("a stopped consumer in the close-up", "20-old-records-go", {"consumer/bill/power"});
+    row("a consumer that stopped a step earlier", "25-only-the-newest", {"consumer/shop/power"});
+    row("a member of a share group in the close-up", "27-queue-and-log", {"consumer/w1/kill"});
+    row("a consumer beside its row", "30-at-least-once", {"consumer/c1/kill"});
+    row("a narrow rack", "38-two-sites", {"rack/east/kill"});
+  }
+  void theButtonOfATurnIsDrawnAndEndsTheTurn() {
+    QFETCH(const QByteArray, lesson);
+    QFETCH(const QStringList, buttons);
+    startLesson(lesson.constData());
+    QVERIFY(forwardUntil([this] { return player().phase() == Phase::asking; }));
+    // Show me would answer the question and take the turn too.
+    QVERIFY(forwardUntil([this] {
+      if (player().phase() == Phase::asking) player().answer(0);
+      breathe();
+      return player().phase() == Phase::turn;
+    }));
+    for (const QString& id : buttons) {
+      QCOMPARE(player().phase(), Phase::turn);
+      show();
+      const canvas::Scene& scene = CanvasProbe::scene(window_->canvas());
+      const canvas::Control* button = scene.find(id);
+      QVERIFY2(button != nullptr && button->shapes.first < button->shapes.second, qPrintable(id));
+      QVERIFY2(canvas::isAsked(scene, *button), qPrintable(id));
+      QTest::mouseClick(&window_->canvas(), Qt::LeftButton, {}, button->seen.center().toPoint());
+      breathe();
+    }
+    QVERIFY(until([this] { return player().phase() != Phase::turn; }));
   }
 
   void aQuestionThatMovesOutOfSightIsPinned() {

@@ -41,14 +41,14 @@ def shown_child(parent, index):
 class Desktop:
     """A window manager, and Highwater with default options and no settings."""
 
-    def __init__(self, program, home):
+    def __init__(self, program, home, arguments=()):
         folders = {f"XDG_{name}_HOME": f"{home}/{name.lower()}" for name in ("CONFIG", "DATA", "CACHE")}
         environment = {**os.environ, **folders, "QT_QPA_PLATFORM": "xcb", "QT_LINUX_ACCESSIBILITY_ALWAYS_ON": "1"}
         self.manager = subprocess.Popen(["openbox"], env=environment, stderr=subprocess.DEVNULL)
         probe = ["xdotool", "get_num_desktops"]
         wait_for("the window manager", lambda: subprocess.run(probe, capture_output=True, check=False).returncode == 0)
         registry = pyatspi.Registry.getDesktop(0)
-        self.program = subprocess.Popen([program], env=environment)
+        self.program = subprocess.Popen([program, *arguments], env=environment)
 
         def application():
             self.check_running()
@@ -138,7 +138,10 @@ class Desktop:
         wait_for(f"{name!r} to disappear", lambda: all(each.name != name for _, each in self.shown()))
 
     def click(self, text, across=0.5, button=1):
-        """Clicks at that fraction of the control's width."""
+        xdotool("mousemove", *self.place_of(text, across), "click", button)
+
+    def place_of(self, text, across=0.5):
+        """Returns the point on the screen at that fraction of the control's width."""
         pointer = route = None
 
         def is_in_place():
@@ -153,4 +156,4 @@ class Desktop:
             return box.width > 0 and pointer == before
 
         wait_for(f"{text!r} to stay in place", is_in_place)
-        xdotool("mousemove", *pointer, "click", button)
+        return pointer

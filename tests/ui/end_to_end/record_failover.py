@@ -13,24 +13,30 @@ import time
 from desktop import Desktop, xdotool
 
 FRAMES_PER_S = 12
-# The pauses are for the viewer. They cover the steps of one record, and the session timeout of 9 s.
-CLICKS = [(2, "Send one record with"), (17, "Kill broker 1"), (13, "Compare settings")]
+# The pauses are for the viewer. They cover the steps of one record, the session timeout of 9 s, and the slowed failover.
+CLICKS = [(2, "Send one record with"), (19, "Kill broker 1"), (15, "Compare settings")]
 END_S = 5
+# A pointer that rests on the canvas would open a tooltip.
+POINTER_REST = (500, 706)
 # One palette without dithering keeps flat colours flat, so that a frame stores only what moved.
 GIF_FILTER = "split[a][b];[a]palettegen=max_colors=128[p];[b][p]paletteuse=dither=none:diff_mode=rectangle"
 
 
 def record(desktop, video):
-    desktop.find("Kill broker 0")
+    # A search through AT-SPI can take seconds, which the animation would show. These controls do not move.
+    clicks = [(pause_s, desktop.place_of(control)) for pause_s, control in CLICKS]
+    xdotool("mousemove", *POINTER_REST)
     grab = ["-f", "x11grab", "-framerate", str(FRAMES_PER_S), "-i", os.environ["DISPLAY"]]
     with subprocess.Popen(["ffmpeg", "-v", "error", *grab, "-c:v", "qtrle", video], stdin=subprocess.PIPE) as recorder:
         try:
-            for pause_s, control in CLICKS:
+            for pause_s, place in clicks:
                 time.sleep(pause_s)
-                desktop.click(control)
+                xdotool("mousemove", *place, "click", 1)
                 time.sleep(0.5)
-                # A pointer that rests on the button would open its tooltip.
-                xdotool("mousemove", 500, 706)
+                xdotool("mousemove", *POINTER_REST)
+                # Space plays the steps of Send one without further clicks.
+                if place == clicks[0][1]:
+                    xdotool("key", "space")
             time.sleep(END_S)
         finally:
             recorder.communicate(b"q")

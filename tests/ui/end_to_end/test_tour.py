@@ -17,25 +17,28 @@ from desktop import Desktop, wait_for, xdotool
 # A demo's first captions last a few seconds, and on a busy machine one reading of the window takes longer.
 # So this test waits for the captions that stay until the next click, and ui.demos checks the first one.
 DEMO_PAUSES = {
-    "Leader failover": "Paused: the controller is about to replace broker 2's leaders.",
-    "Follower lag": "Paused: broker 2 is about to leave the ISR.",
-    "acks 0 / 1 / all": "Paused: a follower is about to become the leader.",
-    "Min ISR": "Paused: broker 1 is about to leave the ISR.",
+    "Leader failover": "Paused: the session of broker 2 is about to time out.",
+    "Follower lag": "has lagged for 37 s, and is about to leave the ISR.",
+    "acks 1 / all": "Paused: a follower is about to become the leader.",
+    "Min ISR": "Paused: the partition is about to go offline.",
     "Unclean election": "Paused: the partition is offline",
+    "Rebalance": "Paused: the session of c2 is about to end",
 }
 DEMO_RESULTS = {
-    "Leader failover": "Result: 2 leaders moved.",
-    "Follower lag": "Result: acks=all writes waited",
-    "acks 0 / 1 / all": "times as much as acks=all, but lost 199 acknowledged records.",
-    "Min ISR": "Result: acks=all had 56 writes rejected, and acks=1 had 0.",
+    "Leader failover": "2 leaders moved, but all six partitions stalled",
+    "Follower lag": "although min ISR was met.",
+    "acks 1 / all": "acks=1 lost 5 acknowledged records.",
+    "Min ISR": "Min ISR 2 rejected 5 writes, and lost 0 acknowledged records.",
     "Unclean election": "Result: broker 0 truncated its log, and 8 acknowledged records are lost.",
+    "Rebalance": "10 were processed twice.",
 }
 DEMO_OFFERS = {
     "Leader failover": "Try a controlled shutdown",
     "Follower lag": "Try replica.lag.time.max.ms=10000",
-    "acks 0 / 1 / all": "Try followers that keep up",
+    "acks 1 / all": "Try acks=all",
     "Min ISR": "Try min.insync.replicas=1",
     "Unclean election": "Try waiting for broker 0",
+    "Rebalance": "Try a clean stop",
 }
 
 
@@ -73,7 +76,10 @@ def follow_tour(desktop):
     desktop.expect_caption("All replicas are in sync.")
 
     desktop.click("Send one record with")
-    desktop.expect_caption("Slow motion")
+    desktop.expect_caption("Step 1 of")
+    desktop.click("Next")
+    desktop.expect_caption("Step 2 of")
+    desktop.click("Close")
     desktop.expect_caption("All replicas are in sync.")
 
     # The clock is paused, because the next caption lasts only until the broker's session times out.
@@ -96,15 +102,15 @@ def follow_tour(desktop):
     desktop.expect_caption("Broker 1 killed. 2 new leaders")
 
     desktop.click("Topic test_repli: min.insync.replicas=3")
-    desktop.expect_caption("6 partitions under min ISR.")
-    desktop.expect_caption("Producer orders is stalled: NOT_ENOUGH_REPLICAS.")
+    desktop.expect_caption("6 under min ISR")
+    desktop.expect_caption("NOT_ENOUGH_REPLICAS.")
     desktop.click("acks 1 for producer orders")
-    desktop.expect_caption("Consumer c1 is stalled.")
+    desktop.expect_caption("Consumer c1 is stalled")
     desktop.click("Start broker 1")
     desktop.expect_caption("Broker 1 started. It joined 6 ISRs.")
 
     desktop.click("Undo")
-    desktop.expect_caption("6 partitions under min ISR.")
+    desktop.expect_caption("6 under min ISR")
     desktop.click("Redo")
     desktop.expect_caption("Broker 1 started. It joined 6 ISRs.")
     desktop.click("Elect now")
@@ -114,7 +120,11 @@ def follow_tour(desktop):
     desktop.click("Undo")
     desktop.expect_caption("2 new leaders")
 
-    run_demo(desktop, "acks 0 / 1 / all")
+    run_demo(desktop, "acks 1 / all")
+    desktop.click("Try acks=all")
+    desktop.expect_caption(DEMO_PAUSES["acks 1 / all"])
+    desktop.click("Continue")
+    desktop.expect("acks=all lost 0 records")
     desktop.click("Back to my cluster")
     desktop.expect_caption("2 new leaders")
 
@@ -145,6 +155,8 @@ def verify_connected_client(desktop, port):
     environment = {**os.environ, "KAFKA_BROKERS": f"127.0.0.1:{port}"}
     with subprocess.Popen([sys.executable, "-B", app], env=environment, stdout=subprocess.DEVNULL) as producer:
         try:
+            # Only the producer that is shown has these buttons. The others have tabs.
+            desktop.expect("acks 1 for producer payments")
             with desktop.opening_menu():
                 desktop.click("Producer payments", button=3)
             # These keys choose "Verify against a fault", and then lost-response.

@@ -371,13 +371,16 @@ class TestExport : public QObject {
     const QString matrix = picture(false);
     QVERIFY2(xmlError(matrix).isEmpty(), qPrintable(xmlError(matrix)));
     for (const char* text : {"A &lt;headline&gt;", "Its explanation.", ">Broker 2<", ">Lag +2 s<", "replication factor 3"}) QVERIFY2(matrix.contains(text), text);
-    for (const char* button : {">Stop<", ">Kill<", ">Topic<", ">Unclean"}) QVERIFY2(!matrix.contains(button), button);
+    for (const char* button : {">Stop<", ">Kill<", ">Broker<", ">Send one<", ">Compare", ">Unclean"})
+      QVERIFY2(!matrix.contains(button), button);
+    // The heading has this word too.
+    QCOMPARE(matrix.count(">Topic<"), 1);
     const QString map = picture(true);
     QVERIFY(map.contains("Partitions:") && !matrix.contains("Partitions:") && !map.contains(">Matrix<"));
     canvas_.showRecords(shown().topics[0]->partitions[0]->id);
     const QString records = picture(false);
     QVERIFY(records.contains(">test_repli-0<") && !records.contains(">test_repli-1<"));
-    for (const char* button : {">Stop<", ">Kill<", "Send a record"}) QVERIFY2(!records.contains(button), button);
+    for (const char* button : {">Stop<", ">Kill<", ">Send one<", ">All partitions<"}) QVERIFY2(!records.contains(button), button);
   }
 
   void aDemoRestsAtItsPauseAndItsResult() {
@@ -405,6 +408,18 @@ class TestExport : public QObject {
     dialog(ExportOptions::Format::gif, {.lesson = api::read_lesson("l.hw", lesson).value()})->write(path("a.gif"));
     const std::vector<int> delays = readFilm(path("a.gif")).delays;
     QVERIFY2(std::ranges::count(delays, 300) == 1, qPrintable(QDebug::toString(delays)));
+  }
+
+  void aPausesNumbersStayAsTheyWereAtThePause() {
+    open(scenario::Session::article());
+    const std::string lesson =
+        "@lesson\n  en: T\n@step\n  en: S\ncluster brokers=3\ntopic create t assignment=0:1:2\nproducer start p topic=t rate=1/s\n"
+        "advance 6s\nlag broker 2 60s\nadvance 20s\n@pause\n  en: It has waited {wait p}.\nadvance 22s\n";
+    dialog(ExportOptions::Format::html, {.lesson = api::read_lesson("l.hw", lesson).value()})->write(path("a.html"));
+    const QString data = QRegularExpression("id=\"player-film\">([^<]+)").match(QString::fromUtf8(bytesOf("a.html"))).captured(1);
+    const QByteArray frames = qUncompress(QByteArray(4, '\0') + QByteArray::fromBase64(data.toLatin1()));
+    QVERIFY(frames.count("It has waited 20 s.") > 0);
+    QCOMPARE(frames.count("It has waited"), frames.count("It has waited 20 s."));
   }
 
   void aPlayerKeepsAsterisksAndBraces() {

@@ -98,6 +98,18 @@ class TestShots : public QObject {
     }
   }
 
+  void theMatrixOfAHugeClusterCanBeAskedFor() {
+    write("wide.hw", "cluster brokers=100\ntopic create t partitions=100 replication=3\nadvance 1s\n");
+    write("long.hw", "cluster brokers=3\ntopic create t partitions=10000 replication=3\nadvance 1s\n");
+    for (const char* run : {"wide.hw", "long.hw"}) {
+      QCOMPARE(shot(QStringLiteral("%1 --out huge.svg").arg(run)), 0);
+      QVERIFY2(contents("huge.svg").contains("Partitions:") && !contents("huge.svg").contains(">P0<"), run);
+      QCOMPARE(shot(QStringLiteral("%1 --view matrix --out huge.svg").arg(run)), 0);
+      const QByteArray svg = contents("huge.svg");
+      QVERIFY2(svg.contains(">P0<") && svg.contains(">P9<") && svg.contains(">ISR<") && !svg.contains("Partitions:"), run);
+    }
+  }
+
   void anExportedPictureHasItsCaption() {
     write("r.hw",
           "cluster brokers=3\ntopic create t assignment=0:1:2\nproducer start p topic=t rate=2/s\nadvance 3s\nkill broker "

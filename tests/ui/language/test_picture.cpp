@@ -4,6 +4,7 @@
 
 #include <QDockWidget>
 #include <QLabel>
+#include <QTextDocumentFragment>
 #include <algorithm>
 #include <map>
 #include <random>
@@ -26,7 +27,8 @@ using namespace hw::ui;
 /// The English words of a text, without names, settings, error codes and the terms that Chinese engineers leave untranslated.
 QStringList englishIn(QString text) {
   // The Why panel quotes the error message of the broker or the Java client, and ends a fix with the commands to type.
-  static const QRegularExpression kQuoted(R"(^(The size of the current ISR Set\(|Expiring \d+ record\(s\) for ))");
+  static const QRegularExpression kQuoted(
+      R"(^(The size of the current ISR Set\(|Expiring \d+ record\(s\) for |Disconnected from node \d+ due to timeout$))");
   if (text.remove(QChar(0x200b)).contains(kQuoted)) return {};
   const QString ending = text.section(QChar(0xff1a), -1);
   const auto is_command = [](const QString& line) { return static_cast<bool>(scenario::parse_line(line.toStdString())); };
@@ -75,7 +77,8 @@ class TestPicture : public QObject, private HandWindow {
       if (text.canvas) faults << overhangsOf(text);
     }
     for (const QLabel* label : window_->findChildren<QLabel*>())
-      if (is_chinese && label->isVisible() && !englishIn(label->text()).isEmpty()) faults << "English: " + label->text();
+      if (is_chinese && label->isVisible() && !englishIn(QTextDocumentFragment::fromHtml(label->text()).toPlainText()).isEmpty())
+        faults << "English: " + label->text();
     const double first = canvas.controlRect("partition/test_repli-0").height();
     if (canvas.recordsShown().topic.v < 0 && (first == 0 || canvas.controlRect("partition/test_repli-5").height() != first))
       faults << "a partition is hidden";
@@ -87,10 +90,10 @@ class TestPicture : public QObject, private HandWindow {
     static const QRegularExpression kBoxes("^(cell/.*|(broker|producer|consumer)/\\w+|reruns)$");
     ClusterCanvas& canvas = window_->canvas();
     QStringList faults;
-    // A travelling record belongs to no box.
+    // The label of a travelling record belongs to no box.
+    const QRectF place = text.seen.translated(-canvas.mapTo(window_.get(), QPoint()));
     for (const canvas::TrafficMark& mark : CanvasProbe::marks(canvas))
-      if (mark.text == text.text && mark.rect.translated(canvas.mapTo(window_.get(), QPoint())).contains(text.seen.center()))
-        return {};
+      if (mark.rect.adjusted(-1, -3, 1, 3).contains(place)) return {};
     for (const QString& id : canvas.controlIds().filter(kBoxes)) {
       const QRectF box = canvas.controlRect(id).translated(canvas.mapTo(window_.get(), QPoint()));
       if (box.contains(text.seen.center()) && !box.adjusted(-1, -3, 1, 3).contains(text.seen))

@@ -83,6 +83,8 @@ class TestTexts : public QObject, private HandWindow {
   void open(const std::vector<std::string>& lines) {
     start(tests::session(lines), {.paused = true, .foresight = true});
     window_->canvas().setReducedMotion(true);
+    // The map's crowns set off with the first snapshot, and fly over its texts.
+    QTRY_VERIFY(!window_->map().picture().crownsTravel());
   }
 
  private slots:
@@ -275,6 +277,7 @@ class TestTexts : public QObject, private HandWindow {
           auto* dialog = new ImportDialog(bridge, nullptr);
           dialog->setWindowTitle(QStringLiteral("import plan"));
           dialog->findChild<QPlainTextEdit*>()->setPlainText(QStringLiteral("broker.id=1\nbroker.rack=a\nbroker.id=2\nbroker.rack=b\nbroker.id=3\nbroker.rack=b\n"
+                                                                            "Topic: t PartitionCount: 3 Configs:\n"
                                                                             "Topic: t Partition: 0 Leader: 1 Replicas: 1,2 Isr: 1,2\nTopic: t Partition: 1 Leader: 3 Replicas: 3,1 Isr: 3,1\n"
                                                                             "Topic: t Partition: 2 Leader: 2 Replicas: 2,3,1 Isr: 2,3,1\n"));
           dialog->findChild<QTabWidget*>()->setCurrentIndex(1);

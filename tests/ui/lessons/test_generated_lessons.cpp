@@ -77,24 +77,37 @@ class Replay {
   }
 
  private:
+  static std::pair<std::int64_t, std::int64_t> numbersOf(const explain::Claim& claim) {
+    using namespace explain::claim;
+    if (const auto* stall = std::get_if<Stall>(&claim.facts); stall != nullptr && stall->share)
+      return {stall->share->part, stall->share->whole};
+    if (const auto* share = std::get_if<Share>(&claim.facts)) return {share->part, share->whole};
+    if (const auto* records = std::get_if<Records>(&claim.facts)) return {records->records, records->in_run.value_or(0)};
+    if (const auto* cut = std::get_if<Truncation>(&claim.facts)) return {cut->most_records, 0};
+    return {std::holds_alternative<Replicas>(claim.facts) ? claim.as<Replicas>().count : 0, 0};
+  }
+
   /// The groups of a pattern are the claim's numbers: p partitions, n count, t total, c clients and b brokers.
   static bool isClaimed(const QString& sentence, const explain::Claims& claims) {
     static const std::vector<std::pair<ClaimKind, const char*>> rows{
         {ClaimKind::stalled,
          R"((Producer|Consumer) .* stalled(: .*| on (?<n>\d+) of (?<t>\d+) partitions)?|(?<c>\d+) \w+s stalled)"},
+        {ClaimKind::stalled, R"((?<c>\d+) clients stalled(, (none|\d+) completely| on (?<n>\d+) of (?<t>\d+) partitions))"},
+        {ClaimKind::stalled, R"(\w+ stalled on (?<p>\d+) partitions?|Producer \w+ is stalled or delayed on .*)"},
+        {ClaimKind::flapping, "ISRs flap.*"},
         {ClaimKind::unowned, R"(No consumer is reading (?<n>\d+) of (?<t>\d+) partitions?)"},
         {ClaimKind::lost, R"((?<n>\d+) records? lost( \((?<t>\d+) in total\))?)"},
         {ClaimKind::truncated, R"(Brokers? (?<b>[\d, ]+) truncated (up to )?(?<n>\d+) records?( each)?)"},
         {ClaimKind::failed, R"((?<n>\d+) records? failed( \((?<t>\d+) in total\))?)"},
         {ClaimKind::old_leader, R"((It still uses|Requests still go to) brokers? (?<b>[\d, ]+))"},
         {ClaimKind::error, R"((Writes get|Producer \w+ gets|Producer .* stalled.*:) [A-Z_]+)"},
-        {ClaimKind::slow_writes, R"(Producer \w+ waits .* s for acks|Writes wait .* s)"},
+        {ClaimKind::slow_writes, R"(Producer \w+ waits .* s for acks.*|(Writes|Requests queue up, so writes) wait .* s)"},
         {ClaimKind::higher_latency, R"(Producer \w+ waits .* ms for acks|Writes wait .* ms)"},
-        {ClaimKind::late_reads, R"((Consumer \w+ reads records|Reads are) up to .* late)"},
+        {ClaimKind::late_reads, R"(Consumer \w+ is up to .* behind the leader|Reads trail the leader by .*)"},
         {ClaimKind::offline, R"((?<p>\d+) partitions? offline|Their writes and reads would fail)"},
         {ClaimKind::unreachable_leaders, R"((?<p>\d+) leaders? unreachable)"},
         {ClaimKind::under_min_isr, R"((?<p>\d+) partitions? under min ISR|acks=all would be rejected)"},
-        {ClaimKind::unclean_check, "The election awaits the controller's check"},
+        {ClaimKind::unclean_check, "Elections await the controller's check"},
         {ClaimKind::awaited_brokers, R"(Kafka waits for brokers? (?<b>[\d, ]+))"},
         {ClaimKind::none_eligible, "Only an unclean election helps"},
         {ClaimKind::last_known_leader, "With no ISR or ELR, the last known leader is elected"},
@@ -116,17 +129,19 @@ class Replay {
         {ClaimKind::under_replicated, R"((?<p>\d+) partitions? under-replicated)"},
         {ClaimKind::in_sync, "All replicas (of your topics )?are in sync"}};
     for (const explain::Claim& claim : claims) {
-      const auto row = std::ranges::find(rows, claim.kind, &std::pair<ClaimKind, const char*>::first);
-      if (row == rows.end()) continue;
-      const QRegularExpressionMatch match = whole(row->second, sentence);
+      QStringList patterns;
+      for (const auto& [kind, pattern] : rows)
+        if (kind == claim.kind) patterns << pattern;
+      QRegularExpressionMatch match;
+      for (const QString& pattern : patterns) match = match.hasMatch() ? match : whole(pattern, sentence);
       const auto agrees = [&match](const char* group, const QString& value) {
         return match.captured(group).isEmpty() || match.captured(group) == value;
       };
       QStringList brokers;
       for (const BrokerId broker : claim.brokers) brokers << QString::number(broker.v);
-      if (match.hasMatch() && agrees("p", QString::number(claim.partitions.size())) && agrees("n", QString::number(claim.count)) &&
-          agrees("t", QString::number(claim.total)) && agrees("c", QString::number(claim.clients.size())) &&
-          agrees("b", brokers.join(", ")))
+      if (match.hasMatch() && agrees("p", QString::number(claim.partitions.size())) &&
+          agrees("n", QString::number(numbersOf(claim).first)) && agrees("t", QString::number(numbersOf(claim).second)) &&
+          agrees("c", QString::number(claim.clients.size())) && agrees("b", brokers.join(", ")))
         return true;
     }
     return false;

@@ -5,6 +5,7 @@
 #include <QComboBox>
 #include <QGroupBox>
 #include <QLineEdit>
+#include <QMenu>
 #include <QMessageBox>
 #include <QSaveFile>
 #include <QStandardPaths>
@@ -113,6 +114,31 @@ class TestLessonEditor : public LessonWindow {
     QCOMPARE(lesson.steps[1].pauses.size(), std::size_t{1});
     QVERIFY2(QString::fromStdString(lesson.steps[1].pauses[0].text.of("en")).contains("2 new leaders"), qPrintable(saved()));
     QVERIFY2(saved().trimmed().endsWith("advance 3s") && !saved().contains("zh_"), qPrintable(saved()));
+  }
+
+  void aGoalIsAddedByMouseAndTheStepsActionsSolveIt() {
+    makeFailover();
+    const QList<QListWidgetItem*> last = parts().findItems("Step 3", Qt::MatchStartsWith);
+    parts().setCurrentItem(last.front());
+    for (QAction* goal : named<QPushButton>("Goals of the exercise")->menu()->actions())
+      if (goal->text() == "All replicas are in sync") goal->trigger();
+    QVERIFY2(saved().contains(QRegularExpression("@goal in-sync\\s+start broker 2")), qPrintable(saved()));
+    click("Play the lesson");
+    player().setWatchSeconds(0);
+    player().goTo(2);
+    QVERIFY(until([&] { return player().phase() == Phase::exercise; }));
+    run("start broker 2");
+    QVERIFY(until([&] { return player().solved(); }));
+  }
+
+  void aGeneratedStepNamesTheSendButton() {
+    window_->bridge().setPaused(true);
+    for (const char* line : {"advance 8s", "producer queue orders", "advance 2s"}) run(line);
+    window_->panels().showLessons();
+    click("Make a lesson from this run");
+    QVERIFY(isReady());
+    path_ = panel().editor().path();
+    QVERIFY2(saved().contains("en: Click *Send one* on producer orders."), qPrintable(saved()));
   }
 
   void aPauseIsAddedOnTheTimelineAndRemovedAgain() {

@@ -148,7 +148,8 @@ class TestNarrator : public LessonWindow {
          words("@pause", "Look") + "advance 1s\n");
     for (QLabel* expected : {page().words(), page().turn(), page().pauseText(), page().reveal(), page().take()}) {
       QVERIFY(rests());
-      QCOMPARE(texts(), QList{expected});
+      // The sentence that sets up the question stays while it is answered.
+      QCOMPARE(texts(), expected == page().turn() ? (QList{page().words(), expected}) : QList{expected});
       QCOMPARE(page().choices()[0]->isVisible(), expected != page().take());
       if (expected == page().words())
         click(page().choices()[0]);
@@ -267,16 +268,16 @@ class TestNarrator : public LessonWindow {
     QFETCH(const QString, control);
     open(firstStep() + words("@turn", "Click") + command + "\n");
     QCOMPARE(idsOf(emphasis().asked), QStringList{control});
-    QVERIFY(idsOf(emphasis().dimmed).contains("broker/0/kill"));
+    QVERIFY(!window_->canvas().controlIds().contains("broker/0/kill"));
     clickControl(qPrintable(control));
     QVERIFY(until([this] { return player().phase() == Phase::done; }));
     QVERIFY(emphasis().asked.empty());
   }
 
-  void aSettingThatTheStepChangesIsNotDimmed() {
+  void onlyASettingThatTheStepChangesIsShown() {
     open(firstStep() + "set topic t unclean.leader.election.enable=true\n");
     QCOMPARE(emphasis().settings, std::vector{window_->canvas().controlRect("topic/t/unclean")});
-    QVERIFY(idsOf(emphasis().dimmed).contains("topic/t/min_isr/2"));
+    QVERIFY(!window_->canvas().controlIds().contains("topic/t/min_isr/2"));
   }
 
   void sendOneShowsTheRecordAndKeepsTheLessonsTimes() {

@@ -6,17 +6,23 @@
 #include "core/server/core_thread.h"
 
 #include <QAction>
+#include <QCheckBox>
 #include <QComboBox>
 #include <QDialog>
 #include <QInputDialog>
 #include <QLineEdit>
 #include <QMessageBox>
 #include <QPushButton>
+#include <QTemporaryDir>
 
+#include "tests/ui/canvas_probe.h"
+#include "tests/ui/shape_search.h"
 #include "tests/ui/window_program.h"
 #include "ui/caption/narration.h"
 #include "ui/dialogs/attach_dialog.h"
 #include "ui/docks/console_panel.h"
+#include "ui/export/export_dialog.h"
+#include "ui/shell/files.h"
 #include "ui/shell/source_bar.h"
 #include "ui/shell/top_bar.h"
 
@@ -100,6 +106,67 @@ class TestAttached : public QObject {
     QVERIFY2(!action("cluster.create_topic")->isEnabled(), "as long as it is locked");
     QVERIFY(!window_->topBar().speedSlider()->isVisible());
     QVERIFY(!window_->topBar().speedSlider()->isVisible());
+  }
+
+  void theCanvasDrawsOnlyWhatTheClusterReports() {
+    using namespace canvas;
+    using Kind = Shape::Kind;
+    const TopicPartition id = now().topics[0]->partitions[0]->id;
+    const auto shapes = [this] { return CanvasProbe::shapes(window_->canvas()); };
+    QTRY_VERIFY(recordsMarked(shapes(), {Term::committed}, id, BrokerId{1}) > 0);
+    QCOMPARE(isrOutlines(shapes(), id).at(0).subject.count, 3);
+    // The producer writes, but no broker says so.
+    for (const Kind kind : {Kind::box, Kind::polygon, Kind::text})
+      QVERIFY(shapesAbout(shapes(), kind, {Term::gate, Term::waiting, Term::error}, id).empty());
+
+    // A lab knows its clients, but not what they wait for. A broker can also fail to return its offsets.
+    auto vague = std::make_shared<api::Snapshot>(now());
+    auto source = std::make_shared<api::SourceView>(*vague->source);
+    source->kind = api::EngineKind::lab;
+    auto topic = std::make_shared<api::TopicView>(*vague->topics[0]);
+    auto partition = std::make_shared<api::PartitionView>(*topic->partitions[0]);
+    for (api::ReplicaView& replica : partition->replicas) replica.hw = Offset{-1};
+    topic->partitions[0] = partition;
+    vague->topics[0] = topic;
+    vague->source = source;
+    vague->producers = {{.index = ProducerIndex{0}, .name = "p", .topic = "orders"}};
+    vague->consumers = {{.index = ConsumerIndex{0}, .name = "c", .group = "g", .assigned = {{.partition = id}}}};
+    const Fonts fonts(window_->canvas().font());
+    for (const TopicPartition close : {TopicPartition{}, id}) {
+      const Scene scene = makeScene(vague, {.size = QSizeF(1366, 530), .records = close}, fonts);
+      const std::vector<Shape>& drawn = scene.picture.shapes;
+      QVERIFY(scene.producer != nullptr && scene.find("consumer/c") != nullptr);
+      QVERIFY(recordsMarked(drawn, {Term::unknown}, id) > 0);
+      QVERIFY(shapesAbout(drawn, Kind::polygon, {Term::gate, Term::consumer, Term::position}, id).empty());
+      const auto claims = {Term::committed, Term::uncommitted, Term::high_watermark,
+                           Term::gate, Term::waiting, Term::unread, Term::ack};
+      QVERIFY(shapesAbout(drawn, Kind::box, claims, id).empty());
+    }
+  }
+
+  void anExportOfTheWholeWindowAsksFirst() {
+    const QTemporaryDir folder;
+    const QString path = folder.filePath(QStringLiteral("window.png"));
+    ExportDialog dialog(window_->bridge(), {.canvas = &window_->canvas()}, {}, window_.get());
+    dialog.setFormat(ExportOptions::Format::png);
+    QStringList asked;
+    answerConfirmations(dialog, QStringLiteral("Cancel"), asked);
+    dialog.write(path);
+    QVERIFY2(asked.isEmpty() && QFile::remove(path), "the canvas shows no records");
+    for (QCheckBox* box : dialog.findChildren<QCheckBox*>())
+      if (box->text().contains(QLatin1String("window"))) box->setChecked(true);
+    dialog.write(path);
+    QVERIFY(asked.size() == 1 && !QFile::exists(path));
+  }
+
+  void onlyTheUserCanReadASimulatedCopy() {
+    QString copy;
+    window_->files().setStarter([&copy](const QStringList& arguments) { return copy = arguments.front(), true; });
+    window_->files().breakCopy();
+    QTRY_VERIFY(!copy.isEmpty());
+    const QFile::Permissions mode = QFile::permissions(copy);
+    QVERIFY(QFileInfo(copy).size() > 0 && QFile::remove(copy));
+    QVERIFY(!(mode & (QFile::ReadGroup | QFile::ReadOther)));
   }
 
   void aBrokersEndIsSeenAndCanBeLookedBackAt() {
@@ -288,7 +355,7 @@ class TestAttached : public QObject {
     const auto has_leader_color = [this] {
       const QImage picture = window_->grab(QRect(window_->canvas().mapTo(window_.get(), QPoint()), window_->canvas().size())).toImage();
       const auto* pixels = reinterpret_cast<const QRgb*>(picture.constBits());
-      return std::count(pixels, pixels + picture.width() * picture.height(), Theme::instance().color(Tone::leader).rgb()) > 0;
+      return std::count(pixels, pixels + picture.width() * picture.height(), Theme::instance().color(Tone::healthy).rgb()) > 0;
     };
     QTRY_VERIFY(has_leader_color());
     cluster_.reset();

@@ -60,10 +60,15 @@ class TestLive : public QObject, private HandWindow {
     return window_->bridge().current();
   }
   QRectF control(const QString& id) { return CanvasProbe::rectOf(window_->canvas(), id); }
+  /// A topic's settings lie on the middle of its heading.
+  QPoint spot(const QString& id) {
+    const QRectF rect = control(id);
+    return (id.startsWith("topic/") && id.count('/') == 1 ? QPointF(rect.left() + 4, rect.center().y()) : rect.center()).toPoint();
+  }
   void click(const QString& id) {
     settle();
     QTRY_VERIFY2(!control(id).isEmpty(), qPrintable(id));
-    QTest::mouseClick(&window_->canvas(), Qt::LeftButton, {}, control(id).center().toPoint());
+    QTest::mouseClick(&window_->canvas(), Qt::LeftButton, {}, spot(id));
   }
   // A key goes to whatever has the keyboard.
   void press(Qt::Key key) {
@@ -202,26 +207,40 @@ class TestLive : public QObject, private HandWindow {
   }
 
   // A packet on its way, stopped in its flight: its fields, and drop it.
+  void aPacketCanBeLookedAtAndDropped_data() {
+    QTest::addColumn<bool>("is_close");
+    QTest::newRow("matrix") << false;
+    QTest::newRow("close-up") << true;
+  }
   void aPacketCanBeLookedAtAndDropped() {
-    open({"cluster brokers=3", "topic create test_repli assignment=0:1:2", "producer start orders topic=test_repli rate=5/s acks=all"}, 1);
+    QFETCH(bool, is_close);
+    open({"cluster brokers=3", "topic create test_repli assignment=0:1:2",
+          "producer start orders topic=test_repli rate=5/s acks=all", "delay orders->0 100ms", "advance 2s"},
+         1);
+    if (!is_close) click("records/back");
+    QCOMPARE(window_->canvas().recordsShown().partition.v >= 0, is_close);
+    const auto produce = [](const Snapshot& s) {
+      return std::find_if(s.packets.begin(), s.packets.end(), [](const api::PacketView& p) {
+        return !p.delivered && p.kind == api::PacketKind::produce;
+      });
+    };
+    QVERIFY(becomes([&](const Snapshot& s) { return produce(s) != s.packets.end() && produce(s)->arrives - s.now > millis(50); }));
     press(Qt::Key_Space);
     QVERIFY(becomes([](const Snapshot& s) { return s.paused; }));
-    const auto produce = [](const Snapshot& s) {
-      return std::find_if(s.packets.begin(), s.packets.end(), [](const api::PacketView& p) { return !p.delivered && p.records > 0; });
-    };
-    Picture s = now();
-    for (int i = 0; i < 300 && produce(*s) == s->packets.end(); ++i) {
-      core_->step();
-      s = now();
-    }
+    const Picture s = now();
     const auto packet = produce(*s);
     QVERIFY(packet != s->packets.end());
-    click(QStringLiteral("packet/%1").arg(packet->id.v));
-    QTRY_COMPARE(window_->selection().kind, Selection::Kind::packet);
+    const QString id = QStringLiteral("packet/%1").arg(packet->id.v);
+    click(id);
+    QCOMPARE(window_->selection(), Selection::ofPacket(packet->id));
+    const QString tip = CanvasProbe::tipAt(window_->canvas(), control(id).center());
+    QVERIFY2(tip.contains("orders") && tip.contains("test_repli-0"), qPrintable(tip));
+    settle();
     button("Drop");
     QVERIFY(becomes([&](const Snapshot& x) {
       return std::none_of(x.packets.begin(), x.packets.end(), [&](const api::PacketView& p) { return p.id == packet->id && p.records > 0 && !p.delivered; });
     }));
+    QVERIFY(control(id).isEmpty());
     press(Qt::Key_Space);
     QVERIFY(becomes([](const Snapshot& x) { return !x.paused; }));
     const auto acked = now()->producers.front().ledger.acked;
@@ -273,8 +292,7 @@ class TestLive : public QObject, private HandWindow {
       QVERIFY(!ids.isEmpty());
       const QString id = ids[static_cast<int>(any(static_cast<std::uint64_t>(ids.size())))];
       if (id.contains("add") || id.contains("replication") || id.startsWith("packet")) continue;  // dialogs have their own tests
-      const QRectF at = control(id);
-      if (!at.isEmpty()) QTest::mouseClick(&window_->canvas(), Qt::LeftButton, {}, at.center().toPoint());
+      if (!control(id).isEmpty()) QTest::mouseClick(&window_->canvas(), Qt::LeftButton, {}, spot(id));
       QVERIFY(newPicture());
     }
     const auto whole = [&] { return all(*now(), [](const auto& p) { return p.leader.v >= 0 && p.isr.size() == 3; }); };

@@ -1,5 +1,5 @@
-// Every frame shows the simulation's own logs, wires, queues and messages, and Send one follows a record through them.
-#include "core/cluster/clients/client_network.h"
+// Every frame shows the simulation's own ISRs, logs, gates, consumers and messages, and Send one follows a record.
+#include "core/explain/partition_flow.h"
 #include "core/picture/snapshot_builder.h"
 #include "tests/ui/hand_window.h"
 
@@ -11,168 +11,72 @@
 #include "alike.h"
 #include "tests/seeds.h"
 #include "tests/ui/canvas_probe.h"
+#include "tests/ui/live/frame_check.h"
 #include "tests/ui/window_program.h"
-#include "ui/canvas/layout/cell_layout.h"
-#include "ui/canvas/layout/traffic_marks.h"
 #include "ui/canvas/layout/verdict.h"
 #include "ui/caption/caption_strip.h"
 
 namespace test_motion {
 
-using namespace hw;
-using namespace hw::ui;
-using namespace hw::ui::canvas;
 using api::PacketKind;
-using MarkKind = TrafficMark::Kind;
 
 constexpr TopicPartition kPartition{TopicIndex{0}, PartitionIndex{0}};
 
 /// Runs a cluster, and lays out what a canvas would draw in each frame.
-struct Film {
-  explicit Film(const std::vector<std::string>& lines) : session(tests::session(lines)) {
+struct Film : Frame {
+  explicit Film(const std::vector<std::string>& lines, TopicPartition close = kPartition) : session(tests::session(lines)) {
     session.cluster().draw_packets(true);
     view.size = {1366, 530};
+    detail.records = {close, Offset{-1}, 20, {}};
   }
+
+  const World& world() { return session.cluster().world(); }
 
   std::shared_ptr<const api::Snapshot> next(int ms = 20) {
     session.cluster().advance_to(session.cluster().now() + millis(ms));
     now += ms;
-    return builder.build(session.cluster().world(), {}, pace);
+    return builder.build(session.cluster().world(), detail, pace);
   }
 
   void frame(int ms = 20) {
-    scene = makeScene(next(ms), view, fonts, {}, {});
-    traffic.apply(*scene.snapshot, now, false);
-    router = std::make_unique<Router>(scene);
-    marks = layoutTraffic(scene, fonts, *router, traffic, false);
+    matrix = makeScene(next(ms), view, fonts);
+    ViewState close = view;
+    close.records = detail.records.partition;
+    close_up = makeScene(matrix.snapshot, close, fonts);
+    detail.records = close_up.records->wanted;
+    traffic.apply(*matrix.snapshot, now, false);
+    Picture over(fonts);
+    marks = addTraffic(over, matrix, traffic, false);
+    for (const TopicPartition id : partitionsOf(world())) {
+      const Truth truth(world(), id);
+      const BrokerId asked = truth.owner != nullptr ? truth.leaderKnownTo(truth.owner->net) : kNoBroker;
+      const std::tuple state(truth.next, truth.state.leader, asked, truth.leaderWorks());
+      if (truth.next.v < 0 || truth.next.v >= truth.highWatermark())
+        unread_since.erase(truth.id);
+      else if (!unread_since.contains(truth.id) || unread_since.at(truth.id).first != state)
+        unread_since[truth.id] = {state, world().now()};
+    }
   }
 
-  const Wire* wireOf(NodeKind client, int partition) const {
-    return first_where(scene.wires, [&](const Wire& wire) {
-      return wire.partition.partition.v == partition && (wire.from.kind == client || wire.to.kind == client);
-    });
+  std::set<QString> faults() {
+    std::set<QString> kinds;
+    for (const auto& [kind, place] : FrameCheck(*this, world()).faults) kinds.insert(kind);
+    return kinds;
   }
+
+  std::vector<Shape> shapes(Shape::Kind kind, Term term, int partition) const {
+    return shapesAbout(matrix.picture.shapes, kind, {term}, {kPartition.topic, PartitionIndex{partition}});
+  }
+  QString reason(int partition) const { return textsAmong(shapes(Shape::Kind::text, Term::gate, partition)).join(' '); }
 
   scenario::Session session;
   api::SnapshotBuilder builder;
+  api::Detail detail;
   api::Pace pace;
   Fonts fonts{QGuiApplication::font()};
   ViewState view;
-  Scene scene;
   Traffic traffic;
-  std::unique_ptr<Router> router;
-  std::vector<TrafficMark> marks;
   double now = 0;
-};
-
-/// Compares a frame with the state of the simulation, and not with the snapshot that it was made from.
-class FrameCheck {
- public:
-  explicit FrameCheck(Film& film) : film_(film), world_(film.session.cluster().world()) {
-    for (int partition = 0; partition < 6; ++partition) {
-      checkLogs({TopicIndex{0}, PartitionIndex{partition}});
-      checkWires({TopicIndex{0}, PartitionIndex{partition}});
-    }
-    for (const TrafficMark& mark : film.marks)
-      if (mark.track != nullptr) checkMessage(*mark.track);
-  }
-
-  /// The kinds of things that differ.
-  std::set<QString> faults;
-  /// The kinds of things that were compared while they showed something.
-  std::set<QString> seen;
-
- private:
-  void expect(const char* kind, bool holds) {
-    seen.insert(kind);
-    if (!holds) faults.insert(kind);
-  }
-
-  void checkLogs(TopicPartition id) {
-    const Scene& scene = film_.scene;
-    const Slot slot = world_.meta.slot_of(id);
-    const BrokerId leader_id = world_.meta.partition(slot).now().leader;
-    const Replica* leader = world_.replica(leader_id, slot);
-    const bool leads = leader != nullptr && world_.broker(leader_id)->process_alive() && leader->role == Replica::Role::leader;
-    const api::PartitionView& partition = *canvas::findPartition(*scene.snapshot, id);
-    const int row = scene.layout.rowOf(id);
-    for (const api::ReplicaView& view : partition.replicas) {
-      const CellLayout cell = layoutCell(partition, view, scene.layout.cellRect(row, scene.layout.columnOf(view.broker)),
-                                         scene.layout.level, shownScale(scene, row), film_.fonts);
-      const std::int64_t end = world_.replica(view.broker, slot)->log.end().v;
-      std::int64_t next = 0;
-      for (const RecordBox& box : cell.log.boxes) {
-        expect("tile", box.offset == next && (box.count > 1 || box.number.isEmpty() || box.number.toLongLong() == next));
-        next += box.count;
-        if (leads && view.broker == leader_id) checkCommit(box, cell.hw_x, committedEnd(id));
-      }
-      expect("tile", next == end);
-      for (const RecordBox& empty : cell.log.empty_slots) {
-        expect("slot", empty.offset == next);
-        next += empty.count;
-      }
-      if (leads && next != end) expect("slot", next == leader->log.end().v);
-      if (leads) expect("slot", next >= leader->log.end().v);
-    }
-  }
-
-  /// A new leader can be paused before it learns what its predecessor has committed. A follower or the consumer then proves it.
-  std::int64_t committedEnd(TopicPartition id) const {
-    const Slot slot = world_.meta.slot_of(id);
-    const PartitionState& state = world_.meta.state(id);
-    const auto& log = world_.replica(state.leader, slot)->log;
-    Offset end = log.high_watermark();
-    if (world_.broker(state.leader)->state != ProcessState::paused) return end.v;
-    for (const BrokerId broker : state.replicas) end = std::max(end, world_.replica(broker, slot)->log.high_watermark());
-    for (const ConsumedPartition& read : world_.consumers.front().assigned)
-      if (read.tp == id) end = std::max(end, read.position);
-    return std::min(end, log.end()).v;
-  }
-
-  void checkCommit(const RecordBox& box, double line, std::int64_t high_watermark) {
-    const bool is_committed = box.offset + box.count <= high_watermark;
-    expect("high watermark", is_committed ? box.rect.right() <= line + 1 : box.rect.left() >= line - 1);
-    expect("high watermark", box.look == (is_committed ? RecordBox::Look::committed : RecordBox::Look::uncommitted));
-  }
-
-  void checkWires(TopicPartition id) {
-    const Producer& producer = world_.producers.front();
-    const Wire* writes = film_.wireOf(NodeKind::producer, id.partition.v);
-    const auto* known = client::part(producer.net, id);
-    expect("wire", writes != nullptr && writes->to.id == known->leader.v);
-    if (known->leader != world_.meta.state(id).leader) seen.insert("outdated wire");
-    const Consumer& consumer = world_.consumers.front();
-    const Wire* reads = film_.wireOf(NodeKind::consumer, id.partition.v);
-    expect("wire", (reads != nullptr) == (std::ranges::count(consumer.assigned, id, &ConsumedPartition::tp) > 0));
-    if (reads != nullptr) expect("wire", reads->from.id == client::part(consumer.net, id)->leader.v);
-
-    std::int64_t waiting = 0;
-    Time oldest = kNever;
-    if (const auto queue = producer.partitions.find(id.partition.v); queue != producer.partitions.end()) {
-      for (const auto* batches : {&queue->second.waiting, &queue->second.flying}) {
-        for (const ProducerBatch& batch : *batches) {
-          waiting += batch.sealed ? batch.sealed->count : std::ssize(batch.numbers);
-          oldest = std::min(oldest, batch.created);
-        }
-      }
-    }
-    const QRectF row = film_.scene.layout.rowRect(film_.scene.layout.rowOf(id));
-    const TrafficMark* queue = first_where(film_.marks, [&row](const TrafficMark& mark) {
-      return mark.records > 0 && mark.rect.center().y() > row.top() && mark.rect.center().y() < row.bottom();
-    });
-    if (queue != nullptr || oldest < world_.now() - millis(300)) expect("queue", queue != nullptr && queue->records == waiting);
-  }
-
-  void checkMessage(const Track& track) {
-    const auto message = std::ranges::find(world_.messages, track.packet.id, &msg::Message::id);
-    expect("message", message != world_.messages.end() && (message->held || message->arrives >= world_.now()));
-    if (message == world_.messages.end() || message->held) return;
-    const double passed = (world_.now() - message->sent).seconds() / (message->arrives - message->sent).seconds();
-    expect("message", std::abs(track.place - passed) < 1e-6);
-  }
-
-  Film& film_;
-  const World& world_;
 };
 
 std::vector<std::string> cluster(const std::string& acks, int seed = 1) {
@@ -188,10 +92,30 @@ std::string randomAction(std::mt19937& random) {
                                          "lag broker " + broker + " 2s",
                                          "lag broker " + broker + " 40s",
                                          "cut " + broker + "<->" + std::to_string((random() % 2 + 1 + std::stoul(broker)) % 3),
+                                         "freeze replica t-" + std::to_string(random() % 6) + " " + broker,
                                          "producer queue p",
-                                         "bring-back"};
+                                         "bring-back",
+                                         "consumer kill c",
+                                         "consumer stop d"};
   return actions[random() % actions.size()];
 }
+
+void vary(Film& film, int seed) {
+  film.pace.paused = seed % 2 == 0;
+  film.view.details = seed % 5 == 0;
+  if (seed % 4 >= 2) tests::run(film.session, "set topic t min.insync.replicas=" + std::to_string(seed % 4));
+  if (seed % 5 == 2) tests::run(film.session, "set topic t unclean.leader.election.enable=true");
+  if (seed % 7 >= 3) tests::run(film.session, "consumer start d group=g topic=t");
+}
+
+/// An action that does not apply is refused, which is fine.
+void act(Film& film, int seed, int frame, std::mt19937& random) {
+  if (frame % 30 == 0) tests::attempt(film.session, randomAction(random));
+  if (frame == 100 && seed % 8 == 7)
+    for (const char* line : {"kill broker 0", "kill broker 1", "kill broker 2"}) tests::attempt(film.session, line);
+}
+
+QString listed(const std::set<QString>& kinds) { return QStringList(kinds.begin(), kinds.end()).join(", "); }
 
 class TestMotion : public QObject, private HandWindow {
   Q_OBJECT
@@ -199,11 +123,11 @@ class TestMotion : public QObject, private HandWindow {
   QStringList movingThings(TopicPartition followed) {
     QStringList names;
     for (const TrafficMark& mark : CanvasProbe::marks(window_->canvas())) {
-      if (mark.kind != MarkKind::token || mark.track->place <= 0) continue;
-      if (mark.track->packet.partition != followed) names << "another partition";
+      if (mark.track.place <= 0) continue;
+      if (mark.track.packet.partition != followed) names << "another partition";
       for (const auto& [kind, name] : {std::pair(PacketKind::produce, "write"), std::pair(PacketKind::produce_answer, "ack"),
                                        std::pair(PacketKind::fetch_answer, "copy"), std::pair(PacketKind::consume_answer, "read")})
-        if (mark.track->packet.kind == kind) names << name;
+        if (mark.track.packet.kind == kind) names << name;
     }
     return names;
   }
@@ -213,17 +137,19 @@ class TestMotion : public QObject, private HandWindow {
     ClusterCanvas& canvas = window_->canvas();
     QTest::mouseClick(&canvas, Qt::LeftButton, {}, canvas.controlRect("producer/p/send").center().toPoint());
     QStringList seen;
+    int rested_at = 0;
     const auto note = [&seen](const QString& what) {
       if (!seen.contains(what)) seen << what;
     };
     const auto is_over = [&] {
-      const api::Caption* step = followedRecord(shown());
+      const api::Caption* step = explain::followed_record(shown());
       if (step == nullptr) return !seen.isEmpty();
       note(window_->captionStrip().headline()->text().section(": ", 1));
       if (step->step == 1 && verdictOf(shown(), shown().producers.front()).tone == Tone::good) note("acked too early");
       for (const api::ReplicaView& replica : canvas::findPartition(shown(), step->what.partition)->replicas)
         if (!replica.leader && step->offset.v >= 0 && replica.leo > step->offset) note("in a follower");
       for (const QString& name : movingThings(step->what.partition)) note(name);
+      if (shown().paused && std::exchange(rested_at, step->step) != step->step) QTest::keyClick(&canvas, Qt::Key_Right);
       return false;
     };
     if (!until(is_over, 30000)) seen << "no end";
@@ -246,56 +172,152 @@ class TestMotion : public QObject, private HandWindow {
 
   void everyFrameEqualsTheSimulation() {
     std::set<QString> seen;
+    std::map<QString, QString> faults;
     int frames = 0;
     for (int seed = 0; seed < tests::seeds(24, 1000); ++seed) {
       std::mt19937 random(static_cast<unsigned>(seed));
-      Film film(cluster(std::array{"all", "1", "0"}.at(static_cast<std::size_t>(seed % 3)), seed));
-      film.pace.paused = seed % 2 == 0;
+      Film film(cluster(std::array{"all", "1", "0"}.at(static_cast<std::size_t>(seed % 3)), seed),
+                {kPartition.topic, PartitionIndex{seed / 3 % 6}});
+      vary(film, seed);
       for (int frame = 0; frame < 240; ++frame, ++frames) {
-        // An action that does not apply is refused, which is fine.
-        if (frame % 40 == 0) tests::attempt(film.session, randomAction(random));
+        act(film, seed, frame, random);
         film.frame(1 + static_cast<int>(random() % (frame % 2 == 0 ? 600 : 9)));
-        const FrameCheck check(film);
-        if (!check.faults.empty())
-          QFAIL(qPrintable(QStringLiteral("%1, seed %2, frame %3").arg(*check.faults.begin()).arg(seed).arg(frame)));
+        const FrameCheck check(film, film.world());
+        for (const auto& [kind, place] : check.faults)
+          faults.emplace(kind, QStringLiteral("seed %1, frame %2, %3").arg(seed).arg(frame).arg(place));
         seen.insert(check.seen.begin(), check.seen.end());
       }
     }
     qInfo("%d frames", frames);
-    QCOMPARE(seen, (std::set<QString>{"high watermark", "message", "outdated wire", "queue", "slot", "tile", "wire"}));
+    for (const auto& [kind, place] : faults) qWarning("%s: %s", qPrintable(kind), qPrintable(place));
+    QVERIFY(faults.empty());
+    QStringList unseen;
+    const auto require = [&](const QString& kind) {
+      if (!seen.contains(kind)) unseen << kind;
+    };
+    for (const QString kind : {"ISR member", "outside the ISR", "troubled ISR", "leader", "dead leader", "committed", "alone",
+                               "lost", "divergent", "missing", "own watermark", "closed gate", "queue", "reason: no leader",
+                               "reason: dead leader", "reason: min ISR", "reason: follower", "owner", "unread"})
+      for (const char* view : {"", "close-up "}) require(view + kind);
+    for (const QString kind : {"uncommitted", "figure", "open gate", "lost at the gate", "reason: old leader", "reason: connection",
+                               "producer's wrong leader", "consumer's wrong leader", "killed owner", "no owner", "reads", "message",
+                               "close-up tile", "close-up offset", "close-up high watermark", "close-up position"})
+      require(kind);
+    QCOMPARE(unseen.join(", "), "");
   }
 
   void theCheckRejectsAFrameOfAnotherMoment() {
     Film film(cluster("all"));
+    film.view.details = true;
     tests::run(film.session, "lag broker 1 3s");
     film.frame(2000);
-    QVERIFY(FrameCheck(film).faults.empty());
-    tests::run(film.session, "stop broker 2");
-    film.next(20000);
-    QCOMPARE(FrameCheck(film).faults, (std::set<QString>{"high watermark", "message", "queue", "slot", "tile", "wire"}));
+    QCOMPARE(listed(film.faults()), "");
+    for (const char* line : {"stop broker 0", "consumer start d group=g topic=t", "advance 20s", "pause broker 2"})
+      tests::run(film.session, line);
+    film.next(12000);
+    const std::set<QString> faults = film.faults();
+    for (const QString kind : {"ISR list", "outside the ISR", "leader", "own watermark", "uncommitted", "queue", "owner", "message",
+                               "closed gate", "missing", "close-up queue", "close-up outside the ISR", "close-up leader",
+                               "close-up tile", "close-up high watermark", "close-up position"})
+      QVERIFY2(faults.contains(kind), qPrintable(kind + " is not among " + listed(faults)));
   }
 
-  void aWireMovesOnlyWhenTheProducerLearnsOfTheElection() {
+  void theCheckMissesEachMarkThatIsLeftOut() {
+    Film film(cluster("1"));
+    for (const char* line : {"lag broker 1 20s", "lag broker 2 20s", "advance 5s", "pause broker 0"})
+      tests::run(film.session, line);
+    std::set<Term> left_out;
+    for (int frame = 0; frame < 8; ++frame) {
+      film.frame(2000);
+      QCOMPARE(listed(film.faults()), "");
+      for (const Term term : {Term::isr, Term::leader, Term::committed, Term::uncommitted, Term::lost, Term::missing, Term::gate,
+                              Term::waiting, Term::error, Term::consumer}) {
+        const std::vector<Shape> whole = film.matrix.picture.shapes;
+        const auto is_of_term = [term](const Shape& shape) { return shape.subject.term == term; };
+        const auto is_mark = [&](const Shape& shape) { return is_of_term(shape) && shape.subject.partition.partition.v >= 0; };
+        if (std::ranges::none_of(whole, is_mark)) continue;
+        std::erase_if(film.matrix.picture.shapes, is_of_term);
+        if (!film.faults().empty()) left_out.insert(term);
+        film.matrix.picture.shapes = whole;
+      }
+    }
+    QCOMPARE(left_out.size(), 10U);
+  }
+
+  // The ledger counts the lost records of the whole partition.
+  void anEarlierLossDoesNotMakeDivergentRecordsLost() {
+    Film film({"cluster brokers=3",    "topic create t assignment=0:1:2",
+               "advance 1s",           "producer start p topic=t rate=5/s acks=1",
+               "advance 2s",           "freeze replica t-0 1",
+               "freeze replica t-0 2", "advance 2s",
+               "kill broker 0",        "thaw replica t-0 1",
+               "thaw replica t-0 2",   "advance 15s",
+               "start broker 0",       "producer set p acks=all",
+               "advance 20s",          "freeze replica t-0 0",
+               "freeze replica t-0 2", "advance 2s",
+               "kill broker 1",        "thaw replica t-0 0",
+               "thaw replica t-0 2"});
+    film.frame(15000);
+    QVERIFY(film.world().ledger.lost_now().contains(kPartition));
+    QVERIFY(recordsMarked(film.matrix.picture.shapes, {Term::divergent}, kPartition, BrokerId{1}) > 0);
+    QCOMPARE(listed(film.faults()), "");
+  }
+
+  void aPathLeadsToTheOldLeaderUntilTheProducerLearnsOfTheElection() {
     Film film(cluster("all"));
+    film.frame();
+    QVERIFY(film.shapes(Shape::Kind::line, Term::error, 0).empty());
     tests::run(film.session, "pause broker 0");
     film.frame(12000);
-    QCOMPARE(canvas::findPartition(*film.scene.snapshot, kPartition)->leader.v, 1);
-    QCOMPARE(film.wireOf(NodeKind::producer, 0)->to.id, 0);
-    QCOMPARE(film.wireOf(NodeKind::producer, 0)->state, Wire::State::broken);
+    QCOMPARE(film.world().meta.state(kPartition).leader.v, 1);
+    QCOMPARE(film.shapes(Shape::Kind::line, Term::error, 0).at(0).subject.broker.v, 0);
+    QCOMPARE(film.reason(0), "Uses the old leader");
     film.frame(30000);
-    QCOMPARE(film.wireOf(NodeKind::producer, 0)->to.id, 1);
-    QCOMPARE(film.wireOf(NodeKind::producer, 0)->state, Wire::State::open);
+    QVERIFY(film.shapes(Shape::Kind::line, Term::error, 0).empty());
+    QCOMPARE(film.shapes(Shape::Kind::polygon, Term::gate, 0).size(), 1U);
   }
 
   void aPartitionWithNothingUncommittedWaitsBehindAnother() {
     Film film(cluster("all"));
-    tests::run(film.session, "lag broker 1 50s");
+    tests::run(film.session, "freeze replica t-0 1");
     film.frame(8000);
     // Broker 0 leads both partitions, and handles one request of the connection at a time.
-    const Wire& first = *film.wireOf(NodeKind::producer, 0);
-    const Wire& second = *film.wireOf(NodeKind::producer, 3);
-    QVERIFY((first.behind == second.partition) != (second.behind == first.partition));
-    QVERIFY(first.queued > 0 && second.queued > 0 && film.wireOf(NodeKind::producer, 1)->queued == 0);
+    QCOMPARE(film.reason(0), "acks=all waits for broker 1");
+    QCOMPARE(film.reason(3), "Shares a connection with P0");
+    QVERIFY(!film.shapes(Shape::Kind::box, Term::waiting, 0).empty() && !film.shapes(Shape::Kind::box, Term::waiting, 3).empty());
+    QVERIFY(film.reason(1).isEmpty() && film.shapes(Shape::Kind::box, Term::waiting, 1).empty());
+  }
+
+  void anIsrLetsGoOfAMemberThatLeaves() {
+    for (const bool is_close : {false, true}) {
+      open("1");
+      ClusterCanvas& canvas = window_->canvas();
+      canvas.setFilmTime(0);
+      if (is_close) canvas.showRecords(kPartition);
+      const BrokerId follower{2};
+      const auto place = [&] { return shrunk(CanvasProbe::scene(canvas).replicaRect(kPartition, follower), 1); };
+      const auto is_held = [&] {
+        return std::ranges::any_of(isrOutlines(CanvasProbe::shapes(canvas), kPartition),
+                                   [&](const Shape& outline) { return outline.rect.intersects(place()); });
+      };
+      // The outline that draws back from the replica.
+      const auto release = [&] {
+        const auto found = shapesAbout(CanvasProbe::shapes(canvas), Shape::Kind::box, {Term::out_of_sync}, kPartition, follower);
+        return found.empty() ? QRectF() : found.front().rect;
+      };
+      run("freeze replica t-0 2");
+      QVERIFY(is_held() && release().isEmpty());
+      QVERIFY(becomes([](const api::Snapshot& s) { return canvas::findPartition(s, kPartition)->isr.size() == 2; }));
+      settle();
+      QVERIFY(!is_held());
+      QTRY_VERIFY(release().contains(place()));
+      canvas.setFilmTime(LeaderMotion::kTravelMs / 2);
+      QTRY_VERIFY(!release().contains(place()));
+      // The leader is broker 0, which is to the left or above.
+      QVERIFY(release().contains(place().topLeft()) && !release().contains(place().bottomRight()));
+      canvas.setFilmTime(LeaderMotion::kTravelMs);
+      QTRY_VERIFY(release().isEmpty());
+    }
   }
 
   void sendOneFollowsARecordToTheConsumer() {

@@ -7,8 +7,8 @@
 #include <algorithm>
 #include <map>
 
+#include "tests/ui/shape_search.h"
 #include "tests/ui/window_program.h"
-#include "ui/canvas/layout/caption_layout.h"
 #include "ui/canvas/layout/records_layout.h"
 #include "ui/canvas/layout/routes.h"
 #include "ui/canvas/layout/scene.h"
@@ -41,10 +41,13 @@ std::vector<std::string> death(int brokers = 3) {
   return out;
 }
 
-QString overlapIn(const std::vector<TextBox>& texts) {
+/// A text's rectangle has the font's leading, which neighbouring lines may share.
+QRectF recordLettersOf(const Shape& text) { return text.rect.adjusted(0, 2, 0, -2); }
+
+QString overlapIn(const std::vector<Shape>& texts) {
   for (std::size_t i = 0; i < texts.size(); ++i)
     for (std::size_t j = i + 1; j < texts.size(); ++j) {
-      const QRectF both = texts[i].rect.intersected(texts[j].rect);
+      const QRectF both = recordLettersOf(texts[i]).intersected(recordLettersOf(texts[j]));
       if (both.width() > 0.6 && both.height() > 1.6) return QStringLiteral("'%1' lies on '%2'").arg(texts[i].text, texts[j].text);
     }
   return {};
@@ -99,26 +102,29 @@ class TestRecords : public QObject, private HandWindow {
           view.size = size;
           view.records = partition().id;
           view.records_zoom = zoom;
-          const Scene scene = makeScene(window_->bridge().current(), view, f, {}, {});
+          view.details = zoom == 0.4;
+          const Scene scene = makeScene(window_->bridge().current(), view, f);
           QVERIFY(scene.records);
           const RecordsLayout& l = *scene.records;
-          std::vector<TextBox> texts = l.texts;
-          texts.insert(texts.end(), l.gone_texts.begin(), l.gone_texts.end());
-          texts.insert(texts.end(), l.settings.labels.begin(), l.settings.labels.end());
-          for (const RecordsGroupRow& g : l.groups) texts.insert(texts.end(), g.texts.begin(), g.texts.end());
+          std::vector<Shape> texts = scene.picture.shapes;
+          std::erase_if(texts, [](const Shape& shape) { return shape.kind != Shape::Kind::text; });
+          const QString where =
+              QStringLiteral("%1, width %2, zoom %3: ").arg(QString::fromStdString(act)).arg(size.width()).arg(zoom);
           QCOMPARE(static_cast<int>(l.rows.size()), brokers);
-          for (const RecordsRow& r : l.rows) {
-            texts.insert(texts.end(), r.texts.begin(), r.texts.end());
-            for (const RecordBox& b : r.log.boxes) {
-              QVERIFY2(r.log.lane.adjusted(-1, -1, 1, 1).contains(b.rect), qPrintable(QStringLiteral("record %1 leaves its row").arg(b.offset)));
-              for (const TextBox& t : r.texts) QVERIFY2(!t.rect.adjusted(1, 2, -1, -2).intersects(b.rect), qPrintable(t.text));
+          for (const RecordsRow& r : l.rows)
+            for (const RecordBox& b : r.boxes) {
+              QVERIFY2(grown(r.rect, 1).contains(b.rect),
+                       qPrintable(where + QStringLiteral("record %1 leaves its row").arg(b.offset)));
+              for (const Shape& t : texts) {
+                const bool is_own = t.subject.broker == r.broker && t.subject.offset == b.offset;
+                QVERIFY2(is_own || !recordLettersOf(t).adjusted(1, 0, -1, 0).intersects(b.rect), qPrintable(where + t.text));
+              }
             }
-          }
           const QString bad = overlapIn(texts);
-          QVERIFY2(bad.isEmpty(), qPrintable(QString::fromStdString(act) + QStringLiteral(": ") + bad));
-          for (const TextBox& t : texts) {
-            QVERIFY2(l.area.adjusted(-1, -1, 1, 1).contains(t.rect), qPrintable(t.text + QStringLiteral(" leaves the picture")));
-            QVERIFY2(!t.text.endsWith(QChar(0x2026)), qPrintable(t.text));
+          QVERIFY2(bad.isEmpty(), qPrintable(where + bad));
+          for (const Shape& t : texts) {
+            QVERIFY2(QRectF({}, size).contains(recordLettersOf(t)), qPrintable(where + t.text + QStringLiteral(" leaves the picture")));
+            QVERIFY2(!t.text.endsWith(QChar(0x2026)), qPrintable(where + t.text));
           }
         }
     }
@@ -137,21 +143,20 @@ class TestRecords : public QObject, private HandWindow {
     what.because = {"no heartbeat for {0} s"_msg, {"9"}};
     told->caption = std::make_shared<const api::Caption>(api::Caption{what, true, 0, 0});
     const Fonts f(QGuiApplication::font());
-    bool whole = false, brief = false;
     for (int height = 180; height <= 600; height += 20)
       for (const auto& snapshot : {window_->bridge().current(), std::shared_ptr<const api::Snapshot>(told)}) {
         ViewState view;
         view.size = QSizeF(1000, height);
         view.records = partition().id;
-        const Scene scene = makeScene(snapshot, view, f, {}, {});
-        const QRectF gone = scene.records->gone;
+        const Scene scene = makeScene(snapshot, view, f);
+        const Control* gone = scene.find("records/gone");
+        QVERIFY(gone != nullptr && scene.records->rows.size() == 3);
         for (const RecordsRow& row : scene.records->rows) {
           const QString where = QStringLiteral("broker %1 at height %2").arg(row.broker.v).arg(height);
-          QVERIFY2(!gone.intersects(row.rect), qPrintable(where));
+          QVERIFY2(!gone->rect.intersects(row.rect) && row.rect.bottom() <= height, qPrintable(where));
+          QVERIFY2(row.rect.height() >= f.height(FontRole::control) && row.lane.height() >= 8, qPrintable(where));
         }
-        (scene.records->gone_boxes.empty() ? brief : whole) = true;
       }
-    QVERIFY(whole && brief);
   }
 
   void aRecordStandsUnderItself() {
@@ -161,12 +166,12 @@ class TestRecords : public QObject, private HandWindow {
     ViewState view;
     view.size = {1280, 500};
     view.records = partition().id;
-    const Scene scene = makeScene(window_->bridge().current(), view, f, {}, {});
+    const Scene scene = makeScene(window_->bridge().current(), view, f);
     std::map<std::int64_t, double> x;
     int rows_with_it = 0;
     const auto same = [&](const RecordBox& b) { return x.emplace(b.offset, b.rect.left()).first->second == b.rect.left(); };
     for (const RecordsRow& r : scene.records->rows)
-      for (const RecordBox& b : r.log.boxes) {
+      for (const RecordBox& b : r.boxes) {
         QVERIFY(same(b));
         rows_with_it += b.offset == shown().records->left_out->first.v - 1;
       }
@@ -175,10 +180,25 @@ class TestRecords : public QObject, private HandWindow {
     QVERIFY(std::is_sorted(x.begin(), x.end(), [](const auto& a, const auto& b) { return a.second < b.second; }));
     QCOMPARE(static_cast<std::int64_t>(scene.records->gone_boxes.size()), shown().records->left_out->records);
     // What only the dead broker has is drawn so, and only that.
-    for (const RecordBox& b : scene.records->row(BrokerId{0})->log.boxes) {
-      QCOMPARE(b.look == RecordBox::Look::divergent, b.offset >= shown().records->left_out->first.v);
-      QCOMPARE(b.committed, b.look == RecordBox::Look::committed);  // though other records are, at the same offsets
+    for (const RecordBox& b : scene.records->row(BrokerId{0})->boxes) {
+      const bool is_left_out = b.offset >= shown().records->left_out->first.v;
+      QCOMPARE(b.look == Term::divergent || b.look == Term::lost, is_left_out);
+      QCOMPARE(b.look == Term::committed, !is_left_out);  // though other records are, at the same offsets
     }
+    QCOMPARE(recordsMarked(scene.picture.shapes, {Term::lost}, partition().id, BrokerId{0}), shown().lost.at(0).records);
+  }
+
+  // A record with acks=all is left out too, but its producer sends it again.
+  void aRecordThatWasRetriedNoLongerWaits() {
+    openRecords(accident(), death());
+    run("advance 20s");
+    const auto& seen = shown().records->left_out->seen;
+    const auto retried = std::ranges::count_if(seen, [](const api::GoneRecord& each) { return each.held; });
+    QVERIFY(retried > 0);
+    const Fonts f(QGuiApplication::font());
+    const Scene scene = makeScene(window_->bridge().current(), {.size = QSizeF(1280, 500), .records = partition().id}, f);
+    const auto signs = shapesAbout(scene.picture.shapes, Shape::Kind::icon, {Term::divergent}, partition().id, kNoBroker);
+    QCOMPARE(std::ranges::count(signs, Icon::tick, &Shape::icon), retried);
   }
 
   // Consumers have read what only the dead broker has, and nobody leads: its mark has its name, its records count as committed.
@@ -189,13 +209,13 @@ class TestRecords : public QObject, private HandWindow {
     const Fonts f(QGuiApplication::font());
     ViewState view;
     view.records = partition().id;
-    const Scene scene = makeScene(window_->bridge().current(), view, f, {}, {});
+    const Scene scene = makeScene(window_->bridge().current(), view, f);
     const RecordsRow* last = scene.records->row(BrokerId{1});
-    const auto& texts = scene.records->texts;
-    QVERIFY(std::any_of(texts.begin(), texts.end(), [](const TextBox& t) { return t.text.startsWith(QStringLiteral("Last known high watermark")); }));
+    QVERIFY(!textsAmong(scene.picture.shapes).filter("Last known high watermark").isEmpty());
     const std::int64_t shared = partition().replicas[1].leo.v;
-    QVERIFY(last->log.boxes.back().offset > shared);
-    for (const RecordBox& b : last->log.boxes) QVERIFY(b.committed && (b.look == RecordBox::Look::alone) == (b.offset >= shared));
+    QVERIFY(last->boxes.back().offset > shared);
+    for (const RecordBox& b : last->boxes) QCOMPARE(b.look, Term::committed);
+    QVERIFY(!textsAmong(scene.picture.shapes).filter("only on broker 1").isEmpty());
   }
 
   // On its disk a dead leader has only the high watermark of its last checkpoint; what a consumer has read was committed all the same.
@@ -206,13 +226,13 @@ class TestRecords : public QObject, private HandWindow {
     const Fonts f(QGuiApplication::font());
     ViewState view;
     view.records = partition().id;
-    const Scene scene = makeScene(window_->bridge().current(), view, f, {}, {});
+    const Scene scene = makeScene(window_->bridge().current(), view, f);
     const Offset read = shown().consumers.front().assigned.front().position;
     QVERIFY(read > partition().replicas.front().hw);
     int seen = 0;
     for (const RecordsRow& r : scene.records->rows)
-      for (const RecordBox& b : r.log.boxes) {
-        QCOMPARE(b.committed, b.offset < read.v);
+      for (const RecordBox& b : r.boxes) {
+        QCOMPARE(b.look == Term::committed, b.offset < read.v);
         ++seen;
       }
     QVERIFY(seen > 0);
@@ -227,7 +247,7 @@ class TestRecords : public QObject, private HandWindow {
     QCOMPARE(producers[0].ledger.unconfirmed_lost, std::int64_t{5});
     QVERIFY2(said.contains(QStringLiteral("%1 with acks=0 lost").arg(producers[0].ledger.unconfirmed_lost)), qPrintable(said));
     QVERIFY2(said.contains(QStringLiteral("%1 with acks=1 acked but lost").arg(producers[1].ledger.acked_then_lost)), qPrintable(said));
-    QVERIFY2(said.startsWith(QStringLiteral("%1 missing").arg(shown().records->left_out->records)), qPrintable(said));
+    QVERIFY2(said.startsWith(QStringLiteral("%1 lost").arg(shown().lost.front().records)), qPrintable(said));
     run("advance 20s");
     QVERIFY(!canvas().controlRect("records/gone").isEmpty());
     run("producer stop a0");
@@ -251,7 +271,7 @@ class TestRecords : public QObject, private HandWindow {
     open(accident());
     window_->views().choose(Views::View::matrix);
     const auto open_now = [&] { return canvas().recordsShown() == partition().id; };
-    QTest::mouseDClick(&canvas(), Qt::LeftButton, {}, at("partition/orders-0"));
+    QTest::mouseClick(&canvas(), Qt::LeftButton, {}, at("partition/orders-0"));
     QVERIFY(open_now());
     QVERIFY(!QApplication::activePopupWidget());
     settle();
@@ -261,7 +281,7 @@ class TestRecords : public QObject, private HandWindow {
     QVERIFY(!open_now());
     settle();
     QVERIFY2(!shown().records, "and no longer than it is looked at");
-    QTest::mouseDClick(&canvas(), Qt::LeftButton, {}, at("cell/orders-0/1"));
+    QTest::mouseClick(&canvas(), Qt::LeftButton, {}, at("cell/orders-0/1"));
     QVERIFY(open_now());
     QTest::mouseClick(&canvas(), Qt::LeftButton, {}, at("records/back"));
     QVERIFY(!open_now());
@@ -292,20 +312,21 @@ class TestRecords : public QObject, private HandWindow {
     ViewState view;
     view.size = canvas().size();
     view.records = partition().id;
-    const Scene scene = makeScene(window_->bridge().current(), view, Fonts(canvas().font()), {}, {});
+    const Fonts f(canvas().font());
+    const Scene scene = makeScene(window_->bridge().current(), view, f);
     const std::int64_t hw = partition().replicas[0].hw.v;
     QVERIFY(partition().replicas[0].leo.v - hw > 900);
     int beside_it = 0;
-    for (const RecordBox& b : scene.records->row(BrokerId{0})->log.boxes) {
-      if (b.count == 1) QCOMPARE(b.producer, shown().producers.front().index);
+    for (const RecordBox& b : scene.records->row(BrokerId{0})->boxes) {
+      if (b.count == 1)
+        QCOMPARE(shown().records->records.at(static_cast<std::size_t>(b.index)).cell.producer, shown().producers.front().index);
       beside_it += b.count == 1 && (b.offset == hw - 1 || b.offset == hw);
     }
     QCOMPARE(beside_it, 2);
-    QCOMPARE(scene.records->row(BrokerId{2})->log.missing, partition().replicas[0].leo.v - hw);
-    const auto& texts = scene.records->texts;
-    QVERIFY(std::any_of(texts.begin(), texts.end(), [](const TextBox& t) { return t.text.endsWith(QStringLiteral("for broker 2")); }));
+    QCOMPARE(recordsMarked(scene.picture.shapes, {Term::missing}, partition().id, BrokerId{2}), partition().replicas[0].leo.v - hw);
+    QVERIFY(!textsAmong(scene.picture.shapes).filter(QRegularExpression("for broker 2$")).isEmpty());
 
-    const RecordBox fold = scene.records->row(BrokerId{0})->log.boxes.front();
+    const RecordBox fold = scene.records->row(BrokerId{0})->boxes.front();
     QVERIFY(fold.count > 400);
     QTest::mouseClick(&canvas(), Qt::LeftButton, {}, fold.rect.center().toPoint());
     settle();
@@ -316,11 +337,13 @@ class TestRecords : public QObject, private HandWindow {
     openRecords(accident(), {"consumer kill c1", "advance 1s"});
     ViewState view;
     view.records = partition().id;
-    const Scene scene = makeScene(window_->bridge().current(), view, Fonts(QGuiApplication::font()), {}, {});
-    QCOMPARE(scene.records->groups.size(), std::size_t{1});
-    const auto& texts = scene.records->groups.front().texts;
-    QCOMPARE(texts.at(0).text, QStringLiteral("Consumer c1"));
-    QVERIFY2(texts.at(1).text.startsWith(QStringLiteral("Session ends in")), qPrintable(texts.at(1).text));
+    const Fonts f(QGuiApplication::font());
+    const Scene scene = makeScene(window_->bridge().current(), view, f);
+    const Control* card = scene.find("consumer/c1");
+    QVERIFY(card != nullptr && card->rect.top() > scene.records->rows.back().rect.bottom());
+    const QString said =
+        textsAmong(shapesAbout(scene.picture.shapes, Shape::Kind::text, {Term::consumer, Term::group}, {})).join(" | ");
+    QVERIFY2(said.contains("c1 | Killed | Session ends in"), qPrintable(said));
   }
 
   void brokersAreKilledFromHereToo() {
@@ -328,6 +351,7 @@ class TestRecords : public QObject, private HandWindow {
     QTest::mouseClick(&canvas(), Qt::LeftButton, {}, at("broker/0/kill"));
     settle();
     QCOMPARE(shown().brokers[0]->state, api::BrokerState::killed);
+    QTest::mouseClick(&canvas(), Qt::LeftButton, {}, at("producer/a1"));
     QTest::mouseClick(&canvas(), Qt::LeftButton, {}, at("producer/a1/acks/all"));
     settle();
     QCOMPARE(shown().producers[1].acks, api::Acks::all);
@@ -340,11 +364,11 @@ class TestRecords : public QObject, private HandWindow {
     ViewState view;
     view.size = {1150, 530};
     view.records = partition().id;
-    const Scene scene = makeScene(window_->bridge().current(), view, Fonts(QGuiApplication::font(), 1), {}, {});
-    Router router(scene);
+    const Fonts f(QGuiApplication::font());
+    const Scene scene = makeScene(window_->bridge().current(), view, f);
     const auto ends = [&](NodeId from, NodeId to, BrokerId row, bool at_end) {
-      const Route* r = router.route(from, to, partition().id);
-      return r && r->visible && scene.records->row(row)->log.lane.adjusted(-2, -2, 2, 2).contains(r->at(at_end ? 1 : 0));
+      const QPolygonF route = routeOf(scene, from, to, partition().id);
+      return !route.isEmpty() && grown(scene.records->row(row)->lane, 2).contains(at_end ? route.back() : route.front());
     };
     const NodeId p{NodeKind::producer, 0}, q{NodeKind::producer, 1}, c{NodeKind::consumer, 0};
     const BrokerId leader{0}, follower{2};
@@ -352,9 +376,9 @@ class TestRecords : public QObject, private HandWindow {
     QVERIFY(ends(node(leader), p, leader, false));
     QVERIFY(ends(node(follower), node(leader), leader, true) && ends(node(follower), node(leader), follower, false));
     QVERIFY(ends(node(leader), c, leader, false));
-    QVERIFY2(!router.route(q, node(leader), {}), "it writes to another topic");
-    QVERIFY2(!router.route(node(BrokerId{1}), node(follower), {}), "both follow");
-    QVERIFY(!router.route(q, node(BrokerId{1}), shown().topics.back()->partitions.front()->id));
+    QVERIFY2(routeOf(scene, q, node(leader), {}).isEmpty(), "it writes to another topic");
+    QVERIFY2(routeOf(scene, node(BrokerId{1}), node(follower), {}).isEmpty(), "both follow");
+    QVERIFY(routeOf(scene, q, node(BrokerId{1}), shown().topics[1]->partitions.front()->id).isEmpty());
     canvas().resize(view.size.toSize());
     QVERIFY(!canvas().grab().isNull());
   }
@@ -405,4 +429,3 @@ HW_WINDOW_SUITE("ui.live.records", TestRecords)
 }  // namespace test_records
 
 #include "test_records.moc"
-#include "ui/shell/views.h"

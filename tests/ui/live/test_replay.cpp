@@ -18,7 +18,9 @@
 #include <thread>
 
 #include "tests/ui/hand_window.h"
+#include "tests/ui/shape_search.h"
 #include "tests/ui/window_program.h"
+#include "ui/canvas/layout/scene.h"
 #include "ui/caption/caption_strip.h"
 #include "ui/docks/compare_panel.h"
 #include "ui/docks/incident_panel.h"
@@ -149,6 +151,37 @@ class TestReplay : public QObject {
     QVERIFY(canvas::replicaState(followed.replicas.at(0)) == canvas::ReplicaState::unknown);
     QCOMPARE(canvas::brokerStateWord(*findBroker(now(), BrokerId{1})), QStringLiteral("Unknown"));
     QVERIFY(!narrate(now(), {}).headline.join(' ').contains(QRegularExpression("in sync|in the ISR")));
+  }
+
+  // Logs have no offsets and no clients, and only some have the ISR.
+  void theCanvasDrawsOnlyWhatTheLogsSay() {
+    using namespace canvas;
+    const Fonts fonts(QGuiApplication::font());
+    std::set<bool> isr_known;
+    for (const char* name : {"zookeeper-2.8.2/logs/node-2/state-change.log.gz", "kraft-4.1.2/logs"}) {
+      replay(name);
+      for (const Time at : {Time{} + secs(1), Time{now().time.end.us / 2}, now().time.end}) {
+        host_->seek(at);
+        QTRY_VERIFY(now().now == at);
+        for (const auto& topic : now().topics) {
+          if (topic->internal) continue;
+          const api::PartitionView& first = *topic->partitions.at(0);
+          isr_known.insert(first.isr_known);
+          for (const TopicPartition close : {TopicPartition{}, first.id}) {
+            const Scene scene = makeScene(window_->bridge().current(), {.size = QSizeF(1366, 900), .records = close}, fonts);
+            const std::vector<Shape>& drawn = scene.picture.shapes;
+            std::int64_t members = 0;
+            for (const Shape& outline : isrOutlines(drawn, first.id)) members += outline.subject.count;
+            QCOMPARE(members, first.isr_known ? std::ssize(first.isr) : 0);
+            QVERIFY(shapesAbout(drawn, Shape::Kind::polygon, {Term::gate, Term::consumer, Term::error}, first.id).empty());
+            const auto claims = {Term::committed,      Term::uncommitted, Term::missing,
+                                 Term::high_watermark, Term::waiting,     Term::unread};
+            QVERIFY(shapesAbout(drawn, Shape::Kind::box, claims, first.id).empty());
+          }
+        }
+      }
+    }
+    QCOMPARE(isr_known.size(), 2U);
   }
 
   void simulateFromHereOpensALabelledSimulation() {

@@ -64,7 +64,8 @@ class TestMap : public QObject, private HandWindow {
     window_->views().choose(Views::View::map);
     QStringList texts;
     for (const PaintedText& painted : paintedTexts(window_->map())) texts << painted.text;
-    QVERIFY2(texts.join('|').contains("Lagging") && !texts.contains("In sync"), qPrintable(texts.join('|')));
+    QVERIFY2(texts.join('|').contains("Lagging") && !texts.contains("In sync") && !texts.contains("Follower"),
+             qPrintable(texts.join('|')));
   }
 
   void racksAreDealtInTurn() {
@@ -136,19 +137,51 @@ class TestMap : public QObject, private HandWindow {
     QVERIFY(!mapIsShown() && window_->canvas().isVisible());
   }
 
-  void withRoomThereAreTheRecordsThemselves() {
-    // A smaller cluster always has the records of every partition in its snapshot.
-    after({"cluster brokers=12", "topic create orders partitions=700 replication=3", "produce orders-0 count=5", "advance 1s"}, {});
-    const auto& first = *shown().topics.front()->partitions.front();
-    QVERIFY(first.replicas.front().tail.empty());
-    const QRectF mark = picture().markOf(first.id, first.replicas.front().broker);
-    while (picture().zoom() < 30 && picture().places().tileAt(mark.center())->look != map::MarkLook::cells) picture().setZoom(picture().zoom() * 1.5, mark.center());
-    QCOMPARE(picture().places().tileAt(mark.center())->look, map::MarkLook::cells);
-    QVERIFY(becomes([&](const api::Snapshot& s) { return std::any_of(s.topics.front()->partitions.begin(), s.topics.front()->partitions.end(), [](const auto& p) { return !p->replicas.front().tail.empty(); }); }));
-    // In the tables nobody sees them.
-    QTest::keyClick(&picture(), Qt::Key_D);
-    run("advance 1s");
-    QVERIFY(shown().topics.front()->partitions.front()->replicas.front().tail.empty());
+  void theMapIsTheDefaultOnlyForWhatIsFarTooLarge() {
+    const std::vector<std::tuple<int, int, bool>> cases{{6, 24, false}, {12, 12, false}, {3, 200, false},
+                                                        {3, 201, true}, {6, 2000, true}, {13, 1, true}};
+    for (const auto& [brokers, partitions, is_map] : cases) {
+      after({"cluster brokers=" + std::to_string(brokers)},
+            {"topic create t replication=3 partitions=" + std::to_string(partitions)});
+      QVERIFY2(mapIsShown() == is_map, qPrintable(QStringLiteral("%1 brokers, %2 partitions").arg(brokers).arg(partitions)));
+    }
+  }
+
+  void aHealthyBrokerIsFlatAndAFaultyOneHasTheGroundOfTheMatrix() {
+    after({"cluster brokers=40", "topic create t partitions=3000 replication=3", "advance 2s"}, {});
+    const auto colorsOf = [this](int broker) {
+      window_->map().refreshNow();
+      const map::TileBox& tile = *picture().places().tileAt(picture().tileOf(BrokerId{broker}).center());
+      const QImage image = picture().grab(tile.body.toRect().adjusted(2, 2, -2, -2)).toImage();
+      QSet<QRgb> colors;
+      for (int i = 0; i < image.width() * image.height(); ++i) colors << image.pixel(i % image.width(), i / image.width());
+      return colors;
+    };
+    const auto rgb = [](Tone tone) { return Theme::instance().color(tone).rgb(); };
+    // The marks need not fill the tile.
+    QCOMPARE(colorsOf(5) - QSet{rgb(Tone::panel)}, QSet{rgb(Tone::healthy_fill)});
+    run("lag broker 6 100ms");
+    QVERIFY(colorsOf(6).contains(rgb(Tone::slow)) && !colorsOf(6).contains(rgb(Tone::healthy_fill)));
+    run("isolate broker 7");
+    QVERIFY(colorsOf(7).contains(rgb(Tone::slow)) && !colorsOf(7).contains(rgb(Tone::healthy_fill)));
+    run("kill broker 5");
+    run("advance 15s");
+    QVERIFY(colorsOf(5).contains(rgb(Tone::slab)) && !colorsOf(5).contains(rgb(Tone::healthy_fill)));
+    QVERIFY(!colorsOf(20).contains(rgb(Tone::slab)));
+  }
+
+  void withRoomThereAreTheCellsOfTheMatrix() {
+    const std::vector<std::string> lines{"cluster brokers=12", "topic create orders partitions=700 replication=3"};
+    after(lines, {});
+    const std::string first = picture().census().tiles.front().front().partition->name;
+    after(lines, {"produce " + first + " count=5", "advance 1s"});
+    QCOMPARE(picture().places().tiles.front().look, map::MarkLook::squares);
+    while (picture().zoom() < 30 && picture().places().tiles.front().look != map::MarkLook::cells)
+      picture().setZoom(picture().zoom() * 1.5, {0, 0});
+    QCOMPARE(picture().places().tiles.front().look, map::MarkLook::cells);
+    QStringList texts;
+    for (const PaintedText& painted : paintedTexts(window_->map())) texts << painted.text;
+    QVERIFY2(texts.contains(QString::fromStdString(first)) && texts.join('|').contains("LEO 5"), qPrintable(texts.join('|')));
   }
 
   void tablesTakeThePlaceOfThePicture() {

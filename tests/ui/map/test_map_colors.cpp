@@ -50,8 +50,8 @@ class TestMapColors : public QObject {
     for (int variant = 0; variant < 4; ++variant) {
       theme.setMode(variant % 2 == 0 ? ThemeMode::light : ThemeMode::dark);
       theme.setHighContrast(variant >= 2);
-      // The map uses the first tone for under-replicated partitions, and the matrix the second.
-      for (const Tone warning : {Tone::notice, Tone::trouble})
+      // The map uses the first tone for under-replicated partitions, and texts use the others.
+      for (const Tone warning : {Tone::slow, Tone::notice, Tone::trouble})
         for (const Matrix& vision : kVisions) {
           const Triple ring = cielab(theme.color(Tone::new_leader), vision);
           const Triple other = cielab(theme.color(warning), vision);

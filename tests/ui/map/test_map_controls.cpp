@@ -356,7 +356,10 @@ class TestMapControls : public QObject, private HandWindow {
     open({"stop broker 4", "lag broker 7 2s", "advance 3s"});
     window_->select(Selection::ofProducer(shown().producers[0].index));
     settle();
-    QCOMPARE(textFaults(window_->map()), QStringList());
+    QTRY_VERIFY(!picture().crownsTravel());
+    QCOMPARE(textFaults(window_->map()).join('|'), QString());
+    const QRectF stopped = picture().tileOf(BrokerId{4}).translated(picture().pos());
+    QCOMPARE(std::ranges::count(window_->map().links().picture().faded, stopped), 0);
   }
 };
 

@@ -222,8 +222,10 @@ class TestDialogs : public QObject {
     auto* dialog = new ImportDialog(bridge, nullptr);
     const QPointer<ImportDialog> there(dialog);
     dialog->show();
-    dialog->findChild<QPlainTextEdit*>()->setPlainText(QStringLiteral("Topic: t Partition: 0 Leader: 3 Replicas: 3,1 Isr: 3,1\nTopic: t Partition: 1 Leader: 1 Replicas: 1,3 Isr: 1,3\n"
-                                                                      "Topic: t Partition: 2 Leader: 2 Replicas: 2 Isr: 2\n"));
+    dialog->findChild<QPlainTextEdit*>()->setPlainText(
+        QStringLiteral("Topic: t PartitionCount: 3 Configs:\nTopic: t Partition: 0 Leader: 3 Replicas: 3,1 Isr: 3,1\n"
+                       "Topic: t Partition: 1 Leader: 1 Replicas: 1,3 Isr: 1,3\n"
+                       "Topic: t Partition: 2 Leader: 2 Replicas: 2 Isr: 2\n"));
     const auto look = [&] {
       dialog->look();
       bridge.poll();

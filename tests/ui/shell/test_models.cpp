@@ -67,7 +67,7 @@ class TestModels : public QObject {
     QVERIFY(storm.explanation.front().startsWith("C1 is too slow."));
   }
 
-  void growingLagAndRebalancesGetACaption() {
+  void growingLagGetsACaptionAndAGenerationDoesNot() {
     api::Snapshot s = test::articleSnapshot();
     const Event started{.seq = EventSeq{1}, .kind = EventKind::client_started, .title = "{0}"_msg, .args = {"c2 started"}};
     const Event rebalance{.seq = EventSeq{2}, .kind = EventKind::group_rebalance, .cause = started.seq, .title = "{0}"_msg, .args = {"generation 2"}};
@@ -75,7 +75,7 @@ class TestModels : public QObject {
     Event action = started;
     action.client.consumer = ConsumerIndex{0};
     QCOMPARE(narrate(s, {.actions = {&action}, .all = {&action, &rebalance}}).headline.front(),
-             QStringLiteral("C2 started. Generation 2."));
+             QStringLiteral("C2 started."));
 
     api::ConsumerView slow;
     slow.index = ConsumerIndex{0};

@@ -87,7 +87,7 @@ class TestRacks : public QObject, private TimeWindow {
         until([&] { return shown().consumers.size() == 1 && shown().controllers.size() == 3 && shown().now > Time{} + secs(5); }));
     QTRY_VERIFY2(!dialog, "a closed dialog is deleted");
     QVERIFY2(shown().producers.front().ack_latency >= millis(80), "acks=all waits for a round trip to the other site");
-    QVERIFY2(caption().contains("All replicas are in sync."), qPrintable(caption()));
+    QCOMPARE(window_->captionStrip().damage()->figures(), QStringList());
     keepPicture(*window_, "stretched.png");
 
     clickControl("rack/west/isolate");
@@ -106,7 +106,7 @@ class TestRacks : public QObject, private TimeWindow {
     QCOMPARE(matrix().controlName("rack-link/east/west"), "Link between racks east and west: 100 ms");
     clickControl("rack-link/east/west");
     chooseFromMenu("Cut the link");
-    QVERIFY2(caption().contains("rack east \u2194 rack west is cut."), qPrintable(caption()));
+    QCOMPARE(shown().time.undo, std::string("cut rack:east<->rack:west"));
     clickControl("rack/witness/kill");
     QCOMPARE(matrix().controlName("rack/witness/kill"), "Start rack witness");
     QVERIFY2(caption().contains("No controller is active."), qPrintable(caption()));
@@ -126,19 +126,36 @@ class TestRacks : public QObject, private TimeWindow {
                           "topic create t partitions=6 replication=3", "consumer start c group=g topic=t",
                           "delay rack:a<->rack:c 40ms", "isolate rack b", "advance 15s"}),
           {.paused = true}, {1280, 720});
-    const canvas::Scene scene =
-        canvas::makeScene(window_->bridge().current(), {.size = matrix().size()}, canvas::Fonts(matrix().font()), {}, {});
+    const canvas::Fonts fonts(matrix().font());
+    const canvas::Scene scene = canvas::makeScene(window_->bridge().current(), {.size = matrix().size()}, fonts);
     std::string racks;
-    for (const api::BrokerView* broker : scene.layout.brokers) racks += broker->rack;
+    for (const api::BrokerView* each : scene.layout.brokers) racks += each->rack;
     QCOMPARE(racks, std::string("aaabbbccc"));
-    const canvas::RackBand& band = scene.controllers.racks;
-    QCOMPARE(std::tuple(band.lines.size(), band.controls.size(), scene.controllers.boxes.size()), std::tuple(3UL, 12UL, 3UL));
-    std::vector<QRectF> rects;
-    rects.reserve(band.controls.size() + scene.controllers.boxes.size());
-    for (const canvas::Control& control : band.controls) rects.push_back(control.rect);
-    for (const canvas::ControllerBox& box : scene.controllers.boxes) rects.push_back(box.rect);
-    for (const QRectF& rect : rects)
-      QCOMPARE(std::ranges::count_if(rects, [&](const QRectF& other) { return other.intersects(rect); }), 1);
+    const auto rectsOf = [&scene](std::initializer_list<canvas::ControlKind> kinds) {
+      std::vector<QRectF> rects;
+      for (const canvas::Control& control : scene.controls)
+        if (std::ranges::count(kinds, control.kind) > 0) rects.push_back(control.rect);
+      return rects;
+    };
+    const auto areApart = [](const std::vector<QRectF>& rects) {
+      return std::ranges::all_of(rects, [&rects](const QRectF& rect) {
+        return std::ranges::count_if(rects, [&rect](const QRectF& other) { return other.intersects(rect); }) == 1;
+      });
+    };
+    using enum canvas::ControlKind;
+    // Of the links, only the one with a delay is drawn. The isolated rack says so itself.
+    QCOMPARE(rectsOf({rack}).size(), 3UL);
+    QCOMPARE(rectsOf({rack_isolate, rack_kill}).size(), 6UL);
+    QCOMPARE(rectsOf({rack_link}).size(), 1UL);
+    QCOMPARE(rectsOf({controller}).size(), 3UL);
+    QVERIFY(areApart(rectsOf({rack, rack_link, broker})));
+    QVERIFY(areApart(rectsOf({rack_isolate, rack_kill})));
+    QVERIFY(areApart(rectsOf({controller})));
+    std::vector<QRectF> texts;
+    for (const canvas::Shape& shape : scene.picture.shapes)
+      if (shape.kind == canvas::Shape::Kind::text && scene.layout.rack_band.contains(shape.rect.center()))
+        texts.push_back(shape.rect);
+    QVERIFY(texts.size() >= 7 && areApart(texts));
     QCOMPARE(scene.layout.max_scroll_x + scene.layout.max_scroll_y, 0.0);
   }
 

@@ -116,8 +116,8 @@ class TestRunner : public QObject {
     QCOMPARE(shown().topics.size(), std::size_t{1});
     // A line that nobody can read is found before anything is run.
     QString error;
-    QVERIFY(!runner_->start(write("cluster brokers=2\nbad line\n"), &error));
-    QVERIFY2(error.startsWith("run.hw:2: ") && error.contains("'bad'"), qPrintable(error));
+    QVERIFY(!runner_->start(write("cluster brokers=2\nkil broker 0\n"), &error));
+    QVERIFY2(error.startsWith("run.hw:2: ") && error.contains("'kil'"), qPrintable(error));
     QCOMPARE(shown().brokers.size(), std::size_t{3});
   }
 

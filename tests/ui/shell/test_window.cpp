@@ -306,7 +306,7 @@ class TestWindow : public QObject, private HandWindow {
     emit window_->canvas().selectionChanged(Selection::ofProducer(shown().producers[1].index));
     QCOMPARE(window_->inspector().page()->title(), QString("Producer payments"));
     std::vector<TopicPartition> wanted{{TopicIndex{0}, PartitionIndex{3}}};
-    emit window_->canvas().detailWanted(wanted);
+    emit window_->canvas().selectionChanged(Selection::ofReplica(wanted.front(), BrokerId{0}));
     QCOMPARE(core_->detail, wanted);
   }
 

@@ -4,7 +4,9 @@
 #include <QAbstractButton>
 #include <QClipboard>
 #include <QComboBox>
+#include <QFileDialog>
 #include <QLabel>
+#include <QLineEdit>
 #include <QMenu>
 #include <QMessageBox>
 #include <QMimeData>
@@ -102,6 +104,25 @@ class TestWork : public QObject, private HandWindow {
     work().setKeeper(keeper_.get());
     connectClient();
     write("secret");
+  }
+  /// The history then drops its beginning. All requests share their bytes.
+  void exceedHistory() {
+    const external::Received large = tests::RecordedRun::produce_request(1, std::string(8 << 20, 'x'));
+    for (int i = 0; i < 41; ++i) core_->engine().outside(large);
+    core_->work();
+    settle();
+  }
+  void chooseFile(const QString& name, const std::function<void()>& action) {
+    QTimer typist;
+    connect(&typist, &QTimer::timeout, this, [&name] {
+      auto* dialog = qobject_cast<QFileDialog*>(QApplication::activeModalWidget());
+      if (dialog == nullptr) return;
+      dialog->findChild<QLineEdit*>(QStringLiteral("fileNameEdit"))->setText(name);
+      static_cast<QDialog*>(dialog)->accept();
+    });
+    typist.start(1);
+    action();
+    settle();
   }
   void autosave() {
     keeper_->saveIfMoved();
@@ -212,14 +233,61 @@ class TestWork : public QObject, private HandWindow {
     }
   }
 
+  void aRunBeyondTheLimitOfTheHistoryIsSavedUpToIt() {
+    openWithClient();
+    exceedHistory();
+    const auto says_so = [&] {
+      QMessageBox* told = box("file_error");
+      return told != nullptr && told->text().contains(QLatin1String("holds only the first 1.0 s")) && told->close();
+    };
+    QVERIFY(says_so());
+    QCOMPARE(keeper_->runs().size(), std::size_t{1});
+    QVERIFY(isPrivate(keeper_->runs().front().path));
+    run("kill broker 0");
+    autosave();
+    QVERIFY(!QFile::exists(keeper_->path()) && !box("file_error"));
+
+    bool left = false;
+    work().leave([&] { left = true; });
+    const QString path = folder_->filePath(QStringLiteral("mine.hwsession"));
+    chooseFile(path, [&] { answer("Save"); });
+    QVERIFY(says_so() && !left && work().changed());
+    QVERIFY(QFileInfo(path).size() > 0 && QFileInfo(path).size() == keeper_->runs().front().bytes);
+    QCOMPARE(keeper_->runs().size(), std::size_t{1});
+  }
+
+  void olderRunsOpensARunThatTheMenuDoesNotList() {
+    open();
+    run("kill broker 1");
+    run("cluster brokers=2");
+    const QString oldest = keeper_->runs().front().path;
+    for (int second = 10; second < 30; ++second) {
+      QFile newer(keeper_->runsFolder() + QStringLiteral("/22000101-1200%1-000_1b_1s.hwsession").arg(second));
+      QVERIFY(newer.open(QFile::WriteOnly));
+    }
+    const auto menus = window_->findChildren<QMenu*>();
+    QMenu* menu = *std::ranges::find(menus, QStringLiteral("&Recent runs"), &QMenu::title);
+    emit menu->aboutToShow();
+    QCOMPARE(menu->actions().last()->text(), QStringLiteral("Older runs…"));
+    chooseFile(QFileInfo(oldest).fileName(), [&] { menu->actions().last()->trigger(); });
+    QVERIFY(until([&] { return shown().brokers.size() == 3 && killed(1); }));
+    QVERIFY2(work().path().isEmpty(), "Save must not replace a recent run");
+  }
+
+  void theTemporaryCopyOfASharedRunIsInAPrivateFolder() {
+    open();
+    window_->files().sharing().copyScenario();
+    settle();
+    const QString copy = QGuiApplication::clipboard()->mimeData()->urls().value(0).toLocalFile();
+    QVERIFY(QFile::exists(copy) && isPrivate(QFileInfo(copy).path()));
+  }
+
   void aLessonAsksBeforeItDiscardsAClusterThatItCannotRestore() {
     openWithClient();
     window_->lessons().player().setWatchSeconds(0);
-    // The history then drops its beginning. All requests share their bytes.
-    const external::Received large = tests::RecordedRun::produce_request(1, std::string(8 << 20, 'x'));
-    for (int i = 0; i < 41; ++i) core_->engine().outside(large);
-    core_->work();
-    settle();
+    work().setKeeper(nullptr);
+    keeper_.reset();
+    exceedHistory();
     const auto cluster = shown().cluster;
     QVERIFY(asks("discard_cluster", "Cancel", [&] { window_->lessons().start(0); }));
     QVERIFY(!window_->lessons().active() && !window_->lessons().away() && shown().cluster == cluster && work().changed());

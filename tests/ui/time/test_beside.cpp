@@ -120,7 +120,12 @@ class TestBeside : public QObject, private TimeWindow {
     click(here(), QStringLiteral("cell/test_repli-2/0"));
     QCOMPARE(here().selection().kind, Selection::Kind::replica);
     QCOMPARE(beside().selection(), here().selection());
+    // The click opens the close-up on both sides.
+    QCOMPARE(beside().recordsShown().partition.v, 2);
+    click(here(), QStringLiteral("records/back"));
     click(beside(), QStringLiteral("cell/test_repli-1/2"));
+    QCOMPARE(here().recordsShown().partition.v, 1);
+    click(beside(), QStringLiteral("records/back"));
     QCOMPARE(beside().selection().partition.partition.v, 1);
     QCOMPARE(here().selection(), beside().selection());
     QCOMPARE(window_->selection(), beside().selection());

@@ -17,7 +17,9 @@
 #include <QStatusBar>
 #include <QPushButton>
 
+#include "tests/ui/canvas_probe.h"
 #include "tests/ui/window_program.h"
+#include "ui/canvas/layout/records_layout.h"
 #include "ui/caption/caption_strip.h"
 
 namespace test_demonstration {
@@ -182,15 +184,17 @@ class TestDemonstration : public QObject, private TimeWindow {
     QVERIFY(until([&] { return partition().leader.v >= 0 && partition().leader != leader; }));
     settle();
     const QRectF row = window_->canvas().controlRect(QStringLiteral("partition/test_repli-0"));
-    QTest::mouseDClick(&window_->canvas(), Qt::LeftButton, {}, row.center().toPoint());
+    QTest::mouseClick(&window_->canvas(), Qt::LeftButton, {}, row.center().toPoint());
     QVERIFY(until([&] { return shown().records && shown().records->left_out; }));
     QVERIFY(shown().records->left_out->records > 10);
     settle();
     const QRectF gone = window_->canvas().controlRect(QStringLiteral("records/gone"));
     QVERIFY(!gone.isEmpty());
+    // The lost records are the crosses below the banner.
+    const double y = CanvasProbe::scene(window_->canvas()).records->acks.center().y();
     QString said;
     for (double x = gone.right() - 4; x > gone.left() && !said.contains(QStringLiteral("orders")); x -= 6) {
-      const QPoint at = QPointF(x, gone.center().y()).toPoint();
+      const QPoint at = QPointF(x, y).toPoint();
       QHelpEvent help(QEvent::ToolTip, at, window_->canvas().mapToGlobal(at));
       QCoreApplication::sendEvent(&window_->canvas(), &help);
       said = QToolTip::text();

@@ -5,6 +5,7 @@
 
 #include "tests/ui/window_program.h"
 #include "tests/where.h"
+#include "tests/ui/shape_search.h"
 #include "ui/canvas/layout/cell_note.h"
 #include "ui/canvas/layout/scene.h"
 #include "ui/lessons/lesson_player.h"
@@ -28,13 +29,13 @@ class TestFuture : public QObject, private TimeWindow {
   }
   canvas::Scene scene() {
     static const canvas::Fonts fonts(QGuiApplication::font());
-    return canvas::makeScene(window_->bridge().current(), {.size = QSizeF(1440, 640), .details = true}, fonts, {}, {});
+    return canvas::makeScene(window_->bridge().current(), {.size = QSizeF(1440, 640), .details = true}, fonts);
   }
-  /// The text that begins so or holds it, of broker 2's header.
-  QString headerText(const QString& part) {
+  /// The first text about this broker that contains `part`.
+  QString textOf(int broker, const QString& part) {
     const canvas::Scene now = scene();
-    for (const canvas::TextBox& box : now.headers.at(2).texts)
-      if (box.text.contains(part)) return box.text;
+    for (const canvas::Shape& shape : now.picture.shapes)
+      if (shape.subject.broker.v == broker && shape.text.contains(part, Qt::CaseInsensitive)) return shape.text;
     return {};
   }
 
@@ -96,35 +97,37 @@ class TestFuture : public QObject, private TimeWindow {
     run("stop broker 2");
     run("advance 5s");
     run("start broker 2");
-    const QString first = headerText(QStringLiteral("old session ends in"));
+    const QString first = textOf(2, "old session ends in");
     QVERIFY(!first.isEmpty());
     const api::PartitionView& partition = *shown().topics.at(0)->partitions.at(0);
     const api::ReplicaView& replica = *std::ranges::find(partition.replicas, BrokerId{2}, &api::ReplicaView::broker);
     QCOMPARE(canvas::cellStateTexts(replica, canvas::cellNoteOf(shown(), {}, partition, replica)).first(), QStringLiteral("Waiting to register"));
     run("advance 1s");
-    QVERIFY(headerText(QStringLiteral("old session ends in")) != first);
+    QVERIFY(textOf(2, "old session ends in") != first);
     run("advance 10s");
-    QVERIFY(headerText(QStringLiteral("old session ends in")).isEmpty());
+    QVERIFY(textOf(2, "old session ends in").isEmpty());
     QCOMPARE(shown().brokers[2]->state, api::BrokerState::running);
   }
 
   void countdownsStandWhereItHappens() {
     open(true);
     run("advance 2s");
-    QVERIFY(headerText(QStringLiteral("fenced in")).isEmpty());
+    QVERIFY(textOf(2, "Controller notices in").isEmpty());
     run("kill broker 2");
-    const QString first = headerText(QStringLiteral("fenced in"));
-    QVERIFY(!first.isEmpty());
+    QVERIFY(!textOf(2, "Controller notices in").isEmpty());
+    const auto left = [this] { return textOf(2, " s").section(' ', 0, 0).toInt(); };
+    const int first = left();
+    QCOMPARE(first, ((election() - shown().now).ms() + 500) / 1000);
     run("advance 1s");
-    QVERIFY(headerText(QStringLiteral("fenced in")) != first);
+    QCOMPARE(left(), first - 1);
     run("advance 10s");
-    QVERIFY(headerText(QStringLiteral("fenced in")).isEmpty());
-    QVERIFY(scene().countdowns.empty());
+    QVERIFY(textOf(2, "Controller notices in").isEmpty());
+    const auto countdowns = [this] { return canvas::textsAmong(scene().picture.shapes).filter("Leaves").size(); };
+    QCOMPARE(countdowns(), 0);
     run("freeze replica test_repli-0 1");
     run("advance 5s");
-    const auto countdowns = scene().countdowns;
-    QCOMPARE(countdowns.size(), std::size_t{1});
-    QVERIFY2(countdowns[0].texts.at(0).text.contains(QStringLiteral("in ")), qPrintable(countdowns[0].texts.at(0).text));
+    QCOMPARE(countdowns(), 1);
+    QVERIFY(textOf(1, "Leaves").contains("in "));
   }
 
   // A lesson asks what will happen: the answer must not stand below it.

@@ -129,7 +129,7 @@ class TestWhy : public QObject, private HandWindow {
     QVERIFY(why != nullptr && why->isVisible());
     QTest::mouseClick(why, Qt::LeftButton);
     QTRY_VERIFY(says(QStringLiteral("has fewer replicas than min.insync.replicas = 2")));
-    QVERIFY(says(QStringLiteral("Restore brokers 1,2")));
+    QVERIFY(says(QStringLiteral("Run: start broker 2")));
   }
 
   void whatIfNamesALostQuorumAndPossibleDataLoss() {

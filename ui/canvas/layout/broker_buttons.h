@@ -1,8 +1,8 @@
-// Where a broker's Stop, Kill, Start and Resume buttons are. The matrix and the records view share this. Pure geometry.
+// A broker's Stop, Kill, Start and Resume buttons. The canvas and the map share this.
 #pragma once
 
 #include <QRectF>
-#include <vector>
+#include <QString>
 
 #include "core/api/command.h"
 #include "ui/canvas/layout/control.h"
@@ -16,14 +16,17 @@ struct BrokerButtons {
   QRectF kill;
 };
 
-/// The width that the buttons need to show words.
+/// The width of the button that stops and starts. It is the same for both words, so that Kill stays in its place.
+double powerButtonWidth(const Fonts& fonts, bool is_paused = false);
+/// The width that both buttons need to show words.
 double brokerButtonsWidth(const api::BrokerView& broker, const Fonts& fonts);
-/// Aligns the buttons with the right end of `room`. They are round icons if `room` is too narrow for words.
+
+/// Aligns the buttons with the right end of `room`. They are icons if `room` is too narrow for words.
 BrokerButtons placeBrokerButtons(const api::BrokerView& broker, const QRectF& room, const Fonts& fonts);
-/// The buttons that are shown, from left to right.
-std::vector<Control> brokerButtonControls(const api::BrokerView& broker, const BrokerButtons& buttons);
+
 /// What a click on the button does.
 cmd::BrokerAction brokerAction(const Control& button);
+
 /// The label of a button.
 QString brokerButtonWord(const Control& button);
 

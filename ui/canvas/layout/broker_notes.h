@@ -1,13 +1,14 @@
-// The fault notes and the log directory gauges at the bottom of a broker's header. Pure geometry.
+// The fault notes and the log directory gauges at the bottom of a broker's header.
 #pragma once
 
-#include "ui/canvas/layout/header_layout.h"
+#include "core/api/snapshot.h"
+#include "ui/canvas/layout/picture.h"
 
 namespace hw::ui::canvas {
 
 /// How much taller the headers must be. It is 0 while no broker has a note or a gauge.
-double brokerNotesHeight(const api::Snapshot& snapshot, HeaderMode mode, const Fonts& fonts);
-/// Adds the broker's notes and gauges to the bottom `height` pixels of its header.
-void layoutBrokerNotes(HeaderLayout& header, const api::BrokerView& broker, double height, const Fonts& fonts);
+double brokerNotesHeight(const api::Snapshot& snapshot, const Fonts& fonts);
+
+void addBrokerNotes(Picture& picture, const api::BrokerView& broker, QRectF room);
 
 }  // namespace hw::ui::canvas

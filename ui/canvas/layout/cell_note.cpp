@@ -1,7 +1,10 @@
 #include "ui/canvas/layout/cell_note.h"
 
 #include "core/base/search.h"
-#include "ui/canvas/layout/layout.h"
+#include "core/explain/outlook.h"
+#include "core/explain/partition_flow.h"
+#include "ui/canvas/layout/countdown.h"
+#include "ui/canvas/layout/spotlight.h"
 #include "ui/shared/words.h"
 
 namespace hw::ui::canvas {
@@ -29,13 +32,21 @@ CellNote cellNoteOf(const api::Snapshot& snapshot, const ViewState& view, const 
                     const api::ReplicaView& replica) {
   CellNote note;
   note.details = view.details;
+  note.names_elr = isIntroduced(view, "ELR");
+  note.has_few_keys = explain::has_few_keys(snapshot, *findTopic(snapshot, partition.id.topic));
   note.lacks_leader = partition.leader == kNoBroker;
   note.lagging = replica.status() == api::ReplicaStatus::lagging;
-  note.commits_wait = partition.under_min_isr || any_of(partition.replicas, explain::is_awaited);
   const api::BrokerView* broker = findBroker(snapshot, replica.broker);
   note.waits_to_register = replicaState(replica) == ReplicaState::offline && broker != nullptr && broker->previous_session_ends;
   note.stops = broker != nullptr && broker->state == api::BrokerState::shutting_down;
-  note.alone_from = explain::first_offset_only_on(partition, replica);
+  note.is_paused = broker != nullptr && broker->state == api::BrokerState::paused;
+  if (replica.divergent_from.v >= 0)
+    note.lost = explain::log_counts_of(snapshot, partition, replica, api::landmarks_of(partition)).lost;
+  if (view.details && note.lagging && !view.hides_predictions)
+    note.leaves_in = untilOutOfIsr(snapshot, partition.id, replica.broker);
+  if (!replica.leader && !view.hides_predictions && snapshot.future && !snapshot.future->coming.empty())
+    for (const explain::ComingLeader& next : explain::coming_leaders(snapshot))
+      if (next.partition == partition.id && next.broker == replica.broker) note.leads_in = next.time_left;
   if (!view.changes) return note;
   // Events arrive after their snapshot, so a change counts only if the snapshot agrees with it.
   const auto leader = view.changes->leaders.find(partition.id);
@@ -67,26 +78,36 @@ QStringList faultTexts(const api::ReplicaView& replica, const CellNote& note) {
   return {};
 }
 
+QStringList followerTexts(const api::ReplicaView& replica, const CellNote& note) {
+  if (replica.frozen && note.leaves_in) return countdownTexts(*note.leaves_in).first(2) << CanvasText::tr("Frozen");
+  if (replica.frozen) return {CanvasText::tr("Frozen")};
+  if (replica.throttled) return {CanvasText::tr("Throttled")};
+  if (replica.adding && !replica.in_isr) return {CanvasText::tr("Copying")};
+  if (!replica.in_isr) return {CanvasText::tr("Out of ISR")};
+  if (note.leaves_in) return countdownTexts(*note.leaves_in).first(2) << CanvasText::tr("Lagging");
+  if (note.lagging) return {CanvasText::tr("Lagging, in ISR"), CanvasText::tr("Lagging")};
+  return {replica.removing ? CanvasText::tr("Being removed") : QString(), CanvasText::tr("Follower")};
+}
+
 }  // namespace
 
-RoleWords roleWordsOf(const api::ReplicaView& replica, const CellNote& note) {
-  const QString leader = CanvasText::tr("Leader");
-  const QString follower = CanvasText::tr("Follower");
-  if (givesNoAnswer(replica)) return {leader, CanvasText::tr("Unreachable")};
-  if (replica.status() == api::ReplicaStatus::stale_leader) return {leader, CanvasText::tr("Stale")};
-  if (replica.status() == api::ReplicaStatus::fenced) return {follower, CanvasText::tr("Fenced")};
-  if (note.waits_to_register) return {follower, CanvasText::tr("Starting")};
-  const ReplicaState state = replicaState(replica);
-  if (state == ReplicaState::leader) return {leader};
-  if (state == ReplicaState::unknown) return {CanvasText::tr("Unknown")};
-  if (state == ReplicaState::offline) return {CanvasText::tr("Offline")};
-  // Without a leader, it follows nobody.
-  if (note.lacks_leader && state == ReplicaState::out_of_sync) return {CanvasText::tr("Out of sync")};
-  if (note.stops) return {follower, CanvasText::tr("Stopping")};
-  if (replica.throttled) return {follower, CanvasText::tr("Throttled")};
-  if (replica.adding) return {follower, CanvasText::tr("Copying")};
-  if (state == ReplicaState::out_of_sync) return {follower, CanvasText::tr("Out of sync")};
-  return {follower, note.lagging ? CanvasText::tr("Lagging") : QString()};
+QStringList roleTexts(const api::ReplicaView& replica, const CellNote& note) {
+  if (givesNoAnswer(replica) && note.is_paused) return {CanvasText::tr("Paused")};
+  if (givesNoAnswer(replica)) return {CanvasText::tr("Dead leader"), CanvasText::tr("Down")};
+  if (replica.leader)
+    return note.leader_change ? QStringList{CanvasText::tr("New leader"), CanvasText::tr("Leader")}
+                              : QStringList{CanvasText::tr("Leader")};
+  if (!replica.role_known) return {CanvasText::tr("Unknown")};
+  if (replica.stale_leader) return {CanvasText::tr("Stale leader"), CanvasText::tr("Stale")};
+  if (note.lost > 0)
+    return {CanvasText::tr("%1 record(s) lost", nullptr, pluralOf(note.lost)).arg(countText(note.lost)),
+            CanvasText::tr("%1 lost").arg(countText(note.lost))};
+  if (replica.dir_offline) return {CanvasText::tr("Disk offline"), CanvasText::tr("Offline")};
+  if (replica.in_elr && note.lacks_leader && !note.names_elr) return {CanvasText::tr("Was in sync")};
+  if (replica.in_elr && note.lacks_leader) return {CanvasText::tr("In the ELR"), CanvasText::tr("ELR")};
+  if (!replica.online && replica.in_isr) return {CanvasText::tr("Still in ISR")};
+  if (!replica.online) return {CanvasText::tr("Out of ISR")};
+  return followerTexts(replica, note);
 }
 
 QStringList cellStateTexts(const api::ReplicaView& replica, const CellNote& note, bool with_lag) {

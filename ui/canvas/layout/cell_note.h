@@ -5,24 +5,30 @@
 #include <optional>
 
 #include "ui/canvas/layout/layout.h"
+#include "ui/shared/words.h"
 
 namespace hw::ui::canvas {
 
 struct CellNote {
+  /// Without it, the cell avoids that term.
+  bool names_elr = true;
+  bool has_few_keys = false;
   /// Whether offsets and epochs are shown while nothing is wrong.
   bool details = true;
   /// Its status is api::ReplicaStatus::lagging.
   bool lagging = false;
-  /// The high watermark waits for an ISR member that is offline or lagging, or for the ISR to reach min ISR.
-  bool commits_wait = false;
   /// Its partition is offline.
   bool lacks_leader = false;
   /// Its broker waits for its previous session to end. It already replicates, so "Offline" would contradict the growing log.
   bool waits_to_register = false;
   /// Its broker is in a controlled shutdown.
   bool stops = false;
-  /// The first of its records that no other broker has, unless a follower is about to fetch them. Otherwise it is -1.
-  std::int64_t alone_from = -1;
+  /// Its broker is paused, so it is silent but not dead.
+  bool is_paused = false;
+  /// Its divergent records that were acknowledged.
+  std::int64_t lost = 0;
+  /// The time until the forecast elects it, and with the details until it leaves the ISR.
+  std::optional<Duration> leads_in, leaves_in;
   /// Set in the cells of both the new leader and the old one.
   std::optional<explain::LeaderChange> leader_change;
   std::optional<explain::IsrChange> isr_change;
@@ -30,13 +36,9 @@ struct CellNote {
 
 CellNote cellNoteOf(const api::Snapshot& snapshot, const ViewState& view, const api::PartitionView& partition,
                     const api::ReplicaView& replica);
-/// What a cell says without the details.
-struct RoleWords {
-  QString role;
-  /// It is empty while all is well. A cell with room for one line shows it instead of the role.
-  QString state;
-};
-RoleWords roleWordsOf(const api::ReplicaView& replica, const CellNote& note);
+/// What a replica is to its partition, in the few words that both views have, longest form first.
+QStringList roleTexts(const api::ReplicaView& replica, const CellNote& note);
+
 /// The state of the replica in words, longest form first. `with_lag` adds how far a follower is behind.
 QStringList cellStateTexts(const api::ReplicaView& replica, const CellNote& note, bool with_lag = true);
 

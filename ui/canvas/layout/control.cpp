@@ -9,7 +9,6 @@
 #include "ui/canvas/layout/rack_band.h"
 #include "ui/canvas/layout/records_words.h"
 #include "ui/canvas/layout/replica_list.h"
-#include "ui/canvas/layout/side_layout.h"
 #include "ui/language/core_text.h"
 #include "ui/language/sentences.h"
 #include "ui/shared/broker_words.h"
@@ -58,7 +57,7 @@ Html cellTip(const api::Snapshot& s, const Control& c) {
     + CanvasText::tr("If this leader died now, %n record(s) would be lost.", nullptr, pluralOf(p->would_lose));
   if (const QString at_risk = r->leader ? recordsAtRiskText(s, *p) : QString(); !at_risk.isEmpty())
     out += lineBreak() + CanvasText::tr("If this leader died now, the partition would go offline: %1.").arg(at_risk);
-  return out + lineBreak() + CanvasText::tr("Drag to another broker to reassign this replica. Right-click for more options.");
+  return out + lineBreak() + CanvasText::tr("Click to see the records. Drag to another broker to reassign this replica.");
 }
 
 QString partitionTip(const api::Snapshot& s, const Control& c) {
@@ -158,6 +157,14 @@ QString controlName(const api::Snapshot& s, const Control& c) {
       return CanvasText::tr("Send one record with %1").arg(nodeWord(node(c.target.client.producer), s));
     case ControlKind::rerun: return CanvasText::tr("Compare settings");
     case ControlKind::add_consumer: return CanvasText::tr("Start another consumer");
+    case ControlKind::consumer_power:
+      return (c.on ? CanvasText::tr("Stop consumer %1") : CanvasText::tr("Start consumer %1")).arg(nodeWord(node(c.target.client.consumer), s));
+    case ControlKind::consumer_speed:
+      return (c.value == 0 ? CanvasText::tr("Consumer %1 reads at full speed")
+                           : CanvasText::tr("Consumer %1 processes %n record(s) per second", nullptr, 1000 / c.value))
+          .arg(nodeWord(node(c.target.client.consumer), s));
+    case ControlKind::consumer_kill: return CanvasText::tr("Kill consumer %1").arg(nodeWord(node(c.target.client.consumer), s));
+    case ControlKind::link:
     case ControlKind::controller: return selectionTitle(s, c.target);
     case ControlKind::rack:
     case ControlKind::rack_isolate:
@@ -209,9 +216,12 @@ Html controlTip(const api::Snapshot& s, const Control& c) {
                                              "from half of that, because catching up takes two fetches.")
                                   .arg(durationText(s.lag_time_max))});
     case ControlKind::send_record:
-      return name + lineBreak() + CanvasText::tr("Slows the clock and follows the record to the consumer.");
+      return name + lineBreak() + CanvasText::tr("Follows the record to the consumer, step by step.");
     case ControlKind::rerun:
       return name + lineBreak() + CanvasText::tr("Reruns your actions with each acks value and each min ISR.");
+    case ControlKind::consumer_power: return c.on ? name + lineBreak() + CanvasText::tr("Stop (leave the group)") : name;
+    case ControlKind::consumer_kill: return name + lineBreak() + CanvasText::tr("Kill (detected after the session timeout)");
+    case ControlKind::link: return name + lineBreak() + CanvasText::tr("Right-click to add delay or packet loss, or to cut the link.");
     case ControlKind::cell: return cellTip(s, c);
     case ControlKind::partition: return partitionWords(s, c);
     case ControlKind::producer: {

@@ -4,6 +4,8 @@
 #include <QRectF>
 #include <QString>
 
+#include <utility>
+
 #include "core/api/snapshot.h"
 #include "ui/shared/html.h"
 #include "ui/shared/selection.h"
@@ -11,9 +13,9 @@
 namespace hw::ui::canvas {
 
 enum class ControlKind {
-  broker, power, kill, pause, lag, topic, partition, cell, producer, acks, consumer, group, died, add_producer, add_consumer,
+  broker, power, kill, pause, lag, topic, partition, cell, producer, acks, consumer, group, died, add_producer, add_consumer, consumer_power, consumer_kill, consumer_speed,
   add_broker, add_topic, replication, min_isr, unclean, send_record, rerun, rack, rack_isolate, rack_kill, rack_link, open_records,
-  controller, heartbeat, records_row, records_shares, records_head, records_gone, records_back
+  link, controller, heartbeat, records_row, records_shares, records_head, records_gone, records_back
 };
 
 struct Control {
@@ -24,6 +26,8 @@ struct Control {
   int value = 0;      // acks: -1, 0 or 1
   bool on = false;    // acks: this one is set; power: the process runs; pause: it is paused
   api::WhyNot why = api::WhyNot::possible;  // why a click would do nothing
+  QRectF seen;        // The part of `rect` that is in sight.
+  std::pair<std::size_t, std::size_t> shapes;  // Its first shape in the scene's picture, and one past its last.
 
   bool enabled() const { return why == api::WhyNot::possible; }
   /// Reached by Tab; cells and headers are reached by arrows too.
@@ -31,15 +35,13 @@ struct Control {
     return kind == ControlKind::power || kind == ControlKind::kill || kind == ControlKind::pause || kind == ControlKind::acks || kind == ControlKind::records_back ||
            (kind >= ControlKind::add_producer && kind <= ControlKind::open_records);
   }
-  /// A producer's card, or a control on it.
-  bool isOnProducerCard() const {
-    return kind == ControlKind::producer || kind == ControlKind::acks || kind == ControlKind::send_record || kind == ControlKind::rerun;
-  }
   /// One of several values of a setting.
   bool isSegment() const {
-    return kind == ControlKind::acks || kind == ControlKind::min_isr || kind == ControlKind::replication;
+    return kind == ControlKind::acks || kind == ControlKind::min_isr || kind == ControlKind::replication || kind == ControlKind::consumer_speed;
   }
 };
+
+inline bool isRackControl(const Control& control) { return control.kind >= ControlKind::rack && control.kind <= ControlKind::rack_link; }
 
 /// A broker's button: ControlKind::pause, kill or power.
 Control brokerButton(const api::BrokerView& broker, ControlKind kind, const QRectF& rect);

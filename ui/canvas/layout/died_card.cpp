@@ -5,6 +5,7 @@
 #include "core/explain/outlook.h"
 #include "core/explain/recovery.h"
 #include "ui/shared/other_failures.h"
+#include "ui/shared/words.h"
 
 namespace hw::ui::canvas {
 namespace {
@@ -16,15 +17,6 @@ struct DiedLine {
   bool bad = false;
 };
 
-BrokerId brokerOfCard(const api::Snapshot& snapshot, const ViewState& view, const Selection& selection) {
-  using Kind = Selection::Kind;
-  if (view.spotlight) return kNoBroker;  // The card would give away what the lesson asks.
-  const bool names_broker = selection.kind == Kind::broker || selection.kind == Kind::replica || selection.kind == Kind::record;
-  for (const BrokerId id : {view.pointed, view.details && names_broker ? selection.broker : kNoBroker})
-    if (const api::BrokerView* broker = findBroker(snapshot, id); broker && !brokerIsDown(*broker)) return id;
-  return view.details ? explain::worst_broker_to_lose(snapshot) : kNoBroker;
-}
-
 /// `more` says that other partitions are unavailable already, or will be.
 void addPartitionLines(std::vector<DiedLine>& lines, const api::IfDiedNow& died, bool more, double room, const Fonts& fonts) {
   const int offline = died.partitions_offline;
@@ -32,14 +24,14 @@ void addPartitionLines(std::vector<DiedLine>& lines, const api::IfDiedNow& died,
   const QStringList offline_forms = more ? QStringList{CanvasText::tr("%n more partition(s) offline", nullptr, offline),
                                                        CanvasText::tr("%1 more offline").arg(offline)}
                                          : QStringList{CanvasText::tr("%n partition(s) offline", nullptr, offline)};
-  lines.push_back({fonts.first(FontRole::small_bold, offline_forms, room), offline > 0});
+  lines.push_back({fonts.first(FontRole::control_bold, offline_forms, room), offline > 0});
   if (const int blocked = static_cast<int>(died.blocked.size()); blocked > 0)
     lines.push_back({CanvasText::tr("acks=all stalls on %n partition(s)", nullptr, blocked), true});
   if ((offline > 0 || !died.blocked.empty()) && under == 0) return;
   const QStringList under_forms = more ? QStringList{CanvasText::tr("%1 more under min ISR").arg(under)}
                                        : QStringList{CanvasText::tr("%n partition(s) under min ISR", nullptr, under),
                                                      CanvasText::tr("%1 under min ISR").arg(under)};
-  lines.push_back({fonts.first(FontRole::small_bold, under_forms, room), under > 0});
+  lines.push_back({fonts.first(FontRole::control_bold, under_forms, room), under > 0});
 }
 
 void addRecordLines(std::vector<DiedLine>& lines, const api::IfDiedNow& died, BrokerId broker, const api::Snapshot& snapshot,
@@ -58,7 +50,7 @@ void addRecordLines(std::vector<DiedLine>& lines, const api::IfDiedNow& died, Br
     const QString plain =
         (more ? CanvasText::tr("%1 more lost") : CanvasText::tr("%1 record(s) lost", nullptr, pluralOf(died.acked_records_lost)))
             .arg(count);
-    lines.push_back({all_acked ? fonts.first(FontRole::small_bold, forms, room) : plain, died.acked_records_lost > 0});
+    lines.push_back({all_acked ? fonts.first(FontRole::control_bold, forms, room) : plain, died.acked_records_lost > 0});
   }
   if (died.acked_only_there > 0) {
     lines.push_back(
@@ -77,62 +69,59 @@ void addRecordLines(std::vector<DiedLine>& lines, const api::IfDiedNow& died, Br
   }
 }
 
-void placeLines(DiedCard& card, const std::vector<DiedLine>& lines, const QRectF& column, const Fonts& fonts) {
-  constexpr int kWrappedLinesMax = 3;
-  const double line = fonts.height(FontRole::small) + 2;
-  const double head = fonts.height(FontRole::body_bold) + 3;
-  const double left = column.left() + kDiedPadding;
-  const double room = column.width() - 2 * kDiedPadding;
-  double y = 9;
-  card.glyph = QRectF(left, y + 1, head - 5, head - 5);
-  QString title = CanvasText::tr("If broker %1 died now").arg(card.broker.v);
-  if (fonts.width(FontRole::small_bold, title) > room - head + 4) title = CanvasText::tr("If broker %1 died").arg(card.broker.v);
-  const FontRole title_role =
-      fonts.width(FontRole::body_bold, title) <= room - head - 1 ? FontRole::body_bold : FontRole::small_bold;
-  card.texts.push_back(
-      textAt(fonts, title_role, card.bad ? Tone::loss : Tone::text, title, card.glyph.right() + 6, y, room - head + 4, head));
-  y += head;
+void placeLines(Scene& scene, BrokerId broker, const std::vector<DiedLine>& lines, double width, std::optional<Icon> icon,
+                Tone tone) {
+  const Fonts& fonts = scene.fonts();
+  Picture& picture = scene.picture;
+  const double line = std::ceil(fonts.height(FontRole::control)) + 1;
+  std::vector<TextBox> texts;
   for (const DiedLine& each : lines) {
-    const FontRole role = each.bad ? FontRole::small_bold : FontRole::small;
-    for (const QString& part : fonts.wrap(role, each.text, room, kWrappedLinesMax)) {
-      card.texts.push_back(textAt(fonts, role, each.bad ? Tone::loss : Tone::text_dim, part, left, y, room, line));
-      y += line;
-    }
+    const FontRole role = each.bad ? FontRole::control_bold : FontRole::control;
+    for (const QString& part : fonts.wrap(role, each.text, width - 2 * kDiedPadding, 3))
+      texts.push_back({{}, part, role, each.bad ? Tone::loss : Tone::text_dim});
   }
-  card.rect = QRectF(column.left(), column.bottom() - y - 8, column.width(), y + 8);
-  card.glyph.translate(0, card.rect.top());
-  for (TextBox& text : card.texts) text.rect.translate(0, card.rect.top());
+  const double height = static_cast<double>(texts.size() + 1) * line + 18;
+  const QRectF card(scene.layout.view.size.width() - kCanvasMargin - width, scene.layout.rows_area.bottom() - height, width,
+                    height);
+  picture.hideTextsUnder(card);
+  picture.box(card, 10, Tone::panel).edged(Tone::quiet, 1);
+  scene.add({QStringLiteral("died"), ControlKind::died, card, Selection::ofBroker(broker)});
+  QRectF room = card.adjusted(kDiedPadding, 8, -kDiedPadding, 0);
+  QRectF title = takeTop(room, line + 2);
+  if (icon) picture.icon(*icon, takeLeft(title, line).adjusted(0, 0, -5, 0), tone);
+  picture.words({CanvasText::tr("If broker %1 died now").arg(broker.v), CanvasText::tr("If broker %1 died").arg(broker.v)},
+                {FontRole::control_bold}, tone == Tone::loss ? tone : Tone::text, title);
+  for (TextBox& text : texts) text.rect = takeTop(room, line);
+  picture.texts(texts);
 }
 
 }  // namespace
 
-DiedCard layoutDied(const api::Snapshot& snapshot, const ViewState& view, const Selection& selection, const QRectF& column,
-                    const Fonts& fonts) {
-  DiedCard card;
-  card.broker = brokerOfCard(snapshot, view, selection);
-  const api::BrokerView* broker = findBroker(snapshot, card.broker);
-  if (!broker) return card;
+void addDiedCard(Scene& scene) {
+  const api::Snapshot& snapshot = *scene.snapshot;
+  const api::BrokerView* broker = findBroker(snapshot, scene.layout.view.pointed);
+  // The card would give away what a lesson asks.
+  if (broker == nullptr || brokerIsDown(*broker) || scene.layout.view.spotlight || scene.layout.view.hides_predictions) return;
   // The counts are relative to the cluster after this broker has stopped or started, which is not the one on the screen.
-  if (broker->state == api::BrokerState::shutting_down || broker->state == api::BrokerState::starting) return {};
+  if (broker->state == api::BrokerState::shutting_down || broker->state == api::BrokerState::starting) return;
   const api::IfDiedNow& died = broker->if_died;
-  card.bad = explain::rank_of(died) != explain::FailureRank{};
-  card.known = died.settled || card.bad;
-  if (!card.known && !snapshot.what_if) return {};
-  card.already_bad = explain::has_or_expects_outage(snapshot);
-
-  std::vector<DiedLine> lines;
-  if (card.known) {
-    for (const QString& failure : clusterFailures(died)) lines.push_back({failure, true});
-    const double room = column.width() - 2 * kDiedPadding;
-    addPartitionLines(lines, died, card.already_bad, room, fonts);
-    // A real cluster does not report which records were acknowledged.
-    if (api::has(snapshot, api::Capability::internals)) addRecordLines(lines, died, card.broker, snapshot, room, fonts);
-    if (snapshot.rolling_restart || snapshot.balancing) lines.push_back({CanvasText::tr("If the operation stops")});
-  } else {
-    lines.push_back({CanvasText::tr("calculating…")});
+  const bool is_bad = explain::rank_of(died) != explain::FailureRank{};
+  const double width = 216 * scene.fonts().controlScale();
+  if (!died.settled && !is_bad) {
+    if (snapshot.what_if) placeLines(scene, broker->id, {{CanvasText::tr("calculating…")}}, width, std::nullopt, Tone::text);
+    return;
   }
-  placeLines(card, lines, column, fonts);
-  return card;
+  // While partitions are unavailable, the card must not look reassuring.
+  const bool is_bad_already = explain::has_or_expects_outage(snapshot);
+  std::vector<DiedLine> lines;
+  for (const QString& failure : clusterFailures(died)) lines.push_back({failure, true});
+  const double room = width - 2 * kDiedPadding;
+  addPartitionLines(lines, died, is_bad_already, room, scene.fonts());
+  // A real cluster does not report which records were acknowledged.
+  if (api::has(snapshot, api::Capability::internals)) addRecordLines(lines, died, broker->id, snapshot, room, scene.fonts());
+  if (snapshot.rolling_restart || snapshot.balancing) lines.push_back({CanvasText::tr("If the operation stops")});
+  const Tone tone = is_bad ? Tone::loss : is_bad_already ? Tone::text_dim : Tone::good;
+  placeLines(scene, broker->id, lines, width, is_bad || is_bad_already ? Icon::warning : Icon::tick, tone);
 }
 
 }  // namespace hw::ui::canvas

@@ -9,8 +9,8 @@
 
 namespace hw::ui::canvas {
 
-Fonts::Fonts(const QFont& base, double scale, double enlargement) : scale_(scale * enlargement), control_scale_(scale) {
-  const double px = std::clamp(static_cast<double>(QFontInfo(base).pixelSize()), 11.0, 18.0) * scale_;
+Fonts::Fonts(const QFont& base, double scale) : scale_(scale), control_scale_(std::clamp(QFontInfo(base).pixelSize(), 13, 18) / 13.0) {
+  const double px = 13 * unit();
   const auto make = [&](double factor, int weight, bool mono) {
     QFont f = mono ? Theme::instance().mono() : base;
     f.setPixelSize(std::max(9, static_cast<int>(std::lround(px * factor))));
@@ -18,10 +18,10 @@ Fonts::Fonts(const QFont& base, double scale, double enlargement) : scale_(scale
     f.setHintingPreference(QFont::PreferVerticalHinting);
     return f;
   };
-  fonts_ = {make(1.5, QFont::Bold, false),  make(1.25, QFont::Bold, false), make(1.05, QFont::Bold, false), make(1.0, QFont::Normal, false),
-            make(1.0, QFont::Bold, false),  make(0.9, QFont::Normal, false),    make(0.9, QFont::Bold, false),
-            make(0.88, QFont::Normal, true),    make(0.78, QFont::Normal, true),    make(0.75, QFont::Normal, false),
-            make(0.9 / enlargement, QFont::Normal, false), make(0.9 / enlargement, QFont::Bold, false)};
+  const auto plain = [&](double factor) { return make(factor, QFont::Normal, false); };
+  const auto bold = [&](double factor) { return make(factor, QFont::Bold, false); };
+  fonts_ = {bold(1.5), bold(1.25), plain(1.15), bold(1.15), plain(1), bold(1), plain(1 / scale), bold(1 / scale), bold(1.05),
+            plain(0.9), bold(0.9), make(0.88, QFont::Normal, true), make(0.78, QFont::Normal, true), plain(0.75)};
   for (const QFont& f : fonts_) metrics_.emplace_back(f);
 }
 

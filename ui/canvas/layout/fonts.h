@@ -16,12 +16,13 @@ class QPainter;
 
 namespace hw::ui::canvas {
 
-enum class FontRole { caption, title, heading, body, body_bold, small, small_bold, mono, mono_tiny, tiny, control, control_bold };
+/// The canvas uses none that is smaller than `body`. The two of the controls do not grow with the canvas.
+enum class FontRole { caption, title, label, label_bold, body, body_bold, control, control_bold, heading, small, small_bold, mono, mono_tiny, tiny };
 
 class Fonts {
  public:
-  /// `base` gives the family and the size that `body` has; `scale` makes everything larger, and `enlargement` all but the controls.
-  explicit Fonts(const QFont& base, double scale = 1, double enlargement = 1);
+  /// `base` gives the family and the size that `body` has. `scale` enlarges all but the controls.
+  explicit Fonts(const QFont& base, double scale = 1);
   const QFont& font(FontRole role) const { return fonts_[index(role)]; }
   /// Remembered: shaping a text costs more than all else about it, and the same few are asked for again and again.
   double width(FontRole role, const QString& text) const;
@@ -37,7 +38,9 @@ class Fonts {
   /// At most `most` lines of `room`, broken where the language allows it; what is left stands in the last one.
   QStringList wrap(FontRole role, const QString& text, double room, int most) const;
   double scale() const { return scale_; }
+  /// The size of the controls' text, and that of `body`, as a multiple of the usual 13 pixels.
   double controlScale() const { return control_scale_; }
+  double unit() const { return control_scale_ * scale_; }
 
  private:
   static std::size_t index(FontRole role) { return static_cast<std::size_t>(role); }
@@ -49,9 +52,9 @@ class Fonts {
     bool prepared = false;
   };
   Known& known(FontRole role, const QString& text) const;
-  std::array<QFont, 12> fonts_;
+  std::array<QFont, 14> fonts_;
   std::vector<QFontMetricsF> metrics_;
-  mutable std::array<QHash<QString, Known>, 12> known_;
+  mutable std::array<QHash<QString, Known>, 14> known_;
 };
 
 /// A line of text with its place: what layouts hand to painters, and what tests check for overlaps.

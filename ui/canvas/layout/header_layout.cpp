@@ -2,223 +2,347 @@
 
 #include <algorithm>
 #include <array>
-#include <cmath>
 
-#include "core/explain/replica_status.h"
-#include "ui/canvas/layout/text_line.h"
+#include "core/api/source.h"
+#include "core/explain/heartbeats.h"
+#include "core/explain/partition_flow.h"
+#include "ui/canvas/layout/broker_buttons.h"
+#include "ui/canvas/layout/broker_notes.h"
+#include "ui/canvas/layout/buttons.h"
+#include "ui/canvas/layout/controllers_layout.h"
+#include "ui/canvas/layout/legend.h"
+#include "ui/canvas/layout/spotlight.h"
 #include "ui/shared/coming.h"
-#include "ui/shared/cost_words.h"
+#include "ui/shared/incident_words.h"
+#include "ui/shared/words.h"
 
 namespace hw::ui::canvas {
 
 namespace {
 
-constexpr double kLagMaxMs = 60000;
-constexpr double kKnob = 8;  // the knob's radius: the track ends that far inside
-
-/// "Killed · fenced in 7.3 s" or "Starting · old session ends in 7.3 s", as much of it as there is room for.
-QString stateText(const api::BrokerView& b, std::optional<Duration> session_left, const Fonts& f, double room) {
-  const QString state = brokerStateWord(b);
-  const QString fenced = CanvasText::tr("Running, but fenced");
-  if (b.state == api::BrokerState::running && b.registration == api::Registration::fenced && f.width(FontRole::small_bold, fenced) <= room) return fenced;
-  if (!session_left) return state;
-  const QString left = coming::left(*session_left);
-  const QString soon = (b.previous_session_ends ? CanvasText::tr("old session ends in %1") : CanvasText::tr("fenced in %1")).arg(left);
-  return f.first(FontRole::small_bold, {state + QStringLiteral(" · ") + soon, soon, b.previous_session_ends ? CanvasText::tr("waits %1").arg(left) : state, state}, room);
-}
-
-/// A broker that the logs say nothing about may lead partitions that they do not mention.
-QString leadersText(const api::BrokerView& b) {
-  return b.state == api::BrokerState::unknown && b.leads == 0 ? QString() : CanvasText::tr("%n leader(s)", nullptr, b.leads);
-}
-
-/// The brokers of a real cluster have no buttons: they stop and fail where they run.
-bool breakable(const api::BrokerView& b) { return b.can_kill != api::WhyNot::simulation_only; }
-
-/// Behind the last text, which is the broker's name.
-void crownAfterName(HeaderLayout& h, double end) {
-  if (h.crown.isNull()) return;
-  const QRectF name = h.texts.back().rect;
-  const double size = h.crown.width();
-  h.crown.moveTo(std::min(name.right() + 6, end - size), name.center().y() - size / 2);
+Icon stateIconOf(const api::BrokerView& broker) {
+  switch (broker.state) {
+    case api::BrokerState::running:
+    case api::BrokerState::fenced:
+      return Icon::broken;
+    case api::BrokerState::starting:
+    case api::BrokerState::shutting_down:
+      return Icon::hourglass;
+    case api::BrokerState::stopped:
+      return Icon::power;
+    case api::BrokerState::unknown:
+      return Icon::question;
+    case api::BrokerState::paused:
+      return Icon::pause;
+    default:
+      return Icon::cross;
+  }
 }
 
 /// A tutorial's lines name the service, and everything else names the id.
-QString brokerTitle(const api::BrokerView& b, const Fonts& f, double room) {
-  const QString plain = CanvasText::tr("Broker %1").arg(b.id.v), service = QStringLiteral(" \u00b7 ") + QString::fromStdString(b.service);
-  const QString named = b.service.empty() ? QString() : f.fitting(FontRole::body_bold, {plain + service, QString::number(b.id.v) + service}, room);
-  return named.isEmpty() ? plain : named;
+QStringList brokerTitles(const api::BrokerView& broker) {
+  const QString plain = CanvasText::tr("Broker %1").arg(broker.id.v);
+  const QString id = QString::number(broker.id.v);
+  if (broker.service.empty()) return {plain, id};
+  const QString service = QStringLiteral(" \u00b7 ") + QString::fromStdString(broker.service);
+  return {plain + service, id + service, plain, id};
 }
 
-void layoutFull(HeaderLayout& h, const api::BrokerView& b, const Fonts& f, Duration lag, std::optional<Duration> session_left,
-                bool buttons, bool details) {
-  const double pad = 12, button = 24 * f.controlScale();
-  const double left = h.rect.left() + pad, right = h.rect.right() - pad;
-  double y = h.rect.top() + 6;
-  const double row = 26 * f.scale();
-  // The name must never be cut short: in a narrow column it is set smaller.
-  const QString name = brokerTitle(b, f, right - left - 2 * button - 16 - h.crown.width());
-  const double name_end = left + f.width(FontRole::body_bold, name) + 6 + (h.crown.isNull() ? 0 : h.crown.width() + 4);
-  if (buttons) h.buttons = placeBrokerButtons(b, QRectF(name_end, y + (row - button) / 2, right + 3 - name_end, button), f);
-  const double end = buttons ? h.buttons.power.left() - 5 : right;
-  const double name_room = end - left;
-  const FontRole name_font = f.width(FontRole::title, name) + h.crown.width() <= name_room ? FontRole::title : FontRole::body_bold;
-  h.texts.push_back(textAt(f, name_font, brokerIsDown(b) ? Tone::offline : Tone::text, name, left, y, name_room, row));
-  crownAfterName(h, end);
-  const double after = std::max(h.texts.back().rect.right(), h.crown.right()) + 8;
-  const QString rack = b.rack.empty() ? QString() : CanvasText::tr("rack %1").arg(QString::fromStdString(b.rack));
-  if (!rack.isEmpty() && f.width(FontRole::small, rack) < end - after)
-    h.texts.push_back(textAt(f, FontRole::small, Tone::text_dim, rack, after, y + 1, end - after, row));
-  y += row + 2;
-  const double line = f.height(FontRole::small);
-  if (details || !brokerIsUp(b)) {
-    h.state_glyph = QRectF(left, y + 1.5, line - 3, line - 3);
-    const QString leads = details ? leadersText(b) : QString();
-    const double x = h.state_glyph.right() + 5, beside = right - x - f.width(FontRole::small, leads) - 8;
-    // A countdown has the line to itself where there is no room for both.
-    const QString state = stateText(b, session_left, f, session_left ? right - x : beside);
-    const bool both = details && f.width(FontRole::small_bold, state) <= beside;
-    if (both) h.texts.push_back(textEndingAt(f, FontRole::small, Tone::text_dim, leads, right, y, (right - left) / 2, line));
-    h.texts.push_back(textAt(f, FontRole::small_bold, brokerStateTone(b), state, x, y, both ? beside : right - x, line));
-    if (!details) return;
-    y += line + 1;
+class BrokerHeader {
+ public:
+  BrokerHeader(Scene& scene, const api::BrokerView& broker, const QRectF& rect)
+      : scene_(scene),
+        picture_(scene.picture),
+        fonts_(scene.fonts()),
+        view_(scene.layout.view),
+        broker_(broker),
+        scope_(picture_, {.term = Term::broker, .broker = broker.id}),
+        id_(QStringLiteral("broker/%1").arg(broker.id.v)),
+        room_(rect.adjusted(rect.width() < 110 ? 5 : 12, 4, rect.width() < 110 ? -5 : -8, 0)),
+        lag_(view_.held.broker == broker.id ? view_.held.lag : broker.lag),
+        heartbeat_(explain::heartbeat_of(*scene.snapshot, broker)),
+        // The brokers of a real cluster stop and fail where they run.
+        has_controls_(view_.buttons && broker.can_kill != api::WhyNot::simulation_only) {
+    picture_.ground = groundOf(broker, *scene.layout.racks);
+    scene.add({id_, ControlKind::broker, rect, Selection::ofBroker(broker.id)});
   }
-  if (!buttons) return addLagText(h.texts, lag, QRectF(left, y, right - left, line), f);
-  const double slider = std::max(16 * f.controlScale(), f.height(FontRole::control));
-  const QString label = CanvasText::tr("Lag");
-  h.texts.push_back(textAt(f, FontRole::control, Tone::text_dim, label, left, y, right - left, slider));
-  const double value_w = f.width(FontRole::small_bold, QStringLiteral("+000 ms")) + 1;
-  const QString value = QStringLiteral("+") + durationText(lag);
-  const FontRole font = f.width(FontRole::small_bold, value) <= value_w ? FontRole::small_bold : FontRole::tiny;
-  if (lag.us > 0) h.texts.push_back(textEndingAt(f, font, Tone::trouble, value, right, y, value_w, slider));
-  const double x0 = left + f.width(FontRole::control, label) + 4;
-  h.lag = QRectF(x0, y, right - value_w - 4 - x0, slider);
-}
 
-void layoutCompact(HeaderLayout& h, const api::BrokerView& b, const Fonts& f, Duration lag, std::optional<Duration> session_left,
-                   bool buttons, bool details) {
-  const double pad = h.rect.width() < 64 ? 5 : 8, left = h.rect.left() + pad, right = h.rect.right() - pad, room = right - left;
-  double y = h.rect.top() + 7;
-  const double line = f.height(FontRole::body_bold), small = f.height(FontRole::small);
-  // Cut short, every column would have the same name: the number alone tells them apart.
-  const QString name = f.first(FontRole::body_bold, {brokerTitle(b, f, room - h.crown.width() - 4), QString::number(b.id.v)}, room);
-  h.texts.push_back(textAt(f, FontRole::body_bold, brokerIsDown(b) ? Tone::offline : Tone::text, name, left, y, room, line));
-  crownAfterName(h, right);
-  if (!b.rack.empty()) {
-    const QString rack = CanvasText::tr("rack %1").arg(QString::fromStdString(b.rack));
-    const double beside = right - std::max(h.texts.back().rect.right(), h.crown.right()) - 8;
-    if (f.width(FontRole::small, rack) <= beside) h.texts.push_back(textEndingAt(f, FontRole::small, Tone::text_dim, rack, right, y, beside, line));
+  /// Stop is always in the first line and Kill in the second, so no change of the columns puts one in the place of the other.
+  void addAsColumn() {
+    const bool is_narrow = room_.width() < 195 * fonts_.controlScale();
+    shows_controls_ = !is_narrow || view_.pointed == broker_.id || hasAskedControl() ||
+                      (scene_.layout.columns() <= 5 && room_.width() >= 100 * fonts_.controlScale());
+    QRectF first = takeTop(room_, controlLine(fonts_));
+    QRectF second = takeTop(room_, controlLine(fonts_));
+    const double notes = scene_.layout.notes_h + (view_.details ? fonts_.height(FontRole::body) : 0);
+    QRectF third =
+        takeTop(room_, view_.details ? controlLine(fonts_) - 4
+                                     : std::clamp(room_.height() - notes - 6, controlLine(fonts_) - 4, 44 * fonts_.controlScale()));
+    double width = powerButtonWidth(fonts_, broker_.state == api::BrokerState::paused);
+    if (!brokerIsDown(broker_)) width = std::max(width, buttonWidth(CanvasText::tr("Kill"), fonts_));
+    if (width + fonts_.width(FontRole::control_bold, QString::number(broker_.id.v)) + 4 > first.width())
+      width = buttonHeight(fonts_);
+    addControl(powerKind(), first, width, shows_controls_ || picture_.ground == Ground::slab);
+    if (!brokerIsDown(broker_)) addControl(ControlKind::kill, second, width, shows_controls_);
+    addName(is_narrow ? centered(first.center(), first.width(), fonts_.height(FontRole::label_bold) * 0.72) : first);
+    if (brokerIsDown(broker_) && !is_narrow) addLargeCountdown(second, third);
+    const bool slides_below = is_narrow && brokerIsUp(broker_);
+    if (!brokerIsUp(broker_)) addState(second);
+    if (brokerIsUp(broker_) && lag_.us == 0 && !hasSlider() && hidesControls(view_) && !isSilent()) return addLoad(second, third);
+    if (brokerIsUp(broker_)) addLag(slides_below ? second : third, slides_below ? third : second, is_narrow);
+    if (slides_below && lag_.us == 0 && !isSilent())
+      addNote(second);
+    else if (!slides_below || !has_controls_ || !shows_controls_)
+      addNote(third);
+    if (view_.details) addLeaders(takeTop(room_, fonts_.height(FontRole::body)));
   }
-  const double name_end = std::max(h.texts.back().rect.right(), h.crown.right());
-  y += line;
-  const bool has_state = details || !brokerIsUp(b);
-  if (has_state) h.state_glyph = QRectF(left, y + 2, small - 4, small - 4);
-  const double x = has_state ? h.state_glyph.right() + 4 : left;
-  // Where there is no room for its word the sign says it.
-  const QString state = stateText(b, session_left, f, right - x);
-  const FontRole role = f.width(FontRole::small_bold, state) <= right - x ? FontRole::small_bold : FontRole::small;
-  const bool names_state = has_state && f.width(role, state) <= right - x;
-  if (names_state) h.texts.push_back(textAt(f, role, brokerStateTone(b), state, x, y, right - x, small));
-  const QString leads = leadersText(b);
-  const double end = names_state ? h.texts.back().rect.right() + 8 : x;
-  const QString count = QString::number(b.leads);
-  const double sign = small - 6, short_form = sign + 2 + f.width(FontRole::small, count);
-  if (f.width(FontRole::small, leads) < right - end) {
-    h.texts.push_back(textEndingAt(f, FontRole::small, Tone::text_dim, leads, right, y, right - end, small));
-  } else if (const bool beside_name = short_form + 4 <= right - name_end; beside_name || short_form - 4 <= right - end) {
-    h.texts.push_back(textEndingAt(f, FontRole::small, Tone::text_dim, count, right, beside_name ? y - small : y, room, small));
-    h.leaders_glyph = QRectF(right - short_form, h.texts.back().rect.top() + 3, sign, sign);
+
+  void addAsCard() {
+    const int lines = std::clamp(static_cast<int>((room_.height() + 4) / (controlLine(fonts_) - 2)), 1, 3);
+    const double line = std::min(std::max(controlLine(fonts_), fonts_.height(FontRole::caption) - 2), room_.height() / lines);
+    takeTop(room_, std::max(0.0, (room_.height() - 4 - lines * line) / 2));
+    QRectF first = takeTop(room_, line);
+    if (has_controls_) {
+      const BrokerButtons buttons = placeBrokerButtons(broker_, first.adjusted(64 * fonts_.controlScale(), 0, 0, 0), fonts_);
+      const Control power = brokerButton(broker_, powerKind(), buttons.power);
+      addButton(scene_, power, brokerButtonWord(power));
+      const Control kill = brokerButton(broker_, ControlKind::kill, buttons.kill);
+      if (!brokerIsDown(broker_)) addButton(scene_, kill, CanvasText::tr("Kill"));
+      if (!isHidden(scene_, kill)) first.setRight(buttons.kill.left() - 4);
+      if (!isHidden(scene_, power)) first.setRight(buttons.power.left() - 4);
+    }
+    addName(lines < 2 ? first : stackedLine(first));
+    if (lines < 2) return;
+    QRectF second = takeTop(room_, line);
+    QRectF third = takeTop(room_, lines > 2 ? line : 0);
+    if (brokerIsDown(broker_) && lines > 2) addLargeCountdown(second, third);
+    if (brokerIsUp(broker_))
+      addLag(third, second, false);
+    else
+      addState(second);
+    addNote(third);
   }
-  y += small + 3;
-  if (!buttons) return addLagText(h.texts, lag, QRectF(left, y, room, small), f);
-  const double button = std::min(22 * f.controlScale(), (room - 4) / 2);
-  h.buttons = placeBrokerButtons(b, QRectF(left, y, brokerButtonsWidth(b, f) <= room ? brokerButtonsWidth(b, f) + 0.01 : 2 * button + 4, button), f);
-  const QString value = QStringLiteral("+") + durationText(lag);
-  if (lag.us > 0 && right - h.buttons.kill.right() - 4 > f.width(FontRole::mono_tiny, value))
-    h.texts.push_back(textEndingAt(f, FontRole::mono_tiny, Tone::trouble, value, right, y, room, button));
-  y += 23 * f.controlScale();
-  h.lag = QRectF(left - 4, y, room + 8, 15 * f.controlScale());
-}
+
+ private:
+  ControlKind powerKind() const { return broker_.state == api::BrokerState::paused ? ControlKind::pause : ControlKind::power; }
+
+  bool hasSlider() const { return has_controls_ && !isHidden(scene_, {{}, ControlKind::lag, {}, Selection::ofBroker(broker_.id)}); }
+
+  /// In a lesson, the broker's part of the work takes the place of its controls.
+  void addLoad(const QRectF& upper, QRectF lower) {
+    const api::Snapshot& snapshot = *scene_.snapshot;
+    const api::GroupView* group = scene_.group ? findGroup(snapshot, *scene_.group) : nullptr;
+    const bool coordinates = group != nullptr && group->coordinator == broker_.id && explain::needs_coordinator(snapshot, *group);
+    if (!isIntroduced(view_, "leader") || scene_.layout.rows.size() < 3) return addNote(lower);
+    picture_.words({CanvasText::tr("%n leader(s)", nullptr, broker_.leads)}, {FontRole::title, FontRole::control_bold}, Tone::leader, stackedLine(upper));
+    const std::optional<double> share = explain::share_of_writes(snapshot, broker_.id);
+    if (!share || coordinates || scene_.layout.racks->isolated_brokers.contains(broker_.id)) return addNote(lower);
+    const QString percent = QString::number(std::lround(*share * 100));
+    const QRectF words = takeTop(lower, std::min(lower.height(), fonts_.height(FontRole::body)));
+    picture_.words({CanvasText::tr("%1 % of the writes").arg(percent), QStringLiteral("%1 %").arg(percent)}, {FontRole::body, FontRole::control}, Tone::text, words);
+    if (lower.height() >= 5) picture_.gauge(takeTop(lower, std::min(lower.height(), 10.0)).adjusted(0, 1, -4, 0), *share, Tone::healthy);
+  }
+
+  bool hasAskedControl() const {
+    return std::ranges::any_of(std::array{powerKind(), ControlKind::kill, ControlKind::lag}, [this](ControlKind kind) {
+      Control control = brokerButton(broker_, kind, {});
+      control.kind = kind;
+      return isAsked(scene_, control);
+    });
+  }
+
+  /// A control that is not drawn can still be reached by keyboard, which then shows it.
+  void addControl(ControlKind kind, QRectF& line, double width, bool is_drawn) {
+    if (!has_controls_) return;
+    QRectF rest = line;
+    const Control button = brokerButton(broker_, kind, takeButton(rest, width, fonts_));
+    if (isHidden(scene_, button)) return;
+    if (!is_drawn) return scene_.add(button);
+    addButton(scene_, button, brokerButtonWord(button));
+    line = rest;
+  }
+
+  void addName(QRectF line) {
+    const std::optional<Tone> crown = crownOf(*scene_.snapshot, broker_);
+    const double sign = crown ? 16 * fonts_.controlScale() : 0;
+    // All columns have the same form of the name.
+    const bool has_noun =
+        fonts_.width(FontRole::control_bold, CanvasText::tr("Broker %1").arg(scene_.snapshot->brokers.back()->id.v)) <=
+        line.width() - sign;
+    const QRectF name = picture_.words(has_noun ? brokerTitles(broker_) : QStringList{QString::number(broker_.id.v)},
+                                       {FontRole::caption, FontRole::title, FontRole::label_bold, FontRole::control_bold},
+                                       Tone::text, line.adjusted(0, 0, -sign, 0));
+    line.setLeft(name.right() + 4);
+    if (crown) picture_.icon(Icon::diamond, takeLeft(line, sign - 4), *crown).subject.term = Term::controller;
+    // With several racks, the band above names them.
+    if (!broker_.rack.empty() && scene_.layout.racks->all.empty())
+      picture_.words({CanvasText::tr("rack %1").arg(QString::fromStdString(broker_.rack))}, {FontRole::control}, Tone::text_dim,
+                     line.adjusted(4, 0, 0, 0));
+  }
+
+  void addState(QRectF line) {
+    const bool is_fenced = broker_.state == api::BrokerState::running && broker_.registration == api::Registration::fenced;
+    const QString word = brokerStateWord(broker_);
+    const Tone tone = picture_.ground == Ground::slab ? Tone::loss : Tone::text;
+    const double side = 20 * fonts_.controlScale();
+    if (fonts_.width(FontRole::label_bold, word) + side <= line.width() ||
+        fonts_.width(FontRole::control_bold, word) > line.width())
+      picture_.icon(stateIconOf(broker_), takeLeft(line, side).adjusted(0, 0, -5, 0), tone);
+    picture_.words({is_fenced ? CanvasText::tr("Running, but fenced") : word, word},
+                   {FontRole::caption, FontRole::title, FontRole::label_bold, FontRole::control_bold}, tone, stackedLine(line));
+  }
+
+  /// A narrow column has the value in another line than the slider.
+  void addLag(const QRectF& other_line, QRectF line, bool is_narrow) {
+    const Picture::Scope scope(picture_, {.term = Term::lag, .broker = broker_.id});
+    const QString value = lag_.us > 0 ? QLatin1Char('+') + durationText(lag_) : QString();
+    const FontRoles roles{FontRole::title, FontRole::label_bold, FontRole::control_bold};
+    const double figure = fonts_.width(FontRole::control_bold, QStringLiteral("+000 ms")) + 4;
+    if (is_narrow || !hasSlider()) {
+      if (lag_.us > 0)
+        picture_.words({CanvasText::tr("Lag") + QLatin1Char(' ') + value, value}, roles, Tone::text, is_narrow ? other_line : line);
+    } else if (const double label = fonts_.width(FontRole::control, CanvasText::tr("Lag")); label + figure + 40 > line.width()) {
+      // The value takes the place of the label, so that the slider keeps a usable length.
+      const QRectF place = takeLeft(line, std::max(label + 2, figure));
+      if (value.isEmpty()) picture_.words({CanvasText::tr("Lag")}, {FontRole::control}, Tone::text_dim, place);
+      picture_.words({value}, roles, Tone::text, place);
+    } else {
+      line.setLeft(picture_.words({CanvasText::tr("Lag")}, {FontRole::control}, Tone::text_dim, line).right() + 6);
+      picture_.words({value}, roles, Tone::text, takeRight(line, figure).adjusted(0, 0, -2, 0), Qt::AlignRight);
+    }
+    if (!hasSlider()) return;
+    const Control slider{id_ + QStringLiteral("/lag"), ControlKind::lag, line.adjusted(0, 2, 0, -2),
+                         Selection::ofBroker(broker_.id)};
+    if (shows_controls_)
+      addLagSlider(scene_, slider, lag_);
+    else
+      scene_.add(slider);
+  }
+
+  bool isSilent() const { return heartbeat_.state == explain::Heartbeat::State::missing; }
+
+  void addRing(const QRectF& rect) {
+    picture_.ring(rect, 1 - heartbeat_.silence.seconds() / broker_.session_timeout.seconds(), Tone::trouble);
+    scene_.add({QStringLiteral("heartbeat/%1").arg(broker_.id.v), ControlKind::heartbeat, rect, Selection::ofBroker(broker_.id)});
+  }
+
+  /// It is empty while the forecast is hidden, or has no end of the session.
+  QString secondsUntilFenced() const {
+    const std::optional<Duration> left = explain::time_until_fenced(*scene_.snapshot, broker_.id);
+    return left ? durationText(secs(std::max<std::int64_t>(1, (left->ms() + 500) / 1000))) : QString();
+  }
+
+  void addLargeCountdown(QRectF& second, QRectF& third) {
+    if (!isSilent()) return;
+    const Picture::Scope scope(picture_, {.term = Term::controller, .broker = broker_.id});
+    const double side = third.bottom() - second.top() - 3;
+    const QRectF ring(second.right() - side, second.top() + 2, side, side);
+    addRing(ring);
+    const QString left = secondsUntilFenced();
+    picture_.words({left}, {FontRole::caption, FontRole::label_bold, FontRole::control_bold}, Tone::text, shrunk(ring, 8),
+                   Qt::AlignHCenter);
+    second.setRight(ring.left() - 6);
+    third.setRight(ring.left() - 10);
+    picture_.words(
+        {left.isEmpty() ? CanvasText::tr("No heartbeat") : CanvasText::tr("Controller notices in"), CanvasText::tr("No heartbeat")},
+        {FontRole::label_bold, FontRole::body, FontRole::control}, Tone::text, third, Qt::AlignRight);
+    third.setHeight(0);
+  }
+
+  void addNote(QRectF line) {
+    if (line.height() <= 0) return;
+    const Picture::Scope scope(picture_);
+    const api::Snapshot& snapshot = *scene_.snapshot;
+    const api::GroupView* group = scene_.group ? findGroup(snapshot, *scene_.group) : nullptr;
+    QStringList forms;
+    if (isSilent()) {
+      picture_.subject.term = Term::controller;
+      addRing(centered(takeLeft(line, line.height()).center() - QPointF(3, 0), line.height() - 6, line.height() - 6));
+      const QString left = secondsUntilFenced();
+      forms = left.isEmpty() ? QStringList{CanvasText::tr("No heartbeat")}
+                             : QStringList{CanvasText::tr("Controller notices in %1").arg(left), left};
+    } else if (broker_.previous_session_ends) {
+      const QString left = coming::left(std::max(*broker_.previous_session_ends - snapshot.now, Duration{}));
+      forms = {coming::begun(CanvasText::tr("old session ends in %1").arg(left)), CanvasText::tr("waits %1").arg(left), left};
+    } else if (scene_.layout.racks->isolated_brokers.contains(broker_.id)) {
+      forms = {coming::begun(CanvasText::tr("isolated"))};
+    } else if (group != nullptr && group->coordinator == broker_.id && explain::needs_coordinator(snapshot, *group)) {
+      picture_.subject.term = Term::coordinator;
+      forms = {CanvasText::tr("Coordinator of group %1").arg(QString::fromStdString(group->id)), CanvasText::tr("Coordinator")};
+    } else if (lag_.us > 0 && brokerIsUp(broker_)) {
+      picture_.subject.term = Term::lag;
+      const FontRoles large{FontRole::caption, FontRole::label_bold, FontRole::control_bold};
+      picture_.words({CanvasText::tr("Fetches slowly")}, large, Tone::text,
+                     centered(line.center(), line.width(), line.height() - (line.height() < 32 ? 10 : 0)));
+    } else if (!shows_controls_ && brokerIsUp(broker_) && !view_.details && !hidesControls(view_)) {
+      return addLeaders(line);
+    }
+    picture_.words(forms, {FontRole::body, FontRole::control}, Tone::text_dim, line);
+  }
+
+  /// A broker that the logs say nothing about may lead partitions that they do not mention.
+  void addLeaders(const QRectF& line) {
+    if (broker_.state == api::BrokerState::unknown && broker_.leads == 0) return;
+    picture_.words({CanvasText::tr("%n leader(s)", nullptr, broker_.leads)}, {FontRole::body, FontRole::control}, Tone::text_dim,
+                   line);
+  }
+
+  Scene& scene_;
+  Picture& picture_;
+  const Fonts& fonts_;
+  const ViewState& view_;
+  const api::BrokerView& broker_;
+  const Picture::Scope scope_;
+  const QString id_;
+  QRectF room_;
+  const Duration lag_;
+  const explain::Heartbeat heartbeat_;
+  const bool has_controls_;
+  bool shows_controls_ = true;
+};
 
 }  // namespace
 
-HeaderLayout layoutHeader(const api::BrokerView& b, const QRectF& rect, HeaderMode mode, const Fonts& f, Duration lag, int column,
-                          double column_step, std::optional<Duration> session_left, std::optional<Tone> crown, bool buttons,
-                          bool details) {
-  HeaderLayout h;
-  if (crown && mode != HeaderMode::tiny) {
-    h.crown = QRectF(0, 0, 14 * f.scale(), 14 * f.scale());
-    h.crown_tone = *crown;
+Ground groundOf(const api::BrokerView& broker, const explain::Racks& racks) {
+  if (brokerIsDown(broker) || broker.state == api::BrokerState::paused) return Ground::slab;
+  if (broker.state == api::BrokerState::unknown) return Ground::plain;
+  const auto isolates = [&broker](const explain::Rack& rack) { return rack.isolated && rack.name == broker.rack; };
+  const bool is_slow = !brokerIsUp(broker) || is_slowed(broker, Slows::follower) || racks.isolated_brokers.contains(broker.id) ||
+                       std::ranges::any_of(racks.all, isolates);
+  return is_slow ? Ground::slow : Ground::plain;
+}
+
+void addBrokerGround(Picture& picture, const QRectF& rect, Ground ground) {
+  Shape& shape = picture.box(rect, 12, ground == Ground::slab ? Tone::slab : ground == Ground::slow ? Tone::slow : Tone::panel);
+  if (ground == Ground::slab) shape.edged(Tone::slab_edge, 2);
+}
+
+double headerHeight(const Fonts& fonts) { return 3 * controlLine(fonts) + 2; }
+
+void addColumns(Scene& scene) {
+  const Layout& layout = scene.layout;
+  Picture& picture = scene.picture;
+  const Picture::Scope scope(picture);
+  picture.clip = layout.headers.united(layout.rows_area);
+  const auto [first, end] = layout.visibleColumns();
+  for (int column = first; column < end; ++column) {
+    const api::BrokerView& broker = layout.brokerAt(column);
+    const QRectF header = layout.headerRect(column);
+    picture.subject = {.term = Term::broker, .broker = broker.id};
+    picture.ground = groundOf(broker, *layout.racks);
+    addBrokerGround(picture, layout.columnRect(column), picture.ground);
+    // Below its header, a slow broker is pale, so that the records which wait stand out.
+    if (picture.ground == Ground::slow)
+      picture.box(layout.columnRect(column).adjusted(3, header.height() - 2, -3, -3), 10, Tone::waiting_fill);
+    BrokerHeader(scene, broker, header).addAsColumn();
+    addBrokerNotes(picture, broker, header.adjusted(10, header.height() - layout.notes_h - 2, -10, -2));
+    if (layout.view.compared.all && layout.view.compared.all->of(broker.id) != nullptr)
+      addDifferenceMark(picture, shrunk(header, 1), true);
   }
-  h.rect = rect;
-  h.has_scale = details;
-  if (mode == HeaderMode::full) layoutFull(h, b, f, lag, session_left, buttons && breakable(b), details);
-  if (mode == HeaderMode::compact) layoutCompact(h, b, f, lag, session_left, buttons && breakable(b), details);
-  if (mode == HeaderMode::tiny) {
-    // Every so many columns has its number, so that numbers never touch.
-    const QString id = QString::number(b.id.v);
-    const double w = f.width(FontRole::mono_tiny, QStringLiteral("000")) + 6;
-    const int each = std::max(1, static_cast<int>(std::ceil(w / column_step)));
-    const int step = each <= 1 ? 1 : each <= 2 ? 2 : each <= 5 ? 5 : 10;
-    if (column % step == 0) {
-      const double tw = std::ceil(f.width(FontRole::mono_tiny, id));
-      h.texts.push_back({QRectF(rect.center().x() - tw / 2, rect.top(), tw, f.height(FontRole::mono_tiny)), id, FontRole::mono_tiny,
-                         Tone::text_dim, Qt::AlignCenter});
-    }
-    h.state_glyph = QRectF(rect.left(), rect.bottom() - 9, rect.width(), 7);
-  }
-  return h;
 }
 
-void addLagText(std::vector<TextBox>& texts, Duration lag, const QRectF& line, const Fonts& f) {
-  if (lag.us <= 0) return;
-  const QString words = QStringLiteral("%1 +%2").arg(CanvasText::tr("Lag"), durationText(lag));
-  texts.push_back(textAt(f, FontRole::small_bold, Tone::trouble, words, line.left(), line.top(), line.width(), line.height()));
+void addBrokerCard(Scene& scene, const api::BrokerView& broker, const QRectF& rect) {
+  BrokerHeader(scene, broker, rect).addAsCard();
 }
-
-void addLagScale(std::vector<TextBox>& texts, const QRectF& slider, double right, const api::BrokerView& b, Duration limit, const Fonts& f, bool with_name) {
-  if (slider.isEmpty()) return;
-  TextLine line(f, QRectF(slider.left(), slider.bottom(), right - slider.left(), f.height(FontRole::tiny)), texts);
-  if (with_name && (brokerIsDown(b) || b.replicas > b.leads)) line.place({{CanvasText::tr("Lag")}, FontRole::tiny, Tone::text_dim, slider.left() + 2});
-  if (brokerIsDown(b)) return;
-  if (b.replicas == b.leads) {
-    const QStringList forms{CanvasText::tr("Lag delays only followers"), CanvasText::tr("Only for followers")};
-    line.place({forms, FontRole::tiny, b.lag.us > 0 ? Tone::notice : Tone::text_dim, slider.left()});
-    return;
-  }
-  const Duration least = explain::least_delay_to_leave_isr(limit);
-  const QString mark = CostWords::tr("%1 s").arg(QStringLiteral("%1+").arg(least.seconds()));
-  if (limit.us > 0 && limit < lagAt(1))
-    line.place({{CanvasText::tr("%1: may leave ISR").arg(mark), CanvasText::tr("%1: ISR risk").arg(mark), mark}, FontRole::tiny, Tone::text_dim, lagX(slider, least) - 6, 0, 6});
-  for (const Duration tick : kLagTicks)
-    line.place({{tick.us > 0 ? durationText(tick) : QStringLiteral("0")}, FontRole::tiny, Tone::text_dim, lagX(slider, tick), 0.5, 2});
-}
-
-Duration lagAt(double t) {
-  const double ms = kLagMaxMs * std::pow(std::clamp(t, 0.0, 1.0), 3);
-  const double grain = ms < 100 ? 10 : ms < 1000 ? 50 : ms < 5000 ? 100 : ms < 20000 ? 500 : 1000;
-  return millis(static_cast<std::int64_t>(std::llround(ms / grain) * grain));
-}
-
-double lagPosition(Duration lag) {
-  return std::clamp(std::cbrt(static_cast<double>(lag.us) / 1000.0 / kLagMaxMs), 0.0, 1.0);
-}
-
-Duration lagStep(Duration lag, int direction) {
-  static constexpr std::array<std::int64_t, 16> stops{0,    50,   100,  200,   400,   800,   1500,  3000,
-                                                      5000, 8000, 12000, 20000, 30000, 35000, 45000, 60000};
-  if (direction > 0) {
-    for (std::int64_t s : stops)
-      if (millis(s) > lag) return millis(s);
-    return millis(stops.back());
-  }
-  for (auto it = stops.rbegin(); it != stops.rend(); ++it)
-    if (millis(*it) < lag) return millis(*it);
-  return millis(0);
-}
-
-double lagX(const QRectF& s, Duration lag) { return s.left() + kKnob + lagPosition(lag) * std::max(1.0, s.width() - 2 * kKnob); }
-
-Duration lagFromX(const QRectF& s, double x) { return lagAt((x - s.left() - kKnob) / std::max(1.0, s.width() - 2 * kKnob)); }
 
 }  // namespace hw::ui::canvas

@@ -1,47 +1,20 @@
-// What stands where in a broker's header. Pure geometry.
+// A broker: its ground, its name, its controls and what is wrong with it. It is a column of the matrix, and a card in the close-up.
 #pragma once
 
-#include <optional>
-#include <vector>
-
-#include "ui/canvas/layout/broker_buttons.h"
-#include "ui/canvas/layout/indicators.h"
-#include "ui/canvas/layout/layout.h"
-#include "ui/shared/words.h"
+#include "ui/canvas/layout/scene.h"
 
 namespace hw::ui::canvas {
 
-struct HeaderLayout {
-  QRectF rect;
-  std::vector<TextBox> texts;
-  QRectF state_glyph;
-  QRectF crown;               // it is the controller, or (crown_tone: trouble) believes so; empty: neither
-  Tone crown_tone = Tone::leader;
-  QRectF leaders_glyph;       // A crown before the number of leaders, where there is no room for the word.
-  BrokerButtons buttons;      // empty: not drawn (tiny header)
-  QRectF lag;                 // the slider's place to grab; the track runs in its middle
-  bool has_scale = false;     // The slider has ticks, for the labels of addLagScale().
-  Indicators indicators;
-};
+/// A broker that does not respond is a dark slab, and one that runs with a fault is amber.
+Ground groundOf(const api::BrokerView& broker, const explain::Racks& racks);
+void addBrokerGround(Picture& picture, const QRectF& rect, Ground ground);
 
-/// `session_left`: how long its session lasts, if it is about to be fenced or waits to register. `crown`: see above.
-HeaderLayout layoutHeader(const api::BrokerView& b, const QRectF& rect, HeaderMode mode, const Fonts& fonts, Duration shown_lag,
-                          int column, double column_step, std::optional<Duration> session_left = {}, std::optional<Tone> crown = {},
-                          bool buttons = true, bool details = true);
+/// The height of a column's header, without its fault notes.
+double headerHeight(const Fonts& fonts);
 
-/// Takes the place of the slider where there are no controls.
-void addLagText(std::vector<TextBox>& texts, Duration lag, const QRectF& line, const Fonts& fonts);
-inline constexpr Duration kLagTicks[] = {secs(0), secs(1), secs(10)};
-/// Labels the ticks and the mark at `limit` below the slider, or says why lag does nothing to this broker. Labels end at `right`.
-void addLagScale(std::vector<TextBox>& texts, const QRectF& slider, double right, const api::BrokerView& b, Duration limit, const Fonts& fonts, bool with_name = false);
-
-/// The slider is not even: a tenth of a second needs as much room as ten seconds. t in 0..1 and back.
-Duration lagAt(double t);
-double lagPosition(Duration lag);
-/// The next larger (+1) or smaller (-1) stop of the slider, for keys.
-Duration lagStep(Duration lag, int direction);
-/// x of a lag on the slider's track.
-double lagX(const QRectF& slider, Duration lag);
-Duration lagFromX(const QRectF& slider, double x);
+/// The brokers in sight, each with its header.
+void addColumns(Scene& scene);
+/// The ground is not included, because a dead broker's covers its whole row.
+void addBrokerCard(Scene& scene, const api::BrokerView& broker, const QRectF& rect);
 
 }  // namespace hw::ui::canvas

@@ -1,94 +1,57 @@
 #include "ui/canvas/layout/layout.h"
-#include "core/base/search.h"
-#include "core/explain/client_cost.h"
-#include "ui/canvas/layout/broker_notes.h"
-#include "ui/canvas/layout/rack_band.h"
-#include "ui/canvas/layout/row_label.h"
-#include "ui/shared/words.h"
-#include "core/api/source.h"
 
 #include <algorithm>
 #include <cmath>
 #include <numeric>
+#include <set>
+
+#include "core/api/source.h"
+#include "core/base/search.h"
+#include "core/explain/client_cost.h"
+#include "ui/canvas/layout/broker_notes.h"
+#include "ui/canvas/layout/buttons.h"
+#include "ui/canvas/layout/header_layout.h"
+#include "ui/canvas/layout/link_faults.h"
+#include "ui/canvas/layout/producer_card.h"
+#include "ui/canvas/layout/rack_band.h"
+#include "ui/canvas/layout/spotlight.h"
+#include "ui/shared/words.h"
 
 namespace hw::ui::canvas {
 
 namespace {
 
-constexpr double kMargin = 12;
+/// A low row has the height of its label.
+constexpr double kRowLeast = 14;
+constexpr double kRowMost = 130;
 
-/// Many columns need the room more than the clients and the row labels do.
-bool isTight(const Layout& l, const Fonts& f) { return l.view.size.width() < (580 + 96 * l.columns()) * f.controlScale(); }
-
-void placeSides(Layout& l, const api::Snapshot& s, const Fonts& f) {
-  const double w = l.view.size.width(), h = l.view.size.height();
-  const bool tight = isTight(l, f);
-  const double roomy = std::clamp(w * (l.view.details ? 0.14 : 0.12), 158.0 * f.controlScale(), 236.0 * f.scale());
-  const double side = std::round(tight ? 146 * f.controlScale() : roomy);
-  // Several consumers list their partitions, and the details have figures.
-  const double right_least = std::round((l.view.details || s.consumers.size() > 1 ? 146 : 124) * f.controlScale());
-  const double right_wanted = tight || (!l.view.details && s.consumers.size() < 2) ? right_least : side;
-  const double right = s.consumers.empty() && s.groups.empty() ? 0 : right_wanted;
-  const double foot = !l.view.presenting && h > 400 ? (h < 500 ? 19 : 26) * f.scale() : 0;
-  // Out of sight they lie beyond the edges: what clients send still comes from there.
-  const double side_h = h - kMargin - std::max(kMargin, foot + 6);
-  l.left = QRectF(l.view.sides ? kMargin : -side, kMargin, side, side_h);
-  l.right = QRectF(l.view.sides && right > 0 ? w - kMargin - right : w, kMargin, right, side_h);
-  l.legend = foot > 0 ? QRectF(kMargin, h - foot - 2, w - 2 * kMargin, foot) : QRectF();
-  const bool has_queues = l.view.sides && api::has(s, api::Capability::internals);
-  l.left_lane = has_queues ? std::round((tight ? 40 : 62) * f.controlScale()) : 14;
-  l.right_lane = 22 * f.controlScale() + 8;
+LabelColumns labelColumnsOf(const api::Snapshot& s, const Layout& l, const Fonts& f) {
+  constexpr int kIdsMax = 5;
+  int replicas = 3;
+  int partitions = 1;
+  for (const auto& topic : s.topics) {
+    if (topic->internal && !l.view.show_internal) continue;
+    replicas = std::max(replicas, topic->replication_factor);
+    partitions = std::max(partitions, static_cast<int>(topic->partitions.size()));
+  }
+  // The replication factor decides, so that the columns do not move during a reassignment.
+  const QString id(QString::number(s.brokers.empty() ? 0 : s.brokers.back()->id.v).size(), QLatin1Char('0'));
+  const double list = std::ceil(f.width(FontRole::body_bold, QStringList(std::min(replicas, kIdsMax), id).join(QLatin1Char(','))));
+  const QString name = partitionLabel(PartitionIndex{partitions - 1}) + (l.view.fold ? QStringLiteral(" \u00d700") : QString());
+  return {std::ceil(f.width(partitions > 10 ? FontRole::body_bold : FontRole::title, name)) + 10,
+          std::max(list, std::ceil(f.width(FontRole::control, CanvasText::tr("Replicas")))) + 9, list + 8};
 }
 
 void placeColumns(Layout& l, const Fonts& f, double x0, double x1) {
   const int n = std::max(1, l.columns());
   const double room = x1 - x0;
-  const double full = std::max(176 * f.controlScale(), f.width(FontRole::body_bold, QStringLiteral("Broker 0  Stop  Kill")) + 52);
-  const double small = 56 * f.controlScale();
-  double gap = std::clamp(room / n * 0.05, 10.0, 24.0);
-  double w = (room - gap * (n - 1)) / n;
-  if (w < small) {
-    gap = n > 24 ? 2 : 4;
-    w = (room - gap * (n - 1)) / n;
-    if (n > 24 && w < 7) {
-      gap = 1;
-      w = (room - gap * (n - 1)) / n;
-    }
-    const double least = n > 24 ? 5.0 : small;
-    w = std::max(w, least);
-  }
-  w = std::min(w, 470 * f.scale()) * l.view.zoom;
-  if (l.view.zoom > 1) gap = std::max(gap, std::min(28.0, w * 0.08));
-  l.column_w = w;
-  l.column_gap = gap;
-  l.content_w = n * w + (n - 1) * gap;
+  l.column_gap = std::round(std::clamp(room / n * 0.04, 4.0, 14.0));
+  const double fit = std::floor((room - l.column_gap * (n - 1)) / n);
+  l.column_w = std::round(std::clamp(fit, 56 * f.controlScale(), 470 * f.unit()) * l.view.zoom);
+  l.content_w = n * l.column_w + (n - 1) * l.column_gap;
   l.max_scroll_x = l.content_w - room > 0.5 ? l.content_w - room : 0;  // not for a rounding error
-  l.view.scroll_x = std::clamp(l.view.scroll_x, 0.0, l.max_scroll_x);
-  // Few narrow columns stand in the middle, so that links on both sides are alike.
-  l.column_x0 = x0 - l.view.scroll_x + std::max(0.0, (room - l.content_w) / 2);
-  l.header_mode = w >= full ? HeaderMode::full : w >= small - 0.5 ? HeaderMode::compact : HeaderMode::tiny;
-}
-
-double headerHeight(const Layout& l, double slider, const Fonts& f) {
-  switch (l.header_mode) {
-    case HeaderMode::full: return 8 + 26 * f.scale() + (l.view.details ? f.height(FontRole::small) : 0) + slider;
-    case HeaderMode::compact: return 8 + f.height(FontRole::body_bold) + f.height(FontRole::small) + 24 * f.controlScale() + slider;
-    case HeaderMode::tiny: return 26 * f.scale();
-  }
-  return 0;
-}
-
-constexpr double kRowMost = 260;  // few rows fill the picture
-
-// Row height at zoom 1: as tall as all rows fit, down to a height where the present level can still be read; below it, scroll.
-double fitRow(double room, int rows, const Fonts& f) {
-  const double each = room / std::max(1, rows);
-  const double tall = 70 * f.scale(), line = 24 * f.scale();
-  if (each >= tall) return std::min(each, kRowMost * f.scale());
-  // Lower, so that a usual topic is seen whole: with its marks, or at least with what each replica is.
-  if (each >= 19 * f.scale()) return each;
-  if (rows <= 60) return line;
-  return std::max(each, rows <= 400 ? 10.0 : 5.0);
+  l.view.scroll_x = std::round(std::clamp(l.view.scroll_x, 0.0, l.max_scroll_x));
+  l.column_x0 = x0 - l.view.scroll_x + std::floor(std::max(0.0, (room - l.content_w) / 2));
 }
 
 void buildRows(Layout& l, const api::Snapshot& s) {
@@ -123,31 +86,52 @@ void buildRows(Layout& l, const api::Snapshot& s) {
 }
 
 void placeRows(Layout& l, const Fonts& f) {
-  int headings = 0, cells = 0;
-  for (const Row& r : l.rows) (r.partition < 0 ? headings : cells)++;
-  if (l.heading_row >= 0) --headings;
-  const double heading_tall = std::ceil(34 * f.scale());
-  const double fit = fitRow(l.rows_area.height() - headings * heading_tall - 6, cells, f);
-  // Whole pixels, so that a row can be painted again without its neighbours.
-  l.row_h = std::floor(std::clamp(fit * l.view.zoom, 3.0, (kRowMost + 8) * f.scale()));
-  // The gap between two rows holds the wires.
-  l.row_gap = l.row_h >= 24 ? 2 * std::floor(std::clamp(l.row_h * (l.view.details ? 0.1 : 0.14), 3.0, 13.0)) : l.row_h >= 8 ? 2 : 1;
-  const double cell_h = l.row_h - l.row_gap;
-  const double heading = cell_h >= 16 ? heading_tall : std::ceil(std::max(14.0 * f.scale(), 14.0));
+  const auto cells = static_cast<double>(count_if(l.rows, [](const Row& r) { return r.partition >= 0; }));
+  const double heading = controlLine(f) + 8;
+  // The first topic's heading is above the brokers.
+  const double headings = std::max(0.0, static_cast<double>(l.rows.size()) - cells - 1) * heading;
+  const double fit = (l.rows_area.height() - headings - 2) / std::max(1.0, cells);
+  const double least = std::round(kRowLeast * f.controlScale());
+  // Rows that must scroll anyway are high enough for words, unless they are very many.
+  const double height = fit >= least ? std::min(fit, kRowMost * f.unit()) : cells <= 20 ? 2 * least + 2 : least + 3;
+  l.row_h = std::floor(std::clamp(height * l.view.zoom, least, 2 * kRowMost * f.unit()));
+  l.row_gap = l.row_h >= 26 * f.controlScale() ? 2 * std::round(std::clamp(l.row_h * 0.08, 2.0, 8.0)) : l.row_h > least + 1 ? 2 : 1;
+  // The offsets of Details need a second line in each cell.
+  if (l.view.details && l.row_h < 50 * f.controlScale()) l.row_gap = std::min(l.row_gap, 4.0);
   double y = 0;
   for (Row& r : l.rows) {
     r.y = y;
-    r.h = r.partition >= 0 ? l.row_h : &r - l.rows.data() == l.heading_row ? 0 : heading;
+    r.h = r.partition >= 0 ? l.row_h : &r == l.rows.data() ? 0 : heading;
     y += r.h;
   }
-  l.content_h = y + 6;
+  l.content_h = y + 2;
   l.max_scroll_y = std::max(0.0, std::floor(l.content_h - l.rows_area.height()));
   l.view.scroll_y = std::floor(std::clamp(l.view.scroll_y, 0.0, l.max_scroll_y));
-  const double w = l.column_w;
-  l.level = w >= 250 && cell_h >= 84 * f.scale() && l.view.zoom > 1.01 ? Level::close
-            : w >= 54 && cell_h >= f.height(FontRole::small) + 15     ? Level::middle
-            : w >= 40 && cell_h >= 14                                ? Level::compact
-                                                                     : Level::overview;
+  // A heading that is still among the rows belongs to the next topic.
+  const auto above = std::ranges::find_if(l.rows, [&l](const Row& r) { return r.y + r.h > l.view.scroll_y; });
+  if (!l.rows.empty()) l.top_topic = above == l.rows.end() ? l.rows.front().topic : above->partition >= 0 ? above->topic : std::prev(above)->topic;
+}
+
+/// The heading, the controllers and the racks, and then the brokers' headers. Returns where the rows begin.
+double placeTop(Layout& l, const api::Snapshot& s, const Fonts& f, double x0, double x1) {
+  const double line = controlLine(f);
+  const bool in_racks = racksHoldControllers(s, *l.racks);
+  const bool has_outer_racks = any_of(l.racks->all, [](const explain::Rack& rack) { return rack.brokers.empty(); });
+  const double right = has_outer_racks ? l.view.size.width() - kCanvasMargin : x1;
+  const double left = l.producer.width() > 0 ? x0 : kCanvasMargin;
+  l.heading = QRectF(left, 5, right - left, line);
+  l.strip = QRectF(left, l.heading.bottom() + 2, right - left, s.zookeeper || (!s.controllers.empty() && !in_racks) ? line : 0);
+  l.rack_band = QRectF(x0, l.strip.bottom(), right - x0, l.racks->all.empty() ? 0 : line - 2);
+  l.notes_h = brokerNotesHeight(s, f);
+  const bool has_counters = l.producer.width() > 0 && l.view.size.height() >= 420 * f.controlScale();
+  const double details = !l.view.details ? 0 : has_counters ? producerCountersHeight(f) - 12 : std::ceil(f.height(FontRole::body));
+  // Where the rows can spare it, the producer's banner has a second line for its reason.
+  const bool is_roomy = !l.view.details && l.view.size.height() >= (230 + 42 * std::max(6.0, static_cast<double>(l.rows.size()) - 1)) * f.controlScale();
+  const double reason = is_roomy && l.producer.width() > 0 ? std::round(22 * f.controlScale()) : 0;
+  l.headers = QRectF(x0, l.rack_band.bottom(), x1 - x0, headerHeight(f) + details + reason + l.notes_h);
+  l.bus = QRectF(x0, l.headers.bottom(), x1 - x0, l.view.show_control || hasLinkFaults(*l.racks) ? line - 6 : 0);
+  l.group.setTop(has_outer_racks ? l.headers.top() : l.heading.top());
+  return l.bus.bottom();
 }
 
 }  // namespace
@@ -166,62 +150,54 @@ std::uint64_t foldKey(const api::PartitionView& p) {
   return h;
 }
 
-Layout makeLayout(const api::Snapshot& s, ViewState view, const Fonts& f) {
+Layout makeLayout(const api::Snapshot& s, const ViewState& view, const Fonts& f) {
   Layout l;
   l.view = view;
   // Logs do not show clients, so a replay gives their room to the brokers.
   if (!api::has(s, api::Capability::live)) l.view.sides = false;
   l.racks = std::make_shared<const explain::Racks>(explain::racks_of(s));
+  const double w = view.size.width(), h = view.size.height(), unit = f.controlScale();
+  const double foot = h >= 340 * unit ? controlLine(f) - 4 : 0;
+  l.foot = QRectF(kCanvasMargin, h - foot - 1, w - 2 * kCanvasMargin, foot);
+  // The sides have the same widths with any number of clients, so that a new one moves no broker.
+  const bool is_close = findPartition(s, view.records) != nullptr;
+  const bool is_crowded = !is_close && w < (560 + 180 * static_cast<double>(s.brokers.size())) * unit;
+  const double producer = std::round(
+      std::clamp(w * (is_crowded ? 0.225 : 0.255), (w >= 980 * unit && !is_crowded ? 326 : 226) * unit, 420 * f.unit()));
+  if (l.view.sides && api::has(s, api::Capability::processes)) l.producer = QRectF(kCanvasMargin, 6, producer - 10, 0);
+  if (is_close) return l;
+
   for (const explain::Rack& rack : l.racks->all) l.brokers.insert(l.brokers.end(), rack.brokers.begin(), rack.brokers.end());
   for (const auto& b : s.brokers)
     if (b->rack.empty() || l.racks->all.empty()) l.brokers.push_back(b.get());
   for (std::size_t i = 0; i < l.brokers.size(); ++i) l.column_of.emplace(l.brokers[i]->id.v, static_cast<int>(i));
   buildRows(l, s);
-  placeSides(l, s, f);
-  // Crowded tables have only a number in the gutter.
-  const bool crowded = l.rows.size() > 70;
-  l.label_columns = crowded ? LabelColumns{.name = 34 * f.scale(), .sign = 14 * f.scale()} : labelColumnsOf(s, isTight(l, f), f);
-  const double gutter = std::max(l.label_columns.width() + 6, rackGutterWidth(*l.racks, f));
-  double x0 = l.left.right() + l.left_lane + gutter;
-  double x1 = l.right.left() - l.right_lane - 12;
+  l.label_columns = labelColumnsOf(s, l, f);
+  const double gate = (l.producer.width() > 0 ? 64 : w > 900 * unit ? 140 : 84) * unit;
+  const double x0 = kCanvasMargin + std::round(std::max(l.producer.width(), l.label_columns.width() + gate) + 10);
+  const bool has_outer_racks = any_of(l.racks->all, [](const explain::Rack& rack) { return rack.brokers.empty(); });
+  // A lesson hides the brokers' buttons, so it can give its consumers more room.
+  const double share = hidesControls(view) && !s.consumers.empty() ? 0.215 : is_crowded ? 0.135 : 0.165;
+  const double consumers = l.view.sides || has_outer_racks ? std::round(std::clamp(w * share, 130 * unit, 290 * f.unit())) : 0;
+  const double x1 = std::max(x0 + 60, w - kCanvasMargin - std::max(consumers, 8.0));
   placeColumns(l, f, x0, x1);
-  double y = kMargin;
-  // Above the brokers, the topic's settings cannot be mistaken for those of a broker.
-  // An internal topic can appear without the user's doing, and must not move them.
-  const auto is_own_heading = [&s](const Row& r) {
-    return r.partition < 0 && !s.topics[static_cast<std::size_t>(r.topic)]->internal;
-  };
-  if (!l.rows.empty() && is_own_heading(l.rows.front()) && count_if(l.rows, is_own_heading) == 1) {
-    const double left = l.left.right() + l.left_lane - 8;
-    l.heading_row = 0;
-    l.heading = QRectF(left, y - 3, x1 + 6 - left, std::ceil(28 * f.scale()));
-    y = l.heading.bottom() + 5;
-  }
-  // A line for each of several controllers, and a small one below that tells of its log.
-  const double quorum = std::ceil((s.zookeeper ? 32 : s.controllers.empty() || racksHoldControllers(s, *l.racks) ? 0 : 46) * f.scale());
-  const double racks = rackBandHeight(s, *l.racks, f);
-  const double heartbeats = api::has(s, api::Capability::internals) ? std::ceil(23 * f.scale()) : 0;
-  if (quorum + racks + heartbeats > 0) {
-    l.strip = QRectF(l.left.right() + l.left_lane, std::ceil(y), x1 - l.left.right() - l.left_lane, quorum + racks + heartbeats);
-    l.rack_band = l.strip.adjusted(0, quorum, 0, -heartbeats);
-    l.heartbeats = l.strip.adjusted(0, quorum + racks, 0, 0);
-    y = l.strip.bottom() + (view.show_control ? 18 : racks > 0 ? 4 : 9);
-  }
-  y = std::ceil(y);
-  l.notes_h = brokerNotesHeight(s, l.header_mode, f);
-  // Without the details, a broker's state takes the line of its slider.
-  const double state = l.header_mode == HeaderMode::full ? 6 + f.height(FontRole::small) : 0;
-  const double slider = api::has(s, api::Capability::live) && view.buttons
-                            ? 22 * f.controlScale() + (view.details ? f.height(FontRole::tiny) : 0) : state;
-  l.headers = QRectF(x0 - 6, y, x1 - x0 + 12, std::ceil(headerHeight(l, slider, f)) + l.notes_h);
-  l.bus = QRectF(l.headers.left(), l.headers.bottom(), l.headers.width(), l.header_mode == HeaderMode::tiny ? 4 : view.show_control || !l.racks->other_links.empty() ? 22 : 2);
-  const double bottom = (l.legend.isEmpty() ? view.size.height() - kMargin : l.legend.top() - 4) - (l.max_scroll_x > 0 ? 7 : 0);
-  l.rows_area = QRectF(l.headers.left(), l.bus.bottom(), l.headers.width(), std::max(40.0, bottom - l.bus.bottom()));
-  l.gutter = QRectF(l.left.right() + l.left_lane, l.rows_area.top(), gutter - 6, l.rows_area.height());
+  const double top = placeTop(l, s, f, x0, x1);
+  const double bottom = std::floor((foot > 0 ? l.foot.top() - 1 : h - 4) - (l.max_scroll_x > 0 ? 8 : 0));
+  l.rows_area = QRectF(x0, top, x1 - x0, std::max(30.0, bottom - top));
+  l.gutter = QRectF(kCanvasMargin, top, x0 - 8 - kCanvasMargin, l.rows_area.height());
+  if (l.producer.width() > 0) l.producer.setBottomRight({l.gutter.right(), std::floor(top - f.height(FontRole::control) - 2)});
   placeRows(l, f);
   if (l.max_scroll_x > 0) l.scroll_bar_x = QRectF(x0, l.rows_area.bottom() + 1, x1 - x0, 6);
-  if (l.max_scroll_y > 0) l.scroll_bar = QRectF(x1 + 8, l.rows_area.top(), 10, l.rows_area.height());
+  if (l.max_scroll_y > 0) l.scroll_bar = QRectF(w - 11, top, 10, l.rows_area.height());
+  l.group = l.view.sides ? QRectF(QPointF(x1 + 12, l.group.top()), QPointF(w - kCanvasMargin, top)) : QRectF();
+  if (!l.view.sides) return l;
+  l.unread = QRectF(x1 + 5, top, std::round(consumers * 0.29) - 8, l.rows_area.height());
+  l.consumers = QRectF(QPointF(l.unread.right() + 3, top), QPointF(w - kCanvasMargin, l.rows_area.bottom()));
   return l;
+}
+
+QRectF Layout::columnRect(int column) const {
+  return {columnX(column), headers.top(), column_w, rows_area.bottom() - headers.top()};
 }
 
 QRectF Layout::rowRect(int row) const {
@@ -230,7 +206,7 @@ QRectF Layout::rowRect(int row) const {
 }
 
 QRectF Layout::cellRect(int row, int column) const {
-  const double pad = level == Level::overview ? 0 : level == Level::compact ? 4 : std::clamp(column_w * 0.03, 3.0, 10.0);
+  const double pad = column_w >= 200 ? 6 : column_w >= 110 ? 4 : 2;
   return {std::round(columnX(column) + pad), rowY(row) + row_gap / 2, std::max(1.0, std::floor(column_w - 2 * pad)),
           row_h - row_gap};
 }

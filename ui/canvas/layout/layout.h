@@ -1,15 +1,22 @@
-// Where things are: regions, broker columns, partition rows. Pure geometry from a Snapshot and a view; no widget, no painting.
+// Where things are: regions, broker columns and partition rows. Pure geometry from a snapshot and a view.
 #pragma once
 
 #include <QRectF>
+#include <QString>
+#include <cstdint>
 #include <memory>
-#include <unordered_map>
+#include <optional>
+#include <string>
+#include <utility>
 #include <vector>
+
+#include <unordered_map>
 
 #include "core/api/snapshot.h"
 #include "core/api/snapshot_lookup.h"
 #include "core/explain/racks.h"
 #include "core/explain/recent_events.h"
+#include "ui/canvas/layout/differences.h"
 #include "ui/canvas/layout/fonts.h"
 
 namespace hw::ui::canvas {
@@ -17,30 +24,37 @@ namespace hw::ui::canvas {
 class OffsetMotion;
 struct Spotlight;
 
+/// A lag that the hand holds, and the cluster does not know yet.
+struct Held {
+  BrokerId broker{-1};
+  Duration lag;
+};
+
 /// What of the picture is looked at. Sizes in logical pixels.
 struct ViewState {
   QSizeF size{1200, 700};
   double zoom = 1;
   double scroll_x = 0, scroll_y = 0;
-  double left_scroll = 0, right_scroll = 0;
   bool show_control = false, show_internal = false, fold = false, sides = true;
-  bool details = false;           // Adds the figures, timers and labels that the picture leaves out.
+  bool details = false;  // Adds the figures, timers and labels that the picture leaves out.
   bool presenting = false;
-  bool buttons = true;            // An exported picture has none.
-  ConsumerIndex consumer{-1};     // The selected one, whose lag the records view draws large.
-  BrokerId pointed{-1};           // The broker under the pointer or the keyboard focus, whose what-if card is shown.
+  bool hides_predictions = false;  // Such as the next leader. An audience may want to guess them.
+  bool buttons = true;         // An exported picture has none.
+  ConsumerIndex consumer{-1};  // The selected one, whose lag the close-up draws large.
+  ProducerIndex producer{-1};  // The producer and the group that the user chose to see.
+  std::optional<std::string> group;
+  BrokerId pointed{-1};      // The broker under the pointer or the keyboard focus.
+  QString hovered, pressed;  // The ids of controls.
+  Held held;
+  Compared compared;
   std::shared_ptr<const explain::RecentChanges> changes;  // May be null.
-  bool offers_comparison = false;  // The run can be repeated with other settings.
+  bool offers_comparison = false;                         // The run can be repeated with other settings.
   std::shared_ptr<const Spotlight> spotlight;  // Set while a lesson or a demo plays. Its text replaces the canvas's explanations.
-  TopicPartition records;         // shown record by record in the place of the table; {-1,-1}: the table is
-  std::int64_t records_from = -1; // first offset in sight; -1: the newest records, and on with them
-  double records_zoom = 1;        // 1: a record is wide enough for its offset and a short key
-  OffsetMotion* motion = nullptr; // Lets the offset axes glide. Without it, they are at rest.
+  TopicPartition records;                      // The partition of the close-up. It is not set in the matrix.
+  std::int64_t records_from = -1;              // first offset in sight; -1: the newest records, and on with them
+  double records_zoom = 1;
+  OffsetMotion* motion = nullptr;  // Lets the close-up's axis glide. Without it, the axis is at rest.
 };
-
-/// How much of a replica is drawn: records with offsets; bars with LEO and HW; a glyph and a bar; one mark.
-enum class Level { close, middle, compact, overview };
-enum class HeaderMode { full, compact, tiny };
 
 /// One line of the table of partitions. y counts from the top of the rows' content, before scrolling.
 struct Row {
@@ -50,48 +64,44 @@ struct Row {
   double y = 0, h = 0;
 };
 
-/// The widths of the parts of a row's label, from left to right. A part that is left out has none.
+/// The widths of the parts of a row's label, from left to right.
 struct LabelColumns {
-  double button = 0, name = 0, replicas = 0, isr = 0, sign = 0;
-  FontRole font = FontRole::body;  // Of the lists.
-
-  double replicasLeft() const { return button + 2 + name; }
-  double width() const { return replicasLeft() + replicas + isr + sign; }
+  double name = 0, replicas = 0, isr = 0;
+  double width() const { return name + replicas + isr; }
 };
 
 struct Layout {
   ViewState view;
-  QRectF left, right;      // side columns: producers, consumers. Without consumers, the right one has no width.
-  QRectF heading;          // The heading of the user's only topic, above the brokers. Others are among the rows.
-  int heading_row = -1;    // The row of that heading, which has no height.
-  QRectF strip;            // The controller or the quorum. It is empty if the source reports neither.
-  QRectF rack_band;        // The racks, between the controllers and the heartbeats. It is empty unless there are several.
-  QRectF heartbeats;       // The lowest line of the strip.
+  QRectF producer, group;  // The corners above the rows. They are empty without clients.
+  QRectF heading;          // Above the brokers, where a topic's settings cannot be mistaken for those of a broker.
+  int top_topic = -1;      // Its topic, which is that of the first row in sight, as a position in Snapshot::topics.
+  QRectF strip;            // The quorum or ZooKeeper. It is empty if there is neither, or if the racks hold the controllers.
+  QRectF rack_band;        // It is empty unless there are several racks.
   std::shared_ptr<const explain::Racks> racks;  // Never null. It points into the snapshot.
   std::vector<const api::BrokerView*> brokers;  // By column. Those of a rack are together.
-  QRectF headers;          // the band of broker headers
-  QRectF bus;              // the gap below them, where messages travel that belong to no partition
-  QRectF rows_area;        // clip of the cells, without gutter
-  QRectF gutter;           // row labels, left of the cells
+  QRectF headers;                               // the band of broker headers
+  QRectF bus;                // the gap below them, for the faults of links and for messages that belong to no partition
+  QRectF gutter;             // The labels and the gates, left of the cells.
+  QRectF rows_area;          // The cells.
+  QRectF unread, consumers;  // Right of the cells.
   LabelColumns label_columns;
-  QRectF legend;
-  QRectF scroll_bar;       // vertical, with marks of trouble; empty when all rows fit
-  QRectF scroll_bar_x;     // horizontal; empty when all columns fit
-  double notes_h = 0;      // The part of `headers` that holds fault notes and log directory gauges.
-  double left_lane = 0, right_lane = 0;  // The gaps in which the clients' wires branch. The left one holds the queues.
+  QRectF foot;          // The line of the legend. A low canvas has none.
+  QRectF scroll_bar;    // vertical, with marks of trouble; empty when all rows fit
+  QRectF scroll_bar_x;  // horizontal; empty when all columns fit
+  double notes_h = 0;   // The part of `headers` that holds fault notes and log directory gauges.
   double column_w = 0, column_gap = 0, column_x0 = 0;
   double row_h = 0, row_gap = 0, content_h = 0, content_w = 0;
   double max_scroll_x = 0, max_scroll_y = 0;
-  HeaderMode header_mode = HeaderMode::full;
-  Level level = Level::middle;
   std::vector<Row> rows;
-  std::vector<std::vector<int>> row_of;  // [topic position][partition] -> row, -1 when hidden
+  std::vector<std::vector<int>> row_of;              // [topic position][partition] -> row, -1 when hidden
   std::unordered_map<int, int> column_of, topic_of;  // broker id -> column, topic index -> position
 
   int columns() const { return static_cast<int>(column_of.size()); }
   const api::BrokerView& brokerAt(int column) const { return *brokers[static_cast<std::size_t>(column)]; }
   double columnX(int column) const { return column_x0 + column * (column_w + column_gap); }
   QRectF headerRect(int column) const { return {columnX(column), headers.top(), column_w, headers.height()}; }
+  /// A broker's header and cells.
+  QRectF columnRect(int column) const;
   double rowY(int row) const { return rows_area.top() - view.scroll_y + rows[static_cast<std::size_t>(row)].y; }
   QRectF rowRect(int row) const;
   /// The place of a replica in this row and column; also where the broker has none.
@@ -105,7 +115,13 @@ struct Layout {
   int rowOf(TopicPartition tp) const;
 };
 
-Layout makeLayout(const api::Snapshot& snapshot, ViewState view, const Fonts& fonts);
+inline constexpr double kCanvasMargin = 12;
+
+/// In the close-up, only the racks, the producer's width and the foot are set.
+Layout makeLayout(const api::Snapshot& snapshot, const ViewState& view, const Fonts& fonts);
+
+/// "P2".
+inline QString partitionLabel(PartitionIndex partition) { return QLatin1Char('P') + QString::number(partition.v); }
 
 const api::PartitionView* partitionOf(const api::Snapshot& s, const Row& row);
 inline const api::PartitionView* findPartition(const api::Snapshot& s, TopicPartition tp) { return api::partition_in(s, tp); }

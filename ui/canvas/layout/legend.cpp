@@ -1,10 +1,5 @@
 #include "ui/canvas/layout/legend.h"
 
-#include <set>
-
-#include "ui/canvas/layout/cell_layout.h"
-#include "ui/canvas/layout/records_layout.h"
-#include "ui/canvas/layout/scene.h"
 #include "ui/shared/words.h"
 
 namespace hw::ui::canvas {
@@ -19,7 +14,7 @@ QString termText(Term term) {
     case Term::uncommitted: return CanvasText::tr("uncommitted");
     case Term::above_high_watermark: return CanvasText::tr("above the HW");
     case Term::divergent: return CanvasText::tr("divergent");
-    case Term::epoch: return CanvasText::tr("records, by leader epoch");
+    case Term::epoch: return CanvasText::tr("leader epoch");
     case Term::request: return CanvasText::tr("request");
     case Term::ack: return CanvasText::tr("acknowledged");
     case Term::error: return CanvasText::tr("error");
@@ -29,7 +24,19 @@ QString termText(Term term) {
     case Term::group_offset: return CanvasText::tr("group offset");
     case Term::waiting: return CanvasText::tr("waiting");
     case Term::missing: return CanvasText::tr("not fetched");
-    case Term::folded: return CanvasText::tr("folded records");
+    case Term::none: break;
+    case Term::next_leader: return CanvasText::tr("next leader");
+    case Term::followed: return CanvasText::tr("your record");
+    case Term::duplicate: return CanvasText::tr("duplicate");
+    case Term::reordered: return CanvasText::tr("out of order");
+    case Term::lag_limit: return QStringLiteral("replica.lag.max.messages");
+    case Term::key: return CanvasText::tr("key");
+    case Term::gate: return CanvasText::tr("gate");
+    case Term::unread: return CanvasText::tr("unread");
+    case Term::lost: return CanvasText::tr("lost");
+    case Term::replacement: return CanvasText::tr("new record at that offset");
+    case Term::unknown: return CanvasText::tr("record");
+    case Term::coordinator: return CanvasText::tr("group coordinator");
     case Term::deleted: return CanvasText::tr("deleted");
     case Term::differs: return CanvasText::tr("differs from the other run");
     case Term::committed: return CanvasText::tr("committed");
@@ -75,9 +82,9 @@ QString termMeaning(Term term) {
       return CanvasText::tr("Consumers cannot read the record now. A new leader starts from the high watermark that it last fetched, so the former leader may have committed the record.");
     case Term::divergent:
       return CanvasText::tr("Records that are not in the leader's log. They are truncated when this replica follows the leader again.");
-    case Term::epoch: return CanvasText::tr("Each new leader starts a new epoch. A record's colour shows the epoch in which it was written.");
+    case Term::epoch: return CanvasText::tr("Each new leader starts a new epoch. A dotted line marks its first record.");
     case Term::request:
-      return CanvasText::tr("A request or response without records, at its place on the wire. Pause to inspect or drop it.");
+      return CanvasText::tr("A request or response without records, at its place on its path. Pause to inspect or drop it.");
     case Term::ack: return CanvasText::tr("A successful produce response: the records are written as the producer's acks setting requires.");
     case Term::error: return CanvasText::tr("An error response. Hover over it to see the error.");
     case Term::new_leader: return CanvasText::tr("This replica was elected since your last action.");
@@ -88,7 +95,21 @@ QString termMeaning(Term term) {
     case Term::replicas:
       return CanvasText::tr("The replica list shows broker ids in order. The first is the preferred leader. An election chooses the first replica that is running and in the ISR.");
     case Term::missing: return CanvasText::tr("The leader has these records, and this replica does not.");
-    case Term::folded: return CanvasText::tr("Several records in the same state, drawn as one box with their number.");
+    case Term::none: break;
+    case Term::next_leader: return CanvasText::tr("The controller will elect this replica if nothing else happens.");
+    case Term::gate:
+      return CanvasText::tr("Clients write only to the leader. Records wait here, with the reason, while it cannot acknowledge them.");
+    case Term::unread:
+      return CanvasText::tr("Committed records that the group has not processed. For a real client, they count from its committed offset.");
+    case Term::lost: return CanvasText::tr("Records that the producer takes for written, and that the leader does not have.");
+    case Term::followed: return CanvasText::tr("The record that you sent, wherever it is.");
+    case Term::duplicate: return CanvasText::tr("A retry wrote this record a second time.");
+    case Term::reordered: return CanvasText::tr("A retry wrote this record after records that were sent later.");
+    case Term::lag_limit: return CanvasText::tr("Before Kafka 0.9, a follower left the ISR if it was more records behind than this.");
+    case Term::key: return CanvasText::tr("Records with the same key go to the same partition, until partitions are added.");
+    case Term::replacement: return CanvasText::tr("The new leader wrote this record at an offset where the former leader had another one.");
+    case Term::unknown: return CanvasText::tr("The high watermark is not known, so this record may or may not be committed.");
+    case Term::coordinator: return CanvasText::tr("The broker that keeps a consumer group's members and committed offsets.");
     case Term::deleted: return CanvasText::tr("These offsets are below the log start offset. Retention or DeleteRecords removed their records.");
     case Term::differs: return CanvasText::tr("This item differs between the two runs shown side by side.");
     case Term::committed: return CanvasText::tr("Every in-sync replica has the record, so consumers can read it.");
@@ -115,7 +136,7 @@ QString termMeaning(Term term) {
     case Term::unclean_election: return CanvasText::tr("The election of a leader that is not in the ISR, and may lack records.");
     case Term::lag: return CanvasText::tr("A delay that is added to the fetches of this broker's followers.");
     case Term::producer:
-      return CanvasText::tr("A client that writes records. Its wires lead to the brokers that it takes for the leaders.");
+      return CanvasText::tr("A client that writes records to the leaders of their partitions.");
     case Term::acks: return CanvasText::tr("The replicas that must have a record before the producer gets an acknowledgement.");
     case Term::consumer: return CanvasText::tr("A client that reads committed records.");
     case Term::group: return CanvasText::tr("Consumers that divide the partitions of their topics among themselves.");
@@ -124,126 +145,12 @@ QString termMeaning(Term term) {
 }
 
 std::vector<Term> termsToLearn() {
-  return {Term::leader,
-          Term::follower,
-          Term::new_leader,
-          Term::in_sync,
-          Term::lagging,
-          Term::out_of_sync,
-          Term::offline,
-          Term::isr,
-          Term::min_isr,
-          Term::elr,
-          Term::log_end,
-          Term::replicas,
-          Term::waiting,
-          Term::high_watermark,
-          Term::committed,
-          Term::uncommitted,
-          Term::missing,
-          Term::folded,
-          Term::epoch,
-          Term::divergent,
-          Term::alone,
-          Term::deleted,
-          Term::compacted,
-          Term::position,
-          Term::group_offset,
-          Term::request,
-          Term::ack,
-          Term::error,
-          Term::shared_available,
-          Term::shared_held,
-          Term::shared_done,
-          Term::shared_archiving,
-          Term::shared_archived};
-}
-
-std::optional<api::Shared> sharedOf(Term term) {
-  switch (term) {
-    case Term::shared_available: return api::Shared::available;
-    case Term::shared_held: return api::Shared::held;
-    case Term::shared_done: return api::Shared::acknowledged;
-    case Term::shared_archiving: return api::Shared::archiving;
-    case Term::shared_archived: return api::Shared::archived;
-    default: return std::nullopt;
-  }
-}
-
-namespace {
-
-/// Centres as many of the terms in `room` as fit.
-std::vector<LegendEntry> legendOf(const std::vector<Term>& terms, const QRectF& room, const Fonts& f) {
-  constexpr std::size_t kEntriesMax = 6;
-  constexpr double kSign = 18, kGap = 16;
-  const double line = f.height(FontRole::small), y = room.center().y();
-  std::vector<LegendEntry> entries;
-  double x = room.left();
-  for (const Term term : terms) {
-    const double w = kSign + 5 + f.width(FontRole::small, termText(term));
-    if (x + w > room.right() || entries.size() == kEntriesMax) break;
-    entries.push_back({term, termText(term), QRectF(x, y - 6, kSign, 12), QRectF(x, y - line / 2, w, line)});
-    x += w + kGap;
-  }
-  for (LegendEntry& e : entries)
-    for (QRectF* rect : {&e.sign, &e.rect}) rect->translate((room.right() - x + kGap) / 2, 0);
-  return entries;
-}
-
-/// Adds the marks that only some partitions have. A mark that comes and goes with each record does not count.
-void addTermsInUse(const api::PartitionView& p, const api::LogLandmarks& marks, std::set<Term>& out) {
-  if (marks.end >= 0) out.insert({Term::committed, Term::uncommitted, Term::high_watermark, Term::folded});
-  if (marks.start > 0) out.insert(Term::deleted);
-  if (p.compacted > 0) out.insert(Term::compacted);
-  if (!marks.groups.empty()) out.insert({Term::position, Term::group_offset});
-  int healthy = 0;
-  for (const api::ReplicaView& r : p.replicas) {
-    const bool keeps_up = r.status() == api::ReplicaStatus::leader || r.status() == api::ReplicaStatus::in_sync;
-    if (r.leo.v >= 0 && !keeps_up) out.insert(Term::missing);
-    if (r.divergent_from.v >= 0) out.insert(Term::divergent);
-    if (!r.epochs.empty()) out.insert(Term::epoch);
-    if (knowsItsHighWatermarkLate(r) || (p.leader == kNoBroker && marks.high_watermark < r.leo.v)) out.insert(Term::above_high_watermark);
-    healthy += keeps_up;
-  }
-  if (healthy <= 1 && p.replicas.size() > 1 && marks.end > 0) out.insert(Term::alone);
-}
-
-void addUsed(std::vector<Term>& terms, const std::set<Term>& used, std::initializer_list<Term> candidates) {
-  std::ranges::copy_if(candidates, std::back_inserter(terms), [&used](Term term) { return used.contains(term); });
-  // The same box then also stands for records that a former leader committed.
-  if (used.contains(Term::above_high_watermark)) std::ranges::replace(terms, Term::uncommitted, Term::above_high_watermark);
-}
-
-}  // namespace
-
-std::vector<LegendEntry> tableLegend(const Scene& s, const Fonts& f) {
-  const Layout& l = s.layout;
-  std::set<Term> used;
-  for (std::size_t i = 0; i < s.labels.size(); ++i)
-    addTermsInUse(*partitionOf(*s.snapshot, l.rows[static_cast<std::size_t>(s.labels[i].row)]), s.scales[i].landmarks, used);
-  std::vector<Term> terms;
-  if (s.compared.all != nullptr) terms.push_back(Term::differs);
-  // Larger cells name their state.
-  const QRectF cell(0, 0, l.column_w - 8, l.row_h - l.row_gap);
-  if (l.level == Level::overview || !cellFrame(cell, l.level, l.view.details, f).names_role)
-    terms.insert(terms.end(), {Term::leader, Term::in_sync, Term::out_of_sync, Term::offline});
-  if (l.view.details) addUsed(terms, used, {Term::epoch, Term::folded, Term::alone, Term::position, Term::group_offset});
-  if (l.level != Level::overview)
-    addUsed(terms, used, {Term::committed, Term::high_watermark, Term::uncommitted, Term::missing, Term::divergent});
-  return legendOf(terms, l.legend, f);
-}
-
-std::vector<LegendEntry> recordsLegend(const Scene& scene, const api::PartitionView& p, const Fonts& f) {
-  std::set<Term> used;
-  addTermsInUse(p, scene.records->scale.landmarks, used);
-  for (const SharesRow& row : scene.records->shares) {
-    used.insert({Term::shared_available, Term::shared_held, Term::shared_done, Term::shared_archived});
-    if (!scene.snapshot->records->shares[static_cast<std::size_t>(row.index)].letters_topic.empty()) used.insert(Term::shared_archiving);
-  }
-  std::vector<Term> terms;
-  addUsed(terms, used, {Term::shared_available, Term::shared_held, Term::shared_done, Term::shared_archived, Term::shared_archiving, Term::compacted, Term::committed,
-                        Term::uncommitted, Term::missing, Term::alone, Term::divergent, Term::deleted, Term::folded});
-  return legendOf(terms, scene.layout.legend, f);
+  using enum Term;
+  return {leader, follower, new_leader, next_leader, isr, in_sync, lagging, out_of_sync, offline, min_isr, elr, log_end, replicas,
+          gate, waiting, high_watermark, committed, uncommitted, alone, missing, lost, divergent, replacement, duplicate,
+          reordered, followed, epoch, deleted,
+          compacted, unread, position, group_offset, coordinator, request, ack, error, shared_available, shared_held, shared_done,
+          shared_archiving, shared_archived};
 }
 
 }  // namespace hw::ui::canvas

@@ -134,6 +134,8 @@ void addPartitionEntries(Entries& e, const api::Snapshot& s, const api::Partitio
     e.push_back(entry(CanvasText::tr("Cancel the reassignment"), cmd::Reassign{name, {}, {}}));
 }
 
+Entries linkMenu(const api::Snapshot& s, NodeId from, NodeId to);
+
 Entries replicaMenu(const api::Snapshot& s, const api::PartitionView& p, const api::ReplicaView& r) {
   const cmd::PartitionName name = partitionName(s, p.id);
   Entries e;
@@ -149,6 +151,8 @@ Entries replicaMenu(const api::Snapshot& s, const api::PartitionView& p, const a
   MenuEntry slower = submenu(CanvasText::tr("Slow down the fetcher"), std::move(slow));
   if (r.leader && r.slow.us == 0) slower.why_not = leads;
   e.push_back(std::move(slower));
+  if (!r.leader && p.leader.v >= 0 && api::has(s, api::Capability::simulation_commands))
+    e.push_back(submenu(CanvasText::tr("Link to the leader"), linkMenu(s, node(r.broker), node(p.leader))));
   Entries moves;
   for (const auto& b : s.brokers) {
     if (findReplica(p, b->id)) continue;
@@ -245,8 +249,10 @@ Entries producerMenu(const api::Snapshot& s, const api::ProducerView& p) {
     e.push_back(checkedEntry(QStringLiteral("acks = ") + acksWord(a), set("acks", acksWord(a).toStdString()), p.acks == a));
   for (int r : {1, 5, 10, 50, 200, 1000})
     rates.push_back(checkedEntry(rateText(r), set("rate", std::to_string(r) + "/s"), p.rate_per_s == r));
-  for (const char* k : {"none", "sequence", "random:10", "fixed:a"})
-    keys.push_back(checkedEntry(QString::fromLatin1(k), set("key", k), p.key_mode == k));
+  keys.push_back(checkedEntry(CanvasText::tr("No key"), set("key", "none"), p.key_mode == "none"));
+  for (const int count : {1, 4, 8})
+    keys.push_back(checkedEntry(CanvasText::tr("%n key(s)", nullptr, count), set("keys", std::to_string(count)), p.keys == count));
+  keys.push_back(checkedEntry(CanvasText::tr("A new key for each record"), set("key", "sequence"), p.key_mode == "sequence"));
   e.push_back(separator());
   e.push_back(submenu(CanvasText::tr("Rate"), std::move(rates)));
   e.push_back(submenu(CanvasText::tr("Key"), std::move(keys)));
@@ -282,15 +288,9 @@ Entries consumerMenu(const api::Snapshot& s, const api::ConsumerView& c) {
   e.push_back(entryUnless(CanvasText::tr("Stop (leave the group)"), cmd::ConsumerStop{c.name, false}, !c.running, gone));
   e.push_back(entryUnless(CanvasText::tr("Kill (detected after the session timeout)"), cmd::ConsumerStop{c.name, true}, !c.running,
       gone));
-  if (!c.running) {
-    if (auto again = newConsumer(s, {}, tr8(c.group))) {
-      auto& start = get<cmd::ConsumerStart>(*again);
-      start.name = c.name;
-      if (!c.topics.empty()) start.topics = c.topics;
-      start.settings.merge(pollLoopSettings(c));
-      e.push_back(entry(CanvasText::tr("Restart"), start));
-      addProtocolEntries(e, CanvasText::tr("Restart with"), start);
-    }
+  if (const std::optional<cmd::ConsumerStart> start = c.running ? std::nullopt : restartOf(s, c)) {
+    e.push_back(entry(CanvasText::tr("Restart"), *start));
+    addProtocolEntries(e, CanvasText::tr("Restart with"), *start);
   }
   e.push_back(separator());
   addNewMemberEntries(e, s, tr8(c.group));
@@ -375,6 +375,16 @@ std::optional<Command> newProducer(const api::Snapshot& s, const QString& topic)
   const std::string t = firstTopic(s, topic);
   if (t.empty()) return std::nullopt;
   return cmd::ProducerStart{freeName("producer", s.producers), t, {{"rate", "10/s"}}};
+}
+
+std::optional<cmd::ConsumerStart> restartOf(const api::Snapshot& s, const api::ConsumerView& c) {
+  std::optional<Command> again = newConsumer(s, {}, tr8(c.group));
+  if (!again) return std::nullopt;
+  auto& start = get<cmd::ConsumerStart>(*again);
+  start.name = c.name;
+  if (!c.topics.empty()) start.topics = c.topics;
+  start.settings.merge(pollLoopSettings(c));
+  return start;
 }
 
 std::optional<Command> newConsumer(const api::Snapshot& s, const QString& topic, const QString& group) {

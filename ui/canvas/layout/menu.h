@@ -30,5 +30,7 @@ cmd::PartitionName partitionName(const api::Snapshot& s, TopicPartition tp);
 /// Starts one more producer or consumer with a name that is free; none when there is no topic.
 std::optional<Command> newProducer(const api::Snapshot& s, const QString& topic = {});
 std::optional<Command> newConsumer(const api::Snapshot& s, const QString& topic = {}, const QString& group = {});
+/// Starts a stopped consumer again, with its subscription and its poll loop.
+std::optional<cmd::ConsumerStart> restartOf(const api::Snapshot& s, const api::ConsumerView& consumer);
 
 }  // namespace hw::ui::canvas

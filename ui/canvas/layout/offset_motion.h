@@ -1,31 +1,28 @@
-// Lets each partition's offset axis glide to its next form, so that an eye can follow the records.
+// Lets the close-up's axis glide to its next form, so that an eye can follow the records.
 #pragma once
 
-#include <map>
-
 #include "core/base/types.h"
-#include "core/explain/offset_axis.h"
+#include "ui/canvas/layout/offset_axis.h"
 
 namespace hw::ui::canvas {
 
 class OffsetMotion {
  public:
   /// Returns the axis to draw now, on its way to `target`.
-  const api::OffsetAxis& shown(TopicPartition partition, const api::OffsetAxis& target);
-  /// Advances by `ms` of real time. Returns whether an axis has moved.
+  const OffsetAxis& shown(TopicPartition partition, const OffsetAxis& target);
+  /// Advances by `ms` of real time. Returns whether the axis has moved.
   bool advance(double ms);
-  /// Every axis jumps to its target.
-  void finish() { glides_.clear(); }
+  bool isGliding() const { return progress_ < 1; }
+  /// The axis jumps to its target.
+  void finish() { *this = {}; }
 
  private:
-  struct Glide {
-    api::OffsetAxis from;
-    api::OffsetAxis target;
-    api::OffsetAxis shown;
-    /// It rises from 0 to 1.
-    double progress = 1;
-  };
-  std::map<TopicPartition, Glide> glides_;
+  TopicPartition partition_;
+  OffsetAxis from_;
+  OffsetAxis target_;
+  OffsetAxis shown_;
+  /// It rises from 0 to 1.
+  double progress_ = 1;
 };
 
 }  // namespace hw::ui::canvas

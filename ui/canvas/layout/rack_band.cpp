@@ -1,154 +1,111 @@
 #include "ui/canvas/layout/rack_band.h"
 
 #include <algorithm>
-#include <cmath>
 
 #include "core/api/source.h"
 #include "core/base/search.h"
+#include "ui/canvas/layout/buttons.h"
+#include "ui/canvas/layout/controllers_layout.h"
+#include "ui/canvas/layout/link_faults.h"
+#include "ui/canvas/layout/spotlight.h"
 #include "ui/shared/words.h"
 
 namespace hw::ui::canvas {
+
 namespace {
 
-constexpr double kRackPadding = 7;
-/// With more racks, only the links that have a fault are drawn. A rack's menu has all of its links.
-constexpr std::size_t kRacksWithAllLinks = 4;
-constexpr int kLinkLanesMax = 4;
-
-double rackRowHeight(const Fonts& fonts) { return std::ceil(25 * fonts.scale()); }
-double linkLaneHeight(const Fonts& fonts) { return std::ceil(fonts.height(FontRole::small) + 3); }
-
-/// A link's lane, and the places of its racks from left to right.
-struct LinkLane {
-  std::size_t link = 0;
-  std::size_t left = 0, right = 0;
-  int lane = 0;
-};
-
-std::size_t racksWithoutBrokers(const explain::Racks& racks) {
-  return static_cast<std::size_t>(count_if(racks.all, [](const explain::Rack& rack) { return rack.brokers.empty(); }));
+QString rackButtonWord(const Control& button) {
+  if (button.kind == ControlKind::rack_kill) return button.on ? CanvasText::tr("Start") : CanvasText::tr("Kill");
+  return button.on ? CanvasText::tr("Reconnect") : CanvasText::tr("Isolate");
 }
 
-/// The racks without brokers come last in the list, and first in the picture.
-std::size_t placeOfRack(const explain::Racks& racks, std::size_t rack) {
-  return (rack + racksWithoutBrokers(racks)) % racks.all.size();
-}
-
-std::vector<LinkLane> linkLanes(const api::Snapshot& snapshot, const explain::Racks& racks) {
-  std::vector<LinkLane> lanes;
-  if (!api::has(snapshot, api::Capability::processes)) return lanes;
-  for (std::size_t i = 0; i < racks.links.size(); ++i) {
-    const explain::RackLink& link = racks.links[i];
-    const bool says_nothing = link.faults == api::LinkFaults{} || racks.all[link.first].isolated || racks.all[link.second].isolated;
-    if (racks.all.size() > kRacksWithAllLinks && says_nothing) continue;
-    const std::size_t first = placeOfRack(racks, link.first);
-    const std::size_t second = placeOfRack(racks, link.second);
-    lanes.push_back({i, std::min(first, second), std::max(first, second)});
-  }
-  std::ranges::stable_sort(lanes, {}, [](const LinkLane& one) { return one.right - one.left; });
-  for (auto one = lanes.begin(); one != lanes.end(); ++one) {
-    const auto is_in_the_way = [&](const LinkLane& other) {
-      return other.lane == one->lane && other.left < one->right && one->left < other.right;
-    };
-    while (std::any_of(lanes.begin(), one, is_in_the_way)) ++one->lane;
-  }
-  std::erase_if(lanes, [](const LinkLane& one) { return one.lane >= kLinkLanesMax; });
-  return lanes;
-}
-
-double lanesHeight(const std::vector<LinkLane>& lanes, const Fonts& fonts) {
-  return lanes.empty() ? 0 : (std::ranges::max(lanes, {}, &LinkLane::lane).lane + 1) * linkLaneHeight(fonts) + 3;
-}
-
-QString rackLinkText(const api::LinkFaults& faults) {
-  if (faults.cut) return CanvasText::tr("Cut");
-  QString text = faults.delay.us > 0 ? durationText(faults.delay) : CanvasText::tr("no delay");
-  if (faults.jitter.us > 0) text += QStringLiteral(" + ") + CanvasText::tr("jitter %1").arg(durationText(faults.jitter));
-  if (faults.loss > 0) text += QStringLiteral(" · ") + CanvasText::tr("%1% loss").arg(faults.loss * 100);
-  return text;
-}
-
-QRectF rectOfRack(const Layout& layout, std::size_t position, double top) {
-  const explain::Racks& racks = *layout.racks;
-  const explain::Rack& rack = racks.all[position];
-  const double bottom = layout.rack_band.bottom();
+/// The racks without brokers come last in the list, and are above the consumers.
+QRectF rectOfRack(const Layout& layout, std::size_t position) {
+  const std::vector<explain::Rack>& racks = layout.racks->all;
+  const explain::Rack& rack = racks[position];
   if (rack.brokers.empty()) {
-    const double width = (layout.headers.left() - layout.rack_band.left()) / static_cast<double>(racksWithoutBrokers(racks));
-    return {layout.rack_band.left() + width * static_cast<double>(placeOfRack(racks, position)), top, width - 4, bottom - top};
+    const auto count = static_cast<double>(count_if(racks, [](const explain::Rack& each) { return each.brokers.empty(); }));
+    const double width = (layout.rack_band.right() - layout.headers.right()) / count;
+    return {layout.rack_band.right() - width * static_cast<double>(racks.size() - position) + 6, layout.rack_band.top(), width - 6,
+            layout.rack_band.height()};
   }
   const double left = std::max(layout.columnX(layout.columnOf(rack.brokers.front()->id)), layout.headers.left());
-  const double right =
-      std::min(layout.columnX(layout.columnOf(rack.brokers.back()->id)) + layout.column_w, layout.rack_band.right());
-  return right - left < 2 * kRackPadding ? QRectF() : QRectF(left, top, right - left, bottom - top);
+  const double right = std::min(layout.columnX(layout.columnOf(rack.brokers.back()->id)) + layout.column_w, layout.headers.right());
+  return {left, layout.rack_band.top(), right - left, layout.rack_band.height()};
 }
 
-/// Puts the button at the right end of `row`, and takes its room away. Returns false if less than `kept` would be left.
-bool placeRackButton(RackBand& band, Control button, QRectF& row, double kept, const Fonts& fonts) {
-  const double width = std::ceil(fonts.width(FontRole::control_bold, rackButtonWord(button))) + 14;
-  if (row.width() - width < kept) return false;
-  const double height = 21 * fonts.controlScale();
-  button.rect = QRectF(row.right() - width, std::round(row.center().y() - height / 2), width, height);
-  row.setRight(button.rect.left() - 4);
-  band.controls.push_back(std::move(button));
-  return true;
-}
-
-void addRackBox(RackBand& band, const api::Snapshot& snapshot, const Layout& layout, std::size_t position, double top,
-                const Fonts& fonts) {
-  const explain::Rack& rack = layout.racks->all[position];
-  RackBox& box = band.boxes.emplace_back(
-      RackBox{rectOfRack(layout, position, top), rack.isolated, rack.can_kill == api::WhyNot::rack_down, {}});
-  if (box.rect.isEmpty()) return;
-  const QString name = QString::fromStdString(rack.name);
-  const QString id = QStringLiteral("rack/") + name;
-  const int value = static_cast<int>(position);
-  QRectF row(box.rect.left() + kRackPadding, top + 2, box.rect.width() - 2 * kRackPadding, rackRowHeight(fonts));
-  if (racksHoldControllers(snapshot, *layout.racks)) box.controllers = row.translated(0, row.height() - 1);
-  const std::size_t title = band.controls.size();
-  band.controls.push_back({id, ControlKind::rack, row, {}, value});
-  if (layout.view.buttons && api::has(snapshot, api::Capability::processes)) {
-    const Control isolate{id + QStringLiteral("/isolate"), ControlKind::rack_isolate, {}, {}, value, rack.isolated};
-    const Control kill{id + QStringLiteral("/kill"), ControlKind::rack_kill, {}, {}, value, box.down};
-    const double name_width = fonts.width(FontRole::body_bold, name) + 4;
-    const double isolate_width = fonts.width(FontRole::control_bold, rackButtonWord(isolate)) + 19;
-    if (!placeRackButton(band, kill, row, name_width + isolate_width, fonts))
-      placeRackButton(band, kill, box.controllers, 48, fonts);
-    placeRackButton(band, isolate, row, name_width, fonts);
+/// In a narrow rack, only the way back is always drawn. The other buttons appear under the pointer or the keyboard focus.
+void addRackButtons(Scene& scene, const Control& title, const explain::Rack& rack, QRectF& line) {
+  const Fonts& fonts = scene.fonts();
+  const ViewState& view = scene.layout.view;
+  const bool shows_all = line.width() >= 330 * fonts.controlScale() || view.hovered == title.id ||
+                         view.hovered.startsWith(title.id + QLatin1Char('/'));
+  QRectF rest = line;
+  for (Control button :
+       {Control{title.id + QStringLiteral("/kill"),
+                ControlKind::rack_kill,
+                {},
+                {},
+                title.value,
+                rack.can_kill == api::WhyNot::rack_down},
+        Control{title.id + QStringLiteral("/isolate"), ControlKind::rack_isolate, {}, {}, title.value, rack.isolated}}) {
+    const double width = std::max(buttonWidth(rackButtonWord(button), fonts),
+                                  button.kind == ControlKind::rack_kill ? buttonWidth(CanvasText::tr("Start"), fonts) : 0);
+    if (width + 20 > rest.width()) return;
+    button.rect = takeButton(rest, width, fonts).adjusted(0, 1, 0, -1);
+    if (!shows_all && !button.on && !isAsked(scene, button)) {
+      scene.add(button);
+      continue;
+    }
+    addButton(scene, button, rackButtonWord(button));
+    line = rest;
   }
-  const QString shown = fonts.first(FontRole::body_bold, {CanvasText::tr("Rack %1").arg(name), name}, row.width());
-  band.texts.push_back(textAt(fonts, FontRole::body_bold, box.down ? Tone::offline : Tone::text, shown, row.left(), row.top(),
-                              row.width(), row.height()));
-  band.controls[title].rect = band.texts.back().rect;
-  row.setLeft(band.texts.back().rect.right() + 8);
-  QStringList states{box.down ? CanvasText::tr("down") : CanvasText::tr("isolated")};
-  if (rack.isolated_since && !box.down)
-    states.prepend(CanvasText::tr("isolated for %1").arg(durationText(secs((snapshot.now - *rack.isolated_since).ms() / 1000))));
-  const QString state = fonts.first(FontRole::small_bold, states, row.width());
-  if ((rack.isolated || box.down) && fonts.width(FontRole::small_bold, state) <= row.width())
-    band.texts.push_back(textAt(fonts, FontRole::small_bold, Tone::loss, state, row.left(), row.top(), row.width(), row.height()));
 }
 
-void addRackLine(RackBand& band, const Layout& layout, const LinkLane& lane, const Fonts& fonts) {
-  const explain::Racks& racks = *layout.racks;
-  const explain::RackLink& link = racks.links[lane.link];
-  QRectF left = band.boxes[link.first].rect;
-  QRectF right = band.boxes[link.second].rect;
-  if (left.isEmpty() || right.isEmpty()) return;
-  if (right.left() < left.left()) std::swap(left, right);
-  // A longer link starts nearer to the middle of its rack, so that it passes above the shorter ones.
-  const double inset = 0.26 + 0.08 * std::min(lane.lane, 2);
-  const double from = std::round(left.right() - left.width() * inset);
-  const double to = std::round(right.left() + right.width() * inset);
-  const double height = linkLaneHeight(fonts);
-  const double y = left.top() - 3 - (lane.lane + 0.5) * height;
-  const QString text = rackLinkText(link.faults);
-  const double width = fonts.width(FontRole::small_bold, text) + 18;
-  const QRectF chip((from + to - width) / 2, y - height / 2 + 0.5, width, height - 1);
-  const Tone tone = link.faults.cut ? Tone::loss : link.faults.is_only_distance() ? Tone::text_dim : Tone::trouble;
-  band.lines.push_back({QPolygonF({{from, left.top()}, {from, y}, {to, y}, {to, right.top()}}), chip, tone, link.faults.cut});
-  band.texts.push_back({chip, text, FontRole::small_bold, tone == Tone::text_dim ? Tone::text : tone, Qt::AlignCenter});
-  const QString id = QString::fromStdString("rack-link/" + racks.all[link.first].name + '/' + racks.all[link.second].name);
-  band.controls.push_back({id, ControlKind::rack_link, chip, {}, static_cast<int>(lane.link)});
+/// The shortest chip of a controller has only its id, and a sign if it leads.
+double leastChipsWidth(const explain::Rack& rack, const Fonts& fonts) {
+  double width = 0;
+  for (const api::ControllerView* controller : rack.controllers)
+    width += fonts.width(FontRole::control, QString::number(controller->id)) +
+             (controller->role == api::ControllerRole::leader ? 35 : 21);
+  return width;
+}
+
+void addRack(Scene& scene, std::size_t position) {
+  const api::Snapshot& snapshot = *scene.snapshot;
+  const explain::Rack& rack = scene.layout.racks->all[position];
+  Picture& picture = scene.picture;
+  const QRectF rect = rectOfRack(scene.layout, position);
+  if (rect.width() < 20) return;
+  const QString name = QString::fromStdString(rack.name);
+  const bool is_down = rack.can_kill == api::WhyNot::rack_down;
+  const Tone tone = is_down || rack.isolated ? Tone::loss : Tone::text;
+  const Control title{QStringLiteral("rack/") + name, ControlKind::rack, rect, {}, static_cast<int>(position)};
+  scene.add(title);
+  picture.box(QRectF(rect.left() + 3, rect.bottom() - 3, rect.width() - 6, 2), 0, tone == Tone::loss ? Tone::lost : Tone::quiet);
+  QRectF line = rect.adjusted(4, 0, 0, -3);
+  if (scene.layout.view.buttons && api::has(snapshot, api::Capability::processes)) addRackButtons(scene, title, rack, line);
+  const bool has_controllers = racksHoldControllers(snapshot, *scene.layout.racks);
+  // The controllers' ids and the rack's state have their room before the word "Rack".
+  const Fonts& fonts = scene.fonts();
+  const QString state = tone != Tone::loss ? QString() : is_down ? CanvasText::tr("down") : CanvasText::tr("isolated");
+  const double spare = line.width() - fonts.width(FontRole::control_bold, name) - 8;
+  const double chips = has_controllers ? leastChipsWidth(rack, fonts) : 0;
+  const double kept = chips <= spare ? chips : 0;
+  line.setRight(line.right() - kept);
+  const double state_width = state.isEmpty() ? 0 : fonts.width(FontRole::control_bold, state) + 7;
+  const QRectF named = picture.words({CanvasText::tr("Rack %1").arg(name)}, {FontRole::label_bold, FontRole::control_bold}, tone,
+                                     line.adjusted(0, 0, -state_width - 7, 0));
+  line.setLeft((named.isEmpty() ? picture.name(name, {FontRole::control_bold}, tone, line) : named).right() + 7);
+  if (tone == Tone::loss) {
+    QStringList states{state};
+    if (rack.isolated_since && !is_down && line.width() > 260)
+      states.prepend(CanvasText::tr("isolated for %1").arg(durationText(secs((snapshot.now - *rack.isolated_since).ms() / 1000))));
+    if (const QRectF said = picture.words(states, {FontRole::control_bold}, tone, line); !said.isEmpty())
+      line.setLeft(said.right() + 4);
+  }
+  line.setRight(line.right() + kept);
+  if (has_controllers) addControllerChips(scene, rack.controllers, line);
 }
 
 }  // namespace
@@ -159,30 +116,8 @@ bool racksHoldControllers(const api::Snapshot& snapshot, const explain::Racks& r
          any_of(racks.all, [](const explain::Rack& rack) { return !rack.controllers.empty(); });
 }
 
-double rackBandHeight(const api::Snapshot& snapshot, const explain::Racks& racks, const Fonts& fonts) {
-  if (racks.all.empty()) return 0;
-  return lanesHeight(linkLanes(snapshot, racks), fonts) + rackRowHeight(fonts) * (racksHoldControllers(snapshot, racks) ? 2 : 1) +
-         4;
-}
-
-double rackGutterWidth(const explain::Racks& racks, const Fonts& fonts) {
-  return std::ceil(static_cast<double>(racksWithoutBrokers(racks)) * 170 * fonts.scale());
-}
-
-RackBand layoutRackBand(const api::Snapshot& snapshot, const Layout& layout, const Fonts& fonts) {
-  RackBand band;
-  const std::vector<LinkLane> lanes = linkLanes(snapshot, *layout.racks);
-  const double top = layout.rack_band.top() + lanesHeight(lanes, fonts);
-  for (std::size_t rack = 0; rack < layout.racks->all.size(); ++rack) addRackBox(band, snapshot, layout, rack, top, fonts);
-  for (const LinkLane& lane : lanes) addRackLine(band, layout, lane, fonts);
-  return band;
-}
-
-bool isRackControl(const Control& control) { return control.kind >= ControlKind::rack && control.kind <= ControlKind::rack_link; }
-
-QString rackButtonWord(const Control& button) {
-  if (button.kind == ControlKind::rack_kill) return button.on ? CanvasText::tr("Start") : CanvasText::tr("Kill");
-  return button.on ? CanvasText::tr("Reconnect") : CanvasText::tr("Isolate");
+void addRacks(Scene& scene) {
+  for (std::size_t rack = 0; rack < scene.layout.racks->all.size(); ++rack) addRack(scene, rack);
 }
 
 QString rackControlName(const api::Snapshot& snapshot, const Control& control) {
@@ -192,7 +127,7 @@ QString rackControlName(const api::Snapshot& snapshot, const Control& control) {
   if (position >= (control.kind == ControlKind::rack_link ? racks.links.size() : racks.all.size())) return {};
   if (control.kind == ControlKind::rack_link) {
     const explain::RackLink& link = racks.links[position];
-    return CanvasText::tr("Link between racks %1 and %2: %3").arg(name(link.first), name(link.second), rackLinkText(link.faults));
+    return CanvasText::tr("Link between racks %1 and %2: %3").arg(name(link.first), name(link.second), linkFaultText(link.faults));
   }
   if (control.kind == ControlKind::rack) return CanvasText::tr("Rack %1").arg(name(position));
   if (control.kind == ControlKind::rack_kill)

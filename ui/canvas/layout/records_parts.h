@@ -1,39 +1,36 @@
-// The parts of the records view below its head. records_layout.cpp divides the height among them.
+// The parts of the close-up below its head. records_layout.cpp divides the canvas among them.
 #pragma once
-
-#include <cstdint>
 
 #include "ui/canvas/layout/records_layout.h"
 
 namespace hw::ui::canvas {
 
-/// The space between a row's frame and its content.
-inline constexpr double kRecordsInset = 10;
-inline constexpr double kRecordsRowGap = 6;
-
-struct RecordsInput {
-  const api::Snapshot& snapshot;
+struct CloseUp {
+  Scene& scene;
   const api::PartitionView& partition;
   /// It is null until the core has sent the partition's records.
   const api::RecordsView* records;
-  const ViewState& view;
-  const Fonts& fonts;
-  const Held& held;
+  RecordsLayout& out;
+  /// The right edge of the cards of brokers and consumers.
+  double cards_right = 0;
 };
 
+/// What the core has told of a replica's records, or null.
+const api::CloseReplica* closeReplicaOf(const CloseUp& close, BrokerId broker);
+
 /// Fills `room` with one row for each replica.
-void layoutReplicaRows(const RecordsInput& input, const QRectF& room, RecordsLayout& out);
+void addReplicaRows(const CloseUp& close, const QRectF& room);
 
-/// Places the gauge of min ISR, of a copy, or of the selected consumer's lag at the bottom of `room`. Returns where the rows above
-/// it end.
-double layoutProgress(const RecordsInput& input, const QRectF& room, RecordsLayout& out);
+/// The banner, and what the producers were told of each record. It needs the rows.
+void addAcknowledgements(const CloseUp& close, const QRectF& room);
 
-/// Returns the height that the groups take, which is at most `most`.
-double groupRowsHeight(const RecordsInput& input, const RecordsLayout& layout, double most);
-void layoutGroupRows(const RecordsInput& input, const QRectF& room, RecordsLayout& out);
+/// The members of share groups, which have no position, side by side at the top of `room`. It takes their room.
+void addShareMembers(const CloseUp& close, QRectF& room);
 
-/// Returns the height that the records that an election left out take, which is at most `most`.
-double goneRowHeight(const RecordsInput& input, const RecordsLayout& layout, double most);
-void layoutGoneRow(const RecordsInput& input, const QRectF& room, RecordsLayout& out);
+/// One line for each group, and one for the rest if they do not fit.
+void addReaders(const CloseUp& close, const QRectF& room, int lines);
+
+/// Draws the gauge of a copy, or of the selected consumer's lag, at the bottom of `room`, and takes its room.
+void addProgress(const CloseUp& close, QRectF& room);
 
 }  // namespace hw::ui::canvas

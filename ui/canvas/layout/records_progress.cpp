@@ -1,4 +1,4 @@
-// A large gauge below the logs of the records view. The offset axis is folded, so it cannot show a proportion.
+// A large gauge below the logs of the close-up. The offset axis is folded, so it cannot show a proportion.
 #include <algorithm>
 #include <cmath>
 #include <optional>
@@ -13,14 +13,14 @@ struct Progress {
   QString headline;
   QString note;
   double fraction = 0;
-  Tone tone = Tone::adding;
+  Tone tone = Tone::trouble;
 };
 
 double fractionOf(std::int64_t part, std::int64_t whole) {
   return whole > 0 ? std::clamp(static_cast<double>(part) / static_cast<double>(whole), 0.0, 1.0) : 0;
 }
 
-std::optional<Progress> progressOf(const RecordsInput& input, const api::LogLandmarks& landmarks) {
+std::optional<Progress> progressOf(const CloseUp& input, const api::LogLandmarks& landmarks) {
   const std::int64_t start = std::max<std::int64_t>(0, landmarks.start);
   for (const api::ReplicaView& replica : input.partition.replicas) {
     if (!replica.adding || replica.in_isr || replica.leo.v < 0) continue;
@@ -31,34 +31,32 @@ std::optional<Progress> progressOf(const RecordsInput& input, const api::LogLand
         replica.throttled ? CanvasText::tr("Throttled") : QString(), fractionOf(copied, all)};
   }
   for (const api::GroupOffsets& group : landmarks.groups) {
-    if (group.consumer.v < 0 || group.consumer != input.view.consumer || group.position.v < 0) continue;
+    if (group.consumer.v < 0 || group.consumer != input.scene.layout.view.consumer || group.position.v < 0) continue;
     const std::int64_t retained = std::max<std::int64_t>(0, landmarks.high_watermark - start);
     const std::int64_t unread = std::clamp<std::int64_t>(landmarks.high_watermark - group.position.v, 0, retained);
     const bool overtaken = group.position.v < start;
     return Progress{CanvasText::tr("Unread: %1 of the %2 records in the log").arg(countText(unread), countText(retained)),
                     overtaken ? CanvasText::tr("The log starts after the consumer's position")
                               : CanvasText::tr("Log start offset %1").arg(offsetText(start)),
-                    fractionOf(unread, retained), overtaken ? Tone::loss : Tone::packet_consume};
+                    fractionOf(unread, retained), overtaken ? Tone::loss : Tone::trouble};
   }
   return std::nullopt;
 }
 
 }  // namespace
 
-double layoutProgress(const RecordsInput& input, const QRectF& room, RecordsLayout& out) {
-  const Fonts& fonts = input.fonts;
-  const std::optional<Progress> progress = progressOf(input, out.scale.landmarks);
-  const double line = fonts.height(FontRole::caption);
-  const double bar = std::round(26 * fonts.scale());
-  const double top = std::floor(room.bottom() - line - bar - 8);
-  if (!progress || top < room.top()) return room.bottom();
-  const TextBox headline =
-      textAt(fonts, FontRole::caption, progress->tone, progress->headline, room.left(), top, room.width(), line);
-  out.texts.push_back(headline);
-  if (const double rest = room.right() - headline.rect.right() - 12; fonts.width(FontRole::body, progress->note) <= rest)
-    out.texts.push_back(textEndingAt(fonts, FontRole::body, Tone::text_dim, progress->note, room.right(), top, rest, line));
-  out.progress.gauges.push_back({QRectF(room.left(), top + line + 2, room.width(), bar), progress->fraction, progress->tone});
-  return top - kRecordsRowGap;
+void addProgress(const CloseUp& close, QRectF& room) {
+  const std::optional<Progress> progress = progressOf(close, close.out.scale.landmarks);
+  if (!progress) return;
+  Picture& picture = close.scene.picture;
+  const double line = std::ceil(picture.fonts().height(FontRole::title));
+  room.setBottom(room.bottom() - 2 * line - 4);
+  // The high watermark runs through the lane of the logs, so the words stay left of it.
+  const QRectF words(room.left(), room.bottom(), close.out.scale.left - room.left() - 8, line);
+  picture.words({progress->headline}, {FontRole::title, FontRole::control_bold}, progress->tone, words);
+  picture.words({progress->note}, {FontRole::body, FontRole::control}, Tone::text_dim, words.translated(0, line));
+  picture.gauge(close.out.scale.lane(room.bottom() + line / 2, line), progress->fraction,
+                progress->tone == Tone::loss ? Tone::lost : Tone::waiting);
 }
 
 }  // namespace hw::ui::canvas

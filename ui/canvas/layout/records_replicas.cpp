@@ -1,15 +1,28 @@
-// The rows of the records view that show a broker with its controls and its log.
+// The rows of the close-up that show a broker with its controls and its log.
 #include <algorithm>
 #include <cmath>
+#include <utility>
 
-#include "ui/canvas/layout/cell_note.h"
+#include "core/base/search.h"
+#include "core/explain/partition_flow.h"
+#include "ui/canvas/layout/cell_layout.h"
+#include "ui/canvas/layout/header_layout.h"
+#include "ui/canvas/layout/record_marks.h"
 #include "ui/canvas/layout/records_parts.h"
 #include "ui/canvas/layout/records_words.h"
-#include "ui/canvas/layout/scene.h"
 #include "ui/canvas/layout/text_line.h"
+#include "ui/shared/broker_words.h"
 
 namespace hw::ui::canvas {
+
 namespace {
+
+/// A dead or former leader may have committed more than it wrote to its checkpoint or told its followers.
+Term uncommittedTerm(const CloseUp& close) {
+  const api::LogLandmarks& marks = close.out.scale.landmarks;
+  const bool is_unsure = !marks.leader_runs || knowsItsHighWatermarkLate(close.partition.replicas[marks.reference]);
+  return is_unsure && close.partition.last_high_watermark.v < 0 ? Term::above_high_watermark : Term::uncommitted;
+}
 
 /// Returns the position of a replica's record in RecordsView::records, or -1.
 int recordIndexOf(const api::RecordsView& records, const api::CloseReplica& replica, Offset offset) {
@@ -22,221 +35,255 @@ int recordIndexOf(const api::RecordsView& records, const api::CloseReplica& repl
 
 class ReplicaRowBuilder {
  public:
-  ReplicaRowBuilder(const RecordsInput& input, const LogScale& scale, std::size_t index, const QRectF& rect)
-      : input_(input),
-        fonts_(input.fonts),
-        scale_(scale),
-        replica_(input.partition.replicas[index]),
-        broker_(findBroker(input.snapshot, replica_.broker)),
-        is_reference_(index == scale.landmarks.reference),
-        line_(fonts_.height(FontRole::small)) {
-    if (input.records && index < input.records->replicas.size() && input.records->replicas[index].broker == replica_.broker)
-      close_ = &input.records->replicas[index];
-    const CellNote note = cellNoteOf(input.snapshot, input.view, input.partition, replica_);
-    words_ = replicaWords(input.snapshot, input.partition, replica_, close_, note);
-    if (input.view.spotlight && !input.view.details) words_.why = words_.short_why = QString();
-    row_.broker = replica_.broker;
-    row_.rect = rect;
-    row_.icon = words_.icon;
-    row_.tone = words_.tone;
-    row_.leader = replica_.leader;
-    row_.new_leader = replica_.leader && note.leader_change;
-    row_.offline = !replica_.online || (broker_ && brokerIsDown(*broker_));
-  }
+  ReplicaRowBuilder(const CloseUp& close, const api::ReplicaView& replica, const QRectF& rect)
+      : close_(close),
+        scene_(close.scene),
+        picture_(scene_.picture),
+        fonts_(scene_.fonts()),
+        view_(scene_.layout.view),
+        scale_(close.out.scale),
+        replica_(replica),
+        told_(closeReplicaOf(close, replica.broker)),
+        note_(cellNoteOf(*scene_.snapshot, view_, close.partition, replica)),
+        left_out_(close.records != nullptr && close.records->left_out ? &*close.records->left_out : nullptr),
+        is_alone_(told_ != nullptr && hasAlone(close.partition, replica, *told_)),
+        row_{replica.broker, replica.leader, rect, {}, 0, {}} {}
 
-  RecordsRow make() {
-    placeBroker();
-    placeLog();
+  RecordsRow add() {
+    const double line = fonts_.height(FontRole::body) + 1;
+    const double least = 28 * fonts_.controlScale();
+    const int lines = std::clamp(static_cast<int>((row_.rect.height() - 10 - least) / line), 0, view_.details ? 2 : 1);
+    const double most = std::max(least, scale_.axis.record_width() * (view_.details ? 1.3 : 1) - 4);
+    const double height =
+        std::floor(std::clamp(row_.rect.height() - 14 - lines * line, std::min(least, row_.rect.height() - 6), most));
+    row_.lane = scale_.lane(std::round(row_.rect.center().y() - (height + (lines == 1 ? line - 3 : 0)) / 2), height);
+    row_.next_x = std::clamp(scale_.x(replica_.leo.v) + scale_.axis.record_width() / 2, scale_.left, scale_.right);
+    addRoleColumn(lines > 0 ? line : 0);
+    addLog();
+    if (lines > 0) addLabelsBelow(scale_.lane(row_.lane.bottom() + 1, line));
+    if (lines > 1) addLabelsAbove(scale_.lane(row_.lane.top() - line - 1, line));
     return std::move(row_);
   }
 
  private:
-  /// The name with its buttons, the state and the lag slider. A low row gives up the state's line first, and then the slider.
-  void placeBroker() {
-    const double left = row_.rect.left() + kRecordsInset;
-    const double right = scale_.left - 2 * kRecordsInset;
-    const double name = std::min(24 * fonts_.scale(), row_.rect.height());
-    const double slider = std::max(16 * fonts_.controlScale(), fonts_.height(FontRole::mono));
-    const double room = row_.rect.height() - 6 - name;
-    const bool can_lag = broker_ && !brokerIsDown(*broker_) && broker_->can_kill != api::WhyNot::simulation_only;
-    const bool has_slider = can_lag && room >= slider && (input_.view.buttons || broker_->lag.us > 0);
-    const bool has_state = room - (has_slider ? slider : 0) >= line_;
-    const double needed = (has_state ? line_ : 0) + (has_slider ? slider : 0);
-    const double air = std::clamp((room - needed) / 4, 0.0, 8.0);
-    double y = std::round(row_.rect.center().y() - (name + needed + air * ((has_state ? 1 : 0) + (has_slider ? 1 : 0))) / 2);
-    placeName(QRectF(left, y, right - left, name), !has_state);
-    y += name + air;
-    if (has_state) {
-      row_.glyph = QRectF(left, y + 1, line_ - 2, line_ - 2);
-      const double x = row_.glyph.right() + 5;
-      const QString state = fonts_.first(FontRole::small_bold, words_.states, scale_.left - 6 - x);
-      row_.texts.push_back(textAt(fonts_, FontRole::small_bold, row_.tone, state, x, y, scale_.left - 6 - x, line_));
-      y += line_ + air;
+  void addRoleColumn(double line) {
+    const double left = row_.rect.left() + 10;
+    const double width = std::min(scale_.left - 12 - left, 170 * fonts_.unit());
+    const QRectF role =
+        centered({left + width / 2, row_.lane.center().y()}, width, std::min(row_.lane.height(), 50 * fonts_.unit()));
+    addRole(picture_, close_.partition, replica_, note_, role);
+    // The words of any other role say that already.
+    const bool is_plain = replica_.leader || note_.leads_in || (replica_.online && !note_.lagging);
+    const Picture::Scope scope(picture_, {Term::isr, close_.partition.id, replica_.broker});
+    if (line > 0 && is_plain && replica_.in_isr && replica_.role_known)
+      picture_.words({CanvasText::tr("In the ISR")}, {FontRole::body, FontRole::control}, Tone::text_dim,
+                     QRectF(left + 8, row_.lane.bottom() + 1, width - 8, line));
+  }
+
+  Term lookAt(std::int64_t offset) const {
+    const api::LogLandmarks& marks = scale_.landmarks;
+    const std::int64_t high_watermark = std::max(marks.high_watermark, replica_.hw.v);
+    if (offset < (replica_.log_start.v >= 0 ? replica_.log_start.v : marks.start)) return Term::deleted;
+    if (replica_.divergent_from.v >= 0 && offset >= replica_.divergent_from.v) return isLost(offset) ? Term::lost : Term::divergent;
+    if (is_alone_ && offset >= told_->only_from.v && offset >= high_watermark) return Term::alone;
+    if (high_watermark < 0) return Term::unknown;
+    if (offset >= high_watermark) return uncommittedTerm(close_);
+    const bool replaces = left_out_ != nullptr && offset >= left_out_->first.v && offset < left_out_->end.v &&
+                          close_.partition.leader.v >= 0 && !wereAllSentAgain(*left_out_);
+    return replaces ? Term::replacement : Term::committed;
+  }
+
+  /// A record whose own fate is not known counts as lost only if all divergent ones are.
+  bool isLost(std::int64_t offset) const {
+    const auto has_offset = [offset](const api::GoneRecord& gone) { return gone.offset.v == offset; };
+    if (const api::GoneRecord* gone = left_out_ != nullptr ? first_where(left_out_->seen, has_offset) : nullptr)
+      return isLostRecord(gone->told, gone->held);
+    return note_.lost == replica_.leo - replica_.divergent_from;
+  }
+
+  void addLog() {
+    if (replica_.leo.v < 0) return;
+    const api::TopicView& topic = *findTopic(*scene_.snapshot, close_.partition.id.topic);
+    // Compaction cannot be understood without the keys.
+    const bool shows_keys = view_.details || any_of(topic.settings, [](const auto& each) {
+                              return each.first == "cleanup.policy" && each.second != "delete";
+                            });
+    const bool has_few_keys = explain::has_few_keys(*scene_.snapshot, topic);
+    for (const AxisSpan& span : scale_.spans(0, replica_.leo.v)) {
+      RecordBox box{scale_.rectOf(span.first, span.end, row_.lane), span.first, span.end - span.first, lookAt(span.first)};
+      if (box.count == 1 && told_ != nullptr) box.index = recordIndexOf(*close_.records, *told_, Offset{box.offset});
+      const api::RecordCell* cell = box.index >= 0 ? &close_.records->records[static_cast<std::size_t>(box.index)].cell : nullptr;
+      if (cell != nullptr && cell->compacted && box.look == Term::committed) box.look = Term::compacted;
+      QStringList lines;
+      if (cell != nullptr && !cell->compacted && (shows_keys || cell->is_typed))
+        lines = {QString::fromStdString(cell->key), QString::fromStdString(cell->value)};
+      else if (cell != nullptr && !cell->compacted && has_few_keys)
+        lines = {QString::fromStdString(cell->key)};
+      lines.removeAll(QString());
+
+      addTile(picture_, box, scale_, lines, cell != nullptr && cell->is_typed);
+      if (cell != nullptr) addOddity(box, close_.records->records[static_cast<std::size_t>(box.index)]);
+      if (box.look != Term::uncommitted) scene_.terms.insert(box.look);
+      row_.boxes.push_back(box);
     }
-    if (has_slider) placeSlider(QRectF(left, y, right - left, slider));
+    // On a dead broker, missing records would look like further losses.
+    if (picture_.ground != Ground::slab) addMissingRecords();
   }
 
-  void placeName(const QRectF& line, bool with_glyph) {
-    const QString name = CanvasText::tr("Broker %1").arg(row_.broker.v);
-    double x = line.left();
-    if (with_glyph) {
-      row_.glyph = QRectF(x, line.center().y() - line_ / 2 + 1, line_ - 2, line_ - 2);
-      x = row_.glyph.right() + 5;
+  void addMissingRecords() {
+    for (const AxisSpan& span : scale_.spans(std::max(replica_.leo.v, scale_.landmarks.start), scale_.landmarks.leader_end))
+      addTile(picture_, {scale_.rectOf(span.first, span.end, row_.lane), span.first, span.end - span.first, Term::missing}, scale_);
+    if (!replica_.leader && replica_.status() != api::ReplicaStatus::in_sync) scene_.terms.insert(Term::missing);
+  }
+
+  void addOddity(const RecordBox& box, const api::RecordView& record) {
+    if (record.duplicate_of.v < 0 && !record.is_reordered) return;
+    const Term term = record.duplicate_of.v >= 0 ? Term::duplicate : Term::reordered;
+    const Picture::Scope scope(picture_, {term, close_.partition.id, replica_.broker, 1, box.offset});
+    const double height = std::ceil(fonts_.height(FontRole::control_bold));
+    picture_.box(box.rect, 6).edged(Tone::waiting, 4);
+    if (box.rect.width() >= 24) addOddityMark(picture_, centered({box.rect.center().x(), box.rect.top() - 2}, height + 8, height));
+    scene_.terms.insert(term);
+  }
+
+  /// No label crosses the high watermark.
+  TextLine labelLine(const QRectF& line, std::vector<TextBox>& texts) const {
+    TextLine labels(fonts_, line, texts);
+    if (scale_.landmarks.high_watermark >= 0)
+      labels.reserve(scale_.x(scale_.landmarks.high_watermark) - 8, scale_.x(scale_.landmarks.high_watermark) + 8);
+    return labels;
+  }
+
+  void addLabelsBelow(const QRectF& line) {
+    std::vector<TextBox> texts;
+    TextLine labels = labelLine(line, texts);
+    const auto from = [this](std::int64_t offset) { return scale_.x(offset) + 8; };
+    // This label comes first, so that it gets the place next to its mark.
+    if (view_.details && replica_.leo.v >= 0)
+      labels.place({{CanvasText::tr("log end %1").arg(offsetText(replica_.leo.v))},
+                    FontRole::control,
+                    Tone::text_dim,
+                    scale_.x(replica_.leo.v) - 8,
+                    1});
+    const std::int64_t divergent = replica_.divergent_from.v >= 0 ? replica_.leo - replica_.divergent_from : 0;
+    if (divergent > 0 && left_out_ != nullptr && wereAllSentAgain(*left_out_)) {
+      labels.place(
+          {{CanvasText::tr("Sent again to the new leader")}, FontRole::body_bold, Tone::text, from(replica_.divergent_from.v)});
+    } else if (divergent > 0) {
+      const QString why = note_.lost == divergent ? CanvasText::tr("Lost: the new leader does not have them")
+                                                  : CanvasText::tr("The new leader does not have them");
+      labels.place({{why, CanvasText::tr("%1 divergent").arg(countText(divergent))},
+                    FontRole::body_bold,
+                    Tone::loss,
+                    from(replica_.divergent_from.v)});
+    } else if (any_of(row_.boxes, [](const RecordBox& box) { return box.look == Term::replacement; })) {
+      labels.place(
+          {{CanvasText::tr("Other records now have these offsets")}, FontRole::body_bold, Tone::text, from(left_out_->first.v)});
+    } else if (is_alone_) {
+      const std::int64_t count = replica_.leo - told_->only_from;
+      labels.place({{CanvasText::tr("%n record(s) only on broker %1", nullptr, pluralOf(count)).arg(replica_.broker.v),
+                     CanvasText::tr("%1 only here").arg(countText(count))},
+                    FontRole::body_bold,
+                    Tone::trouble,
+                    from(told_->only_from.v) + scale_.axis.record_width() / 2});
+    } else if (replica_.online && replica_.behind > 0 && replica_.status() != api::ReplicaStatus::in_sync) {
+      labels.place({{CanvasText::tr("%n record(s) not fetched", nullptr, pluralOf(replica_.behind)),
+                     CanvasText::tr("%1 behind").arg(countText(replica_.behind))},
+                    FontRole::body_bold,
+                    Tone::trouble,
+                    from(replica_.leo.v) + scale_.axis.record_width() / 2});
     }
-    const double name_end = x + fonts_.width(FontRole::body_bold, name) + 7;
-    const double button = std::min(22 * fonts_.controlScale(), line.height() - 2);
-    if (broker_ && input_.view.buttons)
-      row_.buttons =
-          placeBrokerButtons(*broker_, QRectF(name_end, line.center().y() - button / 2, line.right() - name_end, button), fonts_);
-    const double room = (row_.buttons.power.isEmpty() ? line.right() : row_.buttons.power.left() - 6) - x;
-    row_.texts.push_back(textAt(fonts_, FontRole::body_bold, Tone::text, name, x, line.top(), room, line.height()));
-  }
-
-  void placeSlider(const QRectF& line) {
-    if (!input_.view.buttons) return addLagText(row_.texts, broker_->lag, line, fonts_);
-    row_.lag = input_.held.broker == row_.broker ? input_.held.lag : broker_->lag;
-    row_.texts.push_back(textAt(fonts_, FontRole::control, Tone::text_dim, CanvasText::tr("Lag"), line.left(), line.top(),
-                                line.width(), line.height()));
-    const double left = row_.texts.back().rect.right() + 6;
-    const double value = fonts_.width(FontRole::mono, QStringLiteral("+000 ms")) + 2;
-    row_.lag_slider = QRectF(left, line.top(), line.right() - value - 2 - left, line.height());
-    if (input_.view.details && line.bottom() + fonts_.height(FontRole::tiny) + 2 <= row_.rect.bottom())
-      addLagScale(row_.texts, row_.lag_slider, scale_.left - 4, *broker_, input_.snapshot.lag_time_max, fonts_);
-    if (row_.lag.us > 0)
-      row_.texts.push_back(textEndingAt(fonts_, FontRole::mono, Tone::trouble, QLatin1Char('+') + durationText(row_.lag),
-                                        line.right() + 6, line.top(), value + 6, line.height()));
-  }
-
-  /// A line of labels goes below the log, and in a taller row another one above it.
-  void placeLog() {
-    const double least = 24 * fonts_.scale();
-    const double room = row_.rect.height() - 6;
-    const double label = line_ + 4;
-    const int lines = std::clamp(static_cast<int>((room - least) / label), 0, 2);
-    const double most = std::clamp(scale_.axis.record_width() * 1.7, least, 110 * fonts_.scale());
-    const double height = std::floor(std::clamp(room - lines * label, 4.0, most));
-    const QRectF lane = scale_.lane(std::round(row_.rect.center().y() - (height + (lines == 1 ? label : 0)) / 2), height);
-    const bool alone = close_ && hasAlone(input_.partition, replica_, *close_);
-    row_.log = layoutLog(replica_, scale_, lane, alone ? close_->only_from.v : -1, fonts_);
-    describeRecords();
-    const bool why_in_gap = labelGap();
-    findEpochs();
-    if (lines == 0) return;
-    TextLine below = labelLine(lane.bottom() + 4);
-    if (alone) labelAlone(below);
-    if (!alone || lines == 1) labelEnd(below);
-    if (lines == 1) return labelWhy(below, why_in_gap);
-    TextLine above = labelLine(lane.top() - line_ - 3);
-    if (alone) labelEnd(above);
-    labelWhy(alone ? above : below, why_in_gap);
-    labelEpochs(above);
-    labelOwnHighWatermark(above);
-  }
-
-  TextLine labelLine(double top) { return {fonts_, scale_.lane(top, line_), row_.texts}; }
-
-  void describeRecords() {
-    if (!close_) return;
-    for (RecordBox& box : row_.log.boxes) {
-      if (box.count == 1) box.index = recordIndexOf(*input_.records, *close_, Offset{box.offset});
-      if (box.index < 0) continue;
-      const api::RecordView& record = input_.records->records[static_cast<std::size_t>(box.index)];
-      describeRecord(box, record.cell, fonts_);
-      box.acks = record.acks;
+    if (replica_.leo.v < 0) labels.place({{CanvasText::tr("log end unknown")}, FontRole::body, Tone::text_dim, scale_.left});
+    // Without a leader, what each replica may do decides everything.
+    if (view_.details || (close_.partition.leader == kNoBroker && !view_.spotlight)) {
+      const ReplicaWords words = replicaWords(*scene_.snapshot, close_.partition, replica_, told_, note_);
+      labels.place({{words.why, words.short_why}, FontRole::control, Tone::text_dim, scale_.left});
     }
+    picture_.texts(texts);
   }
 
-  /// Returns whether the gap had room for the whole reason.
-  bool labelGap() {
-    const QRectF gap = row_.log.gap;
-    const bool is_reason = replica_.online && replica_.behind > 0 && !words_.why.isEmpty();
-    if (gap.height() < line_ || row_.log.empty_slots.size() != 1 || !is_reason) return false;
-    TextLine line(fonts_, QRectF(gap.left() + 8, gap.center().y() - line_ / 2, gap.width() - 16, line_), row_.texts);
-    if (line.place({{words_.why}, FontRole::small_bold, Tone::trouble, gap.center().x(), 0.5}) < 0) return false;
-    row_.log.empty_slots.front().number.clear();
-    return true;
-  }
-
-  void labelEnd(TextLine& line) const {
-    const QString text =
-        replica_.leo.v < 0 ? CanvasText::tr("log end unknown") : CanvasText::tr("log end %1").arg(offsetText(replica_.leo.v));
-    line.place({{text}, FontRole::small, Tone::text_dim, scale_.x(replica_.leo.v) - 5, 1, 30});
-  }
-
-  void labelAlone(TextLine& line) const {
-    const int count = pluralOf(replica_.leo - close_->only_from);
-    const QStringList forms{aloneText(input_.partition, replica_, *close_),
-                            CanvasText::tr("%n record(s) only on broker %1", nullptr, count).arg(replica_.broker.v),
-                            CanvasText::tr("%1 only here").arg(countText(count))};
-    line.place({forms, FontRole::small_bold, Tone::loss, row_.log.brace.center().x(), 0.5});
-  }
-
-  void labelWhy(TextLine& line, bool is_in_gap) const {
-    if (is_in_gap || words_.why.isEmpty()) return;
-    // It keeps away from the log end, whose offset would read as a part of it.
-    const bool right = scale_.x(replica_.leo.v) < (scale_.left + scale_.right) / 2;
-    const bool calm = words_.tone == Tone::in_sync || words_.tone == Tone::leader;
-    line.place({{words_.why, words_.short_why},
-                FontRole::small,
-                calm ? Tone::text_dim : Tone::text,
-                right ? scale_.right : scale_.left,
-                right ? 1.0 : 0.0});
-  }
-
-  bool isEpochShown(const api::EpochStart& epoch) const {
-    const bool visible = scale_.axis.is_open(epoch.start.v) || scale_.axis.is_open(epoch.start.v - 1);
-    return visible && epoch.start > replica_.log_start && epoch.start <= replica_.leo;
-  }
-
-  void findEpochs() {
-    for (const api::EpochStart& epoch : replica_.epochs)
-      if (isEpochShown(epoch)) row_.epochs.push_back(std::round(scale_.x(epoch.start.v)));
-  }
-
-  /// The newest epoch comes first, because it explains the most.
-  void labelEpochs(TextLine& line) const {
+  /// The epochs, the newest first, and the high watermark that the replica itself knows.
+  void addLabelsAbove(const QRectF& line) {
+    std::vector<TextBox> texts;
+    TextLine labels = labelLine(line, texts);
+    const Picture::Scope scope(picture_, {Term::epoch, close_.partition.id, replica_.broker});
     for (auto epoch = replica_.epochs.rbegin(); epoch != replica_.epochs.rend(); ++epoch) {
-      const QString name = CanvasText::tr("epoch %1").arg(epoch->epoch.v);
-      const QString since = CanvasText::tr("epoch %1 since offset %2").arg(epoch->epoch.v).arg(offsetText(epoch->start.v));
-      if (isEpochShown(*epoch))
-        line.place({{name}, FontRole::small, Tone::text_dim, scale_.x(epoch->start.v) + 5, 0, -10});
-      else if (is_reference_ && epoch == replica_.epochs.rbegin() && epoch->epoch.v > 0)
-        line.place({{since}, FontRole::small, Tone::text_dim, scale_.left});
+      const bool is_open = scale_.axis.is_open(epoch->start.v) || scale_.axis.is_open(epoch->start.v - 1);
+      const double x = std::round(scale_.x(epoch->start.v));
+      if (is_open && epoch->start > replica_.log_start && epoch->start <= replica_.leo) {
+        picture_.line({x, line.top() + 3}, {x, row_.lane.bottom()}, Tone::quiet, 2, Qt::DotLine);
+        labels.place({{CanvasText::tr("epoch %1").arg(epoch->epoch.v)}, FontRole::control, Tone::text_dim, x + 8, 0, -10});
+      } else if (epoch == replica_.epochs.rbegin() && epoch->epoch.v > 0) {
+        labels.place({{CanvasText::tr("epoch %1 since offset %2").arg(epoch->epoch.v).arg(offsetText(epoch->start.v))},
+                      FontRole::control,
+                      Tone::text_dim,
+                      scale_.left});
+      }
     }
+    const std::int64_t own = std::min(replica_.hw.v, replica_.leo.v);
+    if (own >= 0 && own != scale_.landmarks.high_watermark) {
+      const double x = std::round(scale_.x(own));
+      picture_.box(QRectF(x - 1, line.top() + 3, 2, row_.lane.bottom() - line.top() - 3), 0, Tone::quiet).subject = {
+          Term::high_watermark, close_.partition.id, replica_.broker, 0, own};
+      labels.place({{(replica_.online ? CanvasText::tr("HW %1") : CanvasText::tr("HW %1 (last checkpoint)")).arg(offsetText(own))},
+                    FontRole::control,
+                    Tone::text_dim,
+                    x - 4,
+                    1,
+                    0});
+    }
+    picture_.texts(texts);
   }
 
-  /// A follower learns the high watermark with its next fetch, which only the details show.
-  void labelOwnHighWatermark(TextLine& line) {
-    if (!input_.view.details || replica_.hw.v < 0 || replica_.hw.v == scale_.landmarks.high_watermark) return;
-    row_.own_hw_x = std::round(scale_.x(replica_.hw.v));
-    const QString name = replica_.online ? CanvasText::tr("HW %1") : CanvasText::tr("HW %1 (last checkpoint)");
-    line.place({{name.arg(offsetText(replica_.hw.v))}, FontRole::small, Tone::high_watermark, row_.own_hw_x - 4, 1, 0});
-  }
-
-  const RecordsInput& input_;
+  const CloseUp& close_;
+  Scene& scene_;
+  Picture& picture_;
   const Fonts& fonts_;
+  const ViewState& view_;
   const LogScale& scale_;
   const api::ReplicaView& replica_;
-  /// It is null if the snapshot does not have the broker.
-  const api::BrokerView* broker_;
-  const api::CloseReplica* close_ = nullptr;
-  const bool is_reference_;
-  const double line_;
-  ReplicaWords words_;
+  const api::CloseReplica* told_;
+  const CellNote note_;
+  const api::LeftOutView* left_out_;
+  const bool is_alone_;
   RecordsRow row_;
 };
 
 }  // namespace
 
-void layoutReplicaRows(const RecordsInput& input, const QRectF& room, RecordsLayout& out) {
-  const std::size_t count = input.partition.replicas.size();
-  if (count == 0) return;
-  const double each = room.height() / static_cast<double>(count);
-  const double gap = each >= 30 ? kRecordsRowGap : 1;
-  const double step = std::min((room.height() + gap) / static_cast<double>(count), 250 * input.fonts.scale());
-  for (std::size_t i = 0; i < count; ++i) {
-    const QRectF rect(room.left(), std::floor(room.top() + step * static_cast<double>(i)), room.width(), std::floor(step - gap));
-    out.rows.push_back(ReplicaRowBuilder(input, out.scale, i, rect).make());
+void addReplicaRows(const CloseUp& close, const QRectF& room) {
+  Scene& scene = close.scene;
+  Picture& picture = scene.picture;
+  const Picture::Scope scope(picture);
+  // The brokers keep their order in every partition.
+  std::vector<BrokerId> ids = replicaBrokers(close.partition);
+  std::sort(ids.begin(), ids.end());
+  if (ids.empty()) return;
+  const auto count = static_cast<double>(ids.size());
+  const double gap = room.height() / count >= 40 ? 8 : 2;
+  const double step = std::floor(std::min((room.height() + gap - 4) / count, 170 * scene.fonts().unit()));
+  std::vector<IsrSlot> places;
+  for (const BrokerId id : ids) {
+    const api::ReplicaView& replica = *findReplica(close.partition, id);
+    const api::BrokerView* broker = findBroker(*scene.snapshot, id);
+    const QRectF whole(room.left(), std::floor(room.top()) + step * static_cast<double>(places.size()), room.width(), step - gap);
+    const QRectF card(whole.topLeft(), QPointF(close.cards_right, whole.bottom()));
+    const Ground ground = broker != nullptr ? groundOf(*broker, *scene.layout.racks) : Ground::slab;
+    const bool is_member = replica.in_isr && replica.role_known;
+    picture.subject = {.term = Term::broker, .broker = id};
+    if (!is_member && ground == Ground::slow) picture.box(whole, 12, Tone::panel);
+    addBrokerGround(picture, is_member || ground == Ground::slow ? card : whole, ground);
+    if (broker != nullptr) addBrokerCard(scene, *broker, card);
+    places.push_back({whole.adjusted(card.width() + 8, 0, 0, 0), id, is_member, ground});
+  }
+  addIsr(picture, close.partition, places, Qt::Vertical);
+  scene.terms.insert({Term::isr, Term::committed, uncommittedTerm(close)});
+  for (const IsrSlot& place : places) {
+    picture.ground = place.ground == Ground::slow ? Ground::plain : place.ground;
+    picture.subject = {Term::none, close.partition.id, place.broker};
+    close.out.rows.push_back(ReplicaRowBuilder(close, *findReplica(close.partition, place.broker), place.rect).add());
+    scene.add({QStringLiteral("records/%1").arg(place.broker.v), ControlKind::records_row, place.rect,
+               Selection::ofReplica(close.partition.id, place.broker)});
   }
 }
 

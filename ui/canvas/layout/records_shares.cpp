@@ -1,9 +1,8 @@
 #include "ui/canvas/layout/records_shares.h"
 
-#include <QStringList>
 #include <algorithm>
 
-#include "ui/canvas/layout/records_layout.h"
+#include "ui/canvas/layout/buttons.h"
 #include "ui/shared/words.h"
 
 namespace hw::ui::canvas {
@@ -13,10 +12,10 @@ namespace {
 using api::Shared;
 
 struct SharedWords {
+  Term term;
   Icon icon;
   Tone tone;
-  bool full;
-  QString long_text, text;  // whichever has room
+  QStringList forms;  // longest first
 };
 
 QString memberOf(const api::SharedRun& run) { return run.member.empty() ? CanvasText::tr("a member") : QString::fromStdString(run.member); }
@@ -26,56 +25,46 @@ SharedWords wordsOfRun(const api::SharedRun& run) {
     case Shared::held: {
       // The first time is nothing to tell.
       const QString member = memberOf(run), times = run.deliveries > 1 ? QStringLiteral(" ×%1").arg(run.deliveries) : QString();
-      return {Icon::hourglass, Tone::packet_consume, true, CanvasText::tr("acquired by %1").arg(member) + times, member + times};
+      return {Term::shared_held, Icon::hourglass, Tone::on_waiting,
+              {CanvasText::tr("acquired by %1").arg(member) + times, member + times}};
     }
-    case Shared::acknowledged: return {Icon::tick, Tone::good, false, CanvasText::tr("acknowledged"), CanvasText::tr("done")};
-    case Shared::archiving: return {Icon::swap, Tone::trouble, false, CanvasText::tr("dead letter pending"), CanvasText::tr("archiving")};
-    case Shared::archived: return {Icon::cross, Tone::loss, false, CanvasText::tr("archived"), CanvasText::tr("archived")};
+    case Shared::acknowledged: return {Term::shared_done, Icon::tick, Tone::good, {CanvasText::tr("acknowledged"), CanvasText::tr("done")}};
+    case Shared::archiving:
+      return {Term::shared_archiving, Icon::swap, Tone::trouble, {CanvasText::tr("dead letter pending"), CanvasText::tr("archiving")}};
+    case Shared::archived: return {Term::shared_archived, Icon::cross, Tone::loss, {CanvasText::tr("archived")}};
     case Shared::available: break;
   }
-  if (run.deliveries == 0) return {Icon::ring, Tone::text_dim, false, CanvasText::tr("available"), {}};
-  return {Icon::ring, Tone::text, false, CanvasText::tr("available again, delivered ×%1").arg(run.deliveries), CanvasText::tr("retry")};
+  if (run.deliveries == 0) return {Term::shared_available, Icon::ring, Tone::text_dim, {CanvasText::tr("available")}};
+  return {Term::shared_available, Icon::ring, Tone::text,
+          {CanvasText::tr("available again, delivered ×%1").arg(run.deliveries), CanvasText::tr("retry")}};
 }
 
-SharedBox boxOf(const SharedWords& words, std::int64_t first, std::int64_t end, const LogScale& k, const QRectF& lane, const Fonts& f) {
-  const double gap = k.axis.record_width() >= 16 ? 3 : 1, x = k.x(first) + gap / 2;
-  SharedBox box{QRectF(x, lane.top(), std::max(1.0, k.x(end) - gap / 2 - x), lane.height()), words.icon, words.tone, words.full, {}, {}};
-  const double side = std::min(10 * f.scale(), lane.height() - 4), h = f.height(FontRole::small);
-  if (box.rect.width() < side + 2) return box;
-  const Tone ink = words.full ? Tone::text_on_accent : words.tone;
-  for (const QString& text : {words.long_text, words.text}) {
-    const double w = f.width(FontRole::small, text) + 1;
-    if (text.isEmpty() || side + 3 + w + 6 > box.rect.width()) continue;
-    const double left = box.rect.center().x() - (side + 3 + w) / 2;
-    box.sign = QRectF(left, lane.center().y() - side / 2, side, side);
-    box.text = textAt(f, FontRole::small, ink, text, box.sign.right() + 3, lane.center().y() - h / 2, w + 2, h);
-    return box;
-  }
-  // Who holds it says more than a sign.
-  if (const double w = f.width(FontRole::small, words.text) + 1; words.full && w + 3 <= box.rect.width())
-    box.text = textAt(f, FontRole::small, ink, words.text, box.rect.center().x() - w / 2, lane.center().y() - h / 2, w + 2, h);
-  else
-    box.sign = QRectF(box.rect.center().x() - side / 2, lane.center().y() - side / 2, side, side);
-  return box;
+void addSharedBox(Picture& picture, const SharedWords& words, const QRectF& rect) {
+  const Picture::Scope scope(picture, {words.term});
+  const Tone fill = words.term == Term::shared_held       ? Tone::waiting
+                    : words.term == Term::shared_done     ? Tone::healthy_fill
+                    : words.term == Term::shared_archived ? Tone::loss_fill
+                                                          : Tone::panel;
+  picture.box(rect, 4, fill).edged(Tone::quiet, 1);
+  if (picture.words(words.forms, {FontRole::control}, words.tone, rect.adjusted(2, 0, -2, 0), Qt::AlignHCenter).isEmpty())
+    picture.icon(words.icon, centered(rect.center(), std::min(11.0, rect.width()), 11), words.tone);
 }
 
-SharesRow rowOfShares(const api::ShareGroupView& g, int index, Offset readable, const LogScale& k, const QRectF& rect, const Fonts& f) {
-  SharesRow row;
-  row.index = index;
-  row.rect = rect;
-  row.lane = QRectF(k.left, rect.top() + 1, k.right - k.left, rect.height() - 2);
-  const double left = rect.left() + 8, room = k.left - 16 - left;
-  row.texts.push_back(textAt(f, FontRole::small_bold, Tone::text, CanvasText::tr("group %1").arg(QString::fromStdString(g.group)), left, rect.top(), room, rect.height()));
-  const double after = row.texts.back().rect.right() + 8;
-  const QString start = CanvasText::tr("start offset %1").arg(offsetText(g.start.v));
-  if (after + f.width(FontRole::small, start) <= left + room)
-    row.texts.push_back(textAt(f, FontRole::small, Tone::text_dim, start, after, rect.top(), left + room - after, rect.height()));
-  row.start_x = g.start.v < 0 ? -1 : k.x(g.start.v);
-  if (const std::int64_t first = std::max<std::int64_t>(0, k.landmarks.start); g.start.v > first)
-    row.boxes.push_back(boxOf({Icon::tick, Tone::good, false, CanvasText::tr("done"), {}}, first, g.start.v, k, row.lane, f));
-  for (const api::SharedRun& run : g.runs) row.boxes.push_back(boxOf(wordsOfRun(run), run.first.v, run.last.v + 1, k, row.lane, f));
-  if (readable > g.next) row.boxes.push_back(boxOf(wordsOfRun({}), g.next.v, readable.v, k, row.lane, f));
-  return row;
+void addShareGroup(Scene& scene, const api::ShareGroupView& g, const LogScale& scale, const QRectF& line) {
+  Picture& picture = scene.picture;
+  const QString id = QString::fromStdString(g.group), name = CanvasText::tr("group %1").arg(id);
+  picture.words({CanvasText::tr("%1: %2").arg(name, CanvasText::tr("start offset %1").arg(offsetText(g.start.v))), name, id},
+                {FontRole::body, FontRole::control}, Tone::text, QRectF(line.topLeft(), QPointF(scale.left - 8, line.bottom())),
+                Qt::AlignRight);
+  const auto add = [&](const api::SharedRun& run, std::int64_t first, std::int64_t end) {
+    if (end > first) addSharedBox(picture, wordsOfRun(run), scale.rectOf(first, end, line));
+  };
+  add({.state = Shared::acknowledged}, std::max<std::int64_t>(0, scale.landmarks.start), g.start.v);
+  for (const api::SharedRun& run : g.runs) add(run, run.first.v, run.last.v + 1);
+  add({}, g.next.v, scale.landmarks.high_watermark);
+  scene.add({QStringLiteral("records/group/") + id, ControlKind::records_shares, line, Selection::ofGroup(id)});
+  scene.terms.insert({Term::shared_available, Term::shared_held, Term::shared_done, Term::shared_archived});
+  if (!g.letters_topic.empty()) scene.terms.insert(Term::shared_archiving);
 }
 
 QString deliveriesText(const api::ShareGroupView& g, const api::SharedRun& run) {
@@ -96,19 +85,16 @@ QString stateText(const api::ShareGroupView& g, const api::SharedRun& run) {
 
 }  // namespace
 
-std::vector<SharesRow> layoutShares(const api::RecordsView& seen, Offset readable, const LogScale& scale, const QRectF& area, double y, double room, const Fonts& f) {
-  std::vector<SharesRow> rows;
-  const double h = std::max(20 * f.scale(), f.height(FontRole::small) + 4), step = h + 4;
-  for (std::size_t i = 0; i < seen.shares.size() && step * static_cast<double>(i + 1) <= std::max(room, step); ++i)
-    rows.push_back(rowOfShares(seen.shares[i], static_cast<int>(i), readable, scale, QRectF(area.left(), y + 4 + step * static_cast<double>(i), area.width(), h), f));
-  return rows;
+void addShares(Scene& scene, const api::RecordsView& seen, const LogScale& scale, QRectF& room) {
+  const double step = controlLine(scene.fonts());
+  const auto most = std::max<std::size_t>(1, static_cast<std::size_t>(std::max(0.0, room.height() / 4 / step)));
+  for (std::size_t i = 0; i < std::min(most, seen.shares.size()); ++i)
+    addShareGroup(scene, seen.shares[i], scale, takeTop(room, step).adjusted(0, 0, 0, -5));
 }
 
-SharedBox sharedSign(Shared state, const QRectF& rect) {
-  api::SharedRun run;
-  run.state = state;
-  const SharedWords words = wordsOfRun(run);
-  return {rect, words.icon, words.tone, words.full, QRectF(rect.center() - QPointF(4.5, 4.5), QSizeF(9, 9)), {}};
+void addSharedSign(Picture& picture, Term term, const QRectF& rect) {
+  for (const Shared state : {Shared::available, Shared::held, Shared::acknowledged, Shared::archiving, Shared::archived})
+    if (const SharedWords words = wordsOfRun({.state = state}); words.term == term) addSharedBox(picture, words, rect);
 }
 
 QString sharesSentence(const api::ShareGroupView& g) {

@@ -1,40 +1,16 @@
-// Share groups over the records of one partition: who holds what, and what is done. Pure geometry.
+// Share groups over the records of one partition: who holds what, and what is done.
 #pragma once
 
-#include <vector>
-
 #include "core/api/records.h"
-#include "ui/canvas/layout/fonts.h"
-#include "ui/canvas/layout/icon_names.h"
+#include "ui/canvas/layout/log_layout.h"
+#include "ui/canvas/layout/scene.h"
 
 namespace hw::ui::canvas {
 
-struct LogScale;
-
-/// Neighbouring records of which the same is so.
-struct SharedBox {
-  QRectF rect;
-  Icon icon = Icon::circle;
-  Tone tone = Tone::text_dim;
-  bool full = false;  // painted in its tone; else pale
-  QRectF sign;        // of the icon; empty where there is no room
-  TextBox text;       // no text where there is no room
-};
-
-/// One share group: a row of its own above the brokers.
-struct SharesRow {
-  int index = 0;      // in RecordsView::shares
-  QRectF rect, lane;
-  double start_x = -1;  // of its start offset; -1: out of sight
-  std::vector<TextBox> texts;
-  std::vector<SharedBox> boxes;
-};
-
-/// Below `y`. Where rows would take more than `room`, the last groups have none. `readable`: the high watermark.
-std::vector<SharesRow> layoutShares(const api::RecordsView& seen, Offset readable, const LogScale& scale, const QRectF& area, double y, double room, const Fonts& fonts);
-
-/// Its mark without words, for the legend.
-SharedBox sharedSign(api::Shared state, const QRectF& rect);
+/// One line for each group at the top of `room`, whose room they take. They use at most a quarter of it.
+void addShares(Scene& scene, const api::RecordsView& seen, const LogScale& scale, QRectF& room);
+/// The mark of a state without words. It adds nothing for another term.
+void addSharedSign(Picture& picture, Term term, const QRectF& rect);
 
 /// "Share group work: start offset 4; 4 to 6 held by w1; 7 acknowledged": what a screen reader says of a row.
 QString sharesSentence(const api::ShareGroupView& group);

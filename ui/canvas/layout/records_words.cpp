@@ -155,7 +155,7 @@ const api::RecordsView* recordsOf(const api::Snapshot& s, const api::PartitionVi
 
 QStringList highWatermarkNames(const api::PartitionView& p, const api::LogLandmarks& marks) {
   const QString offset = offsetText(marks.high_watermark);
-  QStringList names{CanvasText::tr("High watermark %1").arg(offset), CanvasText::tr("HW %1").arg(offset), CanvasText::tr("HW")};
+  QStringList names{CanvasText::tr("High watermark: offset %1").arg(offset), CanvasText::tr("HW %1").arg(offset), CanvasText::tr("HW")};
   if (!marks.leader_runs) names.prepend(CanvasText::tr("Last known high watermark %1").arg(offset));
   else if (knowsItsHighWatermarkLate(p.replicas[marks.reference]))
     names.prepend(CanvasText::tr("High watermark %1, last known to the new leader").arg(offset));
@@ -219,20 +219,27 @@ QString leftOutCause(const api::LeftOutView& v) {
 }
 
 LeftOutWords leftOutWords(const api::LeftOutView& v) {
-  const QString all = CanvasText::tr("%1 missing").arg(countText(v.records));
+  std::int64_t lost = 0;
   LeftOutWords out;
   for (const api::RecordSum& sum : v.sums) {
-    const bool safe = sum.held || sum.told == Told::waiting || sum.told == Told::nothing;
+    const bool safe = !isLostRecord(sum.told, sum.held);
+    lost += safe ? 0 : sum.records;
     QString& parts = safe ? out.safe : out.lost;
     parts = parts.isEmpty() ? fateText(sum) : CanvasText::tr("%1, %2").arg(parts, fateText(sum));
   }
   // The sum stands before those that are lost, or where none are, before the others.
   QString& first = out.lost.isEmpty() && !out.safe.isEmpty() ? out.safe : out.lost;
+  const QString all = lost > 0 ? CanvasText::tr("%1 lost").arg(countText(lost)) : CanvasText::tr("%1 missing").arg(countText(v.records));
   first = first.isEmpty() ? all : CanvasText::tr("%1: %2").arg(all, first);
   return out;
 }
 
+bool wereAllSentAgain(const api::LeftOutView& v) {
+  return !v.sums.empty() && all_of(v.sums, [](const api::RecordSum& sum) { return sum.held; });
+}
+
 QString leftOutSum(const api::LeftOutView& v) {
+  if (wereAllSentAgain(v)) return CanvasText::tr("Nothing lost: %n record(s) sent again", nullptr, pluralOf(v.records));
   const LeftOutWords words = leftOutWords(v);
   if (words.lost.isEmpty() || words.safe.isEmpty()) return words.lost + words.safe;
   return CanvasText::tr("%1, %2").arg(words.lost, words.safe);
@@ -273,6 +280,8 @@ Html recordTip(const api::Snapshot& s, const api::PartitionView& p, const api::R
   QStringList others{line(CanvasText::tr("key %1"), c.key), value, line(CanvasText::tr("headers %1"), v.headers),
                 producerLine(s, c.producer), CanvasText::tr("leader epoch %1, written %2").arg(c.epoch.v).arg(clockText(v.written)),
                 toldWord(v.told, true),
+                v.duplicate_of.v >= 0 ? CanvasText::tr("duplicate of offset %1").arg(offsetText(v.duplicate_of.v)) : QString(),
+                v.is_reordered ? termMeaning(Term::reordered) : QString(),
                 any_of(p.replicas, [&](const api::ReplicaView& r) { return r.leader && c.offset < r.hw; })
                     ? CanvasText::tr("below the high watermark: visible to consumers")
                     : CanvasText::tr("not below the leader's high watermark: not visible to consumers")};
@@ -281,15 +290,12 @@ Html recordTip(const api::Snapshot& s, const api::PartitionView& p, const api::R
   return tipOf(CanvasText::tr("offset %1").arg(offsetText(c.offset.v)), others);
 }
 
-Html foldTip(const RecordBox& b, bool opens) {
-  using Look = RecordBox::Look;
+Html barTip(const RecordBox& b) {
   const QString first = offsetText(b.offset);
-  const QString title = b.count == 1 ? CanvasText::tr("offset %1").arg(first) : CanvasText::tr("Offsets %1 to %2").arg(first, offsetText(b.offset + b.count - 1));
-  QString state;
-  for (const auto& [look, term] : {std::pair(Look::committed, Term::committed), std::pair(Look::uncommitted, Term::above_high_watermark), std::pair(Look::alone, Term::alone),
-                                   std::pair(Look::divergent, Term::divergent), std::pair(Look::deleted, Term::deleted)})
-    if (look == b.look) state = termText(term);
-  return tipOf(title, {state, opens && b.count > 1 && b.look != Look::deleted ? CanvasText::tr("Click to show these records.") : QString()});
+  const QString title = b.count == 1 ? CanvasText::tr("offset %1").arg(first)
+                                     : CanvasText::tr("Offsets %1 to %2").arg(first, offsetText(b.offset + b.count - 1));
+  const bool opens = b.count > 1 && b.look != Term::deleted;
+  return tipOf(title, {termText(b.look), opens ? CanvasText::tr("Click to show these records.") : QString()});
 }
 
 Html goneTip(const api::Snapshot& s, const api::GoneRecord& g) {

@@ -43,6 +43,8 @@ QString aloneText(const api::PartitionView& p, const api::ReplicaView& r, const 
 
 /// "Left out when broker 1 became leader, 00:13.501"
 QString leftOutCause(const api::LeftOutView& left);
+/// Whether a record that a new leader's log lacks is lost. The others were written again, or will be.
+inline bool isLostRecord(api::Told told, bool is_held) { return !is_held && told != api::Told::waiting && told != api::Told::nothing; }
 /// What became of the records that a new leader's log does not have: those that are lost, and those that are safe or will be. Either may be empty.
 struct LeftOutWords {
   QString lost, safe;
@@ -50,14 +52,16 @@ struct LeftOutWords {
 LeftOutWords leftOutWords(const api::LeftOutView& left);
 /// Both in one line: "15 missing: 5 of acks=0 lost, 5 of acks=1 lost though acknowledged, 5 of acks=all are sent again"
 QString leftOutSum(const api::LeftOutView& left);
+/// The leader has each of them, because their producers retried.
+bool wereAllSentAgain(const api::LeftOutView& v);
 
 /// What a screen reader says of a row, of the head, or of what is gone.
 QString recordsControlName(const api::Snapshot& s, const Control& control);
 
 /// Offset, key, value, headers, producer, epoch, when it was written: for a tooltip.
 Html recordTip(const api::Snapshot& s, const api::PartitionView& p, const api::RecordView& record);
-/// What a fold, or a record that retention deleted, stands for.
-Html foldTip(const RecordBox& box, bool opens = true);
+/// What a bar, or a record that retention deleted, stands for.
+Html barTip(const RecordBox& box);
 Html goneTip(const api::Snapshot& s, const api::GoneRecord& record);
 
 }  // namespace hw::ui::canvas

@@ -13,7 +13,7 @@ namespace hw::ui::canvas {
 struct LabelWish {
   /// The longest form comes first.
   QStringList forms;
-  FontRole font = FontRole::small;
+  FontRole font = FontRole::body;
   Tone tone = Tone::text_dim;
   double x = 0;
   /// The share of the label's width that lies left of `x`: 0 starts there, 0.5 is centred, and 1 ends there.

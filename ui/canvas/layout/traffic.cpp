@@ -5,9 +5,9 @@
 #include <utility>
 
 #include "core/base/search.h"
+#include "core/explain/partition_flow.h"
 #include "core/explain/racks.h"
 #include "ui/canvas/layout/layout.h"
-#include "ui/canvas/layout/wires.h"
 
 namespace hw::ui::canvas {
 namespace {
@@ -43,7 +43,7 @@ std::vector<api::PacketPart> partsOfEmptyFetch(const api::PacketView& p, const a
     return partition != nullptr && partition->leader == leader ? findReplica(*partition, follower) : nullptr;
   };
   std::vector<api::PacketPart> parts;
-  if (const api::Caption* followed = followedRecord(snapshot); followed != nullptr && is_request) {
+  if (const api::Caption* followed = explain::followed_record(snapshot); followed != nullptr && is_request) {
     // The next fetch tells the leader that the follower has the record.
     const api::ReplicaView* replica = replica_in(findPartition(snapshot, followed->what.partition));
     if (replica != nullptr && followed->offset.v >= 0 && replica->leo > followed->offset)
@@ -59,6 +59,12 @@ std::vector<api::PacketPart> partsOfEmptyFetch(const api::PacketView& p, const a
         parts.push_back({partition->id});
   }
   return parts;
+}
+
+bool carries(const api::PacketPart& part, const api::Caption& followed) {
+  if (part.records == 0) return false;
+  if (part.batch >= 0 || part.first.v < 0) return part.batch >= 0 && part.batch == followed.batch;
+  return followed.offset >= part.first && followed.offset < part.first + part.records;
 }
 
 double virtualPlace(const api::PacketView& p, double now_us) {
@@ -83,7 +89,7 @@ bool isIdlePacket(const api::PacketView& p) {
 void Traffic::apply(const api::Snapshot& snapshot, double real_ms, bool show_control) {
   const bool is_same_run = std::exchange(cluster_, snapshot.cluster) == snapshot.cluster && snapshot.now >= now_;
   // A light says only that something has just happened, which a picture of one moment must not.
-  const bool has_lights = is_same_run && !snapshot.paused && snapshot.speed > 0 && followedRecord(snapshot) == nullptr;
+  const bool has_lights = is_same_run && !snapshot.paused && snapshot.speed > 0 && explain::followed_record(snapshot) == nullptr;
   if (!tracks_.empty() || (!has_lights && !lights_.empty())) ++revision_;
   if (!has_lights) lights_.clear();
   tracks_.clear();
@@ -93,7 +99,7 @@ void Traffic::apply(const api::Snapshot& snapshot, double real_ms, bool show_con
   const std::vector<api::LinkView> drawn_links = snapshot.links.empty() ? snapshot.links : explain::racks_of(snapshot).other_links;
   for (const api::PacketView& packet : snapshot.packets) {
     const double takes_ms = (packet.arrives - packet.sent).seconds() * 1000;
-    const bool is_slow = packet.held || takes_ms >= kVisibleMs * std::abs(tempo_) || followedRecord(snapshot) != nullptr;
+    const bool is_slow = packet.held || takes_ms >= kVisibleMs * std::abs(tempo_) || explain::followed_record(snapshot) != nullptr;
     const bool is_shown = isShown(packet, snapshot, drawn_links, show_control);
     if (is_slow && !packet.delivered && (is_shown || !partsOfEmptyFetch(packet, snapshot).empty())) addTracks(packet, snapshot);
     // A jump in time brings messages that arrived long before the moment shown.
@@ -111,6 +117,8 @@ void Traffic::addTracks(const api::PacketView& packet, const api::Snapshot& snap
     track.packet.partition = part.partition;
     track.packet.records = part.records;
     track.packet.error = part.error;
+    const api::Caption* followed = explain::followed_record(snapshot);
+    track.is_followed = followed != nullptr && followed->what.partition == part.partition && carries(part, *followed);
     tracks_.push_back(std::move(track));
   }
   ++revision_;

@@ -1,4 +1,4 @@
-// The messages that are in flight, each at its place in the simulation. One that is too quick to see only lights its wire.
+// The messages that are in flight, each at its place in the simulation. One that is too quick to see only lights its path.
 // GUI thread.
 #pragma once
 
@@ -18,9 +18,11 @@ struct Track {
   bool retry = false;
   /// Its position on its route, from 0 to 1.
   double place = 0;
+  /// It carries the followed record.
+  bool is_followed = false;
 };
 
-/// A wire that has just carried records or an error.
+/// A path that has just carried records or an error.
 struct Light {
   /// The direction of the records, also for an error that came back.
   NodeId from;

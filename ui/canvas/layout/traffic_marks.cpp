@@ -1,250 +1,229 @@
 #include "ui/canvas/layout/traffic_marks.h"
 
+#include <QLineF>
 #include <algorithm>
 #include <cmath>
+#include <utility>
 
 #include "core/base/error_code.h"
 #include "core/base/search.h"
+#include "core/explain/partition_flow.h"
+#include "ui/canvas/layout/cell_layout.h"
+#include "ui/canvas/layout/record_marks.h"
 #include "ui/canvas/layout/records_layout.h"
+#include "ui/canvas/layout/records_words.h"
+#include "ui/canvas/layout/routes.h"
 #include "ui/shared/words.h"
 
 namespace hw::ui::canvas {
+
 namespace {
 
 using api::PacketKind;
-using MarkKind = TrafficMark::Kind;
 
-constexpr double kDotSize = 9;
+constexpr double kDotSize = 10;
 
 bool hasFailed(const api::PacketView& packet) { return packet.error != 0 || packet.kind == PacketKind::disconnect; }
 
-/// A record has no offset until a leader has appended it. The text is then empty for a single one.
-QString tokenText(const Track& track) {
+Term messageTerm(const api::PacketView& packet) {
+  return hasFailed(packet) ? Term::error : packet.kind == PacketKind::produce_answer ? Term::ack : Term::request;
+}
+
+Tone messageTone(const api::PacketView& packet) {
+  if (hasFailed(packet)) return Tone::lost;
+  if (packet.kind == PacketKind::produce_answer || packet.to.kind == NodeKind::consumer) return Tone::healthy;
+  return packet.records > 0 ? Tone::waiting : Tone::text_dim;
+}
+
+Tone messageInk(const api::PacketView& packet) {
+  if (packet.records == 0) return hasFailed(packet) ? Tone::loss : Tone::text;
+  return messageTone(packet) == Tone::waiting ? Tone::on_waiting : Tone::on_solid;
+}
+
+/// Only the close-up has offsets, and a record has none until a leader has appended it.
+QString tokenText(const Track& track, bool has_offsets) {
   const api::PacketView& packet = track.packet;
   if (packet.kind == PacketKind::disconnect) return CanvasText::tr("Connection lost");
   if (packet.error != 0) return QString::fromStdString(std::string(error_name(static_cast<ErrorCode>(packet.error))));
   if (packet.kind == PacketKind::produce_answer) return CanvasText::tr("ack");
   if (packet.kind == PacketKind::fetch) return CanvasText::tr("fetch");
   if (track.retry) return CanvasText::tr("retry");
-  if (track.first.v < 0) return packet.records > 1 ? QChar(0xD7) + countText(packet.records) : QString();
+  if (track.first.v < 0 || !has_offsets) return packet.records > 1 ? QChar(0xD7) + countText(packet.records) : QString();
   const QString first = offsetEndText(track.first.v);
   return packet.records > 1 ? first + QChar(0x2013) + offsetEndText(track.first.v + packet.records - 1) : first;
 }
 
+/// Only the paths of the clients that are shown flash. They show that a client talks to one replica.
+bool isOfShownClient(const Scene& scene, const Light& light) {
+  if (light.partition.partition.v < 0) return scene.layout.view.show_control;
+  if (light.from.kind == NodeKind::producer) return scene.producer != nullptr && light.from == node(scene.producer->index);
+  const api::ConsumerView* consumer =
+      light.to.kind == NodeKind::consumer ? findConsumer(*scene.snapshot, ConsumerIndex{light.to.id}) : nullptr;
+  return consumer != nullptr && consumer->group == scene.group;
+}
+
 class TrafficPlacer {
  public:
-  TrafficPlacer(const Scene& scene, const Fonts& fonts, Router& router, bool reduced_motion)
-      : scene_(scene),
-        fonts_(fonts),
-        router_(router),
-        reduced_motion_(reduced_motion),
-        followed_(followedRecord(*scene.snapshot)),
-        area_(trafficArea(scene)) {}
+  TrafficPlacer(Picture& picture, const Scene& scene, bool reduced_motion)
+      : picture_(picture), scene_(scene), reduced_motion_(reduced_motion), followed_(explain::followed_record(*scene.snapshot)) {}
 
-  std::vector<TrafficMark> place(const Traffic& traffic) {
-    if (!reduced_motion_)
-      for (const Light& light : traffic.lights()) placeLight(light);
-    placeQueues();
-    placeFollowedRecord();
-    for (const Track& track : traffic.tracks())
-      if (isInFocus(track.packet.partition)) placeTrack(track);
-    hidePassedTexts();
-    std::ranges::stable_sort(marks_, {}, &TrafficMark::kind);
+  std::vector<TrafficMark> add(const Traffic& traffic) {
+    const Picture::Scope scope(picture_);
+    for (const Light& light : traffic.lights()) addLight(light);
+    std::vector<std::pair<const Track*, QPolygonF>> moving;
+    for (const Track& track : traffic.tracks()) {
+      if (followed_ != nullptr && followed_->what.partition != track.packet.partition) continue;
+      // An empty fetch response that is on its way belongs to the details.
+      const bool is_empty_fetch = isIdlePacket(track.packet) && track.packet.partition.partition.v >= 0;
+      if (is_empty_fetch && followed_ == nullptr && !scene_.layout.view.details) continue;
+      QPolygonF route = routeOf(scene_, track.packet.from, track.packet.to, track.packet.partition);
+      if (route.isEmpty()) continue;
+      picture_.subject = {Term::none, track.packet.partition};
+      if (track.packet.partition.partition.v >= 0 && !track.packet.held) addPath(picture_, pathUnder(track, route), Tone::quiet);
+      moving.emplace_back(&track, std::move(route));
+    }
+    const bool is_in_a_log = markFollowedTiles();
+    for (const auto& [track, route] : moving)
+      if (!track->is_followed) addMessage(*track, route);
+    for (const auto& [track, route] : moving)
+      if (track->is_followed) addFollowedToken(*track, route);
+    if (!is_in_a_log && none_of(moving, [](const auto& each) { return each.first->is_followed; })) addFollowedAtProducer();
     return std::move(marks_);
   }
 
  private:
-  /// A note or a label of the records view gives way to a message that passes it, because half of a number would mislead.
-  void hidePassedTexts() {
-    std::vector<QRectF> messages;
-    for (const TrafficMark& mark : marks_)
-      if (mark.track != nullptr) messages.push_back(mark.rect);
-    const auto is_passed = [&messages](const QRectF& text) {
-      return any_of(messages, [&text](const QRectF& message) { return message.intersects(text); });
-    };
-    std::erase_if(marks_, [&](const TrafficMark& mark) { return mark.kind == MarkKind::note && is_passed(mark.rect); });
-    if (!scene_.records) return;
-    const auto hide = [&](const std::vector<TextBox>& texts, Tone ground) {
-      for (const TextBox& text : texts)
-        if (is_passed(text.rect.adjusted(0, 2, 0, -2))) marks_.push_back({MarkKind::blank, text.rect, {}, ground});
-    };
-    for (const RecordsRow& row : scene_.records->rows) hide(row.texts, row.offline ? Tone::offline_fill : Tone::panel);
-    for (const RecordsGroupRow& row : scene_.records->groups) hide(row.texts, Tone::panel);
+  void addLight(const Light& light) {
+    picture_.subject = {Term::none, light.partition};
+    // In the close-up, a path would cross the logs.
+    if (!reduced_motion_ && !scene_.records && isOfShownClient(scene_, light))
+      addPath(picture_, routeOf(scene_, light.from, light.to, light.partition), light.failed ? Tone::waiting : Tone::healthy_mark);
   }
 
-  bool isInFocus(TopicPartition partition) const { return followed_ == nullptr || followed_->what.partition == partition; }
-
-  const Route* routeOf(NodeId from, NodeId to, TopicPartition partition) {
-    // The records of a hidden topic have no row. Under the headers they would mean nothing.
-    const Layout& layout = scene_.layout;
-    const bool has_rows = !scene_.records && layout.level != Level::overview;
-    if (has_rows && partition.partition.v >= 0 && layout.rowOf(partition) < 0 && !layout.view.show_control) return nullptr;
-    const Route* route = router_.route(from, to, partition);
-    return route != nullptr && route->visible ? route : nullptr;
+  /// A slow fetch takes many seconds, and its whole path would be a standing wire.
+  QPolygonF pathUnder(const Track& track, const QPolygonF& route) const {
+    if (followed_ != nullptr || scene_.records || track.packet.from.kind != NodeKind::broker ||
+        track.packet.to.kind != NodeKind::broker)
+      return route;
+    const QLineF place = placeOnRoute(route, reduced_motion_ ? 0.5 : track.place);
+    return place.dx() == 0 ? QPolygonF() : QPolygonF{place.p1(), place.pointAt(14)};
   }
 
-  void placeLight(const Light& light) {
-    const auto is_lit = [&light](const Wire& wire) {
-      return wire.from == light.from && wire.to == light.to && wire.partition == light.partition;
-    };
-    const bool is_control = light.partition.partition.v < 0 && scene_.layout.view.show_control;
-    // The records view has no wires, and there only a write can be shown without crossing a log.
-    if (!is_control && (scene_.records ? light.from.kind != NodeKind::producer : none_of(scene_.wires, is_lit))) return;
-    const Tone tone = light.failed ? Tone::packet_error : wireTone(*scene_.snapshot, light.from, light.to);
-    if (const Route* route = routeOf(light.from, light.to, light.partition))
-      marks_.push_back({.kind = MarkKind::light, .tone = tone, .route = route});
+  /// Returns whether a log has the record, in sight or not.
+  bool markFollowedTiles() {
+    if (followed_ == nullptr || !scene_.records || scene_.records->wanted.partition != followed_->what.partition) return true;
+    const api::RecordsView* seen = recordsOf(*scene_.snapshot, *findPartition(*scene_.snapshot, followed_->what.partition));
+    bool is_found = followed_->offset.v >= 0 || seen == nullptr;
+    for (const RecordsRow& row : scene_.records->rows)
+      for (const RecordBox& box : row.boxes) {
+        const api::RecordView* record =
+            box.index >= 0 && seen != nullptr ? &seen->records[static_cast<std::size_t>(box.index)] : nullptr;
+        if (record == nullptr || record->batch != followed_->batch || record->place_in_batch != followed_->place_in_batch) continue;
+        picture_.subject = {Term::followed, followed_->what.partition, row.broker, 1, box.offset};
+        addFollowedMark(picture_, box.rect);
+        is_found = true;
+      }
+    return is_found;
   }
 
-  void placeQueues() {
-    const Layout& layout = scene_.layout;
-    const double left = layout.left.right() + 11;
-    const double width = layout.gutter.left() - 9 - left;
-    const std::size_t before = marks_.size();
-    for (const Wire& wire : scene_.wires) {
-      if (wire.queued == 0 || !isInFocus(wire.partition) || routeOf(wire.from, wire.to, wire.partition) == nullptr) continue;
-      const double height = std::min(layout.row_h - 4, std::ceil(fonts_.height(FontRole::small)) + 26 * fonts_.scale());
-      const double middle = std::round(layout.rowRect(layout.rowOf(wire.partition)).center().y());
-      const Tone tone = wire.state == Wire::State::open ? wireTone(*scene_.snapshot, wire.from, wire.to) : Tone::trouble;
-      marks_.push_back(
-          {MarkKind::queue, QRectF(left, middle - std::floor(height / 2), width, height), countText(wire.queued), tone});
-      marks_.back().records = wire.queued;
-    }
-    const QString title = CanvasText::tr("Waiting");
-    const double line = fonts_.height(FontRole::small);
-    if (marks_.size() > before && fonts_.width(FontRole::small, title) <= width + 8)
-      marks_.push_back({MarkKind::queue, QRectF(left, layout.gutter.top() - line + 1, width + 8, line), title, Tone::text_dim});
-  }
-
-  void placeFollowedRecord() {
-    const api::PartitionView* partition =
-        followed_ != nullptr ? findPartition(*scene_.snapshot, followed_->what.partition) : nullptr;
-    if (partition == nullptr || followed_->offset.v < 0) return;
-    for (const api::ReplicaView& replica : partition->replicas) {
-      const bool has_it =
-          replica.leo > followed_->offset && (replica.divergent_from.v < 0 || replica.divergent_from > followed_->offset);
-      const std::optional<QRectF> slot = recordRect(scene_, fonts_, partition->id, replica.broker, followed_->offset);
-      if (has_it && slot && slot->width() >= 6)
-        marks_.push_back({MarkKind::outline, slot->adjusted(0, -1, -1, 1), {}, Tone::accent});
-    }
-  }
-
-  /// The empty place in a broker's log that the track's records will fill. A write goes to the end of the log.
-  std::optional<QRectF> slotOf(const Track& track) const {
-    const api::PartitionView* partition = findPartition(*scene_.snapshot, track.packet.partition);
-    if (track.packet.to.kind != NodeKind::broker || partition == nullptr || track.packet.records == 0) return std::nullopt;
-    const api::ReplicaView* replica = findReplica(*partition, BrokerId{track.packet.to.id});
-    if (replica == nullptr || (track.first.v >= 0 && track.first != replica->leo)) return std::nullopt;
-    return recordRect(scene_, fonts_, partition->id, replica->broker, replica->leo);
-  }
-
-  /// A mark keeps clear of the logs at the ends of its route, except that it goes on into a slot in which it fits.
-  QPointF centerOf(const Track& track, const Route& route, QSizeF size) const {
-    if (reduced_motion_ || track.packet.held) return route.at(reduced_motion_ ? 0.5 : track.place);
-    const std::optional<QRectF> slot = slotOf(track);
-    const bool enters = slot && size.width() <= slot->width() + 6;
-    const double margin = std::min(size.width() / 2 + 2, route.total() / 3);
-    const double along = route.total() - (enters ? 1 : 2) * margin;
-    const QLineF enter(route.at(1), enters ? slot->center() : route.at(1));
-    const double way = track.place * (along + enter.length());
-    if (way < along || !enters || enter.length() == 0)
-      return route.at((margin + std::min(way, along)) / std::max(1.0, route.total()));
-    return enter.pointAt((way - along) / enter.length());
-  }
-
-  /// Text is sharp only on whole pixels, and all marks of a kind then share one sprite.
-  QRectF boxAround(QPointF center, QSizeF size) const {
-    QRectF rect(QPointF(), size);
-    rect.moveCenter(center);
-    rect.moveLeft(std::max(area_.left() + 1, std::min(rect.left(), area_.right() - rect.width() - 1)));
-    rect.moveTopLeft(rect.topLeft().toPoint());
+  /// It is a tile like those in the logs, so that it is one thing all the way.
+  QRectF addFollowedTile(QPointF center, Term look, Offset offset) {
+    const double side = scene_.records ? std::clamp(scene_.records->scale.axis.record_width() - 8, 28.0, 48.0) : 22;
+    const QRectF rect = rectAt(center, side, side);
+    picture_.subject = {look, followed_->what.partition, kNoBroker, 1, offset.v};
+    picture_.hideTextsUnder(rect);
+    const Tone ink = addRecordMark(picture_, rect);
+    if (offset.v >= 0 && scene_.records)
+      picture_.words({offsetEndText(offset.v)}, {FontRole::title, FontRole::control_bold}, ink, rect, Qt::AlignHCenter);
+    addFollowedMark(picture_, rect);
     return rect;
   }
 
-  /// The follower has asked for the records, which would otherwise seem to be pushed.
-  void placeFetchNote(const Route& route, Tone tone) {
-    const bool is_said = followed_ == nullptr && std::ranges::count(marks_, MarkKind::note, &TrafficMark::kind) > 0;
-    if (is_said || scene_.records || scene_.layout.row_gap < fonts_.height(FontRole::tiny) || route.total() < 150) return;
-    const QString word = CanvasText::tr("fetch");
-    const QSizeF size(std::ceil(fonts_.width(FontRole::tiny, word)) + 6, std::floor(fonts_.height(FontRole::tiny)) - 2);
-    marks_.push_back({MarkKind::note, boxAround(route.at(1 - (size.width() / 2 + 22) / route.total()), size), word, tone});
+  void addFollowedToken(const Track& track, const QPolygonF& route) {
+    // A copy that has not moved yet would cover the record in the leader's log.
+    if (scene_.records && track.packet.from.kind == NodeKind::broker && track.packet.sent == scene_.snapshot->now) return;
+    const bool is_read = track.packet.to.kind == NodeKind::consumer;
+    const QPointF center = placeOnRoute(route, reduced_motion_ ? 0.5 : track.place).p1();
+    const Offset offset = track.packet.kind == PacketKind::produce ? Offset{-1} : followed_->offset;
+    marks_.push_back({addFollowedTile(center, is_read ? Term::committed : Term::uncommitted, offset), track});
   }
 
-  /// The row of records that `rect` lies on, unless its broker sends or receives the packet.
-  const QRectF* passedRow(const QRectF& rect, const api::PacketView& packet) const {
-    if (!scene_.records) return nullptr;
-    for (const RecordsRow& row : scene_.records->rows)
-      if (node(row.broker) != packet.from && node(row.broker) != packet.to && row.rect.intersects(rect)) return &row.rect;
-    for (const SharesRow& row : scene_.records->shares)
-      if (row.rect.intersects(rect)) return &row.rect;
-    return scene_.records->gone.intersects(rect) ? &scene_.records->gone : nullptr;
+  void addFollowedAtProducer() {
+    const LogScale& scale = scene_.records->scale;
+    const double x = std::min(scale.x(scale.landmarks.leader_end) + scale.axis.record_width() / 2, scale.right - 20);
+    addFollowedTile({x, scene_.records->acks.center().y()},
+                    followed_->what.tone == EventTone::loss ? Term::lost : Term::uncommitted, Offset{-1});
   }
 
-  bool coversToken(const QRectF& rect) const {
-    return any_of(marks_, [&rect](const TrafficMark& mark) { return mark.kind == MarkKind::token && mark.rect.intersects(rect); });
+  QRectF rectAt(QPointF center, double width, double height) const {
+    QRectF rect = centered(center, width, height);
+    rect.moveLeft(std::max(1.0, std::min(rect.left(), scene_.layout.view.size.width() - width - 1)));
+    return rect;
   }
 
-  void placeTrack(const Track& track) {
-    const api::PacketView& packet = track.packet;
-    const Route* route = routeOf(packet.from, packet.to, packet.partition);
-    if (route == nullptr) return;
-    const bool is_ack = packet.kind == PacketKind::produce_answer;
-    Tone tone = isControlPacket(packet) ? Tone::packet_control : wireTone(*scene_.snapshot, packet.from, packet.to);
-    if (packet.partition.partition.v >= 0 && !packet.held)
-      marks_.push_back({.kind = MarkKind::light, .tone = tone, .route = route});
-    if (packet.kind == PacketKind::fetch_answer && packet.partition.partition.v >= 0) placeFetchNote(*route, tone);
-    if (is_ack) tone = Tone::good;
-    if (hasFailed(packet)) tone = Tone::packet_error;
-    const bool is_named = packet.partition.partition.v >= 0 && (hasFailed(packet) || is_ack || packet.kind == PacketKind::fetch);
-    // Between low rows, a token would cover the logs.
-    const bool has_room =
-        scene_.layout.level != Level::overview && (followed_ != nullptr || scene_.layout.row_h >= 30 * fonts_.scale());
-    const bool is_token = (packet.records > 0 || is_named) && (scene_.records || has_room);
-    const QString text = is_token ? tokenText(track) : QString();
-    const double height = is_token ? std::ceil(fonts_.height(FontRole::small)) + 1 : kDotSize;
-    const QSizeF size(std::max(height, std::ceil(fonts_.width(FontRole::small_bold, text)) + 9), height);
-    QPointF center = centerOf(track, *route, size);
-    const QRectF rect = boxAround(center, size);
-    // A message passes behind another row, which would seem to hold it. One that stands still is shown above that row.
-    const QRectF* passed = passedRow(rect, packet);
-    if (passed != nullptr && !reduced_motion_ && !packet.held) return;
-    if (passed != nullptr) center.setY(passed->top() - 3);
-    if (is_token && passed == nullptr && !coversToken(rect)) {
-      marks_.push_back({MarkKind::token, rect, text, tone, &track, route});
-    } else {
-      marks_.push_back({MarkKind::dot, boxAround(center, {kDotSize, kDotSize}), {}, tone, &track, route});
+  /// A message stays in front of a link's chip, whose words say what holds it.
+  void keepOffLinkChips(QRectF& rect, double direction) const {
+    for (const Control& chip : scene_.controls) {
+      if (chip.kind != ControlKind::link && chip.kind != ControlKind::rack_link) continue;
+      if (!chip.seen.adjusted(-8, 0, 8, 0).intersects(rect)) continue;
+      rect.moveLeft(direction < 0 ? chip.seen.right() + 8 : chip.seen.left() - 8 - rect.width());
     }
   }
 
+  void addMessage(const Track& track, const QPolygonF& route) {
+    const api::PacketView& packet = track.packet;
+    const Fonts& fonts = picture_.fonts();
+    const bool is_ack = packet.kind == PacketKind::produce_answer;
+    const Tone tone = messageTone(packet);
+    const QLineF place = placeOnRoute(route, reduced_motion_ ? 0.5 : track.place);
+    const bool is_named = packet.partition.partition.v >= 0 && (hasFailed(packet) || is_ack || packet.kind == PacketKind::fetch);
+    const QString text = packet.records > 0 || is_named ? tokenText(track, scene_.records != nullptr) : QString();
+    const double height = std::ceil(fonts.height(FontRole::body_bold)) + (scene_.records ? 10 : 0);
+    QRectF rect =
+        rectAt(place.p1(), std::max(scene_.records ? height : 12, std::ceil(fonts.width(FontRole::body_bold, text)) + 10), height);
+    // Between low rows, or on another message, a token would hide too much.
+    const bool has_room =
+        (scene_.records || followed_ != nullptr || !isLowRow(scene_.layout.row_h - 12, fonts)) &&
+        none_of(marks_, [&rect](const TrafficMark& mark) { return mark.rect.height() > kDotSize && mark.rect.intersects(rect); });
+    // A record that is copied slowly is no news. In the close-up, its offset would be there twice.
+    const bool is_copy =
+        packet.kind == PacketKind::fetch_answer && packet.error == 0 && followed_ == nullptr && !scene_.layout.view.details;
+    const bool is_token = (packet.records > 0 || is_named) && has_room && !is_copy;
+    if (!is_token) rect = rectAt(place.p1(), kDotSize, kDotSize);
+    keepOffLinkChips(rect, place.dx());
+    picture_.subject = {messageTerm(packet), packet.partition, kNoBroker, packet.records, track.first.v};
+    if (is_token) picture_.hideTextsUnder(rect);
+    // Only records are filled.
+    if (packet.records > 0)
+      picture_.box(rect, is_token ? 4 : kDotSize / 2, tone).edged(Tone::panel, 1);
+    else
+      picture_.pill(rect, Tone::panel).edged(tone, 2);
+
+    if (is_token) picture_.words({text}, {FontRole::body_bold}, messageInk(packet), rect, Qt::AlignHCenter);
+    addDirection(packet, rect, place.p2() - place.p1(), tone);
+    marks_.push_back({rect, track});
+  }
+
+  /// The cut that holds a message, or the arrow of one that stands still.
+  void addDirection(const api::PacketView& packet, const QRectF& rect, QPointF direction, Tone tone) {
+    const QPointF edge = rect.center() + QPointF(direction.x() * rect.width(), direction.y() * rect.height()) / 2;
+    const QPointF across(-direction.y() * 7, direction.x() * 7);
+    if (packet.held)
+      picture_.line(edge + direction * 4 + across, edge + direction * 4 - across, Tone::lost, 3);
+    else if (scene_.snapshot->paused && (packet.partition.partition.v < 0 || packet.records == 0))
+      picture_.arrowHead(edge + direction * 8, direction, tone, 6);
+  }
+
+  Picture& picture_;
   const Scene& scene_;
-  const Fonts& fonts_;
-  Router& router_;
-  bool reduced_motion_;
+  const bool reduced_motion_;
   const api::Caption* followed_;
-  QRectF area_;
   std::vector<TrafficMark> marks_;
 };
 
 }  // namespace
 
-std::vector<TrafficMark> layoutTraffic(const Scene& scene, const Fonts& fonts, Router& router, const Traffic& traffic,
-                                       bool reduced_motion) {
-  return TrafficPlacer(scene, fonts, router, reduced_motion).place(traffic);
-}
-
-Tone wireTone(const api::Snapshot& snapshot, NodeId from, NodeId to) {
-  for (const NodeId end : {from, to}) {
-    if (end.kind == NodeKind::consumer) return Tone::packet_consume;
-    if (end.kind != NodeKind::producer) continue;
-    if (const api::ProducerView* producer = findProducer(snapshot, ProducerIndex{end.id})) return acksTone(producer->acks);
-  }
-  return from.kind == NodeKind::broker && to.kind == NodeKind::broker ? Tone::packet_fetch : Tone::packet_control;
-}
-
-QRectF trafficArea(const Scene& scene) {
-  const Layout& layout = scene.layout;
-  if (!scene.records) return {layout.left.right() - 2, 0, layout.right.left() - layout.left.right() + 4, layout.rows_area.bottom()};
-  const QRectF area = scene.records->area;
-  return {QPointF(layout.view.sides ? layout.left.right() - 2 : area.left(), area.top()), area.bottomRight()};
+std::vector<TrafficMark> addTraffic(Picture& picture, const Scene& scene, const Traffic& traffic, bool reduced_motion) {
+  return TrafficPlacer(picture, scene, reduced_motion).add(traffic);
 }
 
 }  // namespace hw::ui::canvas

@@ -2,7 +2,7 @@
 
 #include "core/api/client_views.h"
 #include "core/explain/client_cost.h"
-#include "ui/canvas/layout/wires.h"
+#include "core/explain/partition_flow.h"
 #include "ui/shared/broker_words.h"
 #include "ui/shared/coming.h"
 #include "ui/shared/cost_words.h"
@@ -53,6 +53,15 @@ bool waitsTooLong(const api::Snapshot& s, const api::ProducerView& p) {
   return explain::time_overdue(p, s.now) > api::kUsualWait;
 }
 
+QString waitReason(const api::Obstacle& obstacle) {
+  if (obstacle.reason == api::StallReason::min_isr) return CanvasText::tr("The ISR is too small");
+  // The picture shows what is wrong with a broker or its link, so the card only names the broker.
+  const bool is_for_brokers =
+      (obstacle.detail == api::StallReason::follower && obstacle.reason != api::StallReason::offsets_topic) ||
+      (obstacle.reason == api::StallReason::link && !obstacle.brokers.empty());
+  return is_for_brokers ? CanvasText::tr("for %1").arg(brokersPhrase(obstacle.brokers)) : coming::begun(CostWords::reason(obstacle));
+}
+
 Verdict verdictOf(const api::Snapshot& s, const api::ProducerView& p) {
   // Who was told yes since then has got over it.
   const bool open = !p.last_error.empty() && (!p.acked_at || *p.acked_at <= p.last_error_at);
@@ -71,7 +80,7 @@ Verdict verdictOf(const api::Snapshot& s, const api::ProducerView& p) {
         {CanvasText::tr("%1 waiting, oldest %2 s").arg(count, seconds), waiting}, Icon::hourglass, Tone::notice, false, waiting};
   }
   // In slow motion, the latest acknowledgement would be taken for that of the followed record.
-  if (const api::Caption* followed = followedRecord(s); followed && followed->what.client.producer == p.index && p.unanswered > 0)
+  if (const api::Caption* followed = explain::followed_record(s); followed && followed->what.client.producer == p.index && p.unanswered > 0)
     return {{waiting}, Icon::hourglass, Tone::text_dim};
   if (p.wait && p.wait->obstacle.blocks)
     return {{coming::begun(CostWords::reason(p.wait->obstacle))}, Icon::hourglass, Tone::notice, true, waiting};

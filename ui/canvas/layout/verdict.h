@@ -23,6 +23,9 @@ inline constexpr Duration kRefusalIsNews = secs(5);
 
 /// Whether the producer has waited longer for a response than it does in a healthy cluster.
 bool waitsTooLong(const api::Snapshot& s, const api::ProducerView& p);
+/// The line below one that says that a client waits.
+QString waitReason(const api::Obstacle& obstacle);
+
 Verdict verdictOf(const api::Snapshot& s, const api::ProducerView& p);
 
 }  // namespace hw::ui::canvas

@@ -4,8 +4,6 @@
 #include <algorithm>
 #include <cmath>
 
-#include "ui/canvas/paint/sprite_cache.h"
-
 namespace hw::ui::canvas {
 
 namespace {
@@ -120,24 +118,13 @@ void drawSign(QPainter& p, Icon icon, const QColor& c) {
 }  // namespace
 
 void drawIcon(QPainter& p, Icon icon, const QRectF& box, const QColor& color) {
+  const double side = std::min(box.width(), box.height());
   p.save();
-  drawSprite(p, box, PieceLook(icon, color.rgba()), [&](QPainter& painter, const QRectF& rect) {
-    const double side = std::min(rect.width(), rect.height());
-    painter.translate(rect.center().x() - side / 2, rect.center().y() - side / 2);
-    painter.scale(side / 16, side / 16);
-    drawSign(painter, icon, color);
-  });
+  p.setRenderHint(QPainter::Antialiasing);
+  p.translate(box.center().x() - side / 2, box.center().y() - side / 2);
+  p.scale(side / 16, side / 16);
+  drawSign(p, icon, color);
   p.restore();
-}
-
-void drawHatch(QPainter& p, const QRectF& r, const QColor& color, double step) {
-  if (r.isEmpty()) return;
-  p.setPen(QPen(color, 1));
-  // Lines run from the lower left to the upper right; each is cut to the rect by hand, since clipping costs a save and restore.
-  for (double d = step / 2; d < r.width() + r.height(); d += step) {
-    const double x0 = std::max(0.0, d - r.height()), x1 = std::min(d, r.width());
-    p.drawLine(QLineF(r.left() + x0, r.top() + (d - x0), r.left() + x1, r.top() + (d - x1)));
-  }
 }
 
 }  // namespace hw::ui::canvas

@@ -13,7 +13,5 @@ namespace hw::ui::canvas {
 
 /// Draws the sign in the middle of `box`, as large as it fits.
 void drawIcon(QPainter& p, Icon icon, const QRectF& box, const QColor& color);
-/// Slanting lines inside the rect, `step` apart.
-void drawHatch(QPainter& p, const QRectF& rect, const QColor& color, double step);
 
 }  // namespace hw::ui::canvas

@@ -1,10 +1,82 @@
-#include "ui/canvas/layout/caption_layout.h"
-#include "ui/canvas/paint/icons.h"
-#include "ui/canvas/paint/paint.h"
-
+#include <QPainter>
+#include <algorithm>
 #include <cmath>
 
+#include "ui/canvas/paint/paint.h"
+
 namespace hw::ui::canvas {
+
+namespace {
+
+/// Where a part of a large box has no corner, rectangles paint it many times faster than a path.
+bool fillPlainPart(QPainter& p, const Shape& box, const QRectF& area) {
+  const double corner = std::max(box.radius, box.line) + 1;
+  const QRectF part = area.isNull() ? box.rect : area & box.rect;
+  const bool is_plain = box.radius == 0 || box.rect.adjusted(corner, -1, -corner, 1).contains(part) ||
+                        box.rect.adjusted(-1, corner, 1, -corner).contains(part);
+  const bool is_solid = !box.edge || (box.style == Qt::SolidLine && box.line == std::round(box.line) && box.opacity == 1);
+  if (!is_plain || !is_solid || !box.fill) return false;
+  p.setRenderHint(QPainter::Antialiasing, p.deviceTransform().isScaling());
+  const QRectF inside = shrunk(box.rect, box.edge ? box.line : 0);
+  if (!inside.contains(part)) p.fillRect(part, toneColor(*box.edge));
+  p.fillRect(part & inside, toneColor(*box.fill));
+  return true;
+}
+
+void paintShape(QPainter& p, const Fonts& f, const Shape& shape, const QRectF& area) {
+  const QPen pen =
+      shape.edge && shape.line > 0 ? QPen(toneColor(*shape.edge), shape.line, shape.style, Qt::FlatCap) : QPen(Qt::NoPen);
+  p.setRenderHint(QPainter::Antialiasing);
+  switch (shape.kind) {
+    case Shape::Kind::box: {
+      if (fillPlainPart(p, shape, area)) return;
+      // Two fills cost less than a fill and a stroke.
+      if (shape.fill && shape.edge && shape.style == Qt::SolidLine && shape.opacity == 1) {
+        paintBox(p, shape.rect, shape.radius, Qt::NoPen, toneColor(*shape.edge));
+        return paintBox(p, shrunk(shape.rect, shape.line), std::max(0.0, shape.radius - shape.line), Qt::NoPen,
+                        toneColor(*shape.fill));
+      }
+      return paintBox(p, shrunk(shape.rect, shape.line / 2), std::max(0.0, shape.radius - shape.line / 2), pen,
+                      shape.fill ? QBrush(toneColor(*shape.fill)) : QBrush());
+    }
+    case Shape::Kind::text:
+      p.setPen(toneColor(*shape.fill));
+      return f.draw(p, shape.font, shape.rect.topLeft(), shape.text);
+    case Shape::Kind::icon:
+      return drawIcon(p, shape.icon, shape.rect, toneColor(*shape.fill));
+    case Shape::Kind::line:
+      p.setPen(pen);
+      return p.drawLine(shape.points[0], shape.points[1]);
+    case Shape::Kind::polygon:
+      p.setPen(Qt::NoPen);
+      p.setBrush(toneColor(*shape.fill));
+      return p.drawConvexPolygon(shape.points);
+    case Shape::Kind::arc:
+      p.setPen(pen);
+      return p.drawArc(shrunk(shape.rect, shape.line / 2), 90 * 16, -qRound(shape.fraction * 360 * 16));
+  }
+}
+
+}  // namespace
+
+void paintShapes(QPainter& p, const Fonts& f, const std::vector<Shape>& shapes, const QRectF& area) {
+  p.save();
+  p.setRenderHint(QPainter::TextAntialiasing);
+  const double opacity = p.opacity();
+  for (const Shape& shape : shapes) {
+    const QRectF bounds = shape.bounds();
+    if (shape.opacity <= 0 || bounds.isEmpty() || (!area.isNull() && !area.intersects(bounds))) continue;
+    const bool is_cut = !shape.clip.isNull() && !shape.clip.contains(shape.rect);
+    if (is_cut) {
+      p.save();
+      p.setClipRect(shape.clip.toAlignedRect(), Qt::IntersectClip);
+    }
+    if (p.opacity() != opacity * shape.opacity) p.setOpacity(opacity * shape.opacity);
+    paintShape(p, f, shape, area);
+    if (is_cut) p.restore();
+  }
+  p.restore();
+}
 
 QColor toneColor(Tone tone) { return Theme::instance().color(tone); }
 
@@ -18,12 +90,6 @@ QColor mix(const QColor& a, const QColor& b, double t) {
   return QColor(part(a.red(), b.red()), part(a.green(), b.green()), part(a.blue(), b.blue()));
 }
 
-QPen dashedPen(const QColor& color, double width, const QList<qreal>& pattern) {
-  QPen pen(color, width);
-  pen.setDashPattern(pattern);
-  return pen;
-}
-
 void paintBox(QPainter& p, const QRectF& rect, double radius, const QPen& pen, const QBrush& fill) {
   p.setRenderHint(QPainter::Antialiasing);
   p.setPen(pen);
@@ -31,50 +97,11 @@ void paintBox(QPainter& p, const QRectF& rect, double radius, const QPen& pen, c
   p.drawRoundedRect(rect, radius, radius);
 }
 
-void paintPill(QPainter& p, const QRectF& rect, const QPen& pen, const QBrush& fill) { paintBox(p, rect, rect.height() / 2, pen, fill); }
-
-void fillOutline(QPainter& p, const QRectF& r, const QColor& color) {
-  for (const double y : {r.top(), r.bottom() - 1}) p.fillRect(QRectF(r.left(), y, r.width(), 1), color);
-  for (const double x : {r.left(), r.right() - 1}) p.fillRect(QRectF(x, r.top(), 1, r.height()), color);
-}
-
 void paintText(QPainter& p, const Fonts& f, const TextBox& box) {
   p.setPen(toneColor(box.tone));
   double x = box.rect.left();
   if (box.align & Qt::AlignHCenter) x = box.rect.center().x() - f.width(box.font, box.text) / 2;
   f.draw(p, box.font, QPointF(x, box.rect.center().y() - f.height(box.font) / 2), box.text);
-}
-
-void paintTexts(QPainter& p, const Fonts& f, const std::vector<TextBox>& boxes) {
-  // Qt looks up every glyph of a text before it finds that the text is clipped away.
-  const QRectF clip = p.hasClipping() ? p.clipBoundingRect().adjusted(-4, -4, 4, 4) : QRectF();
-  for (const TextBox& b : boxes)
-    if (clip.isNull() || clip.intersects(b.rect)) paintText(p, f, b);
-}
-
-void paintSegment(QPainter& p, const Fonts& f, const QRectF& rect, const QString& word, Tone tone, bool on, bool hovered) {
-  if (on || hovered) paintPill(p, shrunk(rect, 1), Qt::NoPen, toneColor(on ? tone : Tone::accent_soft));
-  paintText(p, f, {rect, word, on ? FontRole::control_bold : FontRole::control, on ? Tone::panel : Tone::text_dim, Qt::AlignCenter});
-}
-
-void paintIconButton(QPainter& p, const QRectF& r, Icon icon, bool hovered) {
-  if (r.isEmpty()) return;
-  if (hovered) paintBox(p, shrunk(r, 0.5), 6, toneColor(Tone::panel_border), toneColor(Tone::accent_soft));
-  const double inset = std::round(r.height() * 0.2);
-  drawIcon(p, icon, QRectF(r.topLeft(), QSizeF(r.height(), r.height())).adjusted(inset, inset, -inset, -inset), toneColor(hovered ? Tone::accent : Tone::text_dim));
-}
-
-void paintFocus(QPainter& p, const QRectF& r, bool round) {
-  const QRectF o = grown(r, 3);
-  const double radius = round ? o.height() / 2 : 8;
-  paintBox(p, o, radius, QPen(toneColor(Tone::window), 4));
-  paintBox(p, o, radius, QPen(toneColor(Tone::focus), 2));
-}
-
-void paintCaption(QPainter& p, const CaptionBox& box) {
-  if (box.place.isEmpty()) return;
-  paintBox(p, box.place, 9, QPen(withAlpha(toneColor(box.tone), 70), 9));
-  paintBox(p, box.place, 9, QPen(toneColor(box.tone), 3));
 }
 
 }  // namespace hw::ui::canvas

@@ -10,14 +10,14 @@ using namespace canvas;
 QString CanvasImpl::nameOf(const Control& c) const {
   const QString name = canvas::controlName(*snapshot, c);
   const bool tells = c.kind == ControlKind::broker || c.kind == ControlKind::partition || c.kind == ControlKind::cell;
-  const QStringList differing = tells ? differenceSentences(compared, c.target) : QStringList();
+  const QStringList differing = tells ? differenceSentences(view.compared, c.target) : QStringList();
   return differing.isEmpty() ? name : CanvasText::tr("%1. Differs from the other run: %2").arg(name, differing.join(QStringLiteral("; ")));
 }
 
 Html CanvasImpl::tipOf(const Control& c) const {
   const Html tip = canvas::controlTip(*snapshot, c);
   const bool tells = c.kind == ControlKind::broker || c.kind == ControlKind::partition || c.kind == ControlKind::cell;
-  const QStringList differing = tells ? differenceSentences(compared, c.target) : QStringList();
+  const QStringList differing = tells ? differenceSentences(view.compared, c.target) : QStringList();
   if (differing.isEmpty()) return tip;
   Html out = tip + lineBreak() + element("b", CanvasText::tr("Differs from the other run:"));
   for (const QString& sentence : differing) out += lineBreak() + sentence;
@@ -27,14 +27,14 @@ Html CanvasImpl::tipOf(const Control& c) const {
 QRectF ClusterCanvas::controlRect(const QString& id) const {
   d_->ensure();
   const Control* c = d_->scene.find(id);
-  return c ? d_->scene.visibleRect(*c) : QRectF();
+  return c ? c->seen : QRectF();
 }
 
 QStringList ClusterCanvas::controlIds() const {
   d_->ensure();
   QStringList out;
   for (const Control& c : d_->scene.controls)
-    if (!d_->scene.visibleRect(c).isEmpty()) out << c.id;
+    if (!c.seen.isEmpty()) out << c.id;
   return out;
 }
 
@@ -69,8 +69,9 @@ void CanvasImpl::pointAt(const Control* control) {
 void ClusterCanvas::focusControl(const QString& id) {
   d_->focused = id;
   d_->focus_visible = true;
+  d_->view.hovered = id;
   d_->pointAt(d_->scene.find(id));
-  update();
+  d_->invalidate();
   notifyCanvasFocus(this, id);
 }
 

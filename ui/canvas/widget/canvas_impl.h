@@ -13,17 +13,14 @@
 #include "core/api/records.h"
 #include "core/api/snapshot.h"
 #include "core/base/search.h"
+#include "ui/canvas/layout/leader_motion.h"
 #include "ui/canvas/layout/offset_motion.h"
 #include "ui/canvas/layout/scene.h"
-#include "ui/canvas/paint/assignment_motion.h"
-#include "ui/canvas/paint/backdrop.h"
-#include "ui/canvas/paint/leader_motion.h"
-#include "ui/canvas/paint/paint_packets.h"
-#include "ui/canvas/paint/paint_traffic.h"
-#include "ui/canvas/paint/piece_cache.h"
-#include "ui/canvas/paint/row_cache.h"
+#include "ui/canvas/layout/traffic_marks.h"
+#include "ui/shared/words.h"
 
 class QKeyEvent;
+class QPainter;
 class QWheelEvent;
 
 namespace hw::ui {
@@ -35,33 +32,34 @@ struct CanvasImpl {
   explicit CanvasImpl(ClusterCanvas* canvas);
 
   ClusterCanvas* q;
-  std::shared_ptr<const api::Snapshot> snapshot;  // What is drawn. `newest` can be a little later, if it brings only packets.
-  std::shared_ptr<const api::Snapshot> newest;
+  std::shared_ptr<const api::Snapshot> snapshot;
   std::function<QString(const Command&)> tool_line;
   const api::ClientFaults* client_faults = nullptr;
   canvas::ViewState view;
   canvas::Fonts fonts;
   canvas::Scene scene;
-  std::unique_ptr<canvas::Router> router;
   canvas::Traffic traffic;
   canvas::OffsetMotion motion;
   canvas::LeaderMotion crowns;
-  canvas::AssignmentMotion assignments;
-  canvas::Backdrop backdrop;
-  canvas::RowCache cache;
-  canvas::PieceCache pieces;
-  quint64 made = 0;           // grows with each scene
+  canvas::Picture frame;                   // The frame that is being composed.
+  std::vector<canvas::TrafficMark> marks;  // Its messages.
+  std::vector<canvas::Shape> painted;      // The frame that the widget shows.
+  QRegion expected;                        // What the timer has asked to have painted.
+  /// The zoom from a row into the close-up.
+  struct Opening {
+    double progress = 1;
+    QRectF row;
+    std::vector<canvas::Shape> matrix;
+  } opening;
+  bool click_changed_view = false;  // The second click of a double click would hit whatever is there now.
   Selection selection;
   std::vector<Selection> marked;  // look selected as well
-  canvas::Held held;
   double held_since_ms = 0;
   bool reduced_motion = false;
   QTimer halo;  // It runs while the ring around the pointer is shown.
   QPointF pointer{-100, -100};
   bool stale = true;  // the scene must be made anew
-  std::vector<TopicPartition> detail;
   api::RecordsWanted looked;  // the core was told of it
-  canvas::Compared compared;
 
   struct Bars {
     MarkedScrollBar *rows, *columns, *records;
@@ -75,7 +73,7 @@ struct CanvasImpl {
   bool fresh = false;  // another picture came since the last tick
 
   // Input.
-  QString hovered, pressed, focused;
+  QString focused;
   bool focus_visible = false;
   bool lag_dragging = false;
   struct Drag {
@@ -92,75 +90,33 @@ struct CanvasImpl {
   void ensure() {
     if (stale) remake();
   }
-  void invalidate(bool picture = false);
+  void invalidate();
   void wake();
   void awaitFrame();
   void tick();
-  void showNewest();
-  /// Whether `newest` brings only packets and a few milliseconds, so that the scene can stay (canvas_damage.cpp).
-  bool bringsOnlyPackets() const;
-  /// The traffic as it is drawn now (canvas_damage.cpp).
-  const std::vector<canvas::TrafficMark>& trafficMarks();
-  void noteChangedLights();
-  canvas::PacketLook packetLook() const;
-  struct Placed {
-    quint64 scene = 0, traffic = 0;
-    std::vector<canvas::TrafficMark> marks;
-    std::vector<QRect> rects;  // Where marks may have been painted since the last frame.
-    std::map<std::size_t, std::vector<QRectF>> lights;  // Where each lit wire is, by its look.
-    std::ptrdiff_t newest_rects = 0;  // This many at the end belong to `marks`.
-    bool is_painted = false;   // Whether a frame has had those.
-  } placed;
-  /// What the last frame showed, as far as takeDamage() compares it.
-  struct Painted {
-    std::shared_ptr<const api::Snapshot> snapshot;
-    std::uint64_t links = 0;
-    std::size_t records = 0, producers = 0, consumers = 0, log_dirs = 0, controllers = 0;
-    QRectF producers_area, consumers_area;
-    std::vector<canvas::RowLook> rows;  // of each row in view
-    std::vector<canvas::TextBox> counters;  // of the producers' cards
-    quint64 scene = 0;
-  } painted;
-  Painted shownNow() const;
-  /// Whether the routes of the last frame also fit the scene that was just made (canvas_damage.cpp).
-  bool keepsRoutes(const canvas::Layout& before) const;
-  /// The region that has changed since the last call (canvas_damage.cpp).
-  QRegion takeDamage(bool offsets_moved);
   void setOption(bool& option, bool on);
   void refont();
   void zoomAt(double zoom, QPointF anchor);
   void scrollBy(double dx, double dy);
   void tellDetail();
   /// Lays the scene out for a changed view, and asks the core for the details that it shows.
-  void showView(bool picture = false);
+  void showView();
   /// What a control is called and says, with what differs on the other side.
   QString nameOf(const canvas::Control& c) const;
   Html tipOf(const canvas::Control& c) const;
 
   const canvas::Control* control(const QString& id);
 
-  void paint(QPainter& p, bool live);
-  /// Paints `region` of the widget, with the help of the backdrop.
+  /// Fills `frame` and `marks`. A picture for a file has nothing that `moves` with the wall clock or the hand.
+  void compose(bool moves);
+  /// Makes the next frame the painted one, and returns the region in which it differs from the last.
+  QRegion nextFrame();
   void paintFrame(QPainter& p, const QRegion& region);
-  /// Paints a part of the picture; live: or draws the one that was kept.
-  void piece(QPainter& p, bool live, canvas::Piece kind, int index, const QRectF& rect, const canvas::PieceLook& look, const canvas::PieceCache::Paint& paint_it);
-  /// What of a thing is under the pointer, and pressed.
-  QString touchOf(const Selection& thing) const;
-  void paintUnderPackets(QPainter& p, bool live);
-  void paintRecordsScene(QPainter& p, bool live);
-  void paintAddButtons(QPainter& p, bool live);
-  void paintPacketsAndAbove(QPainter& p, bool live);
-  void paintTopicHeadings(QPainter& p, bool live, bool above_brokers);
-  void paintLabels(QPainter& p, bool live);
-  void paintHeaders(QPainter& p, bool live);
-  void paintProducers(QPainter& p, bool live);
-  void paintConsumers(QPainter& p, bool live);
-  void paintMarkedBrokers(QPainter& p);
-  /// Dims every row but that of the followed record.
-  void paintVeil(QPainter& p);
-  void paintOverlays(QPainter& p);
-  void paintDrag(QPainter& p);
-  QRectF controllersArea() const { return {scene.layout.strip.topLeft(), QPointF(scene.layout.strip.right(), scene.layout.headers.top())}; }
+  void paintOpening(QPainter& p);
+  void addDrag();
+  /// Shows the producer or the group of this client.
+  void showClient(const Selection& client);
+  void openCloseUp(const Selection& place);
   /// Shows the what-if card of the broker that this control belongs to, or none.
   void pointAt(const canvas::Control* control);
 
@@ -170,9 +126,8 @@ struct CanvasImpl {
   void activateControl(const canvas::Control& c, QPointF at);
   void openRackMenu(const canvas::Control& control, QPoint global);
   void sendLag(BrokerId broker, Duration lag, bool final);
-  /// A packet, record or link where no control is meant; kind none: nothing.
+  /// The message there; kind none: nothing.
   Selection hitThing(QPointF at);
-  Selection recordAt(const canvas::Control& cell, QPointF at);
   Html tipAt(QPointF at);
   void moveFocus(Qt::Key key);
   std::vector<QString> tabStops() const;
@@ -190,7 +145,7 @@ struct CanvasImpl {
   bool keyRecords(QKeyEvent& e);
   void chooseRecord(const canvas::Control& row, QPointF at);
   void askWhyGone();
-  Html recordsTipAt(QPointF at);
+  Html recordTipAt(QPointF at);
 };
 
 /// Call this at the end of the canvas's constructor (accessible.cpp).

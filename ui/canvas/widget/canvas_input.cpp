@@ -5,7 +5,9 @@
 #include <cmath>
 
 #include "core/api/settings.h"
+#include "ui/canvas/layout/broker_buttons.h"
 #include "ui/canvas/layout/broker_menu.h"
+#include "ui/canvas/layout/lag_scale.h"
 #include "ui/canvas/layout/menu.h"
 #include "ui/canvas/layout/records_layout.h"
 #include "ui/canvas/widget/canvas_impl.h"
@@ -25,13 +27,14 @@ void CanvasImpl::choose(const Selection& s, bool tell) {
   if (selection == s && marked.empty()) return;
   marked.clear();
   selection = s;
+  showClient(s);
   invalidate();
   emit q->selectionShown(s);
   if (tell) emit q->selectionChanged(s);
 }
 
 void CanvasImpl::sendLag(BrokerId broker, Duration lag, bool final) {
-  held = {broker, lag};
+  view.held = {broker, lag};
   held_since_ms = now();
   invalidate();
   // One drag is one act: to be undone at once, and one line of the journal.
@@ -82,10 +85,21 @@ void CanvasImpl::activateControl(const Control& c, QPointF at) {
         send(p->running ? Command{cmd::ProducerQueue{p->name}} : Command{cmd::ProducerSend{p->name, {}}});
       break;
     case ControlKind::add_consumer:
-      if (auto command = newConsumer(*snapshot)) send(*command);
+      if (auto command = newConsumer(*snapshot, {}, QString::fromStdString(scene.group.value_or("")))) send(*command);
       else emit q->messageRequested(CanvasText::tr("There is no topic to read from."));
       break;
-    case ControlKind::cell: choose(recordAt(c, at)); break;
+    case ControlKind::consumer_power:
+    case ControlKind::consumer_kill: {
+      const api::ConsumerView& consumer = *findConsumer(*snapshot, c.target.client.consumer);
+      if (consumer.running) send(cmd::ConsumerStop{consumer.name, c.kind == ControlKind::consumer_kill});
+      else if (auto start = restartOf(*snapshot, consumer)) send(*start);
+      break;
+    }
+    case ControlKind::consumer_speed:
+      if (!c.on) send(cmd::ConsumerSet{findConsumer(*snapshot, c.target.client.consumer)->name, {{"work.ms", std::to_string(c.value)}}});
+      break;
+    case ControlKind::partition: openCloseUp(c.target); break;
+    case ControlKind::link:
     case ControlKind::controller: {
       const Selection target = c.target;  // choosing it may lay the scene out anew
       const QPoint below = q->mapToGlobal(c.rect.bottomLeft().toPoint());
@@ -96,75 +110,46 @@ void CanvasImpl::activateControl(const Control& c, QPointF at) {
     case ControlKind::records_back: setRecords({}); break;
     case ControlKind::records_row: chooseRecord(c, at); break;
     case ControlKind::records_gone: askWhyGone(); break;
-    default: choose(c.target);
+    default:
+      // A real client may have taken the place of a client that is still selected.
+      showClient(c.target);
+      invalidate();
+      choose(c.target);
   }
-}
-
-Selection CanvasImpl::recordAt(const Control& cell, QPointF at) {
-  const api::PartitionView* p = findPartition(*snapshot, cell.target.partition);
-  const api::ReplicaView* r = p ? findReplica(*p, cell.target.broker) : nullptr;
-  if (!r || scene.layout.level != Level::close) return cell.target;
-  const QRectF bar = cellFrame(cell.rect, scene.layout.level, view.details, fonts).lane;
-  if (!bar.contains(at)) return cell.target;
-  const api::OffsetAxis axis = shownScale(scene, scene.layout.rowOf(p->id)).axis;
-  const std::int64_t offset = axis.offset_at(at.x() - bar.left());
-  if (offset < r->log_start.v || offset >= r->leo.v || !axis.is_open(offset)) return cell.target;
-  return Selection::ofRecord(p->id, r->broker, Offset{offset});
 }
 
 Selection CanvasImpl::hitThing(QPointF at) {
-  ensure();
-  const Layout& l = scene.layout;
-  if (at.x() < l.left.right() || (!scene.records && at.x() > l.right.left())) return {};
+  compose(false);
   double best = 8;
   Selection found;
-  for (const TrafficMark& mark : trafficMarks()) {
-    if (!mark.track) continue;
-    const Track& t = *mark.track;
-    // A label passes over records and controls, which must stay clickable while time runs.
-    const bool on_label = snapshot->paused && mark.rect.contains(at);
-    if (on_label && mark.kind == TrafficMark::Kind::token) return Selection::ofPacket(t.packet.id);  // It covers any dot.
-    const double d = on_label ? 0 : QLineF(mark.rect.center(), at).length() + (isIdlePacket(t.packet) ? 2 : 0);
-    if (d < best) {
-      best = d;
-      found = Selection::ofPacket(t.packet.id);
-    }
-  }
-  if (found.kind != Selection::Kind::none || scene.records) return found;
-  if (scene.at(at)) return {};  // a cell lies over a link
-  best = 5;
-  for (const Wire& k : scene.wires) {
-    const Route* r = k.from.id < 0 || k.to.id < 0 ? nullptr : router->route(k.from, k.to, k.partition);
-    if (!r || !r->visible || !r->bounds().adjusted(-6, -6, 6, 6).contains(at)) continue;
-    const double d = r->distanceTo(at);
-    if (d < best) {
-      best = d;
-      // A link goes from the node that sends the requests.
-      found = k.from.kind == NodeKind::producer ? Selection::ofLink(k.from, k.to) : Selection::ofLink(k.to, k.from);
-    }
-  }
-  for (const api::LinkView& k : l.racks->other_links) {
-    const Route* r = router->route(k.from, k.to, {});
-    if (r && r->distanceTo(at) < std::max(best, 10.0)) found = Selection::ofLink(k.from, k.to);
+  for (const TrafficMark& mark : marks) {
+    // A message passes over records and controls, which must stay clickable while time runs.
+    const bool is_on_it = snapshot->paused && mark.rect.contains(at);
+    const double distance = (is_on_it ? 0 : QLineF(mark.rect.center(), at).length()) + (isIdlePacket(mark.track.packet) ? 2 : 0);
+    if (distance >= best) continue;
+    best = distance;
+    found = Selection::ofPacket(mark.track.packet.id);
   }
   return found;
 }
 
 void ClusterCanvas::mousePressEvent(QMouseEvent* e) {
   const QPointF at = e->position();
-  d_->focus_visible = false;
+  d_->focus_visible = d_->click_changed_view = false;
   if (e->button() != Qt::LeftButton) return QWidget::mousePressEvent(e);
   d_->ensure();
   // A packet under the hand is meant, also where it lies over a cell.
   const Selection thing = d_->hitThing(at);
   const Control* c = d_->scene.at(at);
   if (thing.kind == Selection::Kind::packet && !(c && c->isButton())) return d_->choose(thing);
-  if (!c && thing.kind == Selection::Kind::none && d_->scene.layout.legend.contains(at)) return emit wordsRequested();
+  if (!c && thing.kind == Selection::Kind::none && d_->scene.legend.contains(at)) return emit wordsRequested();
   if (!c) {
-    const Selection mark = d_->scene.layout.level == Level::overview ? d_->scene.placeAt(at) : Selection();
-    return d_->choose(mark.kind != Selection::Kind::none ? mark : thing);
+    const Layout& l = d_->scene.layout;
+    const Selection row = (l.gutter | l.rows_area).contains(at) ? d_->scene.placeAt(at) : Selection();
+    d_->click_changed_view = row.kind != Selection::Kind::none;
+    return d_->click_changed_view ? d_->openCloseUp(row) : d_->choose({});
   }
-  d_->pressed = c->id;
+  d_->view.pressed = c->id;
   d_->focused = c->id;
   if (c->kind == ControlKind::cell) d_->drag = {c->target.partition, c->target.broker, at, at, true, false};
   if (c->kind == ControlKind::lag) {
@@ -172,7 +157,7 @@ void ClusterCanvas::mousePressEvent(QMouseEvent* e) {
     const Control slider = *c;  // the command may bring a new scene
     d_->sendLag(slider.target.broker, lagFromX(slider.rect, at.x()), false);
   }
-  update();
+  d_->invalidate();
 }
 
 void ClusterCanvas::mouseMoveEvent(QMouseEvent* e) {
@@ -184,7 +169,7 @@ void ClusterCanvas::mouseMoveEvent(QMouseEvent* e) {
   }
   d_->ensure();
   if (d_->lag_dragging) {
-    if (const Control* c = d_->scene.find(d_->pressed)) d_->sendLag(c->target.broker, lagFromX(c->rect, at.x()), false);
+    if (const Control* c = d_->scene.find(d_->view.pressed)) d_->sendLag(c->target.broker, lagFromX(c->rect, at.x()), false);
     return;
   }
   if (d_->drag.armed) {
@@ -198,12 +183,13 @@ void ClusterCanvas::mouseMoveEvent(QMouseEvent* e) {
   }
   const Control* c = d_->scene.at(at);
   const QString id = c ? c->id : QString();
-  if (id != d_->hovered) {
-    d_->hovered = id;
+  if (id != d_->view.hovered) {
+    d_->view.hovered = id;
     d_->pointAt(c);
-    update();
+    d_->stale = d_->fresh = true;
+    d_->wake();
   }
-  const bool button = c && (c->isButton() || c->kind == ControlKind::lag);
+  const bool button = c && (c->isButton() || c->kind == ControlKind::lag || c->kind == ControlKind::partition || c->kind == ControlKind::cell);
   setCursor(button ? Qt::PointingHandCursor : Qt::ArrowCursor);
 }
 
@@ -211,7 +197,7 @@ void ClusterCanvas::mouseReleaseEvent(QMouseEvent* e) {
   const QPointF at = e->position();
   if (e->button() != Qt::LeftButton) return QWidget::mouseReleaseEvent(e);
   d_->ensure();
-  const QString id = std::exchange(d_->pressed, QString());
+  const QString id = std::exchange(d_->view.pressed, QString());
   const Control* found = d_->scene.find(id);
   if (d_->lag_dragging) {
     d_->lag_dragging = false;
@@ -220,7 +206,7 @@ void ClusterCanvas::mouseReleaseEvent(QMouseEvent* e) {
   }
   const CanvasImpl::Drag drag = std::exchange(d_->drag, CanvasImpl::Drag{});
   unsetCursor();
-  update();
+  d_->invalidate();
   if (drag.active) {
     const BrokerId to = d_->dropTarget(at);
     const api::PartitionView* p = findPartition(*d_->snapshot, drag.partition);
@@ -233,32 +219,35 @@ void ClusterCanvas::mouseReleaseEvent(QMouseEvent* e) {
   }
   if (!found || !found->rect.contains(at)) return;
   const Control c = *found;
-  d_->activateControl(c, at);
+  const TopicPartition before = d_->view.records;
+  // The keyboard only selects a cell, because its arrows go on from there.
+  if (c.kind == ControlKind::cell) d_->openCloseUp(c.target);
+  else d_->activateControl(c, at);
+  d_->click_changed_view = before != d_->view.records;
 }
 
 void ClusterCanvas::mouseDoubleClickEvent(QMouseEvent* e) {
+  if (d_->click_changed_view) return;
   d_->ensure();
   const Control* c = d_->scene.at(e->position());
   // The first click has turned Start into Stop, or the other way round.
-  if (c && (c->kind == ControlKind::power || c->kind == ControlKind::rack_kill || c->kind == ControlKind::rack_isolate)) return;
+  if (c && (c->kind == ControlKind::power || c->kind == ControlKind::consumer_power || c->kind == ControlKind::rack_kill ||
+            c->kind == ControlKind::rack_isolate))
+    return;
   if (e->button() != Qt::LeftButton || (c && (c->isButton() || c->kind == ControlKind::lag))) return mousePressEvent(e);
   Selection s = d_->hitThing(e->position());
   if (s.kind == Selection::Kind::none && c) s = c->target;
-  if (s.kind == Selection::Kind::none && d_->scene.layout.level == Level::overview)  // a mark is no control there
-    if (const Selection mark = d_->scene.placeAt(e->position()); mark.kind != Selection::Kind::none) s = Selection::ofPartition(mark.partition);
   if (s.kind == Selection::Kind::none) return;
   d_->choose(s);
-  using K = Selection::Kind;
-  if (!d_->scene.records && (s.kind == K::partition || s.kind == K::replica || s.kind == K::record)) return showRecords(s.partition);
   emit activated(s);
   openMenu(s, e->globalPosition().toPoint());
 }
 
 void ClusterCanvas::leaveEvent(QEvent*) {
-  d_->hovered.clear();
+  d_->view.hovered.clear();
   d_->halo.stop();
   d_->pointAt(nullptr);
-  update();
+  d_->invalidate();
 }
 
 void ClusterCanvas::wheelEvent(QWheelEvent* e) {
@@ -273,13 +262,7 @@ void ClusterCanvas::wheelEvent(QWheelEvent* e) {
   }
   const double pixels = e->pixelDelta().y() != 0 ? -e->pixelDelta().y() : -steps * 60;
   const double across = e->pixelDelta().x() != 0 ? -e->pixelDelta().x() : -e->angleDelta().x() / 2.0;
-  if (at.x() < d_->scene.layout.left.right()) {
-    d_->view.left_scroll = std::max(0.0, d_->view.left_scroll + pixels);
-    d_->invalidate();
-  } else if (at.x() > d_->scene.layout.right.left()) {
-    d_->view.right_scroll = std::max(0.0, d_->view.right_scroll + pixels);
-    d_->invalidate();
-  } else if (e->modifiers() & Qt::ShiftModifier) {
+  if (e->modifiers() & Qt::ShiftModifier) {
     d_->scrollBy(pixels, 0);
   } else {
     d_->scrollBy(across, pixels);

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "ui/canvas/layout/lag_scale.h"
 #include "ui/canvas/widget/canvas_impl.h"
 #include "ui/canvas/widget/cluster_canvas.h"
 
@@ -15,9 +16,9 @@ std::vector<QString> CanvasImpl::tabStops() const {
   std::vector<QString> out;
   bool cell = false;
   for (const Control& c : scene.controls) {
-    // Arrows reach these two. With Tab, they would add a stop for every row and every broker.
+    // Arrows reach these two. With Tab, they would add a stop for every partition and every broker.
     const bool repeats = (c.kind == ControlKind::open_records || c.kind == ControlKind::heartbeat) && c.id != focused;
-    if (repeats || scene.visibleRect(c).isEmpty()) continue;
+    if (repeats || c.seen.isEmpty()) continue;
     if (c.kind == ControlKind::cell || c.kind == ControlKind::partition) {
       // The table of cells is one stop; arrows go on inside it.
       const Control* now = scene.find(focused);
@@ -58,11 +59,11 @@ void CanvasImpl::moveFocus(Qt::Key key) {
   }
   const QPointF dir = key == Qt::Key_Left ? QPointF(-1, 0) : key == Qt::Key_Right ? QPointF(1, 0) : key == Qt::Key_Up
       ? QPointF(0, -1) : QPointF(0, 1);
-  const QPointF from = scene.visibleRect(*now_at).center();
+  const QPointF from = now_at->seen.center();
   const Control* best = nullptr;
   double best_cost = 1e9;
   for (const Control& c : scene.controls) {
-    const QRectF r = scene.visibleRect(c);
+    const QRectF r = c.seen;
     if (r.isEmpty() || c.id == focused) continue;
     const QPointF d = r.center() - from;
     const double along = QPointF::dotProduct(d, dir);
@@ -75,9 +76,11 @@ void CanvasImpl::moveFocus(Qt::Key key) {
     }
   }
   const Layout& l = scene.layout;
-  if (!best && key == Qt::Key_Down && view.scroll_y < l.max_scroll_y) return scrollBy(0, l.row_h);
-  if (best && key == Qt::Key_Up && best->kind != ControlKind::cell && now_at->kind == ControlKind::cell && view.scroll_y > 0)
-    return scrollBy(0, -l.row_h);
+  // The focus leaves the rows only at their end.
+  const auto is_in_rows = [](const Control* c) { return c && (c->kind == ControlKind::cell || c->kind == ControlKind::partition); };
+  const bool leaves_rows = is_in_rows(now_at) && !is_in_rows(best);
+  if ((!best || leaves_rows) && key == Qt::Key_Down && view.scroll_y < l.max_scroll_y) return scrollBy(0, l.row_h);
+  if (leaves_rows && key == Qt::Key_Up && view.scroll_y > 0) return scrollBy(0, -l.row_h);
   if (best) q->focusControl(best->id);
 }
 
@@ -107,7 +110,7 @@ void ClusterCanvas::keyPressEvent(QKeyEvent* e) {
     case Qt::Key_Escape:
       if (d_->drag.armed) {
         d_->drag = {};
-        d_->pressed.clear();
+        d_->view.pressed.clear();
         unsetCursor();
         return update();
       }
@@ -117,7 +120,7 @@ void ClusterCanvas::keyPressEvent(QKeyEvent* e) {
     case Qt::Key_Right:
       if (by_key && found->kind == ControlKind::lag) {
         const api::BrokerView* b = findBroker(*d_->snapshot, found->target.broker);
-        const Duration lag = d_->held.broker == found->target.broker ? d_->held.lag : b ? b->lag : Duration{};
+        const Duration lag = d_->view.held.broker == found->target.broker ? d_->view.held.lag : b ? b->lag : Duration{};
         return d_->sendLag(found->target.broker, lagStep(lag, e->key() == Qt::Key_Right ? 1 : -1), true);
       }
       [[fallthrough]];

@@ -9,6 +9,7 @@
 #include "core/api/host_parts.h"
 #include "core/api/source.h"
 #include "ui/canvas/layout/client_menu.h"
+#include "ui/canvas/layout/legend.h"
 #include "ui/canvas/layout/menu.h"
 #include "ui/canvas/layout/rack_menu.h"
 #include "ui/canvas/layout/records_words.h"
@@ -20,22 +21,6 @@
 namespace hw::ui {
 
 using namespace canvas;
-
-namespace {
-
-/// A narrow fold has no room for its size, so its tooltip gives its offsets.
-Html foldTipAt(const Scene& scene, const Fonts& fonts, const Control& cell, QPointF at) {
-  const api::PartitionView* p = cell.kind == ControlKind::cell ? findPartition(*scene.snapshot, cell.target.partition) : nullptr;
-  const api::ReplicaView* r = p ? findReplica(*p, cell.target.broker) : nullptr;
-  if (!r || r->log_start.v < 0) return {};
-  const CellLayout layout = layoutCell(*p, *r, cell.rect, scene.layout.level, shownScale(scene, scene.layout.rowOf(p->id)), fonts, 0,
-                                       cellNoteOf(*scene.snapshot, scene.layout.view, *p, *r));
-  for (const RecordBox& box : layout.log.boxes)
-    if (box.count > 1 && box.rect.contains(at)) return foldTip(box, false) + lineBreak();
-  return {};
-}
-
-}  // namespace
 
 Html CanvasImpl::tipAt(QPointF at) {
   ensure();
@@ -55,30 +40,11 @@ Html CanvasImpl::tipAt(QPointF at) {
       return out + lineBreak() + CanvasText::tr("Double-click to show the packet's fields. Right-click to delay or drop it.");
     }
   }
-  for (const LegendEntry& e : scene.legend)
-    if (e.rect.united(e.sign).contains(at)) return element("b", e.text) + lineBreak() + termMeaning(e.term);
-  if (scene.records) return recordsTipAt(at);
-  if (thing.kind == Selection::Kind::link) {
-    Html out = selectionTitle(*snapshot, thing);
-    for (const api::LinkView& k : snapshot->links) {
-      if (!((k.from == thing.from && k.to == thing.to) || (k.from == thing.to && k.to == thing.from))) continue;
-      out += lineBreak() + nodeWord(k.from, *snapshot) + QStringLiteral(" → ") + nodeWord(k.to, *snapshot)
-          + QStringLiteral(": ");
-      if (k.cut) out += CanvasText::tr("cut ");
-      if (k.delay.us > 0) out += CanvasText::tr("delay %1 ").arg(durationText(k.delay));
-      if (k.jitter.us > 0) out += CanvasText::tr("jitter %1 ").arg(durationText(k.jitter));
-      if (k.loss > 0) out += CanvasText::tr("loss %1 % ").arg(k.loss * 100);
-    }
-    return out + lineBreak() + CanvasText::tr("Right-click to add delay or packet loss, or to cut the link.");
-  }
-  const std::optional<Term> term = termAt(scene, at);
-  const Html definition = term ? element("b", termText(*term)) + QStringLiteral(": ") + termMeaning(*term) : Html();
-  if (const Control* c = scene.at(at))
-    return (term ? definition + lineBreak() : Html()) + foldTipAt(scene, fonts, *c, at) + tipOf(*c);
-  // Far away a mark is no control, but it still says what it is.
-  const Selection mark = scene.layout.level == Level::overview && scene.layout.columnAt(at.x()) >= 0 ? scene.placeAt(at) : Selection();
-  if (mark.kind == Selection::Kind::none) return definition;
-  return tipOf({QString(), mark.kind == Selection::Kind::replica ? ControlKind::cell : ControlKind::partition, {}, mark});
+  if (const Html record = scene.records ? recordTipAt(at) : Html(); !record.toString().isEmpty()) return record;
+  const Term term = scene.termAt(at);
+  const Html definition = term == Term::none ? Html() : element("b", termText(term)) + QStringLiteral(": ") + termMeaning(term);
+  const Control* c = scene.at(at);
+  return c ? (term == Term::none ? Html() : definition + lineBreak()) + tipOf(*c) : definition;
 }
 
 namespace {
@@ -185,7 +151,7 @@ void ClusterCanvas::contextMenuEvent(QContextMenuEvent* e) {
     const Control* c = d_->scene.find(d_->focused);
     if (c) {
       s = c->target;
-      global = mapToGlobal(d_->scene.visibleRect(*c).center().toPoint());
+      global = mapToGlobal(c->seen.center().toPoint());
       if (isRackControl(*c)) return d_->openRackMenu(*c, global);
     } else {
       s = d_->selection;
@@ -194,6 +160,13 @@ void ClusterCanvas::contextMenuEvent(QContextMenuEvent* e) {
     s = d_->hitThing(e->pos());
     const Control* c = d_->scene.at(e->pos());
     if (c && isRackControl(*c)) return d_->openRackMenu(*c, global);
+    if (!c && d_->scene.termAt(e->pos()) == Term::controller && d_->snapshot->controllers.empty() && !d_->snapshot->zookeeper) {
+      auto* menu = new QMenu(this);
+      menu->setAttribute(Qt::WA_DeleteOnClose);
+      menu->addSection(CanvasText::tr("This controller never fails"));
+      connect(menu->addAction(CanvasText::tr("Start over with 3 controllers that can fail")), &QAction::triggered, this, &ClusterCanvas::quorumRequested);
+      return menu->popup(global);
+    }
     if (s.kind == Selection::Kind::none && c) s = c->target;
     if (s.kind == Selection::Kind::none) s = d_->scene.placeAt(e->pos());
   }

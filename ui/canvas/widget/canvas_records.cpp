@@ -1,4 +1,4 @@
-// ClusterCanvas: one partition, record by record, in the place of the table.
+// ClusterCanvas: the close-up of one partition, in the place of the matrix.
 #include <QKeyEvent>
 #include <QWheelEvent>
 #include <algorithm>
@@ -28,16 +28,32 @@ TopicPartition ClusterCanvas::recordsShown() const {
   return d_->scene.records ? d_->view.records : TopicPartition{};
 }
 
+void CanvasImpl::openCloseUp(const Selection& place) {
+  const Selection target = place;  // Choosing it lays the scene out again.
+  choose(target);
+  q->zoomInto(target.partition);
+}
+
+void ClusterCanvas::zoomInto(TopicPartition partition) {
+  d_->ensure();
+  const int row = d_->scene.layout.rowOf(partition);
+  const QRectF place = row >= 0 ? d_->scene.layout.rowRect(row) & rect() : QRectF();
+  std::vector<Shape> matrix = d_->painted;
+  d_->setRecords(partition);
+  if (!d_->reduced_motion && d_->timer.isActive() && !place.isEmpty()) d_->opening = {0, place, std::move(matrix)};
+}
+
 void CanvasImpl::setRecords(TopicPartition partition) {
   if (view.records == partition) return;
   view.records = partition;
   view.records_from = -1;
   view.records_zoom = 1;
-  view.scroll_x = view.scroll_y = 0;
-  pressed.clear();
-  hovered.clear();
+  view.pressed.clear();
+  view.hovered.clear();
+  view.pointed = kNoBroker;
+  opening = {};
   drag = {};
-  showView(true);
+  showView();
   emit q->viewChanged();
 }
 
@@ -45,7 +61,7 @@ void CanvasImpl::setRecords(TopicPartition partition) {
 
 void CanvasImpl::scrollRecords(double records) {
   const RecordsLayout& r = *scene.records;
-  const api::AxisSpan window = r.scale.axis.window();
+  const AxisSpan window = r.scale.axis.window();
   const auto by = static_cast<std::int64_t>(records < 0 ? std::floor(records) : std::ceil(records));
   const std::int64_t first = std::max(window.first + by, r.start);
   if (first == window.first && by <= 0) return;
@@ -55,7 +71,7 @@ void CanvasImpl::scrollRecords(double records) {
 }
 
 void CanvasImpl::revealRecord(Offset offset) {
-  const api::OffsetAxis& axis = scene.records->scale.axis;
+  const OffsetAxis& axis = scene.records->scale.axis;
   if (axis.is_open(offset.v) || offset.v < scene.records->start) return;
   // A window away from the end of the log is smaller, so the record goes near its start.
   view.records_from = std::max(scene.records->start, offset.v - (axis.window().end - axis.window().first) / 6);
@@ -74,7 +90,6 @@ void CanvasImpl::fitRecords() {
 }
 
 bool CanvasImpl::wheelRecords(QWheelEvent& e) {
-  if (view.sides && e.position().x() < scene.layout.left.right()) return false;
   const double steps = e.angleDelta().y() / 120.0;
   if (e.modifiers() & Qt::ControlModifier) {
     zoomRecords(std::pow(1.18, steps));
@@ -90,6 +105,8 @@ bool CanvasImpl::wheelRecords(QWheelEvent& e) {
 bool CanvasImpl::keyRecords(QKeyEvent& e) {
   switch (e.key()) {
     case Qt::Key_Escape:
+      // The window ends the steps of a record, which also closes their close-up.
+      if (snapshot->caption && snapshot->caption->steps > 0 && !snapshot->caption->is_scripted) return false;
       setRecords({});
       return true;
     case Qt::Key_Home: return scrollRecords(-1e15), true;
@@ -116,9 +133,10 @@ bool CanvasImpl::keyRecords(QKeyEvent& e) {
 void CanvasImpl::chooseRecord(const Control& row, QPointF at) {
   BrokerId broker{-1};
   const RecordBox* box = scene.records->boxAt(at, &broker);
-  if (box && box->look == RecordBox::Look::deleted) box = nullptr;
+  if (box && box->look == Term::deleted) box = nullptr;
   if (box && box->count > 1) return revealRecord(Offset{scene.records->scale.axis.offset_at(at.x() - scene.records->scale.left)});
   choose(box && broker == row.target.broker ? Selection::ofRecord(view.records, broker, Offset{box->offset}) : row.target);
+  if (view.details && selection.kind == Selection::Kind::record) emit q->activated(selection);
 }
 
 void CanvasImpl::askWhyGone() {
@@ -130,7 +148,7 @@ void CanvasImpl::askWhyGone() {
   send(question);
 }
 
-Html CanvasImpl::recordsTipAt(QPointF at) {
+Html CanvasImpl::recordTipAt(QPointF at) {
   const api::PartitionView* p = findPartition(*snapshot, view.records);
   const api::RecordsView* seen = p ? recordsOf(*snapshot, *p) : nullptr;
   BrokerId broker{-1};
@@ -138,9 +156,7 @@ Html CanvasImpl::recordsTipAt(QPointF at) {
   const auto index = static_cast<std::size_t>(box && box->index >= 0 ? box->index : 0);
   if (box && box->index >= 0 && broker.v >= 0 && index < seen->records.size()) return recordTip(*snapshot, *p, seen->records[index]);
   if (box && box->index >= 0 && broker.v < 0 && seen->left_out && index < seen->left_out->seen.size()) return goneTip(*snapshot, seen->left_out->seen[index]);
-  if (box && broker.v >= 0) return foldTip(*box);
-  const Control* c = scene.at(at);
-  return c ? tipOf(*c) : Html();
+  return box ? barTip(*box) : Html();
 }
 
 }  // namespace hw::ui

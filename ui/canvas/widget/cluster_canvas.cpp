@@ -10,6 +10,7 @@
 
 #include "ui/canvas/layout/menu.h"
 #include "ui/canvas/layout/records_layout.h"
+#include "ui/canvas/paint/paint.h"
 #include "ui/canvas/widget/canvas_impl.h"
 #include "ui/canvas/widget/scroll_bars.h"
 #include "ui/language/language.h"
@@ -18,6 +19,9 @@ namespace hw::ui {
 
 using namespace canvas;
 
+/// While nothing travels, only figures and lights change, and ten frames a second are as good to the eye.
+constexpr int kStillFrameMs = 100;
+
 CanvasImpl::CanvasImpl(ClusterCanvas* canvas) : q(canvas), snapshot(std::make_shared<api::Snapshot>()), fonts(canvas->font()), frame_ms(ClusterCanvas::kFrameMs) {
   clock.start();
   makeBars();
@@ -25,41 +29,31 @@ CanvasImpl::CanvasImpl(ClusterCanvas* canvas) : q(canvas), snapshot(std::make_sh
   QObject::connect(&halo, &QTimer::timeout, q, qOverload<>(&QWidget::update));
   timer.setTimerType(Qt::PreciseTimer);
   QObject::connect(&timer, &QTimer::timeout, q, [this] { tick(); });
-  QObject::connect(&Theme::instance(), &Theme::changed, q, [this] {
-    cache.invalidate();
-    pieces.clear();
-    q->update();
-  });
+  QObject::connect(&Theme::instance(), &Theme::changed, q, qOverload<>(&QWidget::update));
 }
 
 void CanvasImpl::remake() {
   view.size = q->size();
   if (reduced_motion) motion.finish();
   view.motion = reduced_motion ? nullptr : &motion;
-  const Layout before = std::move(scene.layout);
-  scene = makeScene(snapshot, view, fonts, selection, held);
-  canvas::setCompared(scene, compared, fonts);
-  view = scene.layout.view;  // scroll positions, brought into their bounds
-  if (!keepsRoutes(before)) router = std::make_unique<Router>(scene);
+  view.consumer = selection.client.consumer;
+  scene = makeScene(snapshot, view, fonts);
+  // The layout brings the scroll positions into their bounds. The close-up keeps those of the matrix.
+  view.scroll_x = scene.layout.view.scroll_x;
+  view.scroll_y = scene.layout.view.scroll_y;
   stale = false;
-  ++made;
   placeBars();
 }
 
-void CanvasImpl::invalidate(bool picture) {
+void CanvasImpl::invalidate() {
   stale = true;
-  painted = {};
-  wake();  // Another view can let an axis glide.
-  if (picture) {
-    cache.invalidate();
-    pieces.clear();
-  }
+  wake();  // Another view can let the axis glide.
   q->update();
 }
 
 void CanvasImpl::wake() {
   // Nobody sees a hidden picture move.
-  if (!timer.isActive() && q->isVisible() && !q->window()->isMinimized()) {
+  if ((!timer.isActive() || timer.remainingTime() > frame_ms + 2) && q->isVisible() && !q->window()->isMinimized()) {
     last_tick_ms = next_tick_ms = now();
     awaitFrame();
   }
@@ -77,41 +71,36 @@ void CanvasImpl::tick() {
   awaitFrame();
   emit q->frameStarted();
   const double t = now();
-  const bool packets = traffic.advance(t);
-  const bool offsets = motion.advance(t - last_tick_ms);
-  if (offsets && scene.records) stale = true;  // Its scene holds the place of every record.
-  last_tick_ms = t;
-  const bool chips = assignments.advance(t);
-  if (crowns.advance(t) || chips) {
-    painted = {};
-    q->update();
-  } else if (std::exchange(fresh, false) || packets || offsets) {
-    q->update(takeDamage(offsets));
-    // Lights do not move, so every second frame is enough for them.
-    if (!offsets && !traffic.lights().empty() && traffic.tracks().empty()) awaitFrame();
-  } else {
-    timer.stop();
+  const bool lights = traffic.advance(t);
+  const double passed = t - std::exchange(last_tick_ms, t);
+  const bool offsets = motion.advance(passed);
+  if (offsets) stale = true;  // The scene holds the place of every record.
+  if (opening.progress < 1) {
+    constexpr double kOpeningMs = 220;
+    opening.progress += std::max(passed, 1.0) / kOpeningMs;
+    if (opening.progress >= 1) opening = {};
+    return q->update();
   }
-}
-
-void CanvasImpl::showNewest() {
-  const std::size_t brokers = snapshot->brokers.size();
-  snapshot = newest;
-  stale = true;
-  if (brokers == snapshot->brokers.size()) return;
-  refont();
-  invalidate(true);
+  const bool moves = crowns.advance(t) || offsets || (lights && !traffic.tracks().empty());
+  if (!std::exchange(fresh, false) && !moves && !lights) return timer.stop();
+  expected += nextFrame();
+  tellDetail();
+  if (!expected.isEmpty()) q->update(expected);
+  if (!moves && !motion.isGliding()) timer.start(std::max(frame_ms, kStillFrameMs));
 }
 
 void CanvasImpl::refont() {
-  // Letters grow a little with the zoom and on a large canvas, for people at the back of a room.
+  // Letters grow a little with the zoom and on a large canvas, for people at the back of a room. Many brokers need the room.
+  const double needed = 560 + 120 * static_cast<double>(snapshot->brokers.size());
   const double zoom_part = std::clamp(std::pow(std::max(1.0, view.zoom), 0.25), 1.0, 1.25);
-  // Many brokers need the room for their columns.
-  const auto brokers = static_cast<double>(snapshot->brokers.size());
-  const double room = std::max(1500.0, 560 + 120 * brokers);
-  const double size_part = std::clamp(q->width() / room, 1.0, 1.3);
-  const double scale = std::round(std::min(1.4, zoom_part * size_part) * 20) / 20;
-  fonts = Fonts(q->font(), scale, view.presenting ? std::clamp(q->width() / scale / (560 + 120 * brokers), 1.0, 1.3) : 1);
+  const double size_part = std::clamp(q->width() / std::max(view.presenting ? 1100.0 : 1450.0, needed), 1.0, 1.5);
+  fonts = Fonts(q->font(), std::round(std::min(1.5, zoom_part * size_part) * 20) / 20);
+}
+
+void CanvasImpl::showClient(const Selection& client) {
+  if (client.kind == Selection::Kind::producer) view.producer = client.client.producer;
+  if (client.kind == Selection::Kind::group) view.group = client.group.toStdString();
+  if (const api::ConsumerView* consumer = findConsumer(*snapshot, client.client.consumer)) view.group = consumer->group;
 }
 
 void CanvasImpl::zoomAt(double zoom, QPointF anchor) {
@@ -127,8 +116,8 @@ void CanvasImpl::zoomAt(double zoom, QPointF anchor) {
   refont();
   remake();
   view.scroll_y = fy * scene.layout.content_h - (anchor.y() - scene.layout.rows_area.top());
-  view.scroll_x = fx * scene.layout.content_w - (anchor.x() - scene.layout.headers.left() - 6);
-  showView(true);
+  view.scroll_x = fx * scene.layout.content_w - (anchor.x() - scene.layout.headers.left());
+  showView();
   emit q->viewChanged();
 }
 
@@ -139,8 +128,8 @@ void CanvasImpl::scrollBy(double dx, double dy) {
   emit q->viewChanged();
 }
 
-void CanvasImpl::showView(bool picture) {
-  invalidate(picture);
+void CanvasImpl::showView() {
+  invalidate();
   ensure();
   tellDetail();
 }
@@ -150,15 +139,6 @@ void CanvasImpl::tellDetail() {
     looked = look;
     emit q->recordsWanted(look);
   }
-  std::vector<TopicPartition> want;
-  const auto [a, b] = scene.layout.visibleRows();
-  if (scene.layout.level < Level::compact || (scene.layout.level == Level::compact && b - a <= 24)) {
-    for (int row = a; row < b; ++row)
-      if (const auto* p = partitionOf(*snapshot, scene.layout.rows[static_cast<std::size_t>(row)])) want.push_back(p->id);
-  }
-  if (want == detail) return;
-  detail = want;
-  emit q->detailWanted(std::move(want));
 }
 
 ClusterCanvas::ClusterCanvas(QWidget* parent) : QWidget(parent), d_(std::make_unique<CanvasImpl>(this)) {
@@ -179,29 +159,42 @@ ClusterCanvas::~ClusterCanvas() = default;
 
 void ClusterCanvas::apply(std::shared_ptr<const api::Snapshot> s) {
   if (!s) return;
-  const bool rewound = s->now < d_->snapshot->now;
   if (s->cluster != d_->snapshot->cluster) {  // its numbers mean others now, and how closely the old one was looked at means nothing
     d_->view.records = {};
     d_->view.pointed = kNoBroker;
+    d_->view.producer = ProducerIndex{-1};
+    d_->view.group.reset();
     d_->motion.finish();
     d_->view.scroll_x = d_->view.scroll_y = 0;
     if (std::exchange(d_->view.zoom, 1) != 1) d_->refont();
-    d_->invalidate(true);
+    d_->invalidate();
   }
-  if (!d_->reduced_motion) d_->assignments.start(d_->scene, *s, d_->fonts, d_->now());
-  if (!d_->reduced_motion && d_->newest) d_->crowns.startCopies(*d_->newest, *s, d_->now());
-  d_->newest = std::move(s);
-  d_->traffic.apply(*d_->newest, d_->now(), d_->view.show_control);
-  if (!d_->bringsOnlyPackets()) d_->showNewest();
-  if (rewound) d_->cache.invalidate();
-  if (d_->held.broker.v >= 0 && !d_->lag_dragging) {
-    const api::BrokerView* b = findBroker(*d_->snapshot, d_->held.broker);
-    if (!b || b->lag == d_->held.lag || d_->now() - d_->held_since_ms > 1500) d_->held = {};
+  const std::shared_ptr<const api::Snapshot> before = std::exchange(d_->snapshot, std::move(s));
+  const api::Snapshot& after = *d_->snapshot;
+  if (!d_->reduced_motion) d_->crowns.startCopies(*before, after, d_->now());
+  d_->traffic.apply(after, d_->now(), d_->view.show_control);
+  // A real client that has just connected is the one that its user looks for.
+  const auto is_new = [](const auto& client, const auto* known) { return client.real && client.running && !(known && known->running); };
+  for (const api::ProducerView& producer : after.producers)
+    if (is_new(producer, findProducer(*before, producer.index))) d_->view.producer = producer.index;
+  for (const api::ConsumerView& consumer : after.consumers)
+    if (is_new(consumer, findConsumer(*before, consumer.index))) d_->view.group = consumer.group;
+  d_->stale = true;
+  if (before->brokers.size() != after.brokers.size()) {
+    d_->refont();
+    d_->invalidate();
   }
+  if (d_->view.held.broker.v >= 0 && !d_->lag_dragging) {
+    const api::BrokerView* b = findBroker(*d_->snapshot, d_->view.held.broker);
+    if (!b || b->lag == d_->view.held.lag || d_->now() - d_->held_since_ms > 1500) d_->view.held = {};
+  }
+  // The next tick paints this one too: two paintings a frame would show nothing more.
+  d_->fresh = true;
+  const bool only_time_passed = !after.paused && after.tempo >= 1 && before->cluster == after.cluster && before->now < after.now &&
+                                before->events == after.events && before->caption == after.caption;
+  if (only_time_passed && d_->timer.isActive() && d_->traffic.tracks().empty()) return;
   d_->ensure();
   d_->tellDetail();
-  // While things move the next tick paints this one too: two paintings a frame would show nothing more.
-  d_->fresh = true;
   d_->wake();
   if (!d_->timer.isActive()) d_->invalidate();
 }
@@ -214,7 +207,8 @@ void ClusterCanvas::share(Selected& selected) {
 const Selection& ClusterCanvas::selection() const { return d_->selection; }
 void ClusterCanvas::mark(std::vector<Selection> things) {
   d_->marked = std::move(things);
-  update();
+  for (const Selection& thing : d_->marked) d_->showClient(thing);
+  d_->invalidate();
 }
 const std::vector<Selection>& ClusterCanvas::marked() const { return d_->marked; }
 
@@ -239,9 +233,10 @@ void ClusterCanvas::reveal(const Selection& s) {
 }
 
 void ClusterCanvas::setCompared(canvas::Compared compared) {
-  d_->compared = std::move(compared);
-  canvas::setCompared(d_->scene, d_->compared, d_->fonts);
-  update();
+  d_->view.compared = std::move(compared);
+  d_->stale = d_->fresh = true;
+  d_->wake();
+  if (!d_->timer.isActive()) update();
 }
 
 void ClusterCanvas::lookAs(const ClusterCanvas& other) {
@@ -251,7 +246,7 @@ void ClusterCanvas::lookAs(const ClusterCanvas& other) {
     d_->view.records = seen.records;
     d_->view.records_from = seen.records_from;
     d_->view.records_zoom = seen.records_zoom;
-    d_->invalidate(true);
+    d_->invalidate();
   }
   setShowDetails(seen.details);
   setPresenting(seen.presenting);
@@ -260,7 +255,7 @@ void ClusterCanvas::lookAs(const ClusterCanvas& other) {
   if (d_->view.zoom != theirs.view.zoom) {
     d_->view.zoom = theirs.view.zoom;
     d_->refont();
-    d_->invalidate(true);
+    d_->invalidate();
   }
   d_->ensure();
   const Layout& mine = d_->scene.layout;
@@ -282,28 +277,28 @@ void ClusterCanvas::zoomFit() {
   if (d_->scene.records) return d_->fitRecords();
   d_->view.scroll_x = d_->view.scroll_y = 0;
   setZoom(1);
-  d_->invalidate(true);
+  d_->invalidate();
 }
 
 void ClusterCanvas::setRecentChanges(std::shared_ptr<const explain::RecentChanges> changes) {
   if (changes && !d_->reduced_motion) d_->crowns.start(d_->view.changes.get(), *changes, d_->now());
   d_->view.changes = std::move(changes);
-  d_->invalidate(true);
+  d_->invalidate();
 }
 
 void ClusterCanvas::setOffersComparison(bool on) {
-  if (std::exchange(d_->view.offers_comparison, on) != on) d_->invalidate(true);
+  if (std::exchange(d_->view.offers_comparison, on) != on) d_->invalidate();
 }
 
 void ClusterCanvas::setSpotlight(std::shared_ptr<const Spotlight> spotlight) {
   d_->view.spotlight = std::move(spotlight);
-  d_->invalidate(true);
+  d_->invalidate();
 }
 
 void CanvasImpl::setOption(bool& option, bool on) {
   if (std::exchange(option, on) == on) return;
   refont();
-  invalidate(true);
+  invalidate();
 }
 
 void ClusterCanvas::setShowDetails(bool on) {
@@ -318,6 +313,7 @@ void ClusterCanvas::setShowButtons(bool on) { d_->setOption(d_->view.buttons, on
 std::shared_ptr<const explain::RecentChanges> ClusterCanvas::recentChanges() const { return d_->view.changes; }
 void ClusterCanvas::setShowSides(bool on) { d_->setOption(d_->view.sides, on); }
 void ClusterCanvas::setPresenting(bool on) { d_->setOption(d_->view.presenting, on); }
+void ClusterCanvas::setHidesPredictions(bool on) { d_->setOption(d_->view.hides_predictions, on); }
 bool ClusterCanvas::showDetails() const { return d_->view.details; }
 void ClusterCanvas::setReducedMotion(bool on) {
   if (d_->reduced_motion == on) return;
@@ -345,14 +341,14 @@ void ClusterCanvas::announce(const QString& sentence) {
 void ClusterCanvas::resizeEvent(QResizeEvent* e) {
   QWidget::resizeEvent(e);
   d_->refont();
-  d_->showView(true);
+  d_->showView();
 }
 
 void ClusterCanvas::changeEvent(QEvent* e) {
   QWidget::changeEvent(e);
   if (e->type() == QEvent::FontChange || e->type() == QEvent::LanguageChange) {
     d_->refont();
-    d_->invalidate(true);
+    d_->invalidate();
   }
 }
 
@@ -368,10 +364,11 @@ void ClusterCanvas::paintScene(QPainter& p, QRectF target) {
   p.save();
   const double scale = std::min(target.width() / std::max(1, width()), target.height() / std::max(1, height()));
   p.setClipRect(target, Qt::IntersectClip);
-  p.fillRect(target, toneColor(Tone::window));
+  p.fillRect(target, toneColor(Tone::canvas));
   p.translate(target.left() + (target.width() - width() * scale) / 2, target.top() + (target.height() - height() * scale) / 2);
   p.scale(scale, scale);
-  d_->paint(p, false);
+  d_->compose(false);
+  paintPicture(p, d_->frame);
   for (MarkedScrollBar* bar : {d_->bars.rows, d_->bars.columns, d_->bars.records})
     if (!bar->isHidden()) bar->render(&p, bar->pos(), {}, QWidget::DrawChildren);
   p.restore();

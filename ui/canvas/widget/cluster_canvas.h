@@ -73,12 +73,16 @@ class ClusterCanvas : public QWidget {
   void setFilmTime(double ms);
   /// Time stands still for something, until a person lets it happen.
   bool waits() const;
-  /// Enlarges all but the controls, hides the legend, and draws a halo around the pointer while it moves.
+  /// Enlarges all but the controls, and draws a halo around the pointer while it moves.
   void setPresenting(bool on);
+  /// See ViewState::hides_predictions.
+  void setHidesPredictions(bool on);
   void setShowButtons(bool on);    // on by default
   void setShowSides(bool on);      // producers and consumers; on by default
   /// Shows one partition record by record in the place of the table; {-1,-1}: the table again.
   void showRecords(TopicPartition partition);
+  /// The same, and the close-up grows out of its row if that is in sight.
+  void zoomInto(TopicPartition partition);
   /// The same, with that record in the middle.
   void showRecord(TopicPartition partition, Offset offset);
   /// The partition that is shown so, or {-1,-1}.
@@ -90,14 +94,14 @@ class ClusterCanvas : public QWidget {
   bool foldIdentical() const;
   bool reducedMotion() const;
 
-  /// Paints the present view into `target`, without the widget's caches; for PNG and SVG. Works on the offscreen platform.
+  /// Paints the present view into `target`; for PNG and SVG. Works on the offscreen platform.
   void paintScene(QPainter& painter, QRectF target);
 
   /// Where a control is, in widget coordinates; empty when it is not in view. For tests and screen readers. Ids:
-  /// "broker/2", "broker/2/power|kill|lag", "broker/2/pause" (while paused), "heartbeat/2", "rack/NAME[/isolate|/kill]", "rack-link/A/B", "add/broker|topic", "topic/NAME", "topic/NAME/min_isr|replication/2",
-  /// "topic/NAME/unclean", "partition/NAME-0[/records]", "cell/NAME-0/2", "producer/P",
-  /// "producer/P/acks/0|1|all", "reruns", "consumer/C", "group/G", "died", "add/producer", "add/consumer". With one partition's
-  /// records in sight: "records/2" (a broker's row), "records/back", "records/head", "records/gone".
+  /// "broker/2[/power|/kill|/lag|/pause]", "heartbeat/2", "rack/NAME[/isolate|/kill]", "rack-link/A/B", "controller/100",
+  /// "topic/NAME[/unclean]", "topic/NAME/min_isr|replication/2", "partition/NAME-0", "cell/NAME-0/2", "producer/P[/send]",
+  /// "producer/P/acks/0|1|all", "reruns", "consumer/C[/power|/kill]", "group/G", "died", "add/broker|topic|producer|consumer".
+  /// In the close-up: "records/2" (a broker's row), "records/back|head|gone", "partition/NAME-1/records".
   QRectF controlRect(const QString& id) const;
   /// Ids of everything that can be reached by keyboard, in order.
   QStringList controlIds() const;
@@ -139,10 +143,8 @@ class ClusterCanvas : public QWidget {
   void detailsChanged(bool on);
   /// Zoomed or scrolled.
   void viewChanged();
-  /// A double click or Enter on something: show it in the inspector. (A double click on a partition shows its records instead.)
+  /// A double click or Enter on something: show it in the inspector.
   void activated(hw::ui::Selection selection);
-  /// Partitions whose records are seen one by one (Records::set_detail).
-  void detailWanted(std::vector<hw::TopicPartition> partitions);
   /// The partition that is looked at record by record, and where (Records::look_at_records).
   void recordsWanted(const hw::api::RecordsWanted& wanted);
   /// The line at the foot was clicked: what do the marks and words mean?
@@ -150,6 +152,8 @@ class ClusterCanvas : public QWidget {
   /// The user wants to type a record for the selected producer, topic or partition.
   void sendRecordRequested();
   void createTopicRequested();
+  /// The user wants a cluster whose controllers can fail.
+  void quorumRequested();
   void comparisonRequested();
   /// The user chose a fault of `verify` for a real client.
   void faultRequested(const QString& fault, const std::string& client);

@@ -4,6 +4,7 @@
 #include <QSignalBlocker>
 #include <algorithm>
 #include <cmath>
+#include <set>
 #include <utility>
 
 #include "ui/canvas/layout/records_layout.h"
@@ -19,13 +20,17 @@ using namespace canvas;
 std::vector<ScrollMark> troubleMarks(const api::Snapshot& s, const Layout& l) {
   const int n = std::max(1, static_cast<int>(l.scroll_bar.height()));
   std::vector<explain::PartitionStatus> worst(static_cast<std::size_t>(n), explain::PartitionStatus::none);
+  std::set<int> differing;
   for (const Row& row : l.rows) {
     const api::PartitionView* part = partitionOf(s, row);
     if (!part) continue;
     explain::PartitionStatus& there = worst[static_cast<std::size_t>(std::clamp(static_cast<int>(row.y / l.content_h * n), 0, n - 1))];
     there = std::max(there, explain::status_of(*part));
+    const PartitionDifference* difference = l.view.compared.of(part->id);
+    if (difference && (difference->what & ~differs::quiet) != 0) differing.insert(static_cast<int>(&there - worst.data()));
   }
   std::vector<ScrollMark> out;
+  for (const int y : differing) out.push_back({y, 1, Tone::differs});
   for (int y = 0; y < n; ++y)
     if (const explain::PartitionStatus t = worst[static_cast<std::size_t>(y)]; t >= explain::PartitionStatus::at_min_isr)
       out.push_back({y, 0.25 + 0.15 * (static_cast<int>(t) - static_cast<int>(explain::PartitionStatus::unknown)), rowTroubleTone(t), t >= explain::PartitionStatus::unclean ? 255 : 110});
@@ -95,7 +100,7 @@ void CanvasImpl::placeBars() {
   bars.columns->follow(l.scroll_bar_x, l.view.scroll_x, l.max_scroll_x, l.scroll_bar_x.width());
   if (!scene.records) return bars.records->hide();
   const RecordsLayout& r = *scene.records;
-  const api::AxisSpan window = r.scale.axis.window();
+  const AxisSpan window = r.scale.axis.window();
   const auto shown = static_cast<double>(window.end - window.first);
   bars.records->follow(r.scroll_bar, static_cast<double>(window.first - r.start), std::max(0.0, static_cast<double>(r.end - r.start) - shown), shown);
 }

@@ -38,7 +38,7 @@ std::vector<QPushButton*> RemedyList::buttons() const {
 }
 
 void RemedyList::apply(const api::Snapshot& s) {
-  const bool done = s.remedies != nullptr && s.remedies->done;
+  const bool done = s.remedies != nullptr;
   std::vector<api::Remedy> next;
   if (done) next.assign(s.remedies->found.begin(), s.remedies->found.begin() + static_cast<std::ptrdiff_t>(std::min(kMost, s.remedies->found.size())));
   setVisible(done);
@@ -57,18 +57,25 @@ void RemedyList::rebuild() {
     column->addWidget(row.act);
     column->addWidget(row.tried);
     box_->addWidget(row.box);
-    connect(row.act, &QPushButton::clicked, this, [this, act = row.act] { emit lineRequested(act->property("line").toString()); });
+    connect(row.act, &QPushButton::clicked, this, [this, act = row.act] {
+      for (const QString& line : act->property("lines").toStringList()) emit lineRequested(line);
+    });
     rows_.push_back(row);
   }
   for (std::size_t i = 0; i < rows_.size(); ++i) {
     rows_[i].box->setVisible(i < shown_.size());
     if (i >= shown_.size()) continue;
     const api::Remedy& r = shown_[i];
-    const QString line = text::qs(r.command), saves = inWords(r.saves), costs = inWords(r.costs);
-    rows_[i].act->setText(escapeMnemonics(coreSaid(r.label)));
-    rows_[i].act->setToolTip(line);
-    rows_[i].act->setProperty("line", line);
-    rows_[i].act->setAccessibleName(coreSaid(r.label));
+    QStringList lines, labels;
+    for (const api::Remedy::Step& step : r.commands) {
+      lines << text::qs(step.line);
+      labels << coreSaid(step.label);
+    }
+    const QString saves = inWords(r.saves), costs = inWords(r.costs);
+    rows_[i].act->setText(escapeMnemonics(labels.join(QLatin1Char('\n'))));
+    rows_[i].act->setToolTip(lines.join(QLatin1Char('\n')));
+    rows_[i].act->setProperty("lines", lines);
+    rows_[i].act->setAccessibleName(labels.join(QStringLiteral(", ")));
     const QString told = costs.isEmpty() ? tr("Result: %1").arg(saves) : tr("Result: %1, but %2").arg(saves, costs);
     rows_[i].tried->setText(told);
     rows_[i].act->setAccessibleDescription(told);

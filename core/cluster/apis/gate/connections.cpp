@@ -58,7 +58,8 @@ bool told_lately(World& world, const std::string& why) {
 void tell_dropped(World& world, std::int32_t connection, BrokerId broker, TextId title, TextId because, std::string what) {
   auto gone = world.external.gone.find(connection);
   const Event* connected = gone == world.external.gone.end() ? nullptr : world.event(gone->second);
-  if (connected == nullptr || connected->args.empty() || told_lately(world, std::string(title.name()) + connected->args.front())) return;
+  if (connected == nullptr || connected->args.empty()) return;
+  if (told_lately(world, std::string(title.name()) + connected->args.front())) return;
   Event e;
   e.kind = EventKind::connection;
   e.tone = EventTone::notice;

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "core/base/search.h"
+#include "core/cluster/apis/shared/real_traffic.h"
 #include "core/cluster/world/causes.h"
 #include "core/cluster/world/client_records.h"
 #include "core/cluster/world/real_groups.h"
@@ -19,7 +20,7 @@
 namespace hw::wire::clients {
 namespace {
 
-// Clients that come and go with ever new ids would fill the window; the rest count on the oldest real one.
+// Clients that come and go with ever new ids would fill the window; the rest count on the last one that is drawn.
 constexpr std::size_t kDrawnMax = 200;
 
 EventSeq tell_start(World& world, const ExternalConnection& c, ClientIndex index, TextId title) {
@@ -59,6 +60,7 @@ Client& drawn(World& world, ExternalConnection& c, std::vector<Client>& all, Ind
     found = &all.back();
   }
   index = found->index;
+  if (found->name != name_of(c)) real_traffic::note_merged(world, index, name_of(c));
   ++found->connections;
   found->running = true;
   found->software = c.software;

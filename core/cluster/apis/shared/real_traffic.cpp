@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstdlib>
 #include <set>
+#include <utility>
 
 #include "core/base/search.h"
 #include "core/base/sole.h"
@@ -25,6 +26,8 @@ using protocol::ProduceRequest;
 constexpr Duration kClockJitter = millis(20);
 /// A producer that nothing holds up sends a record within this time, unless it lingers for unusually long.
 constexpr Duration kUsualAge = secs(1);
+/// If no record arrives fresh for this long, the cluster's clock may lead the client's.
+constexpr Duration kAgreementTime = secs(2);
 /// Timestamps are trusted again when they have kept pace with the cluster's clock for this long.
 constexpr Duration kSteadyTime = secs(5);
 /// A producer needs up to this time after a fault to reconnect and to send what it has queued.
@@ -76,8 +79,14 @@ bool was_held(const ProducerTraffic& traffic, Time at) { return at - traffic.hel
 /// The window can be paused or run faster, and an application can set its own timestamps. A batch that nothing held up shows by
 /// how much they differ from the cluster's clock.
 void compare_clocks(ProducerTraffic& traffic, BatchTimes stamps, Time arrived) {
-  const bool agree = stamps.newest - arrived <= kClockJitter && arrived - stamps.first <= kUsualAge;
-  traffic.skew = agree ? Duration{} : arrived - stamps.newest;
+  const Duration age = arrived - stamps.newest;
+  if (std::abs(age.us) <= kClockJitter.us) traffic.agreed_at = arrived;
+  const bool agree = stamps.newest - arrived <= kClockJitter && arrived - stamps.first <= kUsualAge &&
+                     arrived - traffic.agreed_at <= kAgreementTime;
+  const Duration skew = agree ? Duration{} : age;
+  const Duration drift = std::max(Duration{}, skew - std::exchange(traffic.skew, skew));
+  traffic.longest_wait = std::max(traffic.longest_wait, std::exchange(traffic.unchecked_wait, {}) - drift);
+  traffic.unchecked_from = kNever;
   if (std::abs((traffic.skew - traffic.steady_skew).us) <= kUsualAge.us) return;
   traffic.steady_skew = traffic.skew;
   traffic.trusted_from = arrived + kSteadyTime;
@@ -89,7 +98,9 @@ std::optional<BatchTimes> send_times(const ProducerTraffic& traffic, std::option
   const Time first = stamps->first + traffic.skew;
   const Time newest = stamps->newest + traffic.skew;
   const Time earliest = (was_held(traffic, arrived) ? std::min(traffic.held_from, arrived) : arrived) - kUsualAge;
-  if (first < earliest || newest - arrived > kClockJitter) return std::nullopt;
+  // A small skew may be the time that one batch has spent in the client, and another one can be quicker.
+  const Duration tolerance = kClockJitter + std::clamp(traffic.skew, Duration{}, kUsualAge);
+  if (first < earliest || newest - arrived > tolerance) return std::nullopt;
   return BatchTimes{std::min(first, arrived), std::min(newest, arrived)};
 }
 
@@ -146,8 +157,11 @@ const ProducerTraffic& of(const World& world, ProducerIndex producer) {
 ProducerTraffic& edit(World& world, ProducerIndex producer) { return edit_all(world).producers[producer]; }
 
 void note_request(World& world, const std::shared_ptr<const wire::Request>& request) {
-  if (request->api == protocol::ApiKey::produce && request->as<ProduceRequest>().acks != 0)
-    edit_all(world).connections[request->connection].produces.push_back({request, world.now()});
+  if (request->api == protocol::ApiKey::produce) {
+    ConnectionTraffic& connection = edit_all(world).connections[request->connection];
+    connection.acks = request->as<ProduceRequest>().acks;
+    if (connection.acks != 0) connection.produces.push_back({request, world.now()});
+  }
   std::string member = member_of(*request);
   if (member.empty()) return;
   RealTraffic& traffic = edit_all(world);
@@ -167,7 +181,10 @@ void note_result(World& world, const ExternalConnection& connection, const wire:
   if (stamps && !was_held(traffic, arrived)) compare_clocks(traffic, *stamps, arrived);
   const std::optional<BatchTimes> sent = send_times(traffic, stamps, arrived);
   const Time since = sent ? sent->first : arrived;
-  traffic.longest_wait = std::max(traffic.longest_wait, now - since);
+  const bool is_checked = !was_held(traffic, arrived);
+  Duration& longest = is_checked ? traffic.longest_wait : traffic.unchecked_wait;
+  longest = std::max(longest, now - since);
+  if (!is_checked) traffic.unchecked_from = std::min(traffic.unchecked_from, clocks_assumed_from(traffic, arrived));
   ClientRecord& record = client_records::edit(world, connection.producer);
   // A producer sends nothing to a dead leader, so only its records tell afterwards how long they waited.
   if (now - since > kBlockedLimit)
@@ -206,6 +223,11 @@ void note_closed(World& world, std::int32_t id, const ExternalConnection& connec
     note_closed_member(traffic, closed.mapped().member, world.now());
 }
 
+void note_merged(World& world, ClientIndex client, const std::string& id) {
+  std::set<std::string>& ids = edit_all(world).merged_ids[node(client)];
+  if (ids.size() < RealTraffic::kMergedIdsMax) ids.insert(id);
+}
+
 void note_held(World& world, ProducerIndex producer, Time since) {
   ProducerTraffic& traffic = edit(world, producer);
   traffic.held_from = was_held(traffic, since) ? std::min(traffic.held_from, since) : since;
@@ -220,6 +242,10 @@ bool understates_latency(const World& world, const Producer& producer) {
   const ProducerTraffic& traffic = of(world, producer.index);
   const Time measured = client_records::of(world, producer.index).recent_latency.mean_from;
   return traffic.skew.us != 0 || (!keeps_timestamps(producer.software) && was_held(traffic, measured));
+}
+
+Time clocks_assumed_from(const ProducerTraffic& traffic, Time at) {
+  return (was_held(traffic, at) ? std::min(traffic.held_from, at) : at) - kAgreementTime;
 }
 
 std::vector<UnansweredBatch> unanswered(const World& world, const Producer& producer, Time arrived_by) {

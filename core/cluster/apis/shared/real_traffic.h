@@ -24,6 +24,8 @@ void note_result(World& world, const ExternalConnection& connection, const wire:
 void note_response(World& world, const wire::Request& request);
 /// Call this before the connection is removed.
 void note_closed(World& world, std::int32_t id, const ExternalConnection& connection);
+/// The client id counts on a drawn client with another name.
+void note_merged(World& world, ClientIndex client, const std::string& id);
 /// The cluster has held up the producer's writes since that time.
 void note_held(World& world, ProducerIndex producer, Time since);
 
@@ -31,6 +33,9 @@ void note_held(World& world, ProducerIndex producer, Time since);
 bool keeps_timestamps(const std::string& software);
 /// Whether the producer's recent latency may omit time that its records spent in the client.
 bool understates_latency(const World& world, const Producer& producer);
+
+/// The producer's waits at that time are measured on the assumption that both clocks have run alike since the returned time.
+Time clocks_assumed_from(const ProducerTraffic& traffic, Time at);
 
 /// A partition's oldest batch that a broker has not responded to.
 struct UnansweredBatch {
