@@ -72,7 +72,16 @@ WhySteps chain_of(const World& world, const causes::Causes& events) {
     out.push_back({.role = WhyRole::rule, .at = world.events.empty() ? Time{} : world.events.front()->time,
                    .text = "why.cause_not_in_history"_msg, .args = {std::to_string(ancestry.missing.v)}, .finding = Finding::gap});
   if (ancestry.omission) out.push_back(*ancestry.omission);
-  for (const Event* event : ancestry.events) out.push_back(step_of(*event));
+  for (const Event* event : ancestry.events) {
+    out.push_back(step_of(*event));
+    // One command cuts both directions, and the recorded one need not be the one that mattered.
+    const Event* twin = world.event(EventSeq{event->seq.v - 1});
+    if (event->title == "link.cut"_msg && twin != nullptr && twin->title == event->title && twin->time == event->time &&
+        twin->args.at(0) == event->args.at(1) && twin->args.at(1) == event->args.at(0) && !is_among(ancestry.events, twin)) {
+      out.back().text = "link.both.cut"_msg;
+      out.back().args = twin->args;
+    }
+  }
   return out;
 }
 

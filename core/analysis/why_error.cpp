@@ -378,7 +378,7 @@ Result<WhySteps> why_producer(const World& world, const Producer& p) {
 }
 
 Result<WhySteps> why_consumer(const World& world, const Consumer& c) {
-  if (const Event* stop = world.event(c.event); !c.running && !c.real && stop != nullptr && stop->kind != EventKind::client_started && stop->outside && stop->time > c.last_error_at) {
+  if (const Event* stop = world.event(c.event); !c.running && !c.real && stop != nullptr && stop->kind != EventKind::client_started && stop->time > c.last_error_at) {
     WhySteps stopped = chain_of(world, c.event);
     stopped.push_back({.role = WhyRole::rule, .at = world.now(), .client = c.index, .text = "why.consumer.not_running"_msg, .args = {c.name, c.group}});
     return stopped;

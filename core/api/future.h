@@ -74,6 +74,10 @@ struct Remedy {
   std::vector<Step> commands;
   std::vector<Coming::Phrase> saves; // what is better than if nobody acts
   std::vector<Coming::Phrase> costs; // what is worse; empty: nothing
+  /// The brokers that it brings back, if it does nothing else.
+  std::vector<BrokerId> returning;
+  /// The user's partitions that are still in that state afterwards.
+  std::int64_t offline = 0, under_min_isr = 0;
   bool operator==(const Remedy&) const = default;
 };
 

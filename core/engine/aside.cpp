@@ -1,3 +1,4 @@
+#include "core/base/search.h"
 #include "core/engine/aside.h"
 
 #include <memory>
@@ -8,6 +9,14 @@ namespace {
 
 // Up to so many partitions a copy costs the core thread less than a millisecond.
 constexpr std::size_t kCopiedHere = 500;
+
+/// Each trial of a large cluster takes seconds if it has traffic, and would hold up the other work.
+bool is_worth_trials(const World& world) {
+  constexpr std::size_t kMostPartitions = 20'000;
+  const std::size_t partitions = world.meta.partitions().size();
+  return partitions <= kCopiedHere || (partitions <= kMostPartitions && none_of(world.producers, [](const Producer& p) { return p.running; }) &&
+                                       !all_of(world.brokers, [](const Broker& broker) { return broker.working(); }));
+}
 
 history::Way way_to(const Travel& travel) {
   const Cluster& shown = travel.shown();
@@ -89,7 +98,7 @@ void Aside::follow_future(const Travel& travel, const Course& course) {
 
 /// Trouble that lasts is looked at again now and then: what helped may help no more.
 void Aside::follow_remedies(const Travel& travel, const Course& course, Clock::time_point now) {
-  if (travel.clients() || travel.shown().world().meta.partitions().size() > kCopiedHere) {
+  if (travel.clients() || !is_worth_trials(travel.shown().world())) {
     if (remedies_of_) remedier_.drop();
     remedies_of_.reset();
     return;
@@ -102,7 +111,8 @@ void Aside::follow_remedies(const Travel& travel, const Course& course, Clock::t
   if (same && (recent || now - remedies_given_ < kRemediesAgain)) return;
   // A healthy cluster without events needs a new look only when the last one no longer reaches this far.
   const auto& events = travel.shown().world().events;
-  const bool quiet = !wrong && (events.empty() || events.back()->time <= remedies_from_);
+  const bool is_large = travel.shown().world().meta.partitions().size() > kCopiedHere;
+  const bool quiet = (!wrong || is_large) && (events.empty() || events.back()->time <= remedies_from_);
   if (same && quiet && at - remedies_from_ < scenario::kRemedyTime) return;
   remedies_of_ = course;
   remedies_from_ = at;

@@ -221,6 +221,8 @@ struct Records {
   std::int64_t records = 0;
   /// It is set if the whole run has more of them.
   std::optional<std::int64_t> in_run;
+  /// The loss needed a weaker acks value, and no other claim of the caption says so.
+  bool names_acks = false;
 };
 struct Truncation {
   std::int64_t most_records = 0;

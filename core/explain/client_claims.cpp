@@ -127,10 +127,10 @@ void add_partitions_of_dead_groups(Claim& unowned, const ClaimEvidence& evidence
   for (const api::ConsumerView& dead : snapshot.consumers) {
     const auto runs = [&dead](const api::ConsumerView& each) { return each.group == dead.group && each.running; };
     if (dead.real || !dead.lingering || !dead.lingering->killed || any_of(snapshot.consumers, runs)) continue;
-    const std::size_t before = unowned.partitions.size();
-    for (const auto& [partition, reading] : readings_of(snapshot, dead.group))
-      if (reading.unread > 0) unowned.partitions.push_back(partition);
-    if (unowned.partitions.size() > before) unowned.causes.push_back(dead.lingering->event);
+    const std::map<TopicPartition, Reading> readings = readings_of(snapshot, dead.group);
+    if (none_of(readings, [](const auto& each) { return each.second.unread > 0; })) continue;
+    for (const auto& [partition, reading] : readings) unowned.partitions.push_back(partition);
+    unowned.causes.push_back(dead.lingering->event);
   }
 }
 

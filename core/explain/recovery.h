@@ -1,4 +1,4 @@
-// Which of the brokers that are down must return for unhealthy partitions to recover, and which failure would be the worst next.
+// Which brokers the unhealthy partitions wait for, and which failure would be the worst next.
 #pragma once
 
 #include <cstdint>
@@ -9,26 +9,16 @@
 
 namespace hw::explain {
 
-struct BrokerReturn {
-  BrokerId broker{-1};
-  /// The partitions that leave their status if only this broker returns.
-  std::int32_t partitions = 0;
-};
-
-/// The recovery of all partitions that have one status. It assumes that a broker that returns catches up.
+/// The recovery of all partitions that have one status.
 struct Recovery {
   /// It is offline, under_min_isr or under_replicated.
   PartitionStatus status = PartitionStatus::none;
   std::int32_t partitions = 0;
   TopicPartition first;
-  /// The brokers whose return helps, the most helpful first.
-  std::vector<BrokerReturn> alone;
-  /// The fewest brokers that recover all partitions that can recover.
-  std::vector<BrokerId> together;
-  /// It is false if not every set of brokers was tried, so that fewer may be enough.
-  bool fewest = true;
-  /// The partitions that no return of a broker recovers.
-  std::int32_t hopeless = 0;
+  /// The brokers that are down, and that some of the partitions wait for. They are sorted.
+  std::vector<BrokerId> awaited;
+  /// The fewest brokers whose return has recovered all of them on a copy. It is empty until Snapshot::remedies has such a fix.
+  std::vector<BrokerId> enough;
 };
 
 /// The worst status comes first. It is empty for a healthy cluster.

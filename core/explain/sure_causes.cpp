@@ -67,7 +67,10 @@ class CauseCheck {
               (claim.kind == ClaimKind::sole_copies && has_other_min_isr()));
     });
     if (now_.causes.empty()) return;
-    if (may_have_needless_cause() || may_lack_a_setting(has_other_member) ||
+    // Min ISR takes no partition offline, but it would read as the cause of the headline.
+    const bool would_mislead =
+        now_.headline && now_.headline->kind == ClaimKind::offline && is_any_named(sets_min_isr) && shows(ClaimKind::stalled);
+    if (would_mislead || may_have_needless_cause() || may_lack_a_setting(has_other_member) ||
         any_of(others_, [this](const Event* other) { return may_need(*other); }))
       now_.causes.clear();
   }
@@ -131,7 +134,8 @@ class CauseCheck {
 
   /// Whether one of two named faults may have been enough. The events do not say which.
   bool is_either_enough(const Event& one, const Event& other) const {
-    if (one.time >= other.time || !is_harmful_action(one) || !is_harmful_action(other)) return false;
+    const bool is_same_click = one.time == other.time && one.title == other.title;
+    if (one.seq >= other.seq || is_same_click || !is_harmful_action(one) || !is_harmful_action(other)) return false;
     if (concerns(one, other.broker) || concerns(other, one.broker) || repeats(one, other)) return true;
     if (shows(ClaimKind::lost)) return is_outage(one) && !is_outage(other);
     if (shows(ClaimKind::unreachable_leaders) && is_outage(other) &&
@@ -197,6 +201,11 @@ class CauseCheck {
     const Event& newest = *now_.causes.back().event;
     if (lead_.kind == ClaimKind::unowned) return newest.reason != EventReason::killed || age_of(newest) > kLongestUsualWait;
     if (cuts_off_a_stale_leader(other)) return true;
+    const auto has_long_replaced = [&](const Event& named) {
+      return named.title == cmd::LagBroker::fault.set && named.title == other.title && named.broker == other.broker &&
+             named.seq > other.seq && age_of(named) > kLongestUsualWait;
+    };
+    if (is_any_named(has_long_replaced)) return false;
     // A lag delays a client by itself, wherever the leaders are.
     const bool is_delay =
         is_among(std::array{ClaimKind::slow_writes, ClaimKind::higher_latency, ClaimKind::late_reads}, lead_.kind);

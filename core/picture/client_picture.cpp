@@ -315,7 +315,10 @@ std::vector<GroupView> group_pictures(const World& world) {
     }
   }
   for (const Consumer& c : world.consumers) {
-    if (!is_running(world, c) || c.tool.assigns_itself() || found.contains(c.group)) continue;
+    // Without a coordinator, the unread records of stopped members must not vanish.
+    const Broker* home = found.contains(c.group) || c.real || topic == nullptr ? nullptr : coordinator_of(world, c.group);
+    const bool is_out_of_reach = !c.real && topic != nullptr && c.records_read > 0 && (home == nullptr || !home->process_alive());
+    if ((!is_running(world, c) && !is_out_of_reach) || c.tool.assigns_itself() || found.contains(c.group)) continue;
     GroupView v;
     v.id = c.group;
     v.standing = GroupState::dead;  // as far as anybody can tell

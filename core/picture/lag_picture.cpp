@@ -187,6 +187,13 @@ Offset resume_offset(const coordinator::Group* group, const GroupProgress* progr
   return group == nullptr ? found->second.frontier : found->second.start;
 }
 
+std::int64_t processed_within(const GroupProgress* progress, TopicPartition tp, OffsetRange range) {
+  if (progress == nullptr || range.size() <= 0 || !progress->partitions.contains(tp)) return 0;
+  std::int64_t offsets = 0;
+  for (const OffsetRange visited : progress->partitions.at(tp).visited.within(range)) offsets += visited.size();
+  return offsets;
+}
+
 /// Returns the offset that the owner processes next, if it knows one.
 Offset show_owner(const Consumer* owner, GroupPartitionView& row) {
   if (owner == nullptr) return kNoOffset;
@@ -281,6 +288,7 @@ void show_group_lag(const World& world, const coordinator::Group* group, const s
     if (flow.log == nullptr || flow.next.v < 0) continue;
     flow.next = std::max(flow.next, flow.log->start());
     row.lag = std::max<std::int64_t>(0, high_watermark(world, tp) - flow.next);
+    row.processed = processed_within(progress, tp, {flow.next, flow.next + row.lag});
     const bool works = flow.owner != nullptr && flow.owner->settings.work.us > 0;
     if (works || row.lag > 0) flow.produced_per_s = produce_rate(*flow.log, world.now());
     if (!works || row.blocked_at) continue;

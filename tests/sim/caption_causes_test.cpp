@@ -202,6 +202,24 @@ TEST(CaptionCauses, TheNamedActionsAreEnoughAndEachIsNeeded) {
   EXPECT_LT(verdicts.tried["without causes"], captions / 10 + (captions < 1000 ? 2 * std::sqrt(captions * 0.09) : 0));
 }
 
+// The seeds leave at least a second between two clicks.
+TEST(CaptionCauses, ClicksInAPausedWindowAreJudgedOneByOne) {
+  const std::vector<std::vector<Action>> clicks{
+      {{"set topic t min.insync.replicas=3"}, {"lag broker 2 40s"}, {"kill broker 1", 60}},
+      {{"set topic t min.insync.replicas=3"}, {"stop broker 0"}, {"stop broker 1", 10}, {"set topic t min.insync.replicas=2", 5}},
+      {{"kill broker 2", 20}, {"kill broker 1", 20}, {"kill broker 0", 20}, {"start broker 2", 25}, {"start broker 0", 25}},
+      {{"set topic t min.insync.replicas=2"}, {"kill broker 0"}, {"kill broker 1", 20}}};
+  Verdicts verdicts;
+  for (const std::vector<Action>& actions : clicks) {
+    Sequence sequence = clicks_of(1);
+    sequence.setup.at(1) = "topic create t assignment=0:1:2,1:2:0,2:0:1";
+    sequence.setup.at(2) = "producer start p topic=t rate=6/s key=sequence";
+    sequence.actions = actions;
+    try_caption(sequence, nullptr, verdicts);
+  }
+  verdicts.expect_all_hold({"enough", "needed"});
+}
+
 TEST(CaptionCauses, TheExperimentRejectsAMissingCause) {
   const Plant drop_first = [](Actions& named, const Sequence&) {
     if (named.size() > 1) named.erase(named.begin());

@@ -163,7 +163,7 @@ TEST(Recovery, AKilledReplicaIsNotOfferedWhileACleanOneIsAwaited) {
                        "stop broker 1", "advance 5s", "kill broker 0", "advance 15s"});
   const std::vector<Recovery> recoveries = recoveries_of(*cluster.snapshot());
   ASSERT_EQ(recoveries.size(), 1U);
-  ASSERT_THAT(recoveries[0].together, testing::ElementsAre(BrokerId{1}));
+  ASSERT_THAT(recoveries[0].awaited, testing::ElementsAre(BrokerId{1}));
   cluster.run("start broker 0");
   cluster.run("advance 15s");
   EXPECT_EQ(cluster.snapshot()->topics[0]->partitions[0]->leader, kNoBroker);

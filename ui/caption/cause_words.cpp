@@ -93,13 +93,12 @@ bool cutsBothDirections(const Event& event, const api::Snapshot& snapshot) {
 }
 
 /// The broker at which several of the causes cut a link, if every cut among them has that end.
-BrokerId commonEndOfCuts(const std::vector<explain::NamedCause>& causes, const api::Snapshot& snapshot, int& links) {
+BrokerId commonEndOfCuts(const std::vector<explain::NamedCause>& causes, const api::Snapshot& snapshot) {
   std::set<std::pair<NodeId, NodeId>> cuts;
   for (const explain::NamedCause& cause : causes)
     if (cutsBothDirections(*cause.event, snapshot))
       cuts.insert(std::minmax(cause.event->knows<fact::Link>()->from, cause.event->knows<fact::Link>()->to));
-  links = static_cast<int>(cuts.size());
-  if (links < 2) return kNoBroker;
+  if (cuts.size() < 2) return kNoBroker;
   for (const NodeId end : {cuts.begin()->first, cuts.begin()->second})
     if (end.kind == NodeKind::broker &&
         std::ranges::all_of(cuts, [end](const auto& cut) { return cut.first == end || cut.second == end; }))
@@ -107,7 +106,10 @@ BrokerId commonEndOfCuts(const std::vector<explain::NamedCause>& causes, const a
   return kNoBroker;
 }
 
-QString cutOffSentence(BrokerId broker, int links, const api::Snapshot& snapshot) {
+QString cutOffSentence(BrokerId broker, const api::Snapshot& snapshot) {
+  const auto links = static_cast<int>(count_if(snapshot.links, [broker](const api::LinkView& link) {
+    return link.cut && link.from == node(broker) && link.to.kind <= NodeKind::controller;
+  }));
   // A broker has a link to each other broker, and one to the controller.
   return (links >= std::ssize(snapshot.brokers) ? CaptionWords::tr("Broker %1 is cut off.")
                                                 : CaptionWords::tr("Broker %1 has %n cut link(s).", nullptr, links))
@@ -164,14 +166,13 @@ QStringList causeSentences(const std::vector<explain::NamedCause>& causes, const
   const explain::Reassignments moves = explain::reassignments_of(chain, recent, snapshot);
   QStringList sentences;
   std::map<QString, std::vector<BrokerId>> brokers_of_pattern;
-  int links = 0;
-  const BrokerId cut_off = commonEndOfCuts(causes, snapshot, links);
+  const BrokerId cut_off = commonEndOfCuts(causes, snapshot);
   for (const explain::NamedCause& cause : causes) {
     if (is_among(moves.roots, cause.event)) continue;
     QString sentence = brokerPattern(*cause.event, snapshot);
     if (isPresentLag(cause) && count_if(causes, isPresentLag) > 1) sentence = CaptionWords::tr("%1 lag.");
     if (sentence.isEmpty()) {
-      sentence = cut_off != kNoBroker && cutsBothDirections(*cause.event, snapshot) ? cutOffSentence(cut_off, links, snapshot)
+      sentence = cut_off != kNoBroker && cutsBothDirections(*cause.event, snapshot) ? cutOffSentence(cut_off, snapshot)
                                                                                     : causeSentence(cause, recent, snapshot);
     } else {
       brokers_of_pattern[sentence].push_back(cause.event->broker);

@@ -120,7 +120,7 @@ QStringList ClaimWords::ofClients(const Claim& claim, const Claim* before) const
     case ClaimKind::stalled:
       return ofStall(claim);
     case ClaimKind::failed: {
-      const auto& [records, in_run] = claim.as<facts::Records>();
+      const auto& [records, in_run, names_acks] = claim.as<facts::Records>();
       if (in_run) return {CaptionWords::tr("%n record(s) failed (%1 in total).", nullptr, text::plural(records)).arg(*in_run)};
       return {CaptionWords::tr("%n record(s) failed.", nullptr, text::plural(records))};
     }
@@ -178,8 +178,9 @@ QString ClaimWords::ofChange(const Claim& claim) const {
   const bool is_one = claim.brokers.size() == 1;
   switch (claim.kind) {
     case ClaimKind::lost: {
-      const auto& [records, in_run] = claim.as<facts::Records>();
+      const auto& [records, in_run, names_acks] = claim.as<facts::Records>();
       if (in_run) return CaptionWords::tr("%n record(s) lost (%1 in total).", nullptr, text::plural(records)).arg(*in_run);
+      if (names_acks) return CaptionWords::tr("%n record(s) lost without acks=all.", nullptr, text::plural(records));
       return CaptionWords::tr("%n record(s) lost.", nullptr, text::plural(records));
     }
     case ClaimKind::lost_without_acks_all:

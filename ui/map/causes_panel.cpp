@@ -37,32 +37,24 @@ QStringList wordsOfOne(const api::Snapshot& s, const api::PartitionView& part, c
   for (const api::ReplicaView& r : part.replicas)
     if (!r.online) away.push_back(r.broker);
     else words << CausesPanel::tr("Broker %1 is up, but out of sync.").arg(r.broker.v);
-  for (const explain::BrokerReturn& one : cause.alone) {
-    const bool whole = explain::awaited_brokers(part, s).clean.contains(one.broker);
-    words << (whole ? CausesPanel::tr("Broker %1 recovers it without loss.") : CausesPanel::tr("Broker %1 recovers it, but records may be lost.")).arg(one.broker.v);
+  for (const BrokerId id : cause.awaited) {
+    const bool whole = explain::awaited_brokers(part, s).clean.contains(id);
+    words << (whole ? CausesPanel::tr("Broker %1 recovers it without loss.") : CausesPanel::tr("Broker %1 recovers it, but records may be lost.")).arg(id.v);
   }
   for (const BrokerId id : away)
-    if (none_of(cause.alone, [&](const explain::BrokerReturn& one) { return one.broker == id; }))
+    if (!is_among(cause.awaited, id))
       words << CausesPanel::tr("Broker %1 cannot lead: it was not in the ISR.").arg(id.v);
   return words;
 }
 
-/// Of many: whose return helps, and how many of them.
 QStringList wordsOfHelp(const Cause& cause) {
-  if (cause.alone.empty()) return {CausesPanel::tr("Their brokers are up. A replica lags, or cannot reach its leader.")};
-  if (cause.status == explain::PartitionStatus::under_replicated) {
-    std::vector<BrokerId> ids;
-    for (const explain::BrokerReturn& one : cause.alone) ids.push_back(one.broker);
-    std::sort(ids.begin(), ids.end(), [](BrokerId a, BrokerId b) { return a.v < b.v; });
-    return {(ids.size() == 1 ? CausesPanel::tr("Broker %1 is down.") : CausesPanel::tr("Brokers %1 are down.")).arg(canvas::spacedBrokerList(ids))};
-  }
-  const explain::BrokerReturn& best = cause.alone.front();
-  QStringList words;
-  if (best.partitions > 0) words << CausesPanel::tr("Broker %1 alone recovers %n partition(s).", nullptr, best.partitions).arg(best.broker.v);
-  const std::size_t needed = cause.together.size();
-  if (needed > 1)
-    words << (cause.fewest ? CausesPanel::tr("Restart brokers %1 to recover all.") : CausesPanel::tr("Restart brokers %1 to recover all. Fewer may be enough."))
-                 .arg(canvas::spacedBrokerList(cause.together));
+  if (cause.awaited.empty()) return {CausesPanel::tr("Their brokers are up. A replica lags, or cannot reach its leader.")};
+  const auto sentence = [](const std::vector<BrokerId>& ids, const QString& one, const QString& many) {
+    return (ids.size() == 1 ? one : many).arg(canvas::spacedBrokerList(ids));
+  };
+  QStringList words{sentence(cause.awaited, CausesPanel::tr("Broker %1 is down."), CausesPanel::tr("Brokers %1 are down."))};
+  if (!cause.enough.empty() && cause.enough != cause.awaited)
+    words << sentence(cause.enough, CausesPanel::tr("Restart broker %1 to recover all."), CausesPanel::tr("Restart brokers %1 to recover all."));
   return words;
 }
 
@@ -122,11 +114,10 @@ void CausesPanel::fill(Card& c, const api::Snapshot& s, const Cause& cause) {
     default:
       title = tr("%n partition(s) under-replicated", nullptr, n);
   }
-  if (cause.status == explain::PartitionStatus::offline && n == 1 && part && cause.together.size() == 1) words = wordsOfOne(s, *part, cause);
+  if (cause.status == explain::PartitionStatus::offline && n == 1 && part && (cause.awaited.size() == 1 || cause.enough.size() == 1)) words = wordsOfOne(s, *part, cause);
   else words << wordsOfHelp(cause);
   if (cause.status == explain::PartitionStatus::offline && part)
     words << tr("The replicas of %1 are on %2.").arg(text::qs(part->name), brokersPhrase(replicaBrokers(*part)));
-  if (cause.hopeless > 0 && !cause.alone.empty()) words << tr("No restart recovers %n of these partitions.", nullptr, cause.hopeless);
   // A button does not wrap its text.
   if (const auto space = title.lastIndexOf(QLatin1Char(' '), title.size() * 2 / 3); space > 0 && fontMetrics().horizontalAdvance(title) > scaled(190))
     title[space] = QLatin1Char('\n');
@@ -134,10 +125,12 @@ void CausesPanel::fill(Card& c, const api::Snapshot& s, const Cause& cause) {
   c.words->setText(joinedSentences(words));
   c.first = Selection::ofPartition(cause.first);
   c.does.clear();
-  for (const BrokerId id : cause.together)
+  const std::vector<BrokerId>& ids = cause.enough.empty() ? cause.awaited : cause.enough;
+  for (const BrokerId id : ids)
     if (const auto command = bringBack(s, id)) c.does.push_back(*command);
-  c.act->setText(cause.together.size() == 1 ? tr("Bring back broker %1").arg(cause.together.front().v)
-                 : cause.together.size() == 2 ? tr("Bring back brokers %1").arg(canvas::spacedBrokerList(cause.together)) : tr("Bring back %n broker(s)", nullptr, static_cast<int>(cause.together.size())));
+  c.act->setText(ids.size() == 1   ? tr("Bring back broker %1").arg(ids.front().v)
+                 : ids.size() == 2 ? tr("Bring back brokers %1").arg(canvas::spacedBrokerList(ids))
+                                   : tr("Bring back %n broker(s)", nullptr, static_cast<int>(ids.size())));
   c.act->setVisible(!c.does.empty());
 }
 

@@ -73,18 +73,31 @@ void FixFinder::end_trial() {
     }
   }
   if (!shrinking_) {
-    doubted_ = 0;
+    doubted_ = narrowed_ = 0;
     if (helps) shrinking_ = {tried_, fared_};
-  } else if (helps && !goal_.is_better(shrinking_->fared, fared_)) {
+  } else if (helps && is_as_good(shrinking_->fared)) {
     shrinking_ = {tried_, fared_};
   } else {
     ++doubted_;
   }
-  if (!shrinking_ || (shrinking_->acts.size() > 1 && doubted_ < shrinking_->acts.size())) return;
+  if (shrinking_ && (shrinking_->acts.size() == 1 || doubted_ == shrinking_->acts.size())) end_shrinking();
+}
+
+bool FixFinder::is_as_good(const TrialResult& plan) const {
+  if (narrowed_ == 0) return !goal_.is_better(plan, fared_);
+  return goal_.narrower[narrowed_ - 1](fared_) <= goal_.narrower[narrowed_ - 1](plan) && fared_.lost <= plan.lost;
+}
+
+void FixFinder::end_shrinking() {
+  if (!shrinking_ || !unaided_) return;
   const auto repeats = [this](const Fix& known) {
     return includes(shrinking_->acts, known.acts) && !goal_.is_better(shrinking_->fared, known.fared);
   };
   if (none_of(found_, repeats)) found_.push_back(*shrinking_);
+  doubted_ = 0;
+  // Each single act is tried anyway.
+  while (shrinking_->acts.size() > 2 && narrowed_ < goal_.narrower.size())
+    if (const auto trouble = goal_.narrower[narrowed_++]; trouble(shrinking_->fared) < trouble(*unaided_)) return;
   shrinking_.reset();
 }
 

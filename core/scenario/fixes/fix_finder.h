@@ -1,4 +1,4 @@
-// Finds the commands that reach a goal, by trying each on a copy of the cluster. Why and the inspector both ask it.
+// Finds the commands that reach a goal, by trying each on a copy of the cluster. Why, the inspector and the map ask it.
 #pragma once
 
 #include <cstdint>
@@ -33,6 +33,8 @@ struct FixGoal {
   Duration trial_time;
   /// Each repair is also tried alone, so that partial help is found.
   bool accepts_partial_help = false;
+  /// The trouble that is left, in ever narrower terms. A long fix is also cut down to the acts that each of them needs.
+  std::vector<std::int64_t (*)(const TrialResult&)> narrower = {};
 };
 
 struct Fix {
@@ -55,6 +57,9 @@ class FixFinder {
   void begin_trial();
   bool look(Cluster& copy);
   void end_trial();
+  bool is_as_good(const TrialResult& plan) const;
+  /// Keeps the plan that has shrunk, and goes on with its next narrower goal if that is worth it.
+  void end_shrinking();
   void add_plans();
 
   Cluster start_;
@@ -67,6 +72,8 @@ class FixFinder {
   /// The plan that has helped, and the first of its acts that it may not need.
   std::optional<Fix> shrinking_;
   std::size_t doubted_ = 0;
+  /// How many of FixGoal::narrower that plan has been cut down to.
+  std::size_t narrowed_ = 0;
   bool has_tried_repairs_ = false;
 
   std::optional<history::Course> course_;

@@ -13,8 +13,6 @@
 namespace hw::scenario {
 namespace {
 
-
-
 /// Calls visit(partition, what holds up its acks=all writes) for each of the user's partitions.
 template <class Visit>
 void for_each_route(const World& world, const Visit& visit) {
@@ -104,14 +102,24 @@ history::Remedy compared(const TrialResult& alone, const TrialResult& then) {
 FixFinder cluster_fix_finder(const Cluster& cluster) {
   const auto start = std::make_shared<const Cluster>(cluster);
   const auto judge = [start] {
-    return [start, looked = start->now()](Cluster& copy, TrialResult& fared) mutable {
-      const Duration span = copy.now() - std::exchange(looked, copy.now());
-      fared.wait = fared.wait.value_or(Duration{}) + (lacks_writes(copy.world()) ? span : Duration{});
-      if (copy.now() - start->now() >= kRemedyTime) count_trouble(copy.world(), start->world(), fared);
-      return false;
-    };
+    return
+        [start, looked = start->now(), events = std::int64_t{-1}, is_blocked = false](Cluster& copy, TrialResult& fared) mutable {
+          const Duration span = copy.now() - std::exchange(looked, copy.now());
+          // Without producers, only an event changes the answer, which costs a look at each partition.
+          const std::int64_t events_now = copy.world().first_event + std::ssize(copy.world().events);
+          if (std::exchange(events, events_now) != events_now || copy.world().producers.size() > 0)
+            is_blocked = lacks_writes(copy.world());
+          fared.wait = fared.wait.value_or(Duration{}) + (is_blocked ? span : Duration{});
+          if (copy.now() - start->now() >= kRemedyTime) count_trouble(copy.world(), start->world(), fared);
+          return false;
+        };
   };
-  return {cluster, {judge, fares_better, kRemedyTime, true}, repairs_of(cluster.world()), options_of(cluster.world())};
+  const auto blocked = [](const TrialResult& fared) { return fared.offline + fared.rejecting; };
+  const auto offline = [](const TrialResult& fared) { return fared.offline; };
+  return {cluster,
+          {judge, fares_better, kRemedyTime, true, {blocked, offline}},
+          repairs_of(cluster.world()),
+          options_of(cluster.world())};
 }
 
 history::RemediesRef remedies_of(const FixFinder& finder) {
@@ -120,12 +128,18 @@ history::RemediesRef remedies_of(const FixFinder& finder) {
   auto all = std::make_shared<history::Remedies>();
   for (const Fix& fix : finder.found()) {
     history::Remedy remedy = compared(*finder.unaided(), fix.fared);
+    remedy.offline = fix.fared.offline;
+    remedy.under_min_isr = fix.fared.rejecting;
     for (const Act& act : fix.acts) {
+      const auto* action = get_if<cmd::BrokerAction>(&act.command);
+      if (action != nullptr && act.price == Price::none && action->verb != cmd::BrokerVerb::stop)
+        remedy.returning.push_back(action->broker.value_or(kNoBroker));
       remedy.commands.push_back({act.line, act.label});
       // The simulation shows only the losses of the next moments, and an imported cluster has no records to lose.
       if (act.price == Price::lower_min_isr) remedy.costs.push_back({"fix.effect.risk.fewer_replicas"_msg, {}});
       if (act.price == Price::unclean_election && fix.fared.lost <= 0) remedy.costs.push_back({"fix.effect.risk.unclean"_msg, {}});
     }
+    if (remedy.returning.size() < fix.acts.size()) remedy.returning.clear();
     if (!remedy.saves.empty()) all->found.push_back(std::move(remedy));
   }
   return all;

@@ -189,8 +189,15 @@ void add_client_fixes(const Cluster& cluster, WhySteps& steps) {
     return;
   // An error and its fixes can concern another partition than the longest wait.
   if (subject.partition.v >= 0) wait->partition = subject;
-  const auto has_ended = [client, wait, start = cluster.now()](const World& copy) {
-    return has_wait_ended(copy, client, *wait, start);
+  // A broker's return can be enough for one partition under min ISR, and leave the client stalled on the others.
+  std::vector<api::ClientWait> waits{*wait};
+  for (const client_waits::PartitionWait& other : client_waits::of(world, client)) {
+    if (wait->obstacle.detail != api::StallReason::min_isr || other.obstacle.detail != wait->obstacle.detail) continue;
+    waits.push_back(*wait);
+    waits.back().partition = other.gap.partition;
+  }
+  const auto has_ended = [client, waits, start = cluster.now()](const World& copy) {
+    return all_of(waits, [&](const api::ClientWait& each) { return has_wait_ended(copy, client, each, start); });
   };
   // A consumer may have nothing to read. Its wait has ended if no other obstacle follows for a while.
   FixGoal goal = goal_until(cluster, has_ended, consumer != nullptr ? secs(5) : Duration{});

@@ -350,6 +350,38 @@ class TestCaptions : public QObject, private HandWindow {
     QVERIFY(damage("advance 10s; kill broker 0,1,2 lose=3; advance 12s; start all; advance 200s").contains(lost));
   }
 
+  void unreadRecordsAreThoseThatNobodyProcessed() {
+    const auto unread = [](const QString& script) {
+      const auto damage = NarratedRun(linesOf(kSixPartitions + script)).situation().damage;
+      const auto found = std::ranges::find(damage, explain::Damage::Kind::unread, &explain::Damage::kind);
+      return found == damage.end() ? 0 : found->count;
+    };
+    QCOMPARE(unread("advance 14s; consumer kill c1; advance 10s"), 100);
+    for (const char* broker : {"0", "1", "2"})
+      QVERIFY(unread(QStringLiteral("advance 10s; consumer stop c1; advance 20s; kill broker %1; advance 3s").arg(broker)) > 100);
+  }
+
+  void aDeadGroupReadsNoneOfItsPartitions() {
+    const NarratedRun run(linesOf(kSixPartitions + QString("advance 10s; consumer kill c1; advance 400ms")));
+    const explain::Situation now = run.situation();
+    const auto unowned = std::ranges::find(now.claims, explain::ClaimKind::unowned, &explain::Claim::kind);
+    QVERIFY(unowned != now.claims.end());
+    QCOMPARE(unowned->partitions.size(), 6U);
+  }
+
+  void minIsrIsNotBlamedForAnOfflinePartition() {
+    const NarratedRun run(
+        linesOf(kSixPartitions + QString("advance 5s; topic create pay assignment=0; producer start p2 topic=pay; stop broker 0; "
+                                         "advance 10s; set topic test_repli min.insync.replicas=3; advance 5s")));
+    QVERIFY2(run.headline().contains("offline") && !run.headline().contains("Min ISR"), qPrintable(run.headline()));
+  }
+
+  void everyCutLinkOfABrokerIsCounted() {
+    const NarratedRun run(
+        linesOf(kSixPartitions + QString("advance 5s; cut 0<->controller; advance 20s; cut 0<->1; cut 0<->2; advance 3s")));
+    QVERIFY2(!run.headline().contains("2 cut links"), qPrintable(run.headline()));
+  }
+
   void aClickOnTheDamageAsksWhy() {
     with_panels_ = false;
     start(scenario::Session::article(), {.paused = true}, {1280, 720});

@@ -123,12 +123,12 @@ class TestApplicationView : public QObject, private HandWindow {
     play(
         "cluster brokers=3 offsets.topic.replication.factor=4;topic create t replication=3;producer start p topic=t;"
         "consumer start c group=g topic=t;advance 30s");
-    HW_SHOWS("Consumer c is stalled: coordinator unavailable");
+    HW_SHOWS("stalled: too few brokers for __consumer_offsets");
   }
 
   void aLossHasItsCauseAndTheCardsAgree() {
     play("producer set orders acks=1;lag broker 0 10s;advance 1s;lag broker 2 10s;advance 6s;kill broker 1;advance 14900ms");
-    HW_SHOWS("Brokers 0, 2 lag. Broker 1 killed. 26 records lost. Consumer c1 is stalled");
+    HW_SHOWS("Brokers 0, 2 lag. Broker 1 killed. 26 records lost without acks=all. Consumer c1 is stalled");
     HW_SHOWS(QStringLiteral(" %1 records above").arg(shown().producers.front().pending->acked_uncommitted));
     HW_SHOWS("4 of 6 partitions stalled for up to");
   }
@@ -201,7 +201,7 @@ class TestApplicationView : public QObject, private HandWindow {
 
   void aShortLagOnlyDelays() {
     play("producer set orders acks=1;lag broker 1 950ms;advance 10500ms");
-    HW_SHOWS("Consumer c1 reads records up to 1.. s late");
+    HW_SHOWS("Consumer c1 is up to 1.. s behind the leader");
   }
 
   void aRestartedFollowerIsNotOffline() {
@@ -238,7 +238,7 @@ class TestApplicationView : public QObject, private HandWindow {
         "topic alter test_repli replication=1;advance 5s;producer stop orders;kill broker 1;advance 12s;"
         "producer start late topic=test_repli rate=10/s;advance 5s");
     QVERIFY(shown().producers.back().ledger.acked > 40);
-    HW_SHOWS("2 partitions offline. Producer orders and consumer c1 are stalled.");
+    HW_SHOWS("2 partitions offline. 2 clients stalled, 1 completely.");
   }
 
   void theHeadlineCountsAcksZeroRecordsThatReachedNoLog() {
@@ -457,14 +457,14 @@ class TestApplicationView : public QObject, private HandWindow {
     QVERIFY2(chart().marks().at(0).tip.contains("4 of 6 partitions stalled for up to 12 s"), qPrintable(chart().marks().at(0).tip));
   }
 
-  void theCaptionSaysWhyAKillStopsEveryPartition() {
+  void theGatesSayWhyAKillStopsEveryPartition() {
     play("kill broker 1;advance 4s");
-    HW_SHOWS("2 leaders unreachable.*are stalled. Commits wait for broker 1");
+    HW_SHOWS("2 leaders unreachable.*are stalled.*acks=all waits for broker 1");
   }
 
   void theCaptionGivesTheWaitAndNotTheLag() {
     play("lag broker 1 2400ms;advance 15s");
-    HW_SHOWS(R"(Producer orders waits ([5-9]|1\d)(\.\d)? s for acks)");
+    HW_SHOWS(R"(Requests queue up, so writes wait ([5-9]|1\d)(\.\d)? s)");
   }
 
   void theTimelineDoesNotKeepACountThatHasChanged() {
@@ -540,6 +540,8 @@ class TestApplicationView : public QObject, private HandWindow {
         "topic=t;consumer start b "
         "group=g topic=t;advance 2s;kill broker 1;advance 25s");
     QVERIFY2(chart().accessibleDescription().contains("rebalance; "), qPrintable(chart().accessibleDescription()));
+    window_->resize(1920, 1080);
+    settle();
     HW_SHOWS("acked records since it joined");
   }
 
@@ -578,7 +580,8 @@ class TestApplicationView : public QObject, private HandWindow {
   void internalTopicsAreNotCalledInSync() {
     play(
         "cluster brokers=3;topic create t assignment=0:1,1:0;consumer start c group=g topic=t;advance 5s;stop broker 2;advance 5s");
-    HW_SHOWS("All replicas of your topics are in sync");
+    HW_SHOWS("Broker 2 stopped. 1 broker down");
+    QVERIFY2(!painted().contains("are in sync"), qPrintable(painted()));
   }
 
   void recordsThatACutLinkHoldsAreNotCalledSafe() {

@@ -55,7 +55,7 @@ class TestMap : public QObject, private HandWindow {
     const std::vector<explain::Recovery> all = explain::recoveries_of(*s);
     QCOMPARE(all.size(), std::size_t{1});
     QCOMPARE(all[0].status, explain::PartitionStatus::offline);
-    QCOMPARE(all[0].together.size(), std::size_t{1});
+    QCOMPARE(all[0].awaited.size(), std::size_t{1});
     QCOMPARE(map::census(*s).tiles.size(), std::size_t{3});
   }
 
@@ -94,7 +94,9 @@ class TestMap : public QObject, private HandWindow {
 
   // What is said of a broker's return is what happens when it returns, and no smaller set than the one named brings all back.
   void whatWouldHelpDoesHelp() {
-    const auto s = after(kBroken, {});
+    start(tests::session(kBroken), {.paused = true, .foresight = true});
+    QVERIFY(until([this] { return shown().remedies != nullptr; }, 20000));
+    const auto s = window_->bridge().current();
     int seen = 0;
     for (const explain::Recovery& cause : explain::recoveries_of(*s)) {
       if (cause.status == explain::PartitionStatus::under_replicated) continue;
@@ -110,13 +112,13 @@ class TestMap : public QObject, private HandWindow {
         const auto now = after(kBroken, acts);
         return static_cast<int>(std::count_if(ill.begin(), ill.end(), [&](TopicPartition id) { return works(*now, id, cause.status); }));
       };
-      for (const explain::BrokerReturn& one : cause.alone) QCOMPARE(healed({one.broker}), one.partitions);
-      QVERIFY(cause.fewest);
-      QCOMPARE(healed(cause.together), cause.partitions - cause.hopeless);
-      for (std::size_t left_out = 0; cause.together.size() > 1 && left_out < cause.together.size(); ++left_out) {
-        std::vector<BrokerId> fewer = cause.together;
+      QCOMPARE(healed(cause.awaited), cause.partitions);
+      QVERIFY(!cause.enough.empty());
+      QCOMPARE(healed(cause.enough), cause.partitions);
+      for (std::size_t left_out = 0; left_out < cause.enough.size(); ++left_out) {
+        std::vector<BrokerId> fewer = cause.enough;
         fewer.erase(fewer.begin() + static_cast<std::ptrdiff_t>(left_out));
-        QVERIFY(healed(fewer) < cause.partitions - cause.hopeless);
+        QVERIFY(healed(fewer) < cause.partitions);
       }
       ++seen;
     }

@@ -65,7 +65,9 @@ QString waitReason(const api::Obstacle& obstacle) {
 Verdict verdictOf(const api::Snapshot& s, const api::ProducerView& p) {
   // Who was told yes since then has got over it.
   const bool open = !p.last_error.empty() && (!p.acked_at || *p.acked_at <= p.last_error_at);
-  const bool news = open && s.now - p.last_error_at < kRefusalIsNews;
+  // A producer that has found the leader since then waits for another reason.
+  const bool has_found_leader = p.last_error == "NOT_LEADER_OR_FOLLOWER" && p.wait && p.wait->obstacle.detail == api::StallReason::follower;
+  const bool news = open && !has_found_leader && s.now - p.last_error_at < kRefusalIsNews;
   if (news || (open && (!p.running || (p.takes_input && p.unanswered == 0)))) return {{errorWords(p.last_error)}, Icon::cross, news ? Tone::loss : Tone::text_dim, true};
   if (!p.running) return {};
   const QString awaited = p.wait && waitsTooLong(s, p) ? awaitedWords(*p.wait, explain::time_overdue(p, s.now)) : QString();
