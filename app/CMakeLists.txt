@@ -1,5 +1,5 @@
 # The programs: options and wiring. The rules live in core/, the window in ui/.
-add_library(highwater_program STATIC program.cpp manual.cpp replay_command.cpp standard_output.cpp verify_command.cpp)
+add_library(highwater_program STATIC program.cpp compare_command.cpp manual.cpp replay_command.cpp standard_output.cpp verify_command.cpp)
 target_link_libraries(highwater_program PUBLIC highwater_real highwater_verify CLI11::CLI11)
 
 add_executable(highwater-cli main_cli.cpp)

@@ -8,6 +8,7 @@
 #include <thread>
 #include <fmt/format.h>
 
+#include "app/compare_command.h"
 #include "app/manual.h"
 #include "app/replay_command.h"
 #include "app/standard_output.h"
@@ -88,46 +89,6 @@ void add_lab_options(CLI::App& lab, lab::ToolOptions& options) {
   lab.add_option("--login", options.login, "USER:PASSWORD. Adds a TLS port to each broker, where this user authenticates with "
                                            "SCRAM-SHA-256");
   lab.add_option("--folder", options.folder, "Empty directory in which to keep data and logs. If omitted, a normal exit deletes them");
-}
-
-struct CompareArguments {
-  std::string file;
-  std::vector<std::string> vary;
-  std::int64_t seeds = 1;
-  bool json = false;
-  std::string html;
-};
-
-void add_compare_options(CLI::App& compare, CompareArguments& arguments, const Window* window) {
-  compare.add_option("FILE", arguments.file, "Scenario file (.hw) that contains the failure")->required();
-  compare.add_option("--vary", arguments.vary, "A setting and its values, such as acks=0,1,all. replication=N applies to `topic "
-                                               "create`, but cannot extend an assignment. Repeatable")
-      ->required()->take_all();
-  compare.add_option("--seeds", arguments.seeds, "Runs per combination, each with a different seed. The table shows mean and "
-                                                 "worst values")
-      ->check(CLI::Range(1, 10000))->capture_default_str();
-  compare.add_flag("--json", arguments.json, "Prints the table as JSON");
-  if (window != nullptr) compare.add_option("--html", arguments.html, "Writes the table and a chart to an HTML file");
-}
-
-int run_compare(const CompareArguments& arguments, Window* window) {
-  if (const Status allowed = scenario::check_outputs({{"--html", arguments.html, scenario::OutputKind::html}}, {arguments.file}); !allowed) return fail(allowed.error().text);
-  const Result<scenario::Scenario> scenario = scenario::load_scenario(arguments.file);
-  if (!scenario) return fail(scenario.error().text);
-  std::vector<scenario::Vary> settings;
-  for (const std::string& text : arguments.vary) {
-    const Result<scenario::Vary> vary = scenario::read_vary(text);
-    if (!vary) return fail("--vary " + vary.error().text);
-    settings.push_back(vary.value());
-  }
-  Texts refused;
-  const Result<scenario::CompareTable> table = scenario::compare(scenario.value(), settings, arguments.seeds, &refused);
-  const int status = fail_each(refused);
-  if (!table) return fail(table.error().text);
-  if (!table.value().warning.empty()) std::cerr << "warning: " << table.value().warning.english() << '\n';
-  if (const int code = arguments.html.empty() ? 0 : window->write_page(table.value(), arguments.html); code != 0) return code;
-  std::cout << (arguments.json ? scenario::compared_json(table.value()) : scenario::show_compared(table.value())) << '\n';
-  return status;
 }
 
 void add_serve_options(CLI::App& serve, server::ServeOptions& options) {

@@ -92,11 +92,11 @@ class CoreByHand final : public api::SimulationHost {
   void compare_with(BranchId branch) override { act(&engine::Engine::compare_with, branch); }
   void rename_branch(BranchId branch, std::string name) override { act(&engine::Engine::rename_branch, branch, std::move(name)); }
   api::CommandId remove_branch(BranchId branch) override { return ask(&engine::Engine::remove_branch, branch); }
-  api::CommandId play_with(std::vector<std::pair<std::string, std::string>> settings, std::string name, Time from) override {
-    return ask(&engine::Engine::replay_with, std::move(settings), std::move(name), std::optional(from));
+  api::CommandId play(std::shared_ptr<const api::Script> script, std::string name, Time from) override {
+    return ask(&engine::Engine::play, std::move(script), std::move(name), from);
   }
   api::CommandId replay_with(std::vector<std::pair<std::string, std::string>> settings, std::string name) override {
-    return ask(&engine::Engine::replay_with, std::move(settings), std::move(name), std::optional<Time>());
+    return ask(&engine::Engine::replay_with, std::move(settings), std::move(name));
   }
   api::CommandId replay_without(EventSeq action) override { return ask(&engine::Engine::replay_without, action); }
   // Files are read and written within the call, and there are no ports.

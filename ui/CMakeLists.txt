@@ -26,10 +26,8 @@ hw_component(ui DEPENDS engine FOLDERS ${CMAKE_CURRENT_SOURCE_DIR} SOURCES ${CMA
              LIBRARIES Qt6::Widgets Qt6::Svg GIF::GIF)
 hw_moc(highwater_ui ${HW_UI_HEADERS})
 
-# Lessons and accidents, inside the program.
+# Lessons, inside the program.
 file(GLOB HW_LESSONS CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/lessons/*.hw)
-file(GLOB HW_ACCIDENTS CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/accidents/*.hw)
-qt_add_resources(highwater_ui accidents PREFIX /accidents BASE ${CMAKE_SOURCE_DIR}/resources/accidents FILES ${HW_ACCIDENTS} OPTIONS ${CMAKE_AUTORCC_OPTIONS})
 qt_add_resources(highwater_ui lessons PREFIX /lessons BASE ${CMAKE_SOURCE_DIR}/resources/lessons FILES ${HW_LESSONS} OPTIONS ${CMAKE_AUTORCC_OPTIONS})
 file(GLOB HW_DEMOS CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/demos/*.hw ${CMAKE_SOURCE_DIR}/resources/failures/*.hw)
 qt_add_resources(highwater_ui demos PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources FILES ${HW_DEMOS} OPTIONS ${CMAKE_AUTORCC_OPTIONS})

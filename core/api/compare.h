@@ -89,10 +89,6 @@ struct RunCost {
   Waited longest_wait;
   /// The longest time from send() until a consumer read the record. It is empty without consumers.
   std::optional<Waited> read_delay;
-  /// Lost records that were sent with acks=0, and that no leader appended.
-  std::int64_t never_appended = 0;
-  /// At the end, a consumer waits because a partition is under min ISR.
-  bool reads_wait_for_min_isr = false;
 };
 
 /// One combination.
@@ -101,31 +97,17 @@ struct Compared {
   bool present = false;             // as the run has it
   Text refused;                     // a line that was refused with these settings, and why
   Fared mean, worst;                // over the seeds
-  RunCost cost;                     // With the first seed.
 
   /// Settings that keep every producer from starting have no result, not a harmless one.
   bool has_result() const { return refused.empty() || mean.sent > 0; }
 };
 
 struct CompareTable {
-  std::string name;                 // of what was run: a file's, or empty: the commands of the run shown
+  std::string name;                 // of what was run: a file's, or empty
   std::vector<Vary> settings;
   std::int64_t seeds = 1;
-  std::int64_t combinations = 0;    // so many rows there will be
   std::vector<Compared> rows;       // the last setting changes first
   Text warning;                     // Names the settings that have no effect.
-  Fared unchanged;                  // The run without any varied setting.
-  RunCost unchanged_cost;
-  double progress = 0;              // The share of all runs that is done, from 0 to 1.
-  std::uint64_t request = 0;        // The id that Branches::compare returned.
-};
-
-/// What Branches::compare is asked for.
-struct CompareWanted {
-  std::vector<std::string> vary;    // each a setting and its values: "acks=0,1,all"
-  std::int64_t seeds = 1;
-  std::string name, scenario;       // a scenario's text and its name for messages; empty: the commands of the run shown, up to the moment shown
-  bool only_cancels = false;        // The previous comparison ends, as does a pending play_with, and no other starts.
 };
 
 }  // namespace hw::api

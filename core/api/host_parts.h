@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "core/api/command.h"
-#include "core/api/compare.h"
+#include "core/api/compare_grid.h"
 #include "core/api/imported.h"
 #include "core/api/snapshot.h"
 
@@ -82,8 +82,8 @@ class Branches {
   /// wherever a producer, a topic or the brokers have one of that name. The prefixes "producers:", "topics:" and "brokers:" choose
   /// among them.
   virtual CommandId replay_with(std::vector<std::pair<std::string, std::string>> settings, std::string name) = 0;
-  /// The same, but the new branch is shown alone, and plays from that moment.
-  virtual CommandId play_with(std::vector<std::pair<std::string, std::string>> settings, std::string name, Time from) = 0;
+  /// Runs the script as a new branch, which is then shown alone, and plays from that moment.
+  virtual CommandId play(std::shared_ptr<const Script> script, std::string name, Time from) = 0;
   /// Repeats the whole branch without the user action that emitted this event, as a new branch beside the current one.
   virtual CommandId replay_without(EventSeq action) = 0;
   /// Fills Snapshot::compared in the background, and cancels the previous comparison.

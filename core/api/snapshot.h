@@ -401,7 +401,7 @@ struct ListenerView {
 };
 
 struct SourceView;     // source.h
-struct CompareTable;   // compare.h
+struct CompareGrid;    // compare_grid.h
 struct RecordsView;    // records.h
 struct RecordsWanted;
 
@@ -455,7 +455,7 @@ struct Snapshot {
   std::shared_ptr<const WhatIfTable> what_if;  // of each broker and rack, as of the moments it says; null: not asked for
   std::shared_ptr<const Future> future;        // of the state shown; null: not found out, or not yet
   std::shared_ptr<const Remedies> remedies;    // where something is wrong, or will be; null: nothing is, or nobody knows yet
-  std::shared_ptr<const CompareTable> compared;  // the newest that Branches::compare was asked for, also while it grows; null: none
+  std::shared_ptr<const CompareGrid> compared;   // the newest that Branches::compare was asked for, also while it grows; null: none
   WhyNot can_bring_back{};
   std::int64_t events = 0;            // so many events are in the log
   std::int64_t steps = 0;             // so many simulation events have run

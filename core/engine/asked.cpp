@@ -5,7 +5,6 @@
 
 #include "core/base/words.h"
 #include "core/engine/engine.h"
-#include "core/scenario/compare/compare.h"
 #include "core/scenario/saved/session_file.h"
 #include "core/scenario/saved/session_outcome.h"
 #include "core/system/output_file.h"
@@ -77,14 +76,22 @@ void Engine::remove_branch(api::CommandId id, BranchId branch) {
   publisher_.touch();
 }
 
-void Engine::replay_with(api::CommandId id, std::vector<std::pair<std::string, std::string>> settings, std::string name, std::optional<Time> plays_from) {
+void Engine::replay_with(api::CommandId id, std::vector<std::pair<std::string, std::string>> settings, std::string name) {
   std::string named;
   for (const auto& [key, value] : settings) named += " " + key + "=" + value;
   begin_rerun(id, "replay with" + named, [&] {
     Result<Rerun> run = rerun_with(*travel_.timeline(), travel_.timeline()->current(), session_.made_by(), travel_.shown().now(), settings);
     if (run) run.value().name = name.empty() && !named.empty() ? named.substr(1) : std::move(name);
-    if (run) run.value().plays_from = plays_from;
     return run;
+  });
+}
+
+void Engine::play(api::CommandId id, std::shared_ptr<const api::Script> script, std::string name, Time from) {
+  begin_rerun(id, "play", [&]() -> Result<Rerun> {
+    const Result<Cluster> start = Cluster::create(script->cluster);
+    if (!start) return start.error();
+    history::Course course(start.value(), scenario::entries_of(script->lines), script->end);
+    return Rerun{travel_.timeline()->current(), start.value(), script->cluster, std::move(course), 0, name, false, from};
   });
 }
 
@@ -141,34 +148,20 @@ void Engine::compare(api::CommandId id, api::CompareWanted wanted) {
     if (rerun_plays_) drop_rerun("compare.cancelled.superseded"_msg);
     return say(id, text, Done{});
   }
-  std::vector<api::Vary> settings;
-  for (const std::string& vary : wanted.vary) {
-    Result<api::Vary> read = scenario::read_vary(vary);
-    if (!read) return say(id, text, read.error());
-    settings.push_back(std::move(read.value()));
-  }
-  const bool own = wanted.scenario.empty();
-  if (own) {
+  ComparisonJob job{std::nullopt, std::move(wanted), id, aside_.has_thread() ? GridRuns::Cores::all : GridRuns::Cores::one};
+  if (job.wanted.scenario.empty()) {
     if (!records()) return say(id, text, not_recorded());
     arrive();
     travel_.moved();
-    wanted.scenario = scenario::scenario_of(*travel_.timeline(), session_.made_by(), travel_.timeline()->current(),
-                                            history::place_of(travel_.shown().world()));
+    job.own = scenario::own_run_of(*travel_.timeline(), session_.made_by(), travel_.shown());
   }
-  Result<scenario::Scenario> read = scenario::parse_scenario(wanted.name, wanted.scenario);
-  if (!read) return say(id, text, read.error());
-  using Produce = scenario::AfterProduce;
   comparison_ = id;
-  aside_.compare({std::move(read.value()), std::move(settings), wanted.seeds, own ? Produce::goes_on : Produce::waits, id});
+  aside_.compare(std::move(job));
 }
 
 void Engine::end_comparison() {
   if (!comparison_) return;
-  const auto [table, ended] = aside_.comparison();
-  if (!ended) return;
-  const api::CommandId id = *std::exchange(comparison_, std::nullopt);
-  if (ended->ok() && table) answer(id, "compare", {.warning = table->warning});
-  else say(id, "compare", *ended);
+  if (const std::optional<Status> ended = aside_.comparison().ended) say(*std::exchange(comparison_, std::nullopt), "compare", *ended);
 }
 
 // --- files ----------------------------------------------------------------------------------------------------------------

@@ -1,49 +1,47 @@
 #include "core/engine/comparing.h"
 
-#include <cmath>
 #include <utility>
 
 namespace hw::engine {
 
-void Comparing::start(ComparisonJob asked) {
-  request_ = asked.request;
-  Result<scenario::Comparison> begun = scenario::Comparison::begin(std::move(asked.scenario), std::move(asked.settings), asked.seeds, asked.produce);
-  if (begun) run_ = std::move(begun.value());
-  else tell({nullptr, begun.error()});
+Status Comparing::start(ComparisonJob asked) {
+  if (!asked.own) {
+    const Result<scenario::Scenario> read = scenario::parse_scenario("", asked.wanted.scenario);
+    if (!read) return read.error();
+    Result<scenario::OwnRun> own = scenario::own_run_of(read.value());
+    if (!own) return own.error();
+    asked.own = std::move(own.value());
+  }
+  Result<scenario::GridPlan> plan = scenario::plan_grid(*asked.own, asked.wanted);
+  if (!plan) return plan.error();
+  plan.value().grid.request = asked.request;
+  runs_.emplace(std::move(plan.value()), asked.cores);
+  return Done{};
 }
 
 std::optional<Clock::time_point> Comparing::work() {
   std::optional<ComparisonJob> asked;
   if (next(asked)) {
-    run_.reset();
-    shown_ = nullptr;
-    if (asked) start(std::move(*asked));
+    runs_.reset();
+    told_cells_.reset();
+    if (const Status started = asked ? start(std::move(*asked)) : Done{}; !started) tell({nullptr, started});
   }
-  if (!run_) return std::nullopt;
-  const Result<bool> more = run_->step();
-  if (!more) {
-    run_.reset();
-    tell({nullptr, more.error()});
-    return std::nullopt;
+  if (!runs_) return std::nullopt;
+  const bool has_more = !told_cells_ || runs_->work();
+  if (const std::size_t cells = runs_->finished_cells(); std::exchange(told_cells_, cells) != cells || runs_->has_failed()) {
+    Result<api::CompareGrid> grid = runs_->grid();
+    if (!grid) return fail(grid.error().text), std::nullopt;
+    const bool is_finished = grid.value().is_finished();
+    tell({std::make_shared<const api::CompareGrid>(std::move(grid.value())), is_finished ? std::optional<Status>(Done{}) : std::nullopt});
+    if (is_finished) return runs_.reset(), std::nullopt;
   }
-  const auto state_of = [](const api::CompareTable& table) {
-    return std::pair(table.rows.size(), std::floor(table.progress * 100));
-  };
-  if (state_of(run_->table()) != (shown_ ? state_of(*shown_) : state_of({}))) {
-    auto table = std::make_shared<api::CompareTable>(run_->table());
-    table->request = request_;
-    shown_ = std::move(table);
-    tell({shown_, std::nullopt});
-  }
-  if (more.value()) return Clock::time_point::min();
-  run_.reset();
-  tell({shown_, Done{}});
-  return std::nullopt;
+  // The last cells are running on other threads.
+  return has_more ? Clock::time_point::min() : Clock::now() + std::chrono::milliseconds(5);
 }
 
 void Comparing::fail(const Text& what) {
-  run_.reset();
-  tell({shown_, Error{ErrorCode::UNKNOWN_SERVER_ERROR, what}});
+  runs_.reset();
+  tell({nullptr, Error{ErrorCode::UNKNOWN_SERVER_ERROR, what}});
 }
 
 }  // namespace hw::engine

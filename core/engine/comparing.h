@@ -1,27 +1,26 @@
-// Runs a scenario under each combination of some settings, one comparison at a time; its table grows meanwhile.
+// Runs the grid of Compare settings, one at a time; its cells appear as they finish.
 #pragma once
 
 #include <memory>
 #include <optional>
-#include <string>
 
 #include "core/engine/desk.h"
-#include "core/scenario/compare/compare.h"
+#include "core/engine/grid_runs.h"
 
 namespace hw::engine {
 
-using CompareTableRef = std::shared_ptr<const api::CompareTable>;
+using CompareGridRef = std::shared_ptr<const api::CompareGrid>;
 
 struct ComparisonJob {
-  scenario::Scenario scenario;
-  std::vector<api::Vary> settings;
-  std::int64_t seeds = 1;
-  scenario::AfterProduce produce = scenario::AfterProduce::waits;
+  /// It is empty if `wanted` has a scenario.
+  std::optional<scenario::OwnRun> own;
+  api::CompareWanted wanted;
   std::uint64_t request = 0;
+  GridRuns::Cores cores = GridRuns::Cores::one;
 };
 
 struct ComparisonProgress {
-  CompareTableRef table;        // Null: none was asked for, or it has only just begun.
+  CompareGridRef grid;          // Null: none was asked for, or it has only just begun.
   std::optional<Status> ended;  // All is run; or not, for that reason. None: it is under way.
 };
 
@@ -32,12 +31,11 @@ class Comparing final : public Desk<ComparisonJob, ComparisonProgress> {
  private:
   std::optional<Clock::time_point> work() override;
   void fail(const Text& what) override;
-  void start(ComparisonJob asked);
+  Status start(ComparisonJob asked);
 
   // Of the thread that works.
-  std::optional<scenario::Comparison> run_;
-  CompareTableRef shown_;
-  std::uint64_t request_ = 0;
+  std::optional<GridRuns> runs_;
+  std::optional<std::size_t> told_cells_;
 };
 
 }  // namespace hw::engine

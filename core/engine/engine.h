@@ -87,7 +87,8 @@ class Engine {
   void compare_with(BranchId branch);
   void rename_branch(BranchId branch, std::string name);
   void remove_branch(api::CommandId id, BranchId branch);
-  void replay_with(api::CommandId id, std::vector<std::pair<std::string, std::string>> settings, std::string name, std::optional<Time> plays_from = {});
+  void replay_with(api::CommandId id, std::vector<std::pair<std::string, std::string>> settings, std::string name);
+  void play(api::CommandId id, std::shared_ptr<const api::Script> script, std::string name, Time from);
   void replay_without(api::CommandId id, EventSeq action);
   void compare(api::CommandId id, api::CompareWanted wanted);
   void save_session(api::CommandId id, const std::string& path);
@@ -217,7 +218,7 @@ class Engine {
   RequestHold hold_;
   os::MemoryGuard memory_;
   std::optional<api::CommandId> rerun_, comparison_;  // who waits for one
-  bool rerun_plays_ = false;  // That rerun is a row of a comparison.
+  bool rerun_plays_ = false;  // That rerun is a cell of the grid.
   /// A line of a scenario that waits while time passes by the clock.
   struct Watched {
     api::CommandId id = 0;

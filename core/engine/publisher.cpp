@@ -81,7 +81,7 @@ void Publisher::look_at(const Travel& travel) {
 }
 
 void Publisher::look_aside() {
-  if (aside_.deaths() != deaths_ || aside_.future() != future_ || aside_.remedies() != remedies_ || aside_.comparison().table != compared_) dirty_ = true;
+  if (aside_.deaths() != deaths_ || aside_.future() != future_ || aside_.remedies() != remedies_ || aside_.comparison().grid != compared_) dirty_ = true;
 }
 
 std::optional<Clock::time_point> Publisher::publish_when_due(Travel& travel, const Pace& pace, Clock::time_point now) {
@@ -113,7 +113,7 @@ void Publisher::publish(Travel& travel, const Pace& pace, Clock::time_point now)
   if (snapshot->paused && snapshot->now == opening_.first) snapshot->opening = opening_.second;
   future_ = aside_.future();
   remedies_ = aside_.remedies();
-  snapshot->compared = compared_ = aside_.comparison().table;
+  snapshot->compared = compared_ = aside_.comparison().grid;
   if (!travel.seeking()) {
     snapshot->future = future_;
     snapshot->remedies = remedies_;

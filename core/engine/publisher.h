@@ -67,7 +67,7 @@ class Publisher {
   history::WhatIfTableRef deaths_;         // in the newest picture,
   history::FutureRef future_;              // and so are these
   history::RemediesRef remedies_;
-  CompareTableRef compared_;
+  CompareGridRef compared_;
   /// The text of the newest action. Writing it costs more than the rest of a snapshot's time view.
   struct UndoText {
     api::Moment moment;  // Without its time.

@@ -1,6 +1,7 @@
 #include "core/engine/rack_layout.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "core/cluster/settings/setting_views.h"
 
@@ -33,7 +34,7 @@ RackLayout layout_of(LayoutPreset preset) {
   };
   switch (preset) {
     case LayoutPreset::three_zones:
-      return {{{"zone-a", 1, 1}, {"zone-b", 1, 1}, {"zone-c", 1, 1}}, three_delays(1, 1, 1), 3, 2};
+      return zone_layout(3);
     case LayoutPreset::two_sites:
       return {{{"east", 2, 2}, {"west", 2, 1}}, {{{0, 1}, millis(40)}}, 4, 2};
     case LayoutPreset::two_sites_with_witness:
@@ -43,7 +44,18 @@ RackLayout layout_of(LayoutPreset preset) {
     case LayoutPreset::one_rack:
       break;
   }
-  return {{{"", 3, 0}}, {}, 3, 1};
+  return zone_layout(1);
+}
+
+RackLayout zone_layout(int zones) {
+  if (zones <= 1) return {{{"", 3, 0}}, {}, 3, 1};
+  RackLayout layout{.min_isr = 2};
+  for (std::size_t zone = 0; std::cmp_less(zone, zones); ++zone) {
+    layout.racks.push_back({std::string("zone-") + static_cast<char>('a' + zone), 1, 0});
+    for (std::size_t other = 0; other < zone; ++other) layout.delays[{other, zone}] = millis(1);
+  }
+  for (std::size_t controller = 0; controller < 3; ++controller) ++layout.racks[controller % layout.racks.size()].controllers;
+  return layout;
 }
 
 std::vector<Command> commands_of(const RackLayout& layout, cmd::CreateCluster cluster, BrokerId first_broker) {

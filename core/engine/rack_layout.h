@@ -33,6 +33,8 @@ struct RackLayout {
 enum class LayoutPreset : std::uint8_t { one_rack, three_zones, two_sites, two_sites_with_witness, three_regions };
 
 RackLayout layout_of(LayoutPreset preset);
+/// Zones that are 1 ms apart, with one broker each and three controllers among them. One zone is LayoutPreset::one_rack.
+RackLayout zone_layout(int zones);
 /// Creates the cluster and sets its delays. `cluster` gives everything but the nodes.
 std::vector<Command> commands_of(const RackLayout& layout, cmd::CreateCluster cluster, BrokerId first_broker);
 

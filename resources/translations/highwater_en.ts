@@ -36,58 +36,6 @@
     </message>
 </context>
 <context>
-    <name>ComparisonWords</name>
-    <message numerus="yes">
-        <source>%n partition(s) stalled</source>
-        <translation>
-            <numerusform>%n partition stalled</numerusform>
-            <numerusform>%n partitions stalled</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Even acks=all lost %1 record(s).</source>
-        <translation>
-            <numerusform>Even acks=all lost %1 record.</numerusform>
-            <numerusform>Even acks=all lost %1 records.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>acks=1 cut the longest wait from %3 to %2, but lost %1 acknowledged record(s).</source>
-        <translation>
-            <numerusform>acks=1 cut the longest wait from %3 to %2, but lost %1 acknowledged record.</numerusform>
-            <numerusform>acks=1 cut the longest wait from %3 to %2, but lost %1 acknowledged records.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>acks=1 cut the usual latency from %3 to %2, but lost %1 acknowledged record(s).</source>
-        <translation>
-            <numerusform>acks=1 cut the usual latency from %3 to %2, but lost %1 acknowledged record.</numerusform>
-            <numerusform>acks=1 cut the usual latency from %3 to %2, but lost %1 acknowledged records.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>acks=1 kept writing when acks=all could not, but lost %1 acknowledged record(s).</source>
-        <translation>
-            <numerusform>acks=1 kept writing when acks=all could not, but lost %1 acknowledged record.</numerusform>
-            <numerusform>acks=1 kept writing when acks=all could not, but lost %1 acknowledged records.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>acks=1 lost %1 acknowledged record(s).</source>
-        <translation>
-            <numerusform>acks=1 lost %1 acknowledged record.</numerusform>
-            <numerusform>acks=1 lost %1 acknowledged records.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>acks=1 wrote %2 times as much as acks=all, but lost %1 acknowledged record(s).</source>
-        <translation>
-            <numerusform>acks=1 wrote %2 times as much as acks=all, but lost %1 acknowledged record.</numerusform>
-            <numerusform>acks=1 wrote %2 times as much as acks=all, but lost %1 acknowledged records.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>ConsumerPage</name>
     <message numerus="yes">
         <source>%1 record(s)</source>
@@ -341,6 +289,13 @@
         <translation>
             <numerusform>%n record lost (%1 in total).</numerusform>
             <numerusform>%n records lost (%1 in total).</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n record(s) lost without acks=all.</source>
+        <translation>
+            <numerusform>%n record lost without acks=all.</numerusform>
+            <numerusform>%n records lost without acks=all.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -986,20 +941,6 @@
             <numerusform>Bring back %n brokers</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>Broker %1 alone recovers %n partition(s).</source>
-        <translation>
-            <numerusform>Broker %1 alone recovers %n partition.</numerusform>
-            <numerusform>Broker %1 alone recovers %n partitions.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>No restart recovers %n of these partitions.</source>
-        <translation>
-            <numerusform>No restart recovers %n of these partitions.</numerusform>
-            <numerusform>No restart recovers %n of these partitions.</numerusform>
-        </translation>
-    </message>
 </context>
 <context>
     <name>hw::ui::ClientList</name>
@@ -1405,6 +1346,16 @@
         <translation>
             <numerusform>Recent runs take more than %1. Delete the %n oldest run?</numerusform>
             <numerusform>Recent runs take more than %1. Delete the %n oldest runs?</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>hw::ui::WritesChart</name>
+    <message numerus="yes">
+        <source>%n partition(s) stalled</source>
+        <translation>
+            <numerusform>%n partition stalled</numerusform>
+            <numerusform>%n partitions stalled</numerusform>
         </translation>
     </message>
 </context>

@@ -457,6 +457,10 @@
 <context>
     <name>ComparePage</name>
     <message>
+        <source>%1 and %2 more</source>
+        <translation>%1，另有 %2 个</translation>
+    </message>
+    <message>
         <source>%1: settings comparison</source>
         <translation>%1：设置对比</translation>
     </message>
@@ -479,203 +483,6 @@
     <message>
         <source>seconds without writes, up to %1</source>
         <translation>无法写入的秒数，最多 %1</translation>
-    </message>
-</context>
-<context>
-    <name>ComparisonWords</name>
-    <message>
-        <source>%1 duplicated</source>
-        <translation>重复 %1 条</translation>
-    </message>
-    <message>
-        <source>%1 failed with an error</source>
-        <translation>另有 %1 条写入失败</translation>
-    </message>
-    <message>
-        <source>%1 more not delivered yet</source>
-        <translation>另有 %1 条尚未送达</translation>
-    </message>
-    <message>
-        <source>%1 reached no log</source>
-        <translation>其中 %1 条从未写入</translation>
-    </message>
-    <message>
-        <source>%1/s</source>
-        <translation>%1 条/秒</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n partition(s) stalled</source>
-        <translation>
-            <numerusform>%n 个分区停滞</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Consumer delay</source>
-        <translation>消费者延迟</translation>
-    </message>
-    <message numerus="yes">
-        <source>Even acks=all lost %1 record(s).</source>
-        <translation>
-            <numerusform>连 acks=all 也丢失了 %1 条。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Longest wait</source>
-        <translation>最长等待</translation>
-    </message>
-    <message>
-        <source>Lost records</source>
-        <translation>丢失的消息</translation>
-    </message>
-    <message>
-        <source>Partly stalled</source>
-        <translation>部分停滞</translation>
-    </message>
-    <message>
-        <source>Records that the producer took as written, but that are in no leader&apos;s log</source>
-        <translation>生产者以为已写入，却不在任何 Leader 日志中的消息</translation>
-    </message>
-    <message>
-        <source>Records that were acknowledged or sent with acks=0, per second of the whole run</source>
-        <translation>整段运行期间，平均每秒已确认（或以 acks=0 发出）的消息数</translation>
-    </message>
-    <message>
-        <source>Stalled</source>
-        <translation>停滞</translation>
-    </message>
-    <message>
-        <source>The longest time for which the producer held a record</source>
-        <translation>一条消息留在生产者手里的最长时间</translation>
-    </message>
-    <message>
-        <source>The longest time from send() until a consumer read the record</source>
-        <translation>从 send() 到消费者读到消息的最长时间</translation>
-    </message>
-    <message>
-        <source>The median time from send() to the acknowledgement</source>
-        <translation>从 send() 到收到确认所需时间的中位数</translation>
-    </message>
-    <message>
-        <source>These runs are not comparable.</source>
-        <translation>这些结果无法比较。</translation>
-    </message>
-    <message>
-        <source>Throughput</source>
-        <translation>吞吐量</translation>
-    </message>
-    <message>
-        <source>Under min ISR, consumers cannot read new records.</source>
-        <translation>ISR 不足，消费者读不到新消息。</translation>
-    </message>
-    <message>
-        <source>Usual latency</source>
-        <translation>通常延迟</translation>
-    </message>
-    <message>
-        <source>Writes stalled</source>
-        <translation>写入停滞</translation>
-    </message>
-    <message>
-        <source>Your run</source>
-        <translation>你的运行结果</translation>
-    </message>
-    <message>
-        <source>acks=0 and acks=1 lose records if a leader fails while its followers lag.</source>
-        <translation>若 Follower 滞后时 Leader 故障，acks=0 和 acks=1 都会丢失。</translation>
-    </message>
-    <message>
-        <source>acks=0 lost more: it never resends what a broker missed.</source>
-        <translation>acks=0 丢失更多：没送达也不会重发。</translation>
-    </message>
-    <message>
-        <source>acks=1 cut the longest wait from %2 to %1, and has lost nothing so far.</source>
-        <translation>acks=1 缩短了最长等待（%2 → %1），目前没有丢失。</translation>
-    </message>
-    <message numerus="yes">
-        <source>acks=1 cut the longest wait from %3 to %2, but lost %1 acknowledged record(s).</source>
-        <translation>
-            <numerusform>acks=1 缩短了最长等待（%3 → %2），但丢失了 %1 条已确认的消息。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>acks=1 cut the usual latency from %2 to %1, and has lost nothing so far.</source>
-        <translation>acks=1 缩短了通常延迟（%2 → %1），目前没有丢失。</translation>
-    </message>
-    <message numerus="yes">
-        <source>acks=1 cut the usual latency from %3 to %2, but lost %1 acknowledged record(s).</source>
-        <translation>
-            <numerusform>acks=1 缩短了通常延迟（%3 → %2），但丢失了 %1 条已确认的消息。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>acks=1 has lost nothing so far.</source>
-        <translation>acks=1 目前没有丢失消息。</translation>
-    </message>
-    <message>
-        <source>acks=1 kept writing when acks=all could not, and has lost nothing so far.</source>
-        <translation>acks=all 无法写入时，acks=1 仍能写入，目前没有丢失。</translation>
-    </message>
-    <message numerus="yes">
-        <source>acks=1 kept writing when acks=all could not, but lost %1 acknowledged record(s).</source>
-        <translation>
-            <numerusform>acks=all 无法写入时，acks=1 仍能写入，但丢失了 %1 条已确认的消息。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>acks=1 lost %1 acknowledged record(s).</source>
-        <translation>
-            <numerusform>acks=1 丢失了 %1 条已确认的消息。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>acks=1 wrote %1 times as much as acks=all, and has lost nothing so far.</source>
-        <translation>acks=1 的吞吐量是 acks=all 的 %1 倍，目前没有丢失。</translation>
-    </message>
-    <message numerus="yes">
-        <source>acks=1 wrote %2 times as much as acks=all, but lost %1 acknowledged record(s).</source>
-        <translation>
-            <numerusform>acks=1 的吞吐量是 acks=all 的 %2 倍，但丢失了 %1 条已确认的消息。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>acks=all lost nothing.</source>
-        <translation>acks=all 没有丢失。</translation>
-    </message>
-    <message>
-        <source>after an ack</source>
-        <translation>确认后才丢失</translation>
-    </message>
-    <message>
-        <source>at most</source>
-        <translation>最久</translation>
-    </message>
-    <message>
-        <source>no ack</source>
-        <translation>未收到确认</translation>
-    </message>
-    <message>
-        <source>no reads</source>
-        <translation>没有读取</translation>
-    </message>
-    <message>
-        <source>no reply</source>
-        <translation>不等响应</translation>
-    </message>
-    <message>
-        <source>on average</source>
-        <translation>全程平均</translation>
-    </message>
-    <message>
-        <source>still waiting</source>
-        <translation>仍在等待</translation>
-    </message>
-    <message>
-        <source>until sent</source>
-        <translation>等待发出</translation>
-    </message>
-    <message>
-        <source>without an error</source>
-        <translation>生产者毫不知情</translation>
     </message>
 </context>
 <context>
@@ -2241,6 +2048,12 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <source>%n record(s) lost (%1 in total).</source>
         <translation>
             <numerusform>丢失 %n 条消息（累计 %1 条）。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n record(s) lost without acks=all.</source>
+        <translation>
+            <numerusform>%n 条未使用 acks=all 的消息丢失。</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -4455,6 +4268,10 @@ Type its name to continue: %1</source>
         <translation>全部恢复</translation>
     </message>
     <message>
+        <source>Compare settings</source>
+        <translation>比较设置</translation>
+    </message>
+    <message>
         <source>Cop&amp;y the run as a scenario</source>
         <translation>将这次运行复制为场景文件(&amp;Y)</translation>
     </message>
@@ -4573,6 +4390,10 @@ Type its name to continue: %1</source>
     <message>
         <source>It is already in progress.</source>
         <translation>已在进行中。</translation>
+    </message>
+    <message>
+        <source>It needs a simulation, outside a lesson or a demo</source>
+        <translation>需要模拟集群，而且不能在课程或演示中</translation>
     </message>
     <message>
         <source>Kill the leader now</source>
@@ -4921,6 +4742,53 @@ Type its name to continue: %1</source>
     <message>
         <source>Zoom to &amp;fit</source>
         <translation>缩放到全部(&amp;F)</translation>
+    </message>
+</context>
+<context>
+    <name>hw::ui::AddedSettings</name>
+    <message>
+        <source>&amp;Setting</source>
+        <translation>配置(&amp;S)</translation>
+    </message>
+    <message>
+        <source>&amp;Values</source>
+        <translation>值(&amp;V)</translation>
+    </message>
+    <message>
+        <source>Add</source>
+        <translation>添加</translation>
+    </message>
+    <message>
+        <source>Add a setting</source>
+        <translation>添加配置</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>Other setting…</source>
+        <translation>其他配置…</translation>
+    </message>
+    <message>
+        <source>Remove %1</source>
+        <translation>移除 %1</translation>
+    </message>
+    <message>
+        <source>Replication factor</source>
+        <translation>副本因子</translation>
+    </message>
+    <message>
+        <source>Shorter session timeout</source>
+        <translation>较短的会话超时</translation>
+    </message>
+    <message>
+        <source>Unclean election</source>
+        <translation>Unclean 选举</translation>
+    </message>
+    <message>
+        <source>separated by commas</source>
+        <translation>以逗号分隔</translation>
     </message>
 </context>
 <context>
@@ -6812,10 +6680,6 @@ Type its name to continue: %1</source>
         <translation>broker %1 的拉取延迟</translation>
     </message>
     <message>
-        <source>Reruns your actions with each acks value and each min ISR.</source>
-        <translation>用每一种 acks 和最小 ISR 重跑你的操作。</translation>
-    </message>
-    <message>
         <source>Restart</source>
         <translation>重新启动</translation>
     </message>
@@ -7428,6 +7292,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Total lag: %1</source>
         <translation>总滞后：%1</translation>
+    </message>
+    <message>
+        <source>Tries each acks value and min ISR against typical failures.</source>
+        <translation>用常见的故障测试每一种 acks 和最小 ISR。</translation>
     </message>
     <message>
         <source>Unclean</source>
@@ -8822,12 +8690,6 @@ Type its name to continue: %1</source>
         <source>Bring back brokers %1</source>
         <translation>恢复 broker %1</translation>
     </message>
-    <message numerus="yes">
-        <source>Broker %1 alone recovers %n partition(s).</source>
-        <translation>
-            <numerusform>仅重启 broker %1 可恢复 %n 个分区。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Broker %1 cannot lead: it was not in the ISR.</source>
         <translation>Broker %1 不在 ISR 中，无法成为 Leader。</translation>
@@ -8864,23 +8726,17 @@ Type its name to continue: %1</source>
         <source>No in-sync replica is up.</source>
         <translation>没有运行中的同步副本。</translation>
     </message>
-    <message numerus="yes">
-        <source>No restart recovers %n of these partitions.</source>
-        <translation>
-            <numerusform>其中 %n 个分区无法靠重启恢复。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>No single broker takes more partitions offline or under min ISR.</source>
         <translation>任何单一 broker 故障都不会使更多分区离线或低于最小 ISR。</translation>
     </message>
     <message>
-        <source>Restart brokers %1 to recover all.</source>
-        <translation>重启 broker %1 可全部恢复。</translation>
+        <source>Restart broker %1 to recover all.</source>
+        <translation>重启 broker %1 即可全部恢复。</translation>
     </message>
     <message>
-        <source>Restart brokers %1 to recover all. Fewer may be enough.</source>
-        <translation>重启 broker %1 可全部恢复，也可能不需要这么多。</translation>
+        <source>Restart brokers %1 to recover all.</source>
+        <translation>重启 broker %1 可全部恢复。</translation>
     </message>
     <message>
         <source>The replicas of %1 are on %2.</source>
@@ -9200,159 +9056,14 @@ Type its name to continue: %1</source>
     </message>
 </context>
 <context>
-    <name>hw::ui::CompareChart</name>
-    <message>
-        <source>%1 and %2 more</source>
-        <translation>%1，另有 %2 个</translation>
-    </message>
-    <message>
-        <source>Chart of availability versus data loss</source>
-        <translation>可用性与数据丢失对比图</translation>
-    </message>
-    <message>
-        <source>min ISR</source>
-        <translation>最小 ISR</translation>
-    </message>
-    <message>
-        <source>outage (s) →</source>
-        <translation>中断（秒）→</translation>
-    </message>
-    <message>
-        <source>↑ records lost</source>
-        <translation>↑ 丢失的消息</translation>
-    </message>
-</context>
-<context>
-    <name>hw::ui::ComparePanel</name>
-    <message>
-        <source>&amp;Compare</source>
-        <translation>比较(&amp;C)</translation>
-    </message>
-    <message>
-        <source>A run with a different replication factor can be compared, but not shown beside the current run.</source>
-        <translation>副本因子不同的运行可以比较，但无法与当前运行并排显示。</translation>
-    </message>
-    <message>
-        <source>A setting and the values to try: acks=0,1,all or replication=1,2,3</source>
-        <translation>要试的设置和值：acks=0,1,all 或 replication=1,2,3</translation>
-    </message>
-    <message>
-        <source>Brokers fail one by one</source>
-        <translation>broker 相继故障</translation>
-    </message>
-    <message>
-        <source>Current run</source>
-        <translation>当前运行</translation>
-    </message>
-    <message>
-        <source>Double-click a row to open that run beside the current one.</source>
-        <translation>双击任一行，即可与当前运行并排对比。</translation>
-    </message>
-    <message>
-        <source>Failure scenario</source>
-        <translation>故障场景</translation>
-    </message>
-    <message>
-        <source>Leader failure</source>
-        <translation>Leader 故障</translation>
-    </message>
-    <message>
-        <source>Network partition</source>
-        <translation>网络分区</translation>
-    </message>
-    <message>
-        <source>New branch: the same commands with %1</source>
-        <translation>新分支：以 %1 运行相同的命令</translation>
-    </message>
-    <message>
-        <source>Rack failure</source>
-        <translation>机架故障</translation>
-    </message>
-    <message>
-        <source>Results for each combination</source>
-        <translation>各组合的结果</translation>
-    </message>
-    <message>
-        <source>Rolling restart</source>
-        <translation>滚动重启</translation>
-    </message>
-    <message>
-        <source>Running all combinations…</source>
-        <translation>正在运行所有组合…</translation>
-    </message>
-    <message>
-        <source>Runs per combination</source>
-        <translation>每种组合的运行次数</translation>
-    </message>
-    <message>
-        <source>Runs per combination, each with a different seed</source>
-        <translation>每种组合的运行次数，每次使用不同的种子</translation>
-    </message>
-    <message>
-        <source>Runs: </source>
-        <translation>次数： </translation>
-    </message>
-    <message>
-        <source>Save as &amp;page…</source>
-        <translation>另存为网页(&amp;P)…</translation>
-    </message>
-    <message>
-        <source>Setting and values to compare</source>
-        <translation>要比较的设置和值</translation>
-    </message>
-    <message>
-        <source>Simulated incident</source>
-        <translation>模拟的事故</translation>
-    </message>
-    <message>
-        <source>Slow followers, then leader failure</source>
-        <translation>Follower 变慢后 Leader 故障</translation>
-    </message>
-    <message>
-        <source>This result is from a built-in scenario. To view the run, open its file in resources/accidents.</source>
-        <translation>此结果来自内置场景。要查看运行过程，请打开 resources/accidents 中对应的文件。</translation>
-    </message>
-    <message>
-        <source>To view a run, let the simulation finish and compare the current run.</source>
-        <translation>要查看某次运行，请等模拟结束后再比较当前运行。</translation>
-    </message>
-    <message>
-        <source>setting=value,value</source>
-        <translation>设置=值,值</translation>
-    </message>
-</context>
-<context>
-    <name>hw::ui::ComparisonRow</name>
-    <message>
-        <source>%1 (your run)</source>
-        <translation>%1（你的运行结果）</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1：%2</translation>
-    </message>
-    <message>
-        <source>One of your actions fails with these settings.</source>
-        <translation>在这组设置下，你的某个操作会失败。</translation>
-    </message>
-    <message>
-        <source>Watch</source>
-        <translation>播放</translation>
-    </message>
-    <message>
-        <source>Your run</source>
-        <translation>你的运行结果</translation>
-    </message>
-</context>
-<context>
     <name>hw::ui::ComparisonView</name>
-    <message>
-        <source>Acts on your cluster: starts stopped brokers, delays the followers, and kills a leader. Then compares again.</source>
-        <translation>直接操作你的集群：启动已停止的 broker、让 Follower 滞后，再强制终止一个 Leader，然后重新比较。</translation>
-    </message>
     <message>
         <source>Cancel</source>
         <translation>取消</translation>
+    </message>
+    <message>
+        <source>Click a cell to see its writes over time, and to watch it.</source>
+        <translation>点击一个单元格，可以查看它的写入情况并播放。</translation>
     </message>
     <message>
         <source>Close</source>
@@ -9363,24 +9074,32 @@ Type its name to continue: %1</source>
         <translation>比较设置</translation>
     </message>
     <message>
-        <source>Progress of the reruns</source>
-        <translation>重跑进度</translation>
+        <source>Copy as Markdown</source>
+        <translation>复制为 Markdown</translation>
     </message>
     <message>
-        <source>Try that failure</source>
-        <translation>试试这种故障</translation>
+        <source>Latency budget</source>
+        <translation>延迟预算</translation>
     </message>
     <message>
-        <source>Writes per second</source>
-        <translation>每秒写入</translation>
+        <source>Saves the grid with its assumptions, as an HTML page or a picture</source>
+        <translation>把对照表连同假设保存为 HTML 网页或图片</translation>
     </message>
     <message>
-        <source>Your actions, with each acks value</source>
-        <translation>同样的操作，换用不同的 acks</translation>
+        <source>Save…</source>
+        <translation>保存…</translation>
     </message>
     <message>
-        <source>Your actions, with each acks value for all producers</source>
-        <translation>同样的操作，所有生产者换用不同的 acks</translation>
+        <source>Settings against failures</source>
+        <translation>配置与故障对照</translation>
+    </message>
+    <message>
+        <source>The longest time for which a write may wait</source>
+        <translation>一次写入最多可以等待的时间</translation>
+    </message>
+    <message>
+        <source>Watch</source>
+        <translation>播放</translation>
     </message>
 </context>
 <context>
@@ -9932,10 +9651,6 @@ Type its name to continue: %1</source>
         <translation>无法保存会话：%1</translation>
     </message>
     <message>
-        <source>HTML files (*.html)</source>
-        <translation>HTML 文件 (*.html)</translation>
-    </message>
-    <message>
         <source>Highwater</source>
         <translation>Highwater</translation>
     </message>
@@ -9966,10 +9681,6 @@ Type its name to continue: %1</source>
     <message>
         <source>Save as scenario</source>
         <translation>另存为场景文件</translation>
-    </message>
-    <message>
-        <source>Save comparison</source>
-        <translation>保存比较</translation>
     </message>
     <message>
         <source>Saved %1</source>
@@ -10201,6 +9912,25 @@ Type its name to continue: %1</source>
     <message>
         <source>Writes continue if any one broker fails</source>
         <translation>任一 broker 故障时仍可写入</translation>
+    </message>
+</context>
+<context>
+    <name>hw::ui::GridTable</name>
+    <message>
+        <source>%1 lost nothing in these failures.</source>
+        <translation>%1 在这些故障中没有丢失消息。</translation>
+    </message>
+    <message>
+        <source>Apply</source>
+        <translation>应用</translation>
+    </message>
+    <message>
+        <source>Current</source>
+        <translation>当前</translation>
+    </message>
+    <message>
+        <source>Gives your cluster these settings</source>
+        <translation>把这些配置应用到你的集群</translation>
     </message>
 </context>
 <context>
@@ -11339,6 +11069,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>种子(&amp;S)</translation>
     </message>
     <message>
+        <source>&amp;Zones</source>
+        <translation>可用区(&amp;Z)</translation>
+    </message>
+    <message>
         <source>0.11: leader epochs, unclean election off</source>
         <translation>0.11：Leader epoch，Unclean 选举关闭</translation>
     </message>
@@ -11411,6 +11145,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>机架与控制器</translation>
     </message>
     <message>
+        <source>Rec&amp;ords per second</source>
+        <translation>每秒消息数(&amp;O)</translation>
+    </message>
+    <message>
         <source>Record &amp;keys</source>
         <translation>消息键(&amp;K)</translation>
     </message>
@@ -11478,10 +11216,6 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>Brokers</source>
         <translation>Broker</translation>
-    </message>
-    <message>
-        <source>Compare</source>
-        <translation>比较</translation>
     </message>
     <message>
         <source>Console</source>
@@ -12186,36 +11920,36 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
 <context>
     <name>hw::ui::Reruns</name>
     <message>
+        <source>Applied %1</source>
+        <translation>已应用 %1</translation>
+    </message>
+    <message>
         <source>Back to the comparison</source>
         <translation>回到比较</translation>
     </message>
     <message>
-        <source>Cancel</source>
-        <translation>取消</translation>
+        <source>Copied the grid with its assumptions</source>
+        <translation>已复制对照表和它的假设</translation>
     </message>
     <message>
-        <source>Rerun with acks=%1 and min ISR %2</source>
-        <translation>正在播放 acks=%1、最小 ISR %2 的重跑结果</translation>
+        <source>HTML files (*.html);;PNG pictures (*.png)</source>
+        <translation>HTML 文件 (*.html);;PNG 图片 (*.png)</translation>
     </message>
     <message>
-        <source>Rerunning your actions</source>
-        <translation>正在重新运行你的操作</translation>
+        <source>Preparing the comparison</source>
+        <translation>正在准备比较</translation>
     </message>
     <message>
-        <source>That failure needs a running producer and a follower that is in sync.</source>
-        <translation>这个故障需要运行中的生产者和已同步的 Follower。</translation>
+        <source>Save comparison</source>
+        <translation>保存比较</translation>
     </message>
     <message>
-        <source>The followers lag, and then broker %1 is killed.</source>
-        <translation>先让 Follower 滞后，再强制终止 broker %1。</translation>
+        <source>Saved %1</source>
+        <translation>已保存 %1</translation>
     </message>
     <message>
-        <source>The stopped brokers start and catch up first.</source>
-        <translation>已停止的 broker 会先启动并重新同步。</translation>
-    </message>
-    <message>
-        <source>With acks=%1 and min ISR %2</source>
-        <translation>改用 acks=%1 和最小 ISR %2</translation>
+        <source>The brokers started over with %1. Your earlier run is a branch in the timeline.</source>
+        <translation>broker 已用 %1 重新开始。之前的模拟是时间轴上的一个分支。</translation>
     </message>
 </context>
 <context>
@@ -13228,6 +12962,35 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>This frees %1, and deletes the runs up to %2.</source>
         <translation>这将释放 %1，并删除 %2 及更早的运行。</translation>
+    </message>
+</context>
+<context>
+    <name>hw::ui::WritesChart</name>
+    <message>
+        <source>%1/s</source>
+        <translation>%1/秒</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n partition(s) stalled</source>
+        <translation>
+            <numerusform>%n 个分区停滞</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Partly stalled</source>
+        <translation>部分停滞</translation>
+    </message>
+    <message>
+        <source>Stalled</source>
+        <translation>停滞</translation>
+    </message>
+    <message>
+        <source>Writes per second</source>
+        <translation>每秒写入</translation>
+    </message>
+    <message>
+        <source>Writes stalled</source>
+        <translation>写入停滞</translation>
     </message>
 </context>
 </TS>

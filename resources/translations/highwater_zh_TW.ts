@@ -457,6 +457,10 @@
 <context>
     <name>ComparePage</name>
     <message>
+        <source>%1 and %2 more</source>
+        <translation>%1，另有 %2 個</translation>
+    </message>
+    <message>
         <source>%1: settings comparison</source>
         <translation>%1：設定比較</translation>
     </message>
@@ -479,203 +483,6 @@
     <message>
         <source>seconds without writes, up to %1</source>
         <translation>無法寫入的秒數，最多 %1</translation>
-    </message>
-</context>
-<context>
-    <name>ComparisonWords</name>
-    <message>
-        <source>%1 duplicated</source>
-        <translation>重複 %1 則</translation>
-    </message>
-    <message>
-        <source>%1 failed with an error</source>
-        <translation>另有 %1 則寫入失敗</translation>
-    </message>
-    <message>
-        <source>%1 more not delivered yet</source>
-        <translation>另有 %1 則尚未送達</translation>
-    </message>
-    <message>
-        <source>%1 reached no log</source>
-        <translation>其中 %1 則從未寫入</translation>
-    </message>
-    <message>
-        <source>%1/s</source>
-        <translation>%1 則/秒</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n partition(s) stalled</source>
-        <translation>
-            <numerusform>%n 個分割區停滯</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Consumer delay</source>
-        <translation>消費者延遲</translation>
-    </message>
-    <message numerus="yes">
-        <source>Even acks=all lost %1 record(s).</source>
-        <translation>
-            <numerusform>連 acks=all 也遺失了 %1 則。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Longest wait</source>
-        <translation>最長等待</translation>
-    </message>
-    <message>
-        <source>Lost records</source>
-        <translation>遺失的訊息</translation>
-    </message>
-    <message>
-        <source>Partly stalled</source>
-        <translation>部分停滯</translation>
-    </message>
-    <message>
-        <source>Records that the producer took as written, but that are in no leader&apos;s log</source>
-        <translation>生產者以為已寫入，卻不在任何 Leader 日誌中的訊息</translation>
-    </message>
-    <message>
-        <source>Records that were acknowledged or sent with acks=0, per second of the whole run</source>
-        <translation>整段執行期間，平均每秒已確認（或以 acks=0 送出）的訊息數</translation>
-    </message>
-    <message>
-        <source>Stalled</source>
-        <translation>停滯</translation>
-    </message>
-    <message>
-        <source>The longest time for which the producer held a record</source>
-        <translation>一則訊息留在生產者手上的最長時間</translation>
-    </message>
-    <message>
-        <source>The longest time from send() until a consumer read the record</source>
-        <translation>從 send() 到消費者讀到訊息的最長時間</translation>
-    </message>
-    <message>
-        <source>The median time from send() to the acknowledgement</source>
-        <translation>從 send() 到收到確認所需時間的中位數</translation>
-    </message>
-    <message>
-        <source>These runs are not comparable.</source>
-        <translation>這些結果無法比較。</translation>
-    </message>
-    <message>
-        <source>Throughput</source>
-        <translation>吞吐量</translation>
-    </message>
-    <message>
-        <source>Under min ISR, consumers cannot read new records.</source>
-        <translation>ISR 不足，消費者讀不到新訊息。</translation>
-    </message>
-    <message>
-        <source>Usual latency</source>
-        <translation>一般延遲</translation>
-    </message>
-    <message>
-        <source>Writes stalled</source>
-        <translation>寫入停滯</translation>
-    </message>
-    <message>
-        <source>Your run</source>
-        <translation>你的執行結果</translation>
-    </message>
-    <message>
-        <source>acks=0 and acks=1 lose records if a leader fails while its followers lag.</source>
-        <translation>若 Follower 落後時 Leader 故障，acks=0 和 acks=1 都會遺失。</translation>
-    </message>
-    <message>
-        <source>acks=0 lost more: it never resends what a broker missed.</source>
-        <translation>acks=0 遺失更多：沒送達也不會重送。</translation>
-    </message>
-    <message>
-        <source>acks=1 cut the longest wait from %2 to %1, and has lost nothing so far.</source>
-        <translation>acks=1 縮短了最長等待（%2 → %1），目前沒有遺失。</translation>
-    </message>
-    <message numerus="yes">
-        <source>acks=1 cut the longest wait from %3 to %2, but lost %1 acknowledged record(s).</source>
-        <translation>
-            <numerusform>acks=1 縮短了最長等待（%3 → %2），但遺失了 %1 則已確認的訊息。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>acks=1 cut the usual latency from %2 to %1, and has lost nothing so far.</source>
-        <translation>acks=1 縮短了一般延遲（%2 → %1），目前沒有遺失。</translation>
-    </message>
-    <message numerus="yes">
-        <source>acks=1 cut the usual latency from %3 to %2, but lost %1 acknowledged record(s).</source>
-        <translation>
-            <numerusform>acks=1 縮短了一般延遲（%3 → %2），但遺失了 %1 則已確認的訊息。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>acks=1 has lost nothing so far.</source>
-        <translation>acks=1 目前沒有遺失訊息。</translation>
-    </message>
-    <message>
-        <source>acks=1 kept writing when acks=all could not, and has lost nothing so far.</source>
-        <translation>acks=all 無法寫入時，acks=1 仍能寫入，目前沒有遺失。</translation>
-    </message>
-    <message numerus="yes">
-        <source>acks=1 kept writing when acks=all could not, but lost %1 acknowledged record(s).</source>
-        <translation>
-            <numerusform>acks=all 無法寫入時，acks=1 仍能寫入，但遺失了 %1 則已確認的訊息。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>acks=1 lost %1 acknowledged record(s).</source>
-        <translation>
-            <numerusform>acks=1 遺失了 %1 則已確認的訊息。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>acks=1 wrote %1 times as much as acks=all, and has lost nothing so far.</source>
-        <translation>acks=1 的吞吐量是 acks=all 的 %1 倍，目前沒有遺失。</translation>
-    </message>
-    <message numerus="yes">
-        <source>acks=1 wrote %2 times as much as acks=all, but lost %1 acknowledged record(s).</source>
-        <translation>
-            <numerusform>acks=1 的吞吐量是 acks=all 的 %2 倍，但遺失了 %1 則已確認的訊息。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>acks=all lost nothing.</source>
-        <translation>acks=all 沒有遺失。</translation>
-    </message>
-    <message>
-        <source>after an ack</source>
-        <translation>確認後才遺失</translation>
-    </message>
-    <message>
-        <source>at most</source>
-        <translation>最久</translation>
-    </message>
-    <message>
-        <source>no ack</source>
-        <translation>未收到確認</translation>
-    </message>
-    <message>
-        <source>no reads</source>
-        <translation>沒有讀取</translation>
-    </message>
-    <message>
-        <source>no reply</source>
-        <translation>不等回應</translation>
-    </message>
-    <message>
-        <source>on average</source>
-        <translation>全程平均</translation>
-    </message>
-    <message>
-        <source>still waiting</source>
-        <translation>仍在等待</translation>
-    </message>
-    <message>
-        <source>until sent</source>
-        <translation>等待送出</translation>
-    </message>
-    <message>
-        <source>without an error</source>
-        <translation>生產者毫不知情</translation>
     </message>
 </context>
 <context>
@@ -2241,6 +2048,12 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <source>%n record(s) lost (%1 in total).</source>
         <translation>
             <numerusform>遺失 %n 則訊息（累計 %1 則）。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n record(s) lost without acks=all.</source>
+        <translation>
+            <numerusform>%n 則未使用 acks=all 的訊息遺失。</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -4455,6 +4268,10 @@ Type its name to continue: %1</source>
         <translation>全部恢復</translation>
     </message>
     <message>
+        <source>Compare settings</source>
+        <translation>比較設定</translation>
+    </message>
+    <message>
         <source>Cop&amp;y the run as a scenario</source>
         <translation>將這次執行複製為情境檔(&amp;Y)</translation>
     </message>
@@ -4573,6 +4390,10 @@ Type its name to continue: %1</source>
     <message>
         <source>It is already in progress.</source>
         <translation>已在進行中。</translation>
+    </message>
+    <message>
+        <source>It needs a simulation, outside a lesson or a demo</source>
+        <translation>需要模擬叢集，而且不能在課程或示範中</translation>
     </message>
     <message>
         <source>Kill the leader now</source>
@@ -4921,6 +4742,53 @@ Type its name to continue: %1</source>
     <message>
         <source>Zoom to &amp;fit</source>
         <translation>縮放至適合大小(&amp;F)</translation>
+    </message>
+</context>
+<context>
+    <name>hw::ui::AddedSettings</name>
+    <message>
+        <source>&amp;Setting</source>
+        <translation>設定(&amp;S)</translation>
+    </message>
+    <message>
+        <source>&amp;Values</source>
+        <translation>值(&amp;V)</translation>
+    </message>
+    <message>
+        <source>Add</source>
+        <translation>加入</translation>
+    </message>
+    <message>
+        <source>Add a setting</source>
+        <translation>加入設定</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>Other setting…</source>
+        <translation>其他設定…</translation>
+    </message>
+    <message>
+        <source>Remove %1</source>
+        <translation>移除 %1</translation>
+    </message>
+    <message>
+        <source>Replication factor</source>
+        <translation>副本因子</translation>
+    </message>
+    <message>
+        <source>Shorter session timeout</source>
+        <translation>較短的工作階段逾時</translation>
+    </message>
+    <message>
+        <source>Unclean election</source>
+        <translation>Unclean 選舉</translation>
+    </message>
+    <message>
+        <source>separated by commas</source>
+        <translation>以逗號分隔</translation>
     </message>
 </context>
 <context>
@@ -6812,10 +6680,6 @@ Type its name to continue: %1</source>
         <translation>broker %1 的抓取延遲</translation>
     </message>
     <message>
-        <source>Reruns your actions with each acks value and each min ISR.</source>
-        <translation>用每一種 acks 和最小 ISR 重跑你的操作。</translation>
-    </message>
-    <message>
         <source>Restart</source>
         <translation>重新啟動</translation>
     </message>
@@ -7428,6 +7292,10 @@ Type its name to continue: %1</source>
     <message>
         <source>Total lag: %1</source>
         <translation>總落後：%1</translation>
+    </message>
+    <message>
+        <source>Tries each acks value and min ISR against typical failures.</source>
+        <translation>用常見的故障測試每一種 acks 和最小 ISR。</translation>
     </message>
     <message>
         <source>Unclean</source>
@@ -8822,12 +8690,6 @@ Type its name to continue: %1</source>
         <source>Bring back brokers %1</source>
         <translation>恢復 broker %1</translation>
     </message>
-    <message numerus="yes">
-        <source>Broker %1 alone recovers %n partition(s).</source>
-        <translation>
-            <numerusform>僅重啟 broker %1 可恢復 %n 個分割區。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Broker %1 cannot lead: it was not in the ISR.</source>
         <translation>Broker %1 不在 ISR 中，無法成為 Leader。</translation>
@@ -8864,23 +8726,17 @@ Type its name to continue: %1</source>
         <source>No in-sync replica is up.</source>
         <translation>沒有運作中的同步副本。</translation>
     </message>
-    <message numerus="yes">
-        <source>No restart recovers %n of these partitions.</source>
-        <translation>
-            <numerusform>其中 %n 個分割區無法靠重啟恢復。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>No single broker takes more partitions offline or under min ISR.</source>
         <translation>任何單一 broker 故障都不會使更多分割區離線或低於最小 ISR。</translation>
     </message>
     <message>
-        <source>Restart brokers %1 to recover all.</source>
-        <translation>重啟 broker %1 可全部恢復。</translation>
+        <source>Restart broker %1 to recover all.</source>
+        <translation>重新啟動 broker %1 即可全部恢復。</translation>
     </message>
     <message>
-        <source>Restart brokers %1 to recover all. Fewer may be enough.</source>
-        <translation>重啟 broker %1 可全部恢復，也可能不需要這麼多。</translation>
+        <source>Restart brokers %1 to recover all.</source>
+        <translation>重啟 broker %1 可全部恢復。</translation>
     </message>
     <message>
         <source>The replicas of %1 are on %2.</source>
@@ -9200,159 +9056,14 @@ Type its name to continue: %1</source>
     </message>
 </context>
 <context>
-    <name>hw::ui::CompareChart</name>
-    <message>
-        <source>%1 and %2 more</source>
-        <translation>%1，另有 %2 個</translation>
-    </message>
-    <message>
-        <source>Chart of availability versus data loss</source>
-        <translation>可用性與資料遺失對照圖</translation>
-    </message>
-    <message>
-        <source>min ISR</source>
-        <translation>最小 ISR</translation>
-    </message>
-    <message>
-        <source>outage (s) →</source>
-        <translation>中斷（秒）→</translation>
-    </message>
-    <message>
-        <source>↑ records lost</source>
-        <translation>↑ 遺失的訊息</translation>
-    </message>
-</context>
-<context>
-    <name>hw::ui::ComparePanel</name>
-    <message>
-        <source>&amp;Compare</source>
-        <translation>比較(&amp;C)</translation>
-    </message>
-    <message>
-        <source>A run with a different replication factor can be compared, but not shown beside the current run.</source>
-        <translation>副本因子不同的執行可以比較，但無法與目前的執行並排顯示。</translation>
-    </message>
-    <message>
-        <source>A setting and the values to try: acks=0,1,all or replication=1,2,3</source>
-        <translation>要試的設定和值：acks=0,1,all 或 replication=1,2,3</translation>
-    </message>
-    <message>
-        <source>Brokers fail one by one</source>
-        <translation>broker 相繼故障</translation>
-    </message>
-    <message>
-        <source>Current run</source>
-        <translation>目前的執行</translation>
-    </message>
-    <message>
-        <source>Double-click a row to open that run beside the current one.</source>
-        <translation>按兩下任一列，即可與目前的執行並排對照。</translation>
-    </message>
-    <message>
-        <source>Failure scenario</source>
-        <translation>故障情境</translation>
-    </message>
-    <message>
-        <source>Leader failure</source>
-        <translation>Leader 故障</translation>
-    </message>
-    <message>
-        <source>Network partition</source>
-        <translation>網路分割</translation>
-    </message>
-    <message>
-        <source>New branch: the same commands with %1</source>
-        <translation>新分支：以 %1 執行相同的命令</translation>
-    </message>
-    <message>
-        <source>Rack failure</source>
-        <translation>機架故障</translation>
-    </message>
-    <message>
-        <source>Results for each combination</source>
-        <translation>各組合的結果</translation>
-    </message>
-    <message>
-        <source>Rolling restart</source>
-        <translation>滾動重啟</translation>
-    </message>
-    <message>
-        <source>Running all combinations…</source>
-        <translation>正在執行所有組合…</translation>
-    </message>
-    <message>
-        <source>Runs per combination</source>
-        <translation>每種組合的執行次數</translation>
-    </message>
-    <message>
-        <source>Runs per combination, each with a different seed</source>
-        <translation>每種組合的執行次數，每次使用不同的種子</translation>
-    </message>
-    <message>
-        <source>Runs: </source>
-        <translation>次數： </translation>
-    </message>
-    <message>
-        <source>Save as &amp;page…</source>
-        <translation>另存為網頁(&amp;P)…</translation>
-    </message>
-    <message>
-        <source>Setting and values to compare</source>
-        <translation>要比較的設定和值</translation>
-    </message>
-    <message>
-        <source>Simulated incident</source>
-        <translation>模擬的事故</translation>
-    </message>
-    <message>
-        <source>Slow followers, then leader failure</source>
-        <translation>Follower 變慢後 Leader 故障</translation>
-    </message>
-    <message>
-        <source>This result is from a built-in scenario. To view the run, open its file in resources/accidents.</source>
-        <translation>此結果來自內建情境。若要檢視執行過程，請開啟 resources/accidents 中對應的檔案。</translation>
-    </message>
-    <message>
-        <source>To view a run, let the simulation finish and compare the current run.</source>
-        <translation>若要檢視某次執行，請等模擬結束後再比較目前的執行。</translation>
-    </message>
-    <message>
-        <source>setting=value,value</source>
-        <translation>設定=值,值</translation>
-    </message>
-</context>
-<context>
-    <name>hw::ui::ComparisonRow</name>
-    <message>
-        <source>%1 (your run)</source>
-        <translation>%1（你的執行結果）</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1：%2</translation>
-    </message>
-    <message>
-        <source>One of your actions fails with these settings.</source>
-        <translation>在這組設定下，你的某個操作會失敗。</translation>
-    </message>
-    <message>
-        <source>Watch</source>
-        <translation>播放</translation>
-    </message>
-    <message>
-        <source>Your run</source>
-        <translation>你的執行結果</translation>
-    </message>
-</context>
-<context>
     <name>hw::ui::ComparisonView</name>
-    <message>
-        <source>Acts on your cluster: starts stopped brokers, delays the followers, and kills a leader. Then compares again.</source>
-        <translation>直接操作你的叢集：啟動已停止的 broker、讓 Follower 落後，再強制終止一個 Leader，然後重新比較。</translation>
-    </message>
     <message>
         <source>Cancel</source>
         <translation>取消</translation>
+    </message>
+    <message>
+        <source>Click a cell to see its writes over time, and to watch it.</source>
+        <translation>按一個格子，可以查看它的寫入情況並播放。</translation>
     </message>
     <message>
         <source>Close</source>
@@ -9363,24 +9074,32 @@ Type its name to continue: %1</source>
         <translation>比較設定</translation>
     </message>
     <message>
-        <source>Progress of the reruns</source>
-        <translation>重跑進度</translation>
+        <source>Copy as Markdown</source>
+        <translation>複製為 Markdown</translation>
     </message>
     <message>
-        <source>Try that failure</source>
-        <translation>試試這種故障</translation>
+        <source>Latency budget</source>
+        <translation>延遲預算</translation>
     </message>
     <message>
-        <source>Writes per second</source>
-        <translation>每秒寫入</translation>
+        <source>Saves the grid with its assumptions, as an HTML page or a picture</source>
+        <translation>把對照表連同假設儲存為 HTML 網頁或圖片</translation>
     </message>
     <message>
-        <source>Your actions, with each acks value</source>
-        <translation>同樣的操作，換用不同的 acks</translation>
+        <source>Save…</source>
+        <translation>儲存…</translation>
     </message>
     <message>
-        <source>Your actions, with each acks value for all producers</source>
-        <translation>同樣的操作，所有生產者換用不同的 acks</translation>
+        <source>Settings against failures</source>
+        <translation>設定與故障對照</translation>
+    </message>
+    <message>
+        <source>The longest time for which a write may wait</source>
+        <translation>一次寫入最多可以等待的時間</translation>
+    </message>
+    <message>
+        <source>Watch</source>
+        <translation>播放</translation>
     </message>
 </context>
 <context>
@@ -9932,10 +9651,6 @@ Type its name to continue: %1</source>
         <translation>無法儲存工作紀錄：%1</translation>
     </message>
     <message>
-        <source>HTML files (*.html)</source>
-        <translation>HTML 檔案 (*.html)</translation>
-    </message>
-    <message>
         <source>Highwater</source>
         <translation>Highwater</translation>
     </message>
@@ -9966,10 +9681,6 @@ Type its name to continue: %1</source>
     <message>
         <source>Save as scenario</source>
         <translation>另存為情境檔</translation>
-    </message>
-    <message>
-        <source>Save comparison</source>
-        <translation>儲存比較</translation>
     </message>
     <message>
         <source>Saved %1</source>
@@ -10201,6 +9912,25 @@ Type its name to continue: %1</source>
     <message>
         <source>Writes continue if any one broker fails</source>
         <translation>任一 broker 故障時仍可寫入</translation>
+    </message>
+</context>
+<context>
+    <name>hw::ui::GridTable</name>
+    <message>
+        <source>%1 lost nothing in these failures.</source>
+        <translation>%1 在這些故障中沒有遺失訊息。</translation>
+    </message>
+    <message>
+        <source>Apply</source>
+        <translation>套用</translation>
+    </message>
+    <message>
+        <source>Current</source>
+        <translation>目前</translation>
+    </message>
+    <message>
+        <source>Gives your cluster these settings</source>
+        <translation>把這些設定套用到你的叢集</translation>
     </message>
 </context>
 <context>
@@ -11339,6 +11069,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>種子(&amp;S)</translation>
     </message>
     <message>
+        <source>&amp;Zones</source>
+        <translation>可用區(&amp;Z)</translation>
+    </message>
+    <message>
         <source>0.11: leader epochs, unclean election off</source>
         <translation>0.11：Leader epoch，Unclean 選舉關閉</translation>
     </message>
@@ -11411,6 +11145,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>機架與控制器</translation>
     </message>
     <message>
+        <source>Rec&amp;ords per second</source>
+        <translation>每秒訊息數(&amp;O)</translation>
+    </message>
+    <message>
         <source>Record &amp;keys</source>
         <translation>訊息鍵(&amp;K)</translation>
     </message>
@@ -11478,10 +11216,6 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>Brokers</source>
         <translation>Broker</translation>
-    </message>
-    <message>
-        <source>Compare</source>
-        <translation>比較</translation>
     </message>
     <message>
         <source>Console</source>
@@ -12186,36 +11920,36 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
 <context>
     <name>hw::ui::Reruns</name>
     <message>
+        <source>Applied %1</source>
+        <translation>已套用 %1</translation>
+    </message>
+    <message>
         <source>Back to the comparison</source>
         <translation>回到比較</translation>
     </message>
     <message>
-        <source>Cancel</source>
-        <translation>取消</translation>
+        <source>Copied the grid with its assumptions</source>
+        <translation>已複製對照表和它的假設</translation>
     </message>
     <message>
-        <source>Rerun with acks=%1 and min ISR %2</source>
-        <translation>正在播放 acks=%1、最小 ISR %2 的重跑結果</translation>
+        <source>HTML files (*.html);;PNG pictures (*.png)</source>
+        <translation>HTML 檔案 (*.html);;PNG 圖片 (*.png)</translation>
     </message>
     <message>
-        <source>Rerunning your actions</source>
-        <translation>正在重新執行你的操作</translation>
+        <source>Preparing the comparison</source>
+        <translation>正在準備比較</translation>
     </message>
     <message>
-        <source>That failure needs a running producer and a follower that is in sync.</source>
-        <translation>這個故障需要運作中的生產者和已同步的 Follower。</translation>
+        <source>Save comparison</source>
+        <translation>儲存比較</translation>
     </message>
     <message>
-        <source>The followers lag, and then broker %1 is killed.</source>
-        <translation>先讓 Follower 落後，再強制終止 broker %1。</translation>
+        <source>Saved %1</source>
+        <translation>已儲存 %1</translation>
     </message>
     <message>
-        <source>The stopped brokers start and catch up first.</source>
-        <translation>已停止的 broker 會先啟動並重新同步。</translation>
-    </message>
-    <message>
-        <source>With acks=%1 and min ISR %2</source>
-        <translation>改用 acks=%1 和最小 ISR %2</translation>
+        <source>The brokers started over with %1. Your earlier run is a branch in the timeline.</source>
+        <translation>broker 已用 %1 重新開始。先前的模擬是時間軸上的一個分支。</translation>
     </message>
 </context>
 <context>
@@ -13228,6 +12962,35 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>This frees %1, and deletes the runs up to %2.</source>
         <translation>這會釋放 %1，並刪除 %2 及更早的執行。</translation>
+    </message>
+</context>
+<context>
+    <name>hw::ui::WritesChart</name>
+    <message>
+        <source>%1/s</source>
+        <translation>%1/秒</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n partition(s) stalled</source>
+        <translation>
+            <numerusform>%n 個分割區停滯</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Partly stalled</source>
+        <translation>部分停滯</translation>
+    </message>
+    <message>
+        <source>Stalled</source>
+        <translation>停滯</translation>
+    </message>
+    <message>
+        <source>Writes per second</source>
+        <translation>每秒寫入</translation>
+    </message>
+    <message>
+        <source>Writes stalled</source>
+        <translation>寫入停滯</translation>
     </message>
 </context>
 </TS>

@@ -8,7 +8,7 @@ function(hw_benchmark name)
   add_dependencies(benches bench_${name})
 endfunction()
 
-foreach(name growth history long_run replay sessions simulation snapshot what_if)
+foreach(name grid growth history long_run replay sessions simulation snapshot what_if)
   hw_benchmark(${name})
 endforeach()
 if(HIGHWATER_UI)

@@ -108,15 +108,6 @@ def print_outage_cost(program: str, file: Path) -> None:
     print(f"A failover under load costs {times[1] / times[0]:.2f} times as much as the same run without it ({times[0]:.2f} s).")
 
 
-def print_rerun_cost(program: str, file: Path) -> None:
-    """These are the runs of the window's button Compare settings. The goal is 2 s."""
-    clients = ("producer start p topic=t rate=10/s key=sequence", "consumer start c group=g topic=t")
-    faults = ("advance 100s", "kill broker 1", "advance 100s", "start broker 1", "advance 100s")
-    file.write_text(scenario(3, 6, *clients, *faults), encoding="utf-8")
-    command = [program, "compare", str(file), "--vary", "acks=0,1,all", "--vary", "min.insync.replicas=1,2,3"]
-    print(f"The reruns of five minutes of the default cluster take {sorted(measure(command)[0] for _ in range(3))[1]:.2f} s.")
-
-
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("program")
@@ -133,7 +124,6 @@ def main() -> int:
             ratios = f"{large / max(small, 0.001):10.1f} {large_memory / small_memory:13.1f}"
             print(f"{small:7.2f} {large:7.2f} {ratios}  {command} ({size})", flush=True)
         print_outage_cost(program, file)
-        print_rerun_cost(program, file)
     return 0
 
 

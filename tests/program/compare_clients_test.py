@@ -14,6 +14,25 @@ def rows(actions, rate="50/s"):
     return [row["mean"] | {"latency_known": row["latency_known"]} for row in json.loads(result.stdout)["rows"]]
 
 
+class Grid(unittest.TestCase):
+    def test_json_has_a_scenario_that_repeats_each_cell(self):
+        grid = json.loads(run("compare", START, "--grid", "--budget", "2s", "--json").stdout)
+        self.assertEqual([row["lost_nothing"] for row in grid["rows"]], [False, False, False, True, True])
+        self.assertEqual([grid["rows"][0]["latency_ms"], grid["rows"][0]["bytes_per_s_between_racks"]], [None, None])
+        cell = grid["rows"][1]["cells"]["lagging_followers"]
+        self.assertEqual(cell["outcome"], "lost")
+        self.assertIn(f"acknowledged and then lost {cell['lost']},", run("play", cell["scenario"] + "ledger").stdout)
+
+    def test_a_rejected_row_has_no_figures(self):
+        row = json.loads(run("compare", START, "--grid", "--vary", "replication=4", "--json").stdout)["rows"][0]
+        self.assertEqual(set(row), {"settings", "current", "rejected"})
+
+    def test_wrong_options_are_refused(self):
+        for options in ([], ["--grid", "--budget", "soon"], ["--grid", "--seeds", "2"], ["--vary", "acks=1", "--budget", "1s"]):
+            result = run("compare", START, *options)
+            self.assertEqual((result.returncode, result.stdout), (2, ""), options)
+
+
 class Compare(unittest.TestCase):
     def test_cut_off_followers_stall_acks_all_and_every_consumer(self):
         found = rows("advance 5s; cut 0<->1; cut 0<->2; advance 25s; heal; advance 10s")

@@ -1,79 +1,61 @@
-// Compare settings, in the place of the canvas: one row for each acks value, over one axis with the user's actions. GUI thread.
+// Compare settings, in the place of the canvas: the grid, and the chart of the chosen cell below it. GUI thread.
 #pragma once
 
 #include <QWidget>
 #include <memory>
-#include <vector>
 
-#include "ui/comparison/comparison_row.h"
+#include "ui/comparison/added_settings.h"
+#include "ui/comparison/grid_table.h"
+#include "ui/comparison/writes_chart.h"
 
-class QButtonGroup;
-class QHBoxLayout;
+class QDoubleSpinBox;
 class QLabel;
-class QProgressBar;
 class QPushButton;
 
 namespace hw::ui {
-
-struct ShownComparison {
-  /// The user's run at the moment at which the reruns end.
-  std::shared_ptr<const api::Snapshot> run;
-  /// It is empty until all reruns are complete.
-  std::vector<explain::RerunRow> rows;
-  /// From 0 to 1, or negative if it is not known.
-  double progress = 0;
-  int min_isr = 1;
-  int highest_min_isr = 1;
-  bool has_several_producers = false;
-  bool offers_failure = false;
-};
 
 class ComparisonView : public QWidget {
   Q_OBJECT
 
  public:
   explicit ComparisonView(QWidget* parent);
-  void present(ShownComparison shown);
-  /// The row of that acks value, or of the user's own run for "". It is null if there is none.
-  ComparisonRow* row(const std::string& acks) const;
-  QPushButton* minIsrButton(int value) const;
-  QPushButton* failureButton() const { return failure_; }
+  /// The grid is null until the core has planned it. `vary` is what was asked for.
+  void present(std::shared_ptr<const api::CompareGrid> grid, const std::vector<std::string>& vary, bool offers_apply);
+
+  GridTable& table() const { return *table_; }
+  AddedSettings& addedSettings() const { return *added_; }
+  WritesChart& chart() const { return *chart_; }
+  QDoubleSpinBox* budgetBox() const { return budget_; }
+  QPushButton* copyButton() const { return copy_; }
+  QPushButton* watchButton() const { return watch_; }
   QPushButton* closeButton() const { return close_; }
-  QProgressBar* progressBar() const { return progress_; }
-  const ComparisonGrid& grid() const { return grid_; }
 
  signals:
-  void rowChosen(const hw::explain::RerunRow& row);
-  void minIsrChosen(int value);
-  void failureRequested();
+  /// The table has another sheet.
+  void changed();
+  void watchRequested(hw::ui::GridTable::Place place);
+  void copyRequested();
+  void saveRequested();
   void closeRequested();
 
- protected:
-  bool event(QEvent* event) override;
-  void paintEvent(QPaintEvent* event) override;
-
  private:
-  void showHead();
-  void chooseTimes();
-  void placeColumns(int row_width);
-  void arrange();
-  QRectF headingRect(const QRectF& column) const;
+  void refresh();
+  void showChosen();
+  void watchChosen();
 
-  ShownComparison shown_;
-  ComparisonGrid grid_;
-  StoryRows actions_;
-  std::vector<StoryMarker> markers_;
-  std::vector<ComparisonRow*> rows_;
-  QWidget* head_;
-  QLabel* title_;
-  QLabel* min_isr_label_;
-  QHBoxLayout* min_isr_row_;
-  QButtonGroup* min_isrs_;
-  QPushButton* failure_;
+  std::shared_ptr<const api::CompareGrid> grid_;
+  bool offers_apply_ = false;
+  AddedSettings* added_;
+  QDoubleSpinBox* budget_;
+  QPushButton* copy_;
+  QPushButton* save_;
   QPushButton* close_;
-  QProgressBar* progress_;
-  int rows_top_ = 0;
-  int rows_bottom_ = 0;
+  GridTable* table_;
+  QWidget* detail_;
+  QLabel* detail_title_;
+  QLabel* detail_text_;
+  QPushButton* watch_;
+  WritesChart* chart_;
 };
 
 }  // namespace hw::ui

@@ -153,6 +153,7 @@ void Demos::followPlayer() {
     if (is_demo_) runs_.at(variant_ ? 1 : 0) = {player_.lesson()->lesson.title, *result_, at_end_, player_.atPause()};
     player_.close();
     if (!is_demo_ && was_running_) bridge_.setPaused(false);
+    if (demo_ == Demo::acks && !results().empty()) emit comparisonRequested();
   }
   emit changed();
 }

@@ -72,6 +72,8 @@ class Demos : public QObject {
 
  signals:
   void changed();
+  /// Both variants of the acks demo have run.
+  void comparisonRequested();
   void recordsRequested(hw::TopicPartition partition);
   /// A failure scenario has run this line.
   void ran(const QString& line, quint64 id);

@@ -62,10 +62,15 @@ QString tooManyReplicasText(int replicas, const explain::ReplicaLimit& limit) {
 NewClusterDialog::NewClusterDialog(HostBridge& b, QWidget* parent) : CommandDialog(tr("New cluster"), tr("Create"), b, parent) {
   brokers_ = makeSpinBox(0, 5000, 3, this, QAbstractSpinBox::PlusMinus);
   addField(tr("&Brokers"), brokers_);
+  zones_ = makeSpinBox(1, kLayoutRacksMax, 1, this, QAbstractSpinBox::PlusMinus);
+  addField(tr("&Zones"), zones_);
   partitions_ = makeSpinBox(1, 1000, 6, this, QAbstractSpinBox::PlusMinus);
   addField(tr("&Partitions"), partitions_);
   replication_ = makeSpinBox(1, kLayoutReplicasMax, 3, this, QAbstractSpinBox::PlusMinus);
   addField(tr("&Replication factor"), replication_);
+  rate_ = makeSpinBox(1, 1000000, 10, this, QAbstractSpinBox::PlusMinus);
+  rate_->setStepType(QAbstractSpinBox::AdaptiveDecimalStepType);
+  addField(tr("Rec&ords per second"), rate_);
   preset_ = new QComboBox(this);
   preset_->addItem(tr("4.4: KRaft, ELR, acks=all by default"), QStringLiteral("4.4"));
   preset_->addItem(tr("4.1: a reassignment waits for all its replicas"), QStringLiteral("4.1"));
@@ -92,6 +97,8 @@ NewClusterDialog::NewClusterDialog(HostBridge& b, QWidget* parent) : CommandDial
   show_more(false);
   connect(more, &QCheckBox::toggled, this, show_more);
   connect(brokers_, &QSpinBox::valueChanged, racks_, &LayoutForm::setBrokerCount);
+  connect(zones_, &QSpinBox::valueChanged, racks_, &LayoutForm::setZoneCount);
+  connect(rate_, &QSpinBox::valueChanged, this, &NewClusterDialog::preview);
   connect(replication_, &QSpinBox::valueChanged, racks_, &LayoutForm::setReplicationFactor);
   connect(racks_, &LayoutForm::changed, this, &NewClusterDialog::followLayout);
   connect(preset_, &QComboBox::currentIndexChanged, this, &NewClusterDialog::showLayout);
@@ -138,7 +145,7 @@ QWidget* NewClusterDialog::makeMoreOptions() {
   settings_ = settings->lines();
   addField(tr("S&ettings"), settings, tr("Settings for all brokers, one key=value per line"), rest);
   connect(article_, &QCheckBox::toggled, key_, &QWidget::setEnabled);
-  connect(article_, &QCheckBox::toggled, partitions_, &QWidget::setEnabled);
+  for (QSpinBox* box : {partitions_, rate_}) connect(article_, &QCheckBox::toggled, box, &QWidget::setEnabled);
   connect(article_, &QCheckBox::toggled, this, &NewClusterDialog::preview);
   connect(key_, &QComboBox::currentIndexChanged, this, &NewClusterDialog::preview);
   connect(preset_, &QComboBox::currentIndexChanged, settings,
@@ -151,8 +158,10 @@ void NewClusterDialog::followLayout() {
   const QSignalBlocker keeps_racks(brokers_);
   const QSignalBlocker keeps_choice(replication_);
   // Setting the same value would disturb what is being typed.
+  brokers_->setMinimum(racks_->racks().racks.size() > 1 ? racks_->zoneCount() : 0);
   if (brokers_->value() != racks_->brokerCount()) brokers_->setValue(racks_->brokerCount());
-  brokers_->setEnabled(racks_->racks().racks.size() == 1);
+  const QSignalBlocker keeps_layout(zones_);
+  zones_->setValue(racks_->zoneCount());
   replication_->setValue(std::min(racks_->racks().replication_factor, racks_->brokerCount()));
   showLayout();
 }
@@ -198,7 +207,7 @@ std::vector<Command> NewClusterDialog::commands(bool with_topic) const {
   out.emplace_back(t);
   const cmd::Settings in_rack = c.racks.empty() ? cmd::Settings() : cmd::Settings{{"client.rack", c.racks.front()}};
   cmd::ProducerStart producer{"orders", t.name, in_rack};
-  producer.settings.insert({{"rate", "10/s"}, {"key", key_->currentData().toString().toStdString()}});
+  producer.settings.insert({{"rate", std::to_string(rate_->value()) + "/s"}, {"key", key_->currentData().toString().toStdString()}});
   out.emplace_back(producer);
   out.emplace_back(cmd::ConsumerStart{"c1", "g1", {t.name}, in_rack});
   return out;

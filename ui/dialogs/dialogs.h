@@ -91,7 +91,7 @@ class NewClusterDialog : public CommandDialog {
   LayoutForm* racks_;
   LayoutPreview* picture_;
   QComboBox *preset_, *key_;
-  QSpinBox *brokers_, *partitions_, *replication_, *first_id_, *seed_;
+  QSpinBox *brokers_, *zones_, *partitions_, *replication_, *rate_, *first_id_, *seed_;
   QPlainTextEdit* settings_;
   QCheckBox *article_, *combined_;
 };

@@ -18,34 +18,45 @@
 namespace hw::ui {
 namespace {
 
-/// Each rack adds a row and a column to the table.
-constexpr std::size_t kLayoutRacksMax = 5;
 constexpr int kFirstDelayColumn = 3;
 
 }  // namespace
 
-LayoutForm::LayoutForm(QWidget* parent) : QWidget(parent) {
+LayoutForm::LayoutForm(QWidget* parent) : QWidget(parent), presets_(new QButtonGroup(this)) {
   auto* presets = new QGridLayout;
-  auto* group = new QButtonGroup(this);
   // In the order of api::LayoutPreset.
   for (const QString& name :
        {tr("One rack"), tr("Three zones"), tr("Two sites"), tr("Two sites with a witness"), tr("Three regions")}) {
     auto* button = new QRadioButton(name, this);
     button->setAccessibleName(name);
     const int id = presets->count();
-    group->addButton(button, id);
+    presets_->addButton(button, id);
     presets->addWidget(button, id / 3, id % 3);
   }
   auto* rows = flushColumn(this);
   rows->addLayout(presets);
-  group->button(0)->setChecked(true);
-  connect(group, &QButtonGroup::idClicked, this, [this](int id) { choose(static_cast<api::LayoutPreset>(id)); });
+  presets_->button(0)->setChecked(true);
+  connect(presets_, &QButtonGroup::idClicked, this, [this](int id) { choose(static_cast<api::LayoutPreset>(id)); });
   choose(api::LayoutPreset::one_rack);
 }
 
 void LayoutForm::choose(api::LayoutPreset preset) {
+  const int brokers = brokerCount();
   layout_ = api::layout_of(preset);
+  if (has_chosen_brokers_) spread(brokers);
   rebuildTable();
+}
+
+void LayoutForm::spread(int brokers) {
+  const bool has_none = zoneCount() == 0;
+  int zones = has_none ? static_cast<int>(layout_.racks.size()) : zoneCount();
+  for (api::RackLayout::Rack& rack : layout_.racks) {
+    if (rack.brokers == 0 && !has_none) continue;
+    // Every zone keeps a broker.
+    rack.brokers = layout_.racks.size() == 1 ? brokers : std::max(1, (brokers + zones - 1) / zones);
+    brokers -= rack.brokers;
+    --zones;
+  }
 }
 
 void LayoutForm::addRack() {
@@ -77,7 +88,7 @@ void LayoutForm::addRackRow(QGridLayout& grid, std::size_t rack) {
   name->setFixedWidth(scaled(110));
   grid.addWidget(name, row, 0);
   QSpinBox* brokers = countBox(layout_.racks[rack].brokers, 0, 1000, tr("Brokers in rack %1").arg(row));
-  if (rack == 0) first_rack_brokers_ = brokers;
+  connect(brokers, &QSpinBox::valueChanged, this, [this] { has_chosen_brokers_ = true; });
   grid.addWidget(brokers, row, 1);
   QSpinBox* controllers = countBox(layout_.racks[rack].controllers, 0, 9, tr("Controllers in rack %1").arg(row));
   controllers->setToolTip(tr("Without any, the cluster has one controller that never fails."));
@@ -125,7 +136,7 @@ void LayoutForm::rebuildTable() {
   auto* add = new QPushButton(tr("Add a rack"), table_);
   add->setAccessibleName(add->text());
   add->setAutoDefault(false);
-  add->setEnabled(layout_.racks.size() < kLayoutRacksMax);
+  add->setEnabled(std::ssize(layout_.racks) < kLayoutRacksMax);
   connect(add, &QPushButton::clicked, this, &LayoutForm::addRack);
   auto* last = new QHBoxLayout;
   last->setSpacing(scaled(6));
@@ -144,7 +155,32 @@ int LayoutForm::brokerCount() const {
   return brokers;
 }
 
-void LayoutForm::setBrokerCount(int brokers) { first_rack_brokers_->setValue(brokers); }
+void LayoutForm::setBrokerCount(int brokers) {
+  has_chosen_brokers_ = true;
+  spread(brokers);
+  rebuildTable();
+}
+
+int LayoutForm::zoneCount() const {
+  return static_cast<int>(std::ranges::count_if(layout_.racks, [](const api::RackLayout::Rack& rack) { return rack.brokers > 0; }));
+}
+
+void LayoutForm::setZoneCount(int zones) {
+  const int brokers = brokerCount();
+  const int replicas = layout_.replication_factor;
+  layout_ = api::zone_layout(zones);
+  layout_.replication_factor = replicas;
+  layout_.min_isr = std::min(layout_.min_isr, replicas);
+  spread(brokers);
+  presets_->setExclusive(false);
+  for (QAbstractButton* button : presets_->buttons()) {
+    const auto preset = static_cast<api::LayoutPreset>(presets_->id(button));
+    button->setChecked((zones == 1 && preset == api::LayoutPreset::one_rack) ||
+                       (zones == 3 && preset == api::LayoutPreset::three_zones));
+  }
+  presets_->setExclusive(true);
+  rebuildTable();
+}
 
 QString LayoutForm::problem() const {
   std::set<std::string> names;

@@ -6,6 +6,7 @@
 
 #include "core/engine/rack_layout.h"
 
+class QButtonGroup;
 class QGridLayout;
 class QPushButton;
 class QSpinBox;
@@ -13,6 +14,8 @@ class QSpinBox;
 namespace hw::ui {
 
 constexpr int kLayoutReplicasMax = 12;
+/// Each rack adds a row and a column to the table.
+constexpr int kLayoutRacksMax = 5;
 
 class LayoutForm : public QWidget {
   Q_OBJECT
@@ -25,8 +28,12 @@ class LayoutForm : public QWidget {
   QString problem() const;
 
   int brokerCount() const;
-  /// It sets the brokers of the first rack, and is meant for a layout that has no other.
+  /// Spreads them evenly over the racks that have brokers.
   void setBrokerCount(int brokers);
+  /// The racks that have brokers.
+  int zoneCount() const;
+  /// Spreads the brokers over that many zones, 1 ms apart, with three controllers. One zone is a plain cluster.
+  void setZoneCount(int zones);
   /// The factor lasts until another layout is chosen.
   void setReplicationFactor(int replicas) { layout_.replication_factor = replicas; }
 
@@ -35,6 +42,7 @@ class LayoutForm : public QWidget {
 
  private:
   void choose(api::LayoutPreset preset);
+  void spread(int brokers);
   void addRack();
   void rebuildTable();
   void addRackRow(QGridLayout& grid, std::size_t rack);
@@ -43,7 +51,9 @@ class LayoutForm : public QWidget {
 
   api::RackLayout layout_;
   QWidget* table_ = nullptr;
-  QSpinBox* first_rack_brokers_ = nullptr;
+  QButtonGroup* presets_;
+  /// Once the user has chosen a number of brokers, another layout keeps it.
+  bool has_chosen_brokers_ = false;
 };
 
 }  // namespace hw::ui

@@ -2,12 +2,14 @@
 
 #include <QApplication>
 #include <algorithm>
+#include <cmath>
 
-#include "ui/docks/compare_chart.h"
 #include "ui/export/html.h"
 #include "ui/export/without_window.h"
 #include "ui/shared/text.h"
 #include "ui/shared/write_output.h"
+#include "ui/models/compare_model.h"
+#include "ui/export/point_labels.h"
 
 namespace hw::ui {
 
@@ -24,10 +26,33 @@ class Page {
     return element("p", tr("The same commands were run for each combination of %1. Runs per combination: %2.").arg(settings.join(QStringLiteral(", ")), QString::number(t.seeds)));
   }
 
-  /// Points as the window's chart has them.
-  static Html chart(const CompareModel& model) {
+  /// Combinations that came out the same are one point.
+  struct Point {
+    double no_writes_s = 0, lost = 0;
+    QString name;
+    int rows = 0;
+    bool present = false;
+  };
+
+  static std::vector<Point> pointsOf(const api::CompareTable& table, const CompareModel& model) {
+    std::vector<Point> out;
+    for (int i = 0; i < model.rowCount(); ++i) {
+      const api::Compared& r = table.rows[static_cast<std::size_t>(i)];
+      // Its zeros would make it look best.
+      if (!r.has_result()) continue;
+      const double x = r.mean.no_writes_s, y = r.mean.lost + r.mean.lost_unconfirmed;
+      auto found = std::ranges::find_if(out, [&](const Point& p) { return std::abs(p.no_writes_s - x) < 0.05 && std::abs(p.lost - y) < 0.05; });
+      if (found == out.end()) found = out.insert(out.end(), Point{x, y, CompareModel::settingsOf(model.row(i))});
+      ++found->rows;
+      found->present = found->present || r.present;
+    }
+    for (Point& p : out)
+      if (p.rows > 1) p.name = tr("%1 and %2 more").arg(p.name, QString::number(p.rows - 1));
+    return out;
+  }
+
+  static Html chart(const std::vector<Point>& points) {
     constexpr double kWidth = 900, kHeight = 340, kLeft = 60, kBottom = 40, kTop = 20, kRight = 260;
-    const std::vector<CompareChart::Point> points = CompareChart::pointsOf(model);
     double most_x = 1, most_y = 1;
     for (const auto& p : points) most_x = std::max(most_x, p.no_writes_s), most_y = std::max(most_y, p.lost);
     const auto x = [&](double v) { return kLeft + (kWidth - kLeft - kRight) * v / most_x; };
@@ -69,7 +94,7 @@ QString writeComparePage(const api::CompareTable& table, const QString& path) {
   CompareModel model;
   model.show(&table);
   const QString title = Page::title(table);
-  const Html body = element("main", element("h1", title) + Page::whatWasRun(table) + html::table(model) + Page::chart(model));
+  const Html body = element("main", element("h1", title) + Page::whatWasRun(table) + html::table(model) + Page::chart(Page::pointsOf(table, model)));
   return writeOutput(path, html::page(title, body).toUtf8());
 }
 

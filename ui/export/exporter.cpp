@@ -3,10 +3,13 @@
 #include <QPainter>
 #include <QRegularExpression>
 
+#include "ui/demos/demo_list.h"
 #include "ui/export/film_picture.h"
+#include "ui/export/grid_export.h"
 #include "ui/export/html.h"
 #include "ui/export/svg_picture.h"
 #include "ui/export/without_window.h"
+#include "ui/lessons/lesson_library.h"
 #include "ui/lessons/lesson_words.h"
 #include "ui/shared/write_output.h"
 
@@ -29,6 +32,24 @@ std::string showRun(HostBridge& bridge, const ExportOptions& options, bool is_fi
   }
   const auto has_cluster = [&] { return !bridge.current()->brokers.empty() && bridge.current()->time.recorded; };
   return options.lesson || waitForCore(bridge, has_cluster) ? "" : "the cluster could not be shown in time";
+}
+
+bool isAcksDemo(const api::LessonFile& file) {
+  return std::ranges::any_of(std::array{false, true}, [&file](bool variant) {
+    api::LessonFile demo;
+    QString error;
+    return LessonLibrary::read(demoPath(Demo::acks, variant), &demo, &error) &&
+           demo.lesson.title.of("en") == file.lesson.title.of("en");
+  });
+}
+
+/// Returns why there is no grid, or an empty string.
+QString endOnGrid(HostBridge& bridge, ExportedFile& file) {
+  const std::optional<api::CommandResult> result = resultOf(bridge, bridge.request(&api::Branches::compare, api::CompareWanted{}));
+  const auto is_shown = [&bridge] { return bridge.current()->compared && bridge.current()->compared->is_finished(); };
+  if (!result || !result->ok || !waitForCore(bridge, is_shown)) return QStringLiteral("the settings could not be compared");
+  file.append(gridSection(explain::sheet_of(*bridge.current()->compared, explain::kDefaultLatencyBudget)));
+  return {};
 }
 
 }  // namespace
@@ -70,7 +91,8 @@ void ExportedFile::add(const FilmFrame& frame, FilmScene& scene) {
 
 QString ExportedFile::write(const QString& path) {
   if (!is_whole_ || (gif_ && !gif_->finish())) return QStringLiteral("%1: the picture could not be encoded").arg(path);
-  return writeOutput(path, format_ == ExportFormat::html ? html::page(title_, page_.player()).toUtf8() : buffer_.data());
+  return writeOutput(path,
+                     format_ == ExportFormat::html ? html::page(title_, page_.player() + appendix_).toUtf8() : buffer_.data());
 }
 
 QString exportRun(api::Host& host, const ExportOptions& options, const WindowExport& window) {
@@ -101,6 +123,8 @@ QString exportRun(api::Host& host, const ExportOptions& options, const WindowExp
   QString failure = options.lesson ? recorder.recordLesson(*options.lesson)
                     : is_film      ? recorder.recordRun(options.from, kRunFramesMax)
                                    : recorder.recordMoment();
+  if (failure.isEmpty() && options.format == ExportFormat::html && options.lesson && isAcksDemo(*options.lesson))
+    failure = endOnGrid(bridge, file);
   if (!failure.isEmpty()) return failure;
   if (!is_film) file.add(last, scene);
   return file.write(path);

@@ -17,6 +17,8 @@ class ExportedFile {
 
   QSize sceneSize() const;
   void add(const FilmFrame& frame, FilmScene& scene);
+  /// It follows the player on its page.
+  void append(const Html& part) { appendix_ += part; }
   /// Returns why it failed, or an empty string.
   QString write(const QString& path);
 
@@ -28,6 +30,7 @@ class ExportedFile {
   QBuffer buffer_;
   std::optional<GifWriter> gif_;
   FilmPage page_;
+  Html appendix_;
   /// The caption of the last frame, and for how long it has been shown.
   QString words_;
   int hundredths_shown_ = 0;

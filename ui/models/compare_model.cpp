@@ -2,7 +2,6 @@
 
 #include <cmath>
 
-#include "core/base/search.h"
 #include "ui/language/core_text.h"
 #include "ui/shared/text.h"
 
@@ -49,6 +48,7 @@ void CompareModel::show(const api::CompareTable* table) {
       row.values = r.values;
       row.present = r.present;
       row.refused = r.refused;
+      row.has_result = r.has_result();
       for (std::size_t i = 0; i < api::kFaredColumns.size(); ++i) {
         row.mean[i] = r.mean.*api::kFaredColumns[i].field;
         row.worst[i] = r.worst.*api::kFaredColumns[i].field;
@@ -59,16 +59,11 @@ void CompareModel::show(const api::CompareTable* table) {
   setRows(std::move(next));
 }
 
-bool CompareModel::isIdle(int column) const {
-  if (column < kFirstSum) return false;
-  const std::size_t i = faredColumnOf(column);
-  return !api::kFaredColumns[i].always && all_of(rows_, [i](const CompareRow& r) { return r.worst[i] == 0; });
-}
-
 QVariant CompareModel::cell(int at, int column, int role) const {
   const CompareRow& r = row(at);
   if (role == SubjectRole) return r.place;
   if (column == kSettings) {
+    if (role == Qt::DisplayRole && !r.refused.empty()) return settingsOf(r) + QStringLiteral(": ") + coreSaid(r.refused);
     if (role == Qt::DisplayRole) return r.present ? tr("%1 (current)").arg(settingsOf(r)) : settingsOf(r);
     if (role == SortRole) return r.place;
     if (role == Qt::ToolTipRole && r.refused.empty()) return settingsOf(r);
@@ -79,7 +74,7 @@ QVariant CompareModel::cell(int at, int column, int role) const {
   }
   const std::size_t i = faredColumnOf(column);
   const double mean = r.mean[i], worst = r.worst[i];
-  if (role == Qt::DisplayRole && !api::is_measured(api::kFaredColumns[i], mean)) return QStringLiteral("-");
+  if (role == Qt::DisplayRole && !(r.has_result && api::is_measured(api::kFaredColumns[i], mean))) return QStringLiteral("-");
   if (role == Qt::DisplayRole) return shown(mean) == shown(worst) ? shown(mean) : tr("%1 (worst %2)").arg(shown(mean), shown(worst));
   if (role == SortRole) return mean;
   if (role == DimRole) return worst == 0;

@@ -1,4 +1,4 @@
-// What a run comes to under each combination of settings (Snapshot::compared). GUI thread.
+// What a run comes to under each combination of settings, for the page of `compare --html`. GUI thread.
 #pragma once
 
 #include <QCoreApplication>
@@ -16,6 +16,7 @@ struct CompareRow {
   std::vector<std::string> names, values;
   bool present = false;
   hw::Text refused;
+  bool has_result = true;
   std::array<double, api::kFaredColumns.size()> mean{}, worst{};
   bool operator==(const CompareRow&) const = default;
 };
@@ -25,12 +26,8 @@ class CompareModel : public KeyedModel<int, CompareRow> {
  public:
   /// The settings come first, then those of api::kFaredColumns, beginning with loss and outage.
   static constexpr int kSettings = 0, kFirstSum = 1;
-  /// The columns before this one are the settings, loss and outage.
-  static constexpr int kFirstDetail = 6;
   explicit CompareModel(QObject* parent = nullptr);
   void show(const api::CompareTable* table);
-  /// Nothing worth a column stands in it.
-  bool isIdle(int column) const;
   /// "acks=all, min.insync.replicas=2"
   static QString settingsOf(const CompareRow& row);
 

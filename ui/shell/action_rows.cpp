@@ -317,6 +317,8 @@ void Actions::addCluster() {
   const auto menu = InMenu::cluster;
   add({.id = "cluster.create_topic", .menu = menu, .text = tr("Create &topic…"), .keys = QKeySequence(Qt::CTRL | Qt::Key_T),
        .does = [this] { (new CreateTopicDialog(parts_.bridge, &parts_.window))->open(); }, .why_not = [this] { return whyNot(Command{cmd::TopicCreate{}}); }});
+  add({.id = "cluster.compare", .menu = menu, .text = tr("Compare settings"), .does = [this] { parts_.reruns.open(); },
+       .why_not = [this] { return parts_.reruns.isOffered() ? QString() : tr("It needs a simulation, outside a lesson or a demo"); }});
   add({.id = "cluster.start_producer", .menu = menu, .text = tr("Start &producer…"), .keys = QKeySequence(Qt::CTRL | Qt::Key_P),
        .does = [this] { (new StartProducerDialog(parts_.bridge, &parts_.window))->open(); }, .why_not = [this] { return whyNot(Command{cmd::ProducerStart{}}); }});
   add({.id = "cluster.start_consumer", .menu = menu, .text = tr("Start &consumer…"), .keys = QKeySequence(Qt::CTRL | Qt::Key_G),

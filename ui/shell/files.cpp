@@ -21,7 +21,6 @@
 #include "ui/dialogs/import_dialog.h"
 #include "ui/dialogs/saved_run_dialog.h"
 #include "ui/docks/console_panel.h"
-#include "ui/export/compare_page.h"
 #include "ui/export/export_dialog.h"
 #include "ui/language/core_text.h"
 #include "ui/lessons/lesson_library.h"
@@ -292,15 +291,6 @@ void Files::askExport(ExportSource source) {
   dialog->setAttribute(Qt::WA_DeleteOnClose);
   connect(dialog, &ExportDialog::saved, this, &Files::messageRequested);
   dialog->open();
-}
-
-void Files::saveComparison() {
-  const auto table = bridge_.current()->compared;
-  if (!table) return;
-  const QString path = askSavePath(&window_, tr("Save comparison"), QStringLiteral("compared.html"), tr("HTML files (*.html)"));
-  if (path.isEmpty()) return;
-  if (const QString error = writeComparePage(*table, path); error.isEmpty()) emit messageRequested(tr("Saved %1").arg(path));
-  else showFileError(window_, error);
 }
 
 }  // namespace hw::ui

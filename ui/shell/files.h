@@ -70,8 +70,6 @@ class Files : public QObject {
   void reportSaving(api::CommandId id, const QString& path);
   void askExport(ExportSource source);
   void setExportHostFactory(HostFactory factory) { make_export_host_ = std::move(factory); }
-  /// The newest comparison, as a page.
-  void saveComparison();
 
  signals:
   void messageRequested(const QString& text);

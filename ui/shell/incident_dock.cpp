@@ -7,7 +7,6 @@
 #include "core/api/replay.h"
 #include "core/api/source.h"
 #include "ui/bridge/host_bridge.h"
-#include "ui/docks/compare_panel.h"
 #include "ui/docks/dock.h"
 #include "ui/docks/incident_panel.h"
 #include "ui/language/language.h"
@@ -15,26 +14,23 @@
 #include "ui/shared/style.h"
 #include "ui/shell/files.h"
 #include "ui/shell/incident_files.h"
-#include "ui/shell/panels.h"
+#include "ui/shell/reruns.h"
 #include "ui/shell/source_bar.h"
 
 namespace hw::ui {
 
-IncidentDock::IncidentDock(QMainWindow& window, HostBridge& bridge, Files& files, Panels& panels, SourceBar& source,
+IncidentDock::IncidentDock(QMainWindow& window, HostBridge& bridge, Files& files, Reruns& reruns, SourceBar& source,
                            Selected& selected)
     : QObject(&window), window_(window), bridge_(bridge), files_(files), source_(source), selected_(selected) {
-  connect(&files, &Files::scenarioStarted, this, [this, &panels](const QString& path) {
+  connect(&files, &Files::scenarioStarted, this, [this, &reruns](const QString& path) {
     QFile file(path);
     if (!file.open(QIODevice::ReadOnly) || !file.peek(64).startsWith(api::kSimulatedIncidentMark)) return;
     source_.setSimulatedIncident(bridge_.current()->cluster + 1);
-    panels.compare().setIncident(file.readAll());
+    reruns.setIncident(bridge_.current()->cluster + 1, file.readAll().toStdString());
   });
   // A paused replay gets no new snapshot that would bring the other language.
   connect(&Language::instance(), &Language::changed, this, [this] { source_.apply(*bridge_.current()); });
-  connect(source.compareButton(), &QPushButton::clicked, this, [&panels] {
-    panels.goTo(panels.compare());
-    panels.compare().run();
-  });
+  connect(source.compareButton(), &QPushButton::clicked, &reruns, &Reruns::open);
 }
 
 void IncidentDock::apply(const api::Snapshot& snapshot) {

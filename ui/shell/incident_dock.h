@@ -14,14 +14,14 @@ class Dock;
 class Files;
 class HostBridge;
 class IncidentPanel;
-class Panels;
+class Reruns;
 class Selected;
 class SourceBar;
 
 class IncidentDock : public QObject {
   Q_DECLARE_TR_FUNCTIONS(IncidentDock)
  public:
-  IncidentDock(QMainWindow& window, HostBridge& bridge, Files& files, Panels& panels, SourceBar& source, Selected& selected);
+  IncidentDock(QMainWindow& window, HostBridge& bridge, Files& files, Reruns& reruns, SourceBar& source, Selected& selected);
   /// The dock is created with the first snapshot of a replay, so other windows never have it.
   void apply(const api::Snapshot& snapshot);
 

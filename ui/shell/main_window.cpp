@@ -24,7 +24,6 @@
 #include "ui/demos/demo_results.h"
 #include "ui/demos/demos.h"
 #include "ui/dialogs/dialogs.h"
-#include "ui/docks/compare_panel.h"
 #include "ui/docks/console_panel.h"
 #include "ui/docks/describe_panel.h"
 #include "ui/docks/inspector/inspector_panel.h"
@@ -160,7 +159,7 @@ void MainWindow::build() {
   canvas_->setShowDetails(settings_ && settings_->value(QStringLiteral("window/details")).toBool());
   source_ = new SourceBar(centre);
   column->insertWidget(0, source_);
-  incident_ = new IncidentDock(*this, bridge_, *files_, *panels_, *source_, *selected_);
+  incident_ = new IncidentDock(*this, bridge_, *files_, *reruns_, *source_, *selected_);
   stage_ = new Stage(*this, bridge_, *canvas_, *presenter_, *top_, panels_->lessons());
   actions_ =
       new Actions(menu(), {*this,  bridge_,     *canvas_, *top_,   *time_,     *plots_, *panels_, *focus_, *selected_, *files_,
@@ -260,8 +259,6 @@ void MainWindow::connectPanels() {
   connect(&panels_->topics(), &TablePanel::addRequested, this, [this] { actions_->run("cluster.create_topic"); });
   connect(&panels_->groups(), &TablePanel::addRequested, this, [this] { actions_->run("cluster.start_consumer"); });
   connect(&panels_->ledger(), &TablePanel::addRequested, this, [this] { actions_->run("cluster.start_producer"); });
-  connect(&panels_->compare(), &ComparePanel::pageRequested, files_, &Files::saveComparison);
-  connect(&panels_->compare(), &ComparePanel::messageRequested, this, &MainWindow::showMessage);
   const auto* lessons = &panels_->lessons();
   connect(lessons, &LessonsPanel::ran, this, [this](const QString& line) {
     dropHint();
@@ -310,6 +307,7 @@ void MainWindow::connectCaptions() {
     restyle();
   });
   connect(demos_, &Demos::recordsRequested, views_, &Views::showRecords);
+  connect(reruns_, &Reruns::recordsRequested, views_, &Views::showRecords);
   connect(demos_, &Demos::ran, panels_, &Panels::echo);
   connect(&panels_->lessons(), &LessonsPanel::aboutToOpen, demos_, [this] { demos_->stop(); });
   connect(demos_, &Demos::failed, this, &MainWindow::showMessage);

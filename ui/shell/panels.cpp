@@ -14,7 +14,6 @@
 
 #include "core/base/search.h"
 #include "ui/bridge/host_bridge.h"
-#include "ui/docks/compare_panel.h"
 #include "ui/docks/console_panel.h"
 #include "ui/docks/describe_panel.h"
 #include "ui/docks/dock.h"
@@ -95,7 +94,6 @@ void Panels::build(HostBridge& bridge) {
   const auto among = [this](Dock* first, const QString& name, const Words& title, const Dock::MakePanel& make_panel) {
     window_.tabifyDockWidget(first, add(name, title, make_panel, Qt::BottomDockWidgetArea));
   };
-  among(events, QStringLiteral("compare"), [] { return tr("Compare"); }, [&](QWidget* dock) { return compare_ = new ComparePanel(bridge, dock); });
   among(events, QStringLiteral("console"), [] { return tr("Console"); }, [&](QWidget* dock) { return console_ = new ConsolePanel(bridge, dock); });
   addTable(QStringLiteral("records"), [] { return tr("Records"); }, records_ = new RecordsPanel(tables_));
   auto* why = add(QStringLiteral("why"), [] { return tr("Why"); }, [&](QWidget* dock) { return why_ = new WhyPanel(dock); }, Qt::RightDockWidgetArea);
@@ -200,7 +198,7 @@ void Panels::raise(const QWidget& panel) {
   // Events are read line by line, and leave more room to the canvas than the tables and a tool's output do.
   const bool lines = &panel == events_;
   int usual_height = lines ? std::max(scaled(150), window_.height() * 22 / 100)
-                           : std::max(scaled(&panel == compare_ ? 340 : 240), window_.height() * (&panel == compare_ ? 45 : 30) / 100);
+                           : std::max(scaled(240), window_.height() * 30 / 100);
   // The default topic has a heading and six partitions.
   if (&panel == describe_) usual_height = std::max(usual_height, describe_->heightForLines(7) + dock->titleBarWidget()->sizeHint().height());
   if (dock->widget() == tables_) usual_height += tables_->tabBar()->sizeHint().height();

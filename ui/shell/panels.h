@@ -18,7 +18,6 @@ class QTabWidget;
 
 namespace hw::ui {
 
-class ComparePanel;
 class ConsolePanel;
 class DescribePanel;
 class EventModel;
@@ -50,7 +49,6 @@ class Panels : public QObject {
   DescribePanel& describe() const { return *describe_; }
   WhyPanel& why() const { return *why_; }
   WhatIfPanel& whatIf() const { return *what_if_; }
-  ComparePanel& compare() const { return *compare_; }
   RecordsPanel& records() const { return *records_; }
   InspectorPanel& inspector() const { return *inspector_; }
   LessonsPanel& lessons() const { return *lessons_; }
@@ -136,7 +134,6 @@ class Panels : public QObject {
   DescribePanel* describe_ = nullptr;
   WhyPanel* why_ = nullptr;
   WhatIfPanel* what_if_ = nullptr;
-  ComparePanel* compare_ = nullptr;
   RecordsPanel* records_ = nullptr;
   InspectorPanel* inspector_ = nullptr;
   LessonsPanel* lessons_ = nullptr;

@@ -155,7 +155,7 @@ bool take_flying(const World& world, Producer& p, std::int64_t id, std::int32_t&
   partition = world.ledger.find(id)->tp.partition.v;
   const auto queue = p.partitions.find(partition);
   if (queue == p.partitions.end()) return false;
-  std::vector<ProducerBatch>& flying = queue->second.flying;
+  std::list<ProducerBatch>& flying = queue->second.flying;
   const auto it = std::ranges::find(flying, id, &ProducerBatch::id);
   if (it == flying.end()) return false;
   activate(p, partition);
@@ -196,8 +196,8 @@ void bump_epoch(World&, Producer& p, std::int32_t partition) {
   q.unresolved = -1;
   std::vector<ProducerBatch*> under_way;
   for (auto* list : {&q.flying, &q.waiting})
-    for (ProducerBatch& b : *list)
-      if (b.has_sequence()) under_way.push_back(&b);
+    for (auto b = list->begin(); b != list->end() && b->was_sent(); ++b)
+      if (b->has_sequence()) under_way.push_back(&*b);
   stable_sort(under_way, [](const auto* a, const auto* b) { return a->sealed->base_sequence < b->sealed->base_sequence; });
   for (ProducerBatch* b : under_way) {
     renumber(*b, p.producer_id, p.producer_epoch, q.next_sequence);

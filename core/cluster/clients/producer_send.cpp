@@ -27,18 +27,15 @@ Time ready_time(const World& world, const Producer& p, std::int32_t partition, c
   return b.created + b.settings->linger;
 }
 
-bool has_sequenced(const ProducerPartition& q) {
-  const auto sequenced = [](const ProducerBatch& b) { return b.has_sequence(); };
-  return any_of(q.flying, sequenced) || any_of(q.waiting, sequenced);
-}
-
 std::int32_t first_sequence(const ProducerPartition& q) {
   std::int32_t first = INT32_MAX;
   for (const auto* list : {&q.flying, &q.waiting})
-    for (const ProducerBatch& b : *list)
-      if (b.has_sequence()) first = std::min(first, b.sealed->base_sequence);
+    for (auto b = list->begin(); b != list->end() && b->was_sent(); ++b)
+      if (b->has_sequence()) first = std::min(first, b->sealed->base_sequence);
   return first;
 }
+
+bool has_sequenced(const ProducerPartition& q) { return first_sequence(q) != INT32_MAX; }
 
 // RecordAccumulator.shouldStopDrainBatchesForPartition.
 bool held_by_order(const Producer& p, const ProducerPartition& q) {
@@ -121,7 +118,7 @@ void ship(World& world, Producer& p, BrokerId leader, const Shipment& shipment) 
   for (std::int32_t partition : shipment.partitions) {
     ProducerPartition& q = p.partitions.at(partition);
     ProducerBatch batch = std::move(q.waiting.front());
-    q.waiting.erase(q.waiting.begin());
+    q.waiting.pop_front();
     seal(world, p, partition, batch);
     ++batch.attempts;
     batch.sequence_reset = false;
@@ -184,8 +181,9 @@ void ask_producer_id(World& world, Producer& p) {
   if (p.producer_id >= 0 || world.now() < p.init_not_before || client::asking(p.net, ClientAsk::init_producer_id)) return;
   const bool needed = p.settings->idempotence || any_of(p.unparked, [&](std::int32_t n) {
     const ProducerPartition& q = p.partitions.at(n);
-    return any_of(q.waiting,
-                       [](const ProducerBatch& b) { return b.settings->idempotence && !b.sealed; });
+    // Only an idempotent batch at the front holds up its partition.
+    const auto next = std::ranges::find_if_not(q.waiting, &ProducerBatch::was_sent);
+    return next != q.waiting.end() && next->settings->idempotence;
   });
   if (!needed) return;
   const BrokerId broker = client::any_broker(world, p.net);
@@ -199,6 +197,8 @@ void expire_partition(World& world, Producer& p, std::int32_t partition) {
   for (auto* list : {&q.flying, &q.waiting}) {
     for (auto it = list->begin(); it != list->end();) {
       if (expiry_of(*it) > world.now()) {
+        // The batches after an unsent one are newer.
+        if (!it->was_sent() && it->settings == list->back().settings) break;
         ++it;
         continue;
       }

@@ -2,6 +2,7 @@
 // core/cluster/clients.
 #pragma once
 
+#include <list>
 #include <map>
 #include <memory>
 #include <set>
@@ -39,13 +40,15 @@ struct ProducerBatch {
   std::string last_text;
   bool draining = false;                // An earlier instance of the producer has it in flight (ClientNetwork::instance).
   std::int64_t records() const { return std::ssize(later_sends) + 1; }
+  /// Such batches are at the front of their queue, so a search for them need not visit the backlog.
+  bool was_sent() const { return sealed != nullptr; }
   bool has_sequence() const { return sealed && sealed->base_sequence >= 0; }
 };
 
 /// What a producer keeps of a partition.
 struct ProducerPartition {
-  std::vector<ProducerBatch> waiting;   // oldest first
-  std::vector<ProducerBatch> flying;    // carried by a request that has not been answered
+  std::list<ProducerBatch> waiting;     // oldest first
+  std::list<ProducerBatch> flying;      // carried by a request that has not been answered
   // idempotence (TransactionManager.TxnPartitionEntry)
   std::int64_t producer_id = -1;
   std::int16_t producer_epoch = -1;

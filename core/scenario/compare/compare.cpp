@@ -25,8 +25,6 @@
 namespace hw::scenario {
 namespace {
 
-constexpr const char* kReplication = "replication";
-
 /// The value that all of the scenario's consumers start with; nothing where they do not agree.
 std::optional<std::string> consumers_value_now(const Scenario& scenario, const std::string& key) {
   const char* standard = find_config(consumer_configs(), key)->standard;
@@ -35,33 +33,6 @@ std::optional<std::string> consumers_value_now(const Scenario& scenario, const s
     if (const auto* c = get_if<cmd::ConsumerStart>(&command))
       values.insert(c->settings.contains(key) ? c->settings.at(key) : standard == nullptr ? "none" : standard);
   return values.size() == 1 ? std::optional(*values.begin()) : std::nullopt;
-}
-
-/// What the scenario has for a setting: by its commands, else the default; nothing where they do not agree.
-std::optional<std::string> value_now(const Scenario& scenario, const std::string& name) {
-  if (const auto key = consumer_setting_of(name)) return consumers_value_now(scenario, *key);
-  std::set<std::string> values;
-  std::string preset = cmd::kNewestPreset;
-  const auto look = [&](const cmd::Settings& settings) {
-    if (const auto it = settings.find(name); it != settings.end()) values.insert(it->second == "-1" && name == "acks" ? "all" : it->second);
-  };
-  for (const Command& command : all_commands(scenario)) {
-    if (const auto* c = get_if<cmd::CreateCluster>(&command)) look(c->settings), preset = c->preset;
-    if (const auto* c = get_if<cmd::ProducerStart>(&command)) look(c->settings);
-    if (const auto* c = get_if<cmd::Produce>(&command)) look(c->settings);
-    if (const auto* c = get_if<cmd::ToolStart>(&command)) look(c->settings);
-    if (const auto* c = get_if<cmd::TopicCreate>(&command)) {
-      look(c->settings);
-      if (name == kReplication && !c->assignment.empty()) values.insert(std::to_string(c->assignment.front().size()));
-      else if (name == kReplication) values.insert(std::to_string(c->replication.value_or(1)));
-    }
-  }
-  if (values.size() > 1) return std::nullopt;
-  if (!values.empty()) return *values.begin();
-  for (const api::SettingOf whose : {api::SettingOf::producer, api::SettingOf::topic, api::SettingOf::broker})
-    for (const api::SettingView& row : api::settings_of(whose, preset))
-      if (row.name == name) return row.standard;
-  return std::nullopt;
 }
 
 /// Names the topics that keep fewer replicas than a row says.
@@ -76,29 +47,6 @@ Text assignment_warning_of(const Scenario& scenario, const std::vector<Vary>& se
     if (const auto* create = get_if<cmd::TopicCreate>(&command); create != nullptr && any_of(create->assignment, is_shorter))
       topics.insert(create->name);
   return topics.empty() ? Text() : Text::of("compare.warning.short_assignment"_msg, most, fmt::format("{}", fmt::join(topics, ", ")));
-}
-
-/// Names the varied settings that cannot change any row.
-Text warning_of(const Scenario& scenario, const std::vector<Vary>& settings) {
-  std::set<std::string> ignored;
-  for (const Vary& vary : settings) {
-    if (vary.name == kReplication) continue;
-    const std::optional<std::string> consumer_key = consumer_setting_of(vary.name);
-    const std::string key = consumer_key.value_or(vary.name.substr(vary.name.rfind(':') + 1));
-    bool has_effect = false;
-    Preset preset;
-    for (Command& command : all_commands(scenario)) {
-      if (const auto* create = get_if<cmd::CreateCluster>(&command)) preset = find_preset(create->preset).value_or(preset);
-      if (consumer_key) vary_consumer(command, key, "1");
-      else command = with_settings(command, {{vary.name, vary.values.front()}});
-      has_effect = has_effect || setting_effects(command, preset)[key];
-    }
-    if (!has_effect) ignored.insert(vary.name);
-  }
-  const Text assignments = assignment_warning_of(scenario, settings);
-  if (ignored.empty()) return assignments;
-  const Text no_effect = Text::of("compare.warning.no_effect"_msg, fmt::format("{}", fmt::join(ignored, ", ")));
-  return assignments.empty() ? no_effect : Text::of("{0}; {1}"_msg, no_effect, assignments);
 }
 
 /// Replaces each terminal line by the commands and waits that it comes to, so that their settings can be varied.
@@ -146,7 +94,66 @@ Status check_vary(const Vary& vary) {
   return Done{};
 }
 
+void add_to_row(Compared& row, const ComparedRun& run, std::int64_t seed, std::int64_t seeds) {
+  const Fared fared = run.fared();
+  if (row.refused.empty()) row.refused = run.refused();
+  for (const api::FaredColumn& c : api::kFaredColumns) {
+    row.mean.*c.field += fared.*c.field / static_cast<double>(seeds);
+    double& worst = row.worst.*c.field;
+    const double value = fared.*c.field;
+    if (seed == 0 || (c.harm ? value > worst : value < worst)) worst = value;
+  }
+}
+
 }  // namespace
+
+std::optional<std::string> value_now(const Scenario& scenario, const std::string& name) {
+  if (const auto key = consumer_setting_of(name)) return consumers_value_now(scenario, *key);
+  std::set<std::string> values;
+  std::string preset = cmd::kNewestPreset;
+  const auto look = [&](const cmd::Settings& settings) {
+    if (const auto it = settings.find(name); it != settings.end()) values.insert(it->second == "-1" && name == "acks" ? "all" : it->second);
+  };
+  for (const Command& command : all_commands(scenario)) {
+    if (const auto* c = get_if<cmd::CreateCluster>(&command)) look(c->settings), preset = c->preset;
+    if (const auto* c = get_if<cmd::ProducerStart>(&command)) look(c->settings);
+    if (const auto* c = get_if<cmd::Produce>(&command)) look(c->settings);
+    if (const auto* c = get_if<cmd::ToolStart>(&command)) look(c->settings);
+    if (const auto* c = get_if<cmd::TopicCreate>(&command)) {
+      look(c->settings);
+      if (name == kReplication && !c->assignment.empty()) values.insert(std::to_string(c->assignment.front().size()));
+      else if (name == kReplication) values.insert(std::to_string(c->replication.value_or(1)));
+    }
+  }
+  if (values.size() > 1) return std::nullopt;
+  if (!values.empty()) return *values.begin();
+  for (const api::SettingOf whose : {api::SettingOf::producer, api::SettingOf::topic, api::SettingOf::broker})
+    for (const api::SettingView& row : api::settings_of(whose, preset))
+      if (row.name == name) return row.standard;
+  return std::nullopt;
+}
+
+Text warning_of(const Scenario& scenario, const std::vector<Vary>& settings) {
+  std::set<std::string> ignored;
+  for (const Vary& vary : settings) {
+    if (vary.name == kReplication) continue;
+    const std::optional<std::string> consumer_key = consumer_setting_of(vary.name);
+    const std::string key = consumer_key.value_or(vary.name.substr(vary.name.rfind(':') + 1));
+    bool has_effect = false;
+    Preset preset;
+    for (Command& command : all_commands(scenario)) {
+      if (const auto* create = get_if<cmd::CreateCluster>(&command)) preset = find_preset(create->preset).value_or(preset);
+      if (consumer_key) vary_consumer(command, key, "1");
+      else command = with_settings(command, {{vary.name, vary.values.front()}});
+      has_effect = has_effect || setting_effects(command, preset)[key];
+    }
+    if (!has_effect) ignored.insert(vary.name);
+  }
+  const Text assignments = assignment_warning_of(scenario, settings);
+  if (ignored.empty()) return assignments;
+  const Text no_effect = Text::of("compare.warning.no_effect"_msg, fmt::format("{}", fmt::join(ignored, ", ")));
+  return assignments.empty() ? no_effect : Text::of("{0}; {1}"_msg, no_effect, assignments);
+}
 
 Result<Vary> read_vary(const std::string& typed) {
   const std::string text = clean_option_value(typed);
@@ -159,93 +166,41 @@ Result<Vary> read_vary(const std::string& typed) {
   return out;
 }
 
-Result<Comparison> Comparison::begin(Scenario scenario, std::vector<Vary> settings, std::int64_t seeds, AfterProduce produce,
-                                     Texts* refused) {
-  std::int64_t combinations = 1;
+std::vector<OtherSettings> combinations_of(const std::vector<Vary>& settings) {
+  std::vector<OtherSettings> all(1);
+  for (const Vary& vary : settings) {
+    for (const OtherSettings& before : std::exchange(all, {}))
+      for (const std::string& value : vary.values) all.emplace_back(before).emplace_back(vary.name, value);
+  }
+  return all;
+}
+
+Result<CompareTable> compare(const Scenario& given, const std::vector<Vary>& settings, std::int64_t seeds, Texts* refused) {
+  std::int64_t runs = seeds;
   for (const Vary& v : settings)
-    if ((combinations *= static_cast<std::int64_t>(v.values.size())) * seeds > kComparedRunsMax)
+    if ((runs *= static_cast<std::int64_t>(v.values.size())) > kComparedRunsMax)
       return Error{ErrorCode::INVALID_REQUEST, fmt::format("the comparison would need more than {} runs", kComparedRunsMax)};
-  if (const Status expanded = expand_terminal_lines(scenario, refused); !expanded) return expanded.error();
-  Comparison out;
-  for (const Vary& v : settings) out.now_.push_back(value_now(scenario, v.name));
-  out.table_ = {scenario.name, std::move(settings), seeds, combinations, {}};
-  out.scenario_ = std::make_shared<const Scenario>(std::move(scenario));
-  out.produce_ = produce;
-  out.run_ = std::make_unique<ComparedRun>(out.scenario_, Combination{}, 0, produce);
-  return out;
-}
-
-/// The values of the combination that follows the rows that are there: the last setting changes first.
-Compared Comparison::next_row() const {
-  Compared row;
-  row.present = true;
-  std::int64_t rest = static_cast<std::int64_t>(table_.rows.size()), size = table_.combinations;
-  for (std::size_t i = 0; i < table_.settings.size(); ++i) {
-    const std::vector<std::string>& values = table_.settings[i].values;
-    size /= static_cast<std::int64_t>(values.size());
-    row.values.push_back(values[static_cast<std::size_t>(rest / size)]);
-    rest %= size;
-    row.present = row.present && now_[i] == row.values.back();
+  const auto scenario = std::make_shared<Scenario>(given);
+  if (const Status expanded = expand_terminal_lines(*scenario, refused); !expanded) return expanded.error();
+  ComparedRun unchanged(scenario, {}, 0);
+  unchanged.run();
+  if (!unchanged.refused().empty()) return Error{ErrorCode::INVALID_REQUEST, unchanged.refused()};
+  if (!unchanged.has_cluster())
+    return Error{ErrorCode::INVALID_REQUEST, fmt::format("{}: the scenario does not create a cluster", scenario->name)};
+  CompareTable table{scenario->name, settings, seeds, {}, warning_of(*scenario, settings)};
+  std::vector<std::optional<std::string>> now;
+  for (const Vary& v : settings) now.push_back(value_now(*scenario, v.name));
+  for (const OtherSettings& combination : combinations_of(settings)) {
+    Compared& row = table.rows.emplace_back();
+    for (const auto& setting : combination) row.values.push_back(setting.second);
+    row.present = std::ranges::equal(now, row.values);
+    for (std::int64_t seed = 0; seed < seeds; ++seed) {
+      ComparedRun run(scenario, combination_of(combination), static_cast<std::uint64_t>(seed));
+      run.run();
+      add_to_row(row, run, seed, seeds);
+    }
   }
-  return row;
-}
-
-void Comparison::start_run() {
-  if (seed_ == 0) row_ = next_row();
-  Combination how;
-  for (std::size_t i = 0; i < table_.settings.size(); ++i) {
-    if (table_.settings[i].name == kReplication) how.replication = row_.values[i];
-    else if (const auto key = consumer_setting_of(table_.settings[i].name)) how.consumers.emplace_back(*key, row_.values[i]);
-    else how.settings.emplace_back(table_.settings[i].name, row_.values[i]);
-  }
-  run_ = std::make_unique<ComparedRun>(scenario_, std::move(how), static_cast<std::uint64_t>(seed_), produce_);
-}
-
-Result<bool> Comparison::step() {
-  if (!run_) return false;
-  const bool has_ended = run_->work();
-  const double runs = static_cast<double>(runs_done_) + (has_ended ? 1 : run_->progress());
-  table_.progress = runs / static_cast<double>(1 + table_.combinations * table_.seeds);
-  if (!has_ended) return true;
-  if (runs_done_++ > 0) {
-    add_to_row(*run_);
-  } else {
-    if (!run_->refused().empty()) return Error{ErrorCode::INVALID_REQUEST, run_->refused()};
-    if (!run_->has_cluster())
-      return Error{ErrorCode::INVALID_REQUEST, fmt::format("{}: the scenario does not create a cluster", scenario_->name)};
-    table_.warning = warning_of(*scenario_, table_.settings);
-    table_.unchanged = run_->fared();
-    table_.unchanged_cost = run_->cost();
-  }
-  run_.reset();
-  if (std::ssize(table_.rows) < table_.combinations) start_run();
-  return run_ != nullptr;
-}
-
-void Comparison::add_to_row(const ComparedRun& run) {
-  const Fared fared = run.fared();
-  if (seed_ == 0) row_.cost = run.cost();
-  if (row_.refused.empty()) row_.refused = run.refused();
-  row_.worst.ends_stalled = row_.worst.ends_stalled || fared.ends_stalled;
-  row_.worst.undelivered = std::max(row_.worst.undelivered, fared.undelivered);
-  for (const api::FaredColumn& c : api::kFaredColumns) {
-    row_.mean.*c.field += fared.*c.field / static_cast<double>(table_.seeds);
-    double& worst = row_.worst.*c.field;
-    const double value = fared.*c.field;
-    if (seed_ == 0 || (c.harm ? value > worst : value < worst)) worst = value;
-  }
-  if (++seed_ < table_.seeds) return;
-  seed_ = 0;
-  table_.rows.push_back(std::move(row_));
-}
-
-Result<CompareTable> compare(const Scenario& scenario, const std::vector<Vary>& settings, std::int64_t seeds, Texts* refused) {
-  Result<Comparison> run = Comparison::begin(scenario, settings, seeds, AfterProduce::waits, refused);
-  if (!run) return run.error();
-  Result<bool> more = true;
-  while (more && more.value()) more = run.value().step();
-  if (!more) return more.error();
-  return run.value().table();
+  return table;
 }
 
 std::string show_compared(const CompareTable& compared) {

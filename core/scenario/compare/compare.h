@@ -23,35 +23,15 @@ Result<Vary> read_vary(const std::string& text);
 
 constexpr std::int64_t kComparedRunsMax = 100000;
 
-/// Runs a scenario once for each combination and seed, one run after the other.
-class Comparison {
- public:
-  /// It fails if there would be too many runs, or if a shell line is refused. With `refused`, that error goes there instead.
-  static Result<Comparison> begin(Scenario scenario, std::vector<Vary> settings, std::int64_t seeds,
-                                  AfterProduce produce = AfterProduce::waits, Texts* refused = nullptr);
-  /// Runs a short slice, and returns whether there is more. The first run is the scenario as it stands. It fails if that has a
-  /// refused line without expected output, or creates no cluster.
-  Result<bool> step();
-  /// With the rows that are complete.
-  const CompareTable& table() const { return table_; }
+/// What the scenario has for a setting: by its commands, else the default; nothing where they do not agree.
+std::optional<std::string> value_now(const Scenario& scenario, const std::string& name);
+/// Names the varied settings that cannot change any row.
+Text warning_of(const Scenario& scenario, const std::vector<Vary>& settings);
+/// Every combination of the values. The last setting changes first.
+std::vector<OtherSettings> combinations_of(const std::vector<Vary>& settings);
 
- private:
-  Comparison() = default;
-  Compared next_row() const;
-  void start_run();
-  void add_to_row(const ComparedRun& run);
-
-  std::shared_ptr<const Scenario> scenario_;
-  AfterProduce produce_ = AfterProduce::waits;
-  std::unique_ptr<ComparedRun> run_;             // Null once all have ended.
-  std::int64_t runs_done_ = 0;
-  std::vector<std::optional<std::string>> now_;  // what the scenario has for each setting
-  CompareTable table_;
-  Compared row_;                                 // under way
-  std::int64_t seed_ = 0;
-};
-
-/// All at once.
+/// Runs a scenario once for each combination and seed. It fails if there would be too many runs, or if the scenario as it stands has
+/// a refused line without expected output, or creates no cluster. With `refused`, a shell line's error goes there instead.
 Result<CompareTable> compare(const Scenario& scenario, const std::vector<Vary>& settings, std::int64_t seeds,
                              Texts* refused = nullptr);
 

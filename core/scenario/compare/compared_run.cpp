@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/search.h"
 #include "core/base/secret_lines.h"
 #include "core/scenario/compare/compare_consumers.h"
 #include "core/scenario/compare/run_cost.h"
@@ -12,9 +13,6 @@ namespace {
 
 // Time passes in steps of this length, which is short enough to see when a partition has no owner.
 constexpr Duration kComparedStep = millis(100);
-constexpr std::int64_t kEventsPerSlice = 10000;
-// A cluster without clients has events that are not counted, so a slice is also limited in steps.
-constexpr int kStepsPerSlice = 200;
 
 /// Where each replica was placed by hand, the first ones stay. More cannot be guessed.
 void set_replication_factor(Command& command, const std::string& value) {
@@ -32,47 +30,53 @@ bool asks_for_poll_loop(const Command& command) {
 
 }  // namespace
 
-ComparedRun::ComparedRun(std::shared_ptr<const Scenario> scenario, Combination how, std::uint64_t seed, AfterProduce produce)
-    : scenario_(std::move(scenario)), how_(std::move(how)), seed_(seed), produce_(produce) {
-  if (!how_.consumers.empty()) stopped_.emplace();
-  for (const ScenarioStep& step : scenario_->steps) {
-    for (const Command& command : step.commands) {
-      if (asks_for_poll_loop(command)) stopped_.emplace();
-      if (const auto* advance = get_if<cmd::Advance>(&command)) length_ = length_ + advance->span;
+Combination combination_of(const OtherSettings& settings) {
+  Combination how;
+  for (const auto& [name, value] : settings) {
+    if (name == kReplication) {
+      how.replication = value;
+    } else if (const auto key = consumer_setting_of(name)) {
+      how.consumers.emplace_back(*key, value);
+    } else {
+      how.settings.emplace_back(name, value);
     }
   }
+  return how;
 }
 
-bool ComparedRun::work() {
-  const auto events = [this] { return session_.has_cluster() ? session_.cluster().world().steps : 0; };
-  const std::int64_t limit = events() + kEventsPerSlice;
-  for (int steps = 0; steps < kStepsPerSlice && events() < limit && step_ < scenario_->steps.size(); ++steps) {
+Command with_combination(Command command, const Combination& how) {
+  if (!how.settings.empty()) command = with_settings(command, how.settings);
+  if (!how.replication.empty()) set_replication_factor(command, how.replication);
+  for (const auto& [key, value] : how.consumers) vary_consumer(command, key, value);
+  return command;
+}
+
+ComparedRun::ComparedRun(std::shared_ptr<const Scenario> scenario, Combination how, std::uint64_t seed)
+    : scenario_(std::move(scenario)), how_(std::move(how)), seed_(seed) {
+  if (!how_.consumers.empty() || any_of(all_commands(*scenario_), asks_for_poll_loop)) stopped_.emplace();
+}
+
+void ComparedRun::run() {
+  while (step_ < scenario_->steps.size()) {
     const std::vector<Command>& commands = scenario_->steps[step_].commands;
     if (wait_) {
       continue_wait(*wait_);
     } else if (command_ < commands.size()) {
-      begin(commands[command_]);
+      begin(with_combination(commands[command_], how_));
     } else {
       ++step_;
       command_ = 0;
     }
   }
-  return step_ == scenario_->steps.size();
 }
 
-double ComparedRun::progress() const { return length_.us > 0 ? std::min(1.0, passed_.seconds() / length_.seconds()) : 0; }
-
 void ComparedRun::begin(Command command) {
-  if (!how_.settings.empty()) command = with_settings(command, how_.settings);
-  if (!how_.replication.empty()) set_replication_factor(command, how_.replication);
-  for (const auto& [key, value] : how_.consumers) vary_consumer(command, key, value);
   if (is_question(command)) return end_command({});
   if (auto* create = get_if<cmd::CreateCluster>(&command)) create->seed += seed_;
   if (session_.has_cluster() && is_time(command)) return void(wait_.emplace(command, session_.cluster()));
   std::optional<ProducerIndex> client;
   const Answer answer = session_.begin(command, &client);
-  const bool goes_on = produce_ == AfterProduce::goes_on && holds_alternative<cmd::Produce>(command);
-  if (client && !goes_on) return void(wait_.emplace(command, *client));
+  if (client) return void(wait_.emplace(command, *client));
   end_command(answer);
 }
 
@@ -84,7 +88,6 @@ void ComparedRun::continue_wait(Wait& wait) {
   }
   const Duration span = std::min(*until_ - cluster.now(), kComparedStep);
   cluster.advance_to(cluster.now() + span);
-  passed_ = passed_ + span;
   if (stopped_) stopped_ = *stopped_ + span * stopped_partitions(cluster.world());
   if (cluster.now() < *until_) return;
   until_.reset();
@@ -108,7 +111,5 @@ api::Fared ComparedRun::fared() const {
   if (!how_.consumers.empty() || uses_poll_loop(world)) add_group_outcomes(world, stopped_.value_or(Duration{}), fared);
   return fared;
 }
-
-api::RunCost ComparedRun::cost() const { return has_cluster() ? cost_in(session_.cluster().world()) : api::RunCost{}; }
 
 }  // namespace hw::scenario

@@ -1,4 +1,4 @@
-// One run of a comparison: a scenario with other settings. It runs in slices, so that it can report progress and be abandoned.
+// One run of a comparison: a scenario with other settings.
 #pragma once
 
 #include <cstdint>
@@ -13,6 +13,8 @@
 
 namespace hw::scenario {
 
+inline constexpr const char* kReplication = "replication";
+
 struct Combination {
   OtherSettings settings;
   OtherSettings consumers;
@@ -20,23 +22,21 @@ struct Combination {
   std::string replication;
 };
 
-/// What goes on after a `produce`: nothing until its records are answered, as in a scenario file, or everything, as in the window.
-enum class AfterProduce : std::uint8_t { waits, goes_on };
+/// Sorts each setting by whose it is. The settings were checked by read_vary.
+Combination combination_of(const OtherSettings& settings);
+Command with_combination(Command command, const Combination& how);
 
 class ComparedRun {
  public:
-  ComparedRun(std::shared_ptr<const Scenario> scenario, Combination how, std::uint64_t seed, AfterProduce produce);
+  ComparedRun(std::shared_ptr<const Scenario> scenario, Combination how, std::uint64_t seed);
 
-  /// Runs for some milliseconds of CPU time. Returns true once the scenario has ended.
-  bool work();
-  /// The share of the scenario's `advance` lines that has passed, from 0 to 1.
-  double progress() const;
+  /// Runs the scenario to its end.
+  void run();
 
   bool has_cluster() const { return session_.has_cluster(); }
   /// The first line that failed without an expected output, and why.
   const Text& refused() const { return refused_; }
   api::Fared fared() const;
-  api::RunCost cost() const;
 
  private:
   void begin(Command command);
@@ -47,7 +47,6 @@ class ComparedRun {
   std::shared_ptr<const Scenario> scenario_;
   Combination how_;
   std::uint64_t seed_;
-  AfterProduce produce_;
   Session session_;
   /// The command that runs or comes next.
   std::size_t step_ = 0;
@@ -57,8 +56,6 @@ class ComparedRun {
   std::optional<Time> until_;
   /// The time in which a partition had no owner, summed over the partitions. It is measured only for the poll loop.
   std::optional<Duration> stopped_;
-  Duration length_;
-  Duration passed_;
   Text refused_;
 };
 

@@ -133,13 +133,6 @@ api::RunCost cost_in(const World& world) {
     cost.longest_wait.time = std::max({cost.longest_wait.time, backlog.longest_wait, unconfirmed});
     add_open_wait(cost.longest_wait, world.now() - backlog.since.value_or(world.now()));
   }
-  for (const LostRun& run : world.ledger.lost_runs())
-    if (run.first.v < 0 && world.ledger.holds(run)) cost.never_appended += run.still_lost();
-  const auto waits_for_min_isr = [](const auto& gap) {
-    return gap.second.is_stall() && gap.second.obstacle.detail == api::StallReason::min_isr;
-  };
-  for (const ClientRecord& record : simulated_records(world, world.consumers))
-    cost.reads_wait_for_min_isr = cost.reads_wait_for_min_isr || any_of(record.gaps, waits_for_min_isr);
   return cost;
 }
 

@@ -62,13 +62,8 @@ cmd::TopicCreate creation_of(const World& world, const Topic& topic) {
   return create;
 }
 
-void add_topics(const World& world, const history::Timeline& timeline, std::vector<Command>& commands) {
-  // The brokers create an internal topic again, unless it was imported or changed.
-  std::set<std::string> created;
-  timeline.for_each_input(timeline.current(), [&created](const history::Entry& entry) {
-    const auto* command = get_if<Command>(&entry.input);
-    if (const auto* create = command == nullptr ? nullptr : get_if<cmd::TopicCreate>(command)) created.insert(create->name);
-  });
+/// The brokers create an internal topic again, unless it was imported or changed.
+void add_topics(const World& world, const std::set<std::string>& created, std::vector<Command>& commands) {
   const auto was_reassigned = [&world](Slot slot) { return world.meta.partition(slot).reassign_event.v > 0; };
   for (const Topic& topic : world.meta.topics()) {
     if (topic.deleted) continue;
@@ -123,12 +118,22 @@ bool repeat_placement(Session& session, const cmd::TopicCreate& wanted) {
 Result<Session> fresh_start(const World& world, const history::Timeline& timeline, const cmd::CreateCluster& made_by,
                             std::int32_t controllers) {
   const cmd::CreateCluster* own = timeline.made_by(timeline.current());
-  cmd::CreateCluster cluster = with_nodes_of(world, own != nullptr ? *own : made_by);
+  std::set<std::string> created;
+  timeline.for_each_input(timeline.current(), [&created](const history::Entry& entry) {
+    const auto* command = get_if<Command>(&entry.input);
+    if (const auto* create = command == nullptr ? nullptr : get_if<cmd::TopicCreate>(command)) created.insert(create->name);
+  });
+  return fresh_start(world, own != nullptr ? *own : made_by, created, controllers);
+}
+
+Result<Session> fresh_start(const World& world, const cmd::CreateCluster& made_by, const std::set<std::string>& created,
+                            std::int32_t controllers) {
+  cmd::CreateCluster cluster = with_nodes_of(world, made_by);
   if (cluster.voters.empty()) cluster.controllers = controllers;
   Session session;
   if (const Answer made = session.execute(std::move(cluster)); !made.ok) return made.error;
   std::vector<Command> commands;
-  add_topics(world, timeline, commands);
+  add_topics(world, created, commands);
   add_dynamic_settings(world, session.cluster().world(), commands);
   add_clients(world, commands);
   add_distances(world, commands);

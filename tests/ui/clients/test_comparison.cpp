@@ -1,14 +1,24 @@
 // Compare settings in the window. HIGHWATER_PICTURES=FOLDER keeps a screenshot of the end of each test.
 #include "tests/ui/hand_window.h"
 
+#include <QClipboard>
+#include <QComboBox>
+#include <QDialog>
+#include <QDoubleSpinBox>
+#include <QHeaderView>
 #include <QLabel>
-#include <QProgressBar>
+#include <QLineEdit>
+#include <QMenu>
 #include <QPushButton>
+#include <QScrollBar>
+#include <QStatusBar>
+#include <QTemporaryDir>
 
 #include "painted_texts.h"
 #include "tests/ui/window_program.h"
 #include "ui/caption/caption_strip.h"
-#include "ui/caption/word_limit.h"
+#include "ui/dialogs/dialogs.h"
+#include "ui/export/grid_export.h"
 #include "ui/language/language.h"
 #include "ui/shell/reruns.h"
 
@@ -16,6 +26,7 @@ namespace test_comparison {
 
 using namespace hw;
 using namespace hw::ui;
+using enum api::GridColumn;
 
 #define HW_MATCHES(text, pattern) QVERIFY2((text).contains(QRegularExpression(pattern)), qPrintable(text))
 
@@ -25,7 +36,14 @@ class TestComparison : public QObject, private HandWindow {
   Q_OBJECT
 
   ComparisonView& view() { return window_->reruns().view(); }
-  QString figures(const char* acks) { return view().row(acks) == nullptr ? "no row" : view().row(acks)->accessibleDescription(); }
+  GridTable& table() { return view().table(); }
+  GridTable::Place place(std::size_t row, api::GridColumn column) {
+    const std::vector<api::GridColumn>& columns = table().sheet().columns;
+    return {row, static_cast<std::size_t>(std::ranges::find(columns, column) - columns.begin())};
+  }
+  QString figures(std::size_t row, api::GridColumn column) {
+    return table().itemAt(table().rectOf(place(row, column)).center())->text();
+  }
   QString caption() {
     const CaptionText& text = window_->captionStrip().text();
     return text.headline.value(0) + ' ' + text.explanation.value(0);
@@ -35,7 +53,25 @@ class TestComparison : public QObject, private HandWindow {
     for (const PaintedText& text : paintedTexts(*window_)) all << text.text;
     return all.join('|');
   }
-  bool hasRows() { return view().isVisible() && view().row("all") != nullptr; }
+  bool hasRows() { return view().isVisible() && view().copyButton()->isEnabled(); }
+  void clickAt(const QRect& rect) {
+    QTest::mouseClick(table().viewport(), Qt::LeftButton, {}, rect.center());
+    pass(20);
+    settle();
+  }
+  void watch(std::size_t row, api::GridColumn column) {
+    clickAt(table().rectOf(place(row, column)));
+    click(view().watchButton());
+    QVERIFY(until([this] { return window_->canvas().isVisible(); }));
+  }
+  void chooseSetting(const QString& title) {
+    QMenu* menu = view().addedSettings().menu();
+    emit menu->aboutToShow();
+    const QList<QAction*> actions = menu->actions();
+    const auto found = std::ranges::find(actions, title, &QAction::text);
+    QVERIFY(found != actions.end());
+    (*found)->trigger();
+  }
 
   void play(const QString& lines, QSize size = {1366, 768}) {
     with_panels_ = false;
@@ -67,76 +103,147 @@ class TestComparison : public QObject, private HandWindow {
     closeAll();
   }
 
-  void onePictureShowsWhatAcksOneGainedAndLost() {
-    play(QString(kLagAndKill) + "advance 25s");
+  void theGridAnswersWhichSettingsLoseNothing() {
+    play("kill broker 1;advance 15s");
     compare();
     QVERIFY(!window_->canvas().isVisible());
-    HW_MATCHES(caption(), R"(^acks=1 cut the longest wait from 1\d\.?\d? s to [89]\.\d s, but lost \d+ acknowledged records\.)");
-    HW_MATCHES(figures("0"), R"(Usual latency: no reply\nLongest wait: [\d.]+ s, until sent, broker 1 unavailable)");
-    HW_MATCHES(figures("1"), R"(Consumer delay: [\d.]+ s, at most\nLost records: [1-9]\d*, after an ack)");
-    HW_MATCHES(figures("all"), "Lost records: 0$");
-    for (const char* label : {"Broker 1 killed", "\\d+ lost", "10/s", "[sS]talled", "00:20"}) HW_MATCHES(painted(), label);
-    QVERIFY2(!painted().contains(QRegularExpression("[*\u2020\u2021\u2013]|Throughput")), qPrintable(painted()));
+    HW_MATCHES(caption(), "^In these failures, only acks=all, min ISR 2 or 3 lost nothing. The cheapest is acks=all, min ISR 2");
+    HW_MATCHES(figures(3, own_run), R"(: [789]\.?\d? s stall$)");
+    HW_MATCHES(figures(1, lagging_followers), R"(^acks=1, min ISR 1, Followers lag, leader dies: [1-9]\d* lost$)");
+    clickAt(table().rectOf(place(1, lagging_followers)));
+    for (const char* label : {"kill broker 0", R"(\d+ lost)", "10/s", "[sS]talled", "Watch", "Current"})
+      HW_MATCHES(painted(), label);
+  }
+
+  void theBudgetDecidesWhatIsFine() {
+    play("");
+    compare();
+    view().budgetBox()->setValue(20);
+    HW_MATCHES(figures(3, killed_leader), "fine$");
+    HW_MATCHES(figures(3, two_brokers), "\u2265.*blocked$");
+    HW_MATCHES(caption(), "budget of 20 s");
   }
 
   void everyTextFitsInEachLanguageAndSize() {
-    play(QString("set topic test_repli min.insync.replicas=3;") + kLagAndKill +
-         "advance 130s;producer set orders acks=1;advance 9s");
+    play(QString(kLagAndKill) + "advance 20s");
     compare();
-    QVERIFY(view().row("") != nullptr);
+    clickAt(table().rectOf(place(2, last_replica)));
     for (const QString& language : Language::all()) {
       Language::instance().choose(language);
       for (const QSize size : {QSize(1920, 1080), QSize(1280, 720)}) {
         window_->resize(size);
-        for (const int min_isr : {1, 3}) {
-          click(view().minIsrButton(min_isr));
-          const QStringList faults = textFaults(*window_);
-          QVERIFY2(faults.isEmpty(), qPrintable(language + ": " + faults.join("; ")));
-          QVERIFY2(wordCount(caption()) <= kCaptionWordsMax, qPrintable(caption()));
-        }
+        settle();
+        const QStringList faults = textFaults(*window_);
+        QVERIFY2(faults.isEmpty(), qPrintable(language + ": " + faults.join("; ")));
+        QCOMPARE(table().horizontalScrollBar()->maximum() + table().verticalScrollBar()->maximum(), 0);
       }
     }
   }
 
-  void theSwitchChoosesMinIsr() {
-    play("kill broker 1;advance 25s");
-    compare();
-    QCOMPARE(view().row("all")->accessibleName(), "acks=all (your run)");
-    click(view().minIsrButton(3));
-    QCOMPARE(view().row("all")->accessibleName(), "acks=all");
-    HW_MATCHES(caption(), "^acks=1 kept writing when acks=all could not.*Under min ISR, consumers cannot read");
-    HW_MATCHES(figures("all"), "Throughput: .*\nUsual latency: \u2265 [\\d.]+ s\nLongest wait: \u2265 2[45]");
-    for (const char* acks : {"0", "1", "all"}) HW_MATCHES(figures(acks), "Consumer delay: \u2265 2[45].*still waiting");
-  }
-
-  void aRowPlaysItsRunAndTheBarReturns() {
+  void aCellPlaysItsRunAndTheBarReturns() {
     play("kill broker 1;advance 20s");
     const api::Moment own = shown().time.moment;
     compare();
-    click(view().minIsrButton(2));
-    click(view().row("1"));
-    QVERIFY(until([this] { return window_->canvas().isVisible(); }));
-    QCOMPARE(shown().producers.front().acks, api::Acks::leader);
-    QCOMPARE(shown().topics.front()->partitions.front()->min_isr, 2);
-    QVERIFY(!shown().paused && !shown().beside && shown().now < Time{} + secs(10));
-    HW_MATCHES(painted(), "Rerun with acks=1 and min ISR 2");
+    const QString promised = figures(1, lagging_followers);
+    watch(1, lagging_followers);
+    QVERIFY(!shown().paused && !shown().beside && shown().now < Time{} + secs(3));
+    QVERIFY(window_->canvas().recordsShown().topic.v >= 0);
+    HW_MATCHES(painted(), "acks=1, min ISR 1: Followers lag");
+    core_->go_live();
+    pass(20);
+    HW_MATCHES(promised, QStringLiteral(": %1 lost").arg(shown().producers.front().ledger.acked_then_lost));
     click(window_->reruns().barButton());
     QVERIFY(hasRows() && shown().time.moment == own && shown().paused);
     QCOMPARE(shown().time.branches.size(), 1U);
     QTest::keyClick(&view(), Qt::Key_Escape);
     QVERIFY(window_->canvas().isVisible() && !window_->reruns().bar().isVisible());
+    QVERIFY(window_->canvas().recordsShown().topic.v < 0);
   }
 
   void anActionInARerunKeepsTheWayBack() {
     play("kill broker 1;advance 20s");
     const api::Moment own = shown().time.moment;
     compare();
-    click(view().row("0"));
+    watch(0, own_run);
     run("stop broker 2");
     core_->undo();
     pass(100);
     click(window_->reruns().barButton());
     QVERIFY(hasRows() && shown().time.moment == own);
+  }
+
+  void oneClickAppliesARowAndUndoTakesItBack() {
+    play("producer set orders acks=1");
+    compare();
+    clickAt(table().applyRect(3));
+    QVERIFY(until([this] { return window_->canvas().isVisible() && shown().producers.front().acks == api::Acks::all; }, 2000));
+    QCOMPARE(shown().topics.front()->partitions.front()->min_isr, 2);
+    core_->undo();
+    QVERIFY(until([this] { return shown().producers.front().acks == api::Acks::leader; }, 2000));
+    QCOMPARE(shown().topics.front()->partitions.front()->min_isr, 1);
+  }
+
+  void aBrokerSettingIsAppliedInANewBranch() {
+    play("");
+    compare();
+    chooseSetting("Shorter session timeout");
+    QVERIFY(until([this] { return hasRows() && table().rowCount() == 10; }));
+    HW_MATCHES(figures(8, brief_pause), "failover$");
+    table().scrollToBottom();
+    clickAt(table().applyRect(8));
+    QVERIFY(until([this] { return shown().brokers.front()->session_timeout == secs(3); }, 2000));
+    QVERIFY(window_->canvas().isVisible() && shown().time.branches.size() == 2 && !shown().beside);
+  }
+
+  void aMistypedSettingKeepsTheGrid() {
+    play("");
+    compare();
+    chooseSetting("Replication factor");
+    QVERIFY(until([this] { return hasRows() && table().rowCount() == 9; }));
+    chooseSetting("Other setting…");
+    auto* dialog = view().findChild<QDialog*>();
+    dialog->findChild<QComboBox*>()->setCurrentText("nosuch");
+    dialog->findChild<QLineEdit*>(QString(), Qt::FindDirectChildrenOnly)->setText("1, 2");
+    dialog->accept();
+    QVERIFY(until([this] { return window_->statusBar()->currentMessage().contains("nosuch"); }, 2000));
+    QVERIFY(until([this] { return hasRows() && table().rowCount() == 9; }));
+  }
+
+  void sixBrokersInThreeZonesAreComparedAndCopied() {
+    play("");
+    action("file.new_cluster")->trigger();
+    auto* dialog = window_->findChild<NewClusterDialog*>();
+    for (const auto& [name, value] : {std::pair("Brokers", 6), {"Zones", 3}, {"Partitions", 24}, {"Records per second", 2000}})
+      for (QSpinBox* box : dialog->findChildren<QSpinBox*>())
+        if (box->accessibleName() == name) box->setValue(value);
+    QTest::keyClick(dialog, Qt::Key_Return);
+    QVERIFY(until([this] { return shown().brokers.size() == 6 && !shown().producers.empty(); }, 2000));
+    action("cluster.compare")->trigger();
+    QVERIFY(until([this] { return hasRows(); }));
+    view().budgetBox()->setValue(2);
+    click(view().copyButton());
+    for (const char* part : {"6 brokers in 3 racks", "24 partitions", "2000 records per second", "budget of 2 s",
+                             R"(\| Rack isolated)", "Between racks"})
+      HW_MATCHES(QGuiApplication::clipboard()->text(), part);
+    QCOMPARE(table().horizontalScrollBar()->maximum(), 0);
+  }
+
+  void theGridIsSavedAsAPageAndAsAPicture() {
+    play("");
+    compare();
+    const QTemporaryDir folder;
+    QCOMPARE(writeGrid(table().sheet(), folder.filePath("grid.html")), "");
+    QFile page(folder.filePath("grid.html"));
+    QVERIFY(page.open(QIODevice::ReadOnly));
+    HW_MATCHES(QString(page.readAll()), "(?s)lost nothing.*<table.*Assumptions.*Leader killed: ");
+    QCOMPARE(writeGrid(table().sheet(), folder.filePath("grid.png")), "");
+    const QImage picture(folder.filePath("grid.png"));
+    int red = 0;
+    for (int y = 0; y < picture.height(); y += 10)
+      for (int x = 0; x < picture.width(); x += 10)
+        red += picture.pixelColor(x, y) == QColor(explain::look_of(explain::GridOutcome::lost).fill) ? 1 : 0;
+    QVERIFY(red > 100);
+    if (const QString kept = qEnvironmentVariable("HIGHWATER_PICTURES"); !kept.isEmpty()) picture.save(kept + "/saved-grid.png");
   }
 
   void aDoubleClickDoesNotReachTheCanvasBelow() {
@@ -154,96 +261,22 @@ class TestComparison : public QObject, private HandWindow {
     QVERIFY(until([this] { return shown().brokers.at(1)->state != api::BrokerState::running; }, 1000));
   }
 
-  void theOfferedFailureEndsTheLuckOfAcksOne() {
-    play("advance 1s");
-    compare();
-    HW_MATCHES(caption(), "lost nothing so far. acks=0 and acks=1 lose records if");
-    click(view().failureButton());
-    QVERIFY(window_->canvas().isVisible());
-    QVERIFY(until([this] { return hasRows(); }));
-    QVERIFY(!view().failureButton()->isVisible());
-    QVERIFY2(shown().time.undo.starts_with("lag") && shown().time.undo.find("kill") == std::string::npos,
-             shown().time.undo.c_str());
-    HW_MATCHES(figures("all"), "Lost records: 0");
-    const QString promised = figures("1");
-    click(view().row("1"));
-    core_->go_live();
-    pass(20);
-    const std::int64_t lost = shown().producers.front().ledger.acked_then_lost;
-    QVERIFY2(lost > 0 && promised.contains(QStringLiteral("Lost records: %1,").arg(lost)), qPrintable(promised));
-  }
-
-  void theOfferedFailureDoesNotAddToAnEarlierOne() {
-    play("kill broker 0;advance 12s");
-    compare();
-    click(view().failureButton());
-    QVERIFY(until([this] { return hasRows(); }));
-    QCOMPARE(shown().brokers.front()->state, api::BrokerState::running);
-    for (const int min_isr : {1, 2, 3}) {
-      click(view().minIsrButton(min_isr));
-      QCOMPARE(view().row("all")->row().result.ends_stalled, min_isr == 3);
-    }
-  }
-
-  void theOfferedFailureStartsFromThePastAndCancelEndsItsLag() {
-    play("advance 5s");
-    compare();
-    core_->seek(Time{} + secs(12));
-    QVERIFY(until([this] { return !shown().time.live && !shown().time.seeking; }, 2000));
-    click(view().failureButton());
-    QVERIFY(until([this] { return shown().time.live && painted().contains("The followers lag"); }, 2000));
-    click(window_->reruns().barButton());
-    pass(5000);
-    for (const auto& broker : shown().brokers) QVERIFY(broker->lag.us == 0 && broker->state == api::BrokerState::running);
-  }
-
-  void theRowsFollowAnActionAndAnUndo() {
+  void theGridFollowsAnActionAndAnUndo() {
     play("kill broker 1;advance 15s");
     compare();
-    const auto has_own_row = [this] { return view().row("") != nullptr; };
-    QVERIFY(!has_own_row());
+    const auto is_current = [this](std::size_t row) { return hasRows() && table().sheet().rows.at(row).is_current; };
+    QVERIFY(is_current(2));
     run("producer set orders acks=1");
-    run("advance 30s");
-    QVERIFY(until(has_own_row, 2000));
+    QVERIFY(until([&] { return is_current(1); }, 2000));
     core_->undo();
-    QVERIFY(until([&] { return hasRows() && !has_own_row(); }, 2000));
-  }
-
-  void theRowsFollowTheEffectsOfAnAction() {
-    play("producer set orders acks=1;lag broker 0 5s;lag broker 2 5s;advance 3s;kill broker 1;advance 2s");
-    compare();
-    HW_MATCHES(caption(), "lost nothing so far");
-    run("advance 15s");
-    const QString lost = QStringLiteral("Lost records: %1,").arg(shown().producers.front().ledger.acked_then_lost);
-    QVERIFY(until([&] { return figures("1").contains(lost); }, 2000));
-    HW_MATCHES(caption(), "but lost");
-  }
-
-  void aSingleReplicaIsNotLucky() {
-    play("topic alter test_repli replication=1;advance 5s;set topic test_repli min.insync.replicas=2;advance 1s");
-    compare();
-    QVERIFY2(!caption().contains("lose records") && !view().failureButton()->isVisible(), qPrintable(caption()));
-  }
-
-  void twoProducersAreCountedTogether() {
-    play(
-        "producer start fast topic=test_repli acks=1 rate=10/s;set topic test_repli min.insync.replicas=3;lag broker 1 58s;advance "
-        "70s");
-    compare();
-    HW_MATCHES(painted(), "for all producers");
-    QVERIFY(view().row("") != nullptr && !view().row("all")->row().is_own_run);
-  }
-
-  void recordsThatACutLinkHoldsAreNotCalledSafe() {
-    play("producer set orders acks=0;advance 1s;isolate broker 1;advance 60s");
-    compare();
-    HW_MATCHES(figures("0"), R"(\d{3} more not delivered yet)");
+    QVERIFY(until([&] { return is_current(2); }, 2000));
   }
 
   void aLongQuietTimeIsLeftOutOfTheAxis() {
     play("advance 300s;kill broker 1;advance 120s");
     compare();
-    QVERIFY(view().grid().axis.first > Time{} + secs(290) && view().grid().axis.last < Time{} + secs(340));
+    clickAt(table().rectOf(place(2, own_run)));
+    QVERIFY(view().chart().axis().first > Time{} + secs(290) && view().chart().axis().last < Time{} + secs(340));
   }
 
   void aRerunDropsTheLastActionFromTheStatusBar() {
@@ -252,7 +285,7 @@ class TestComparison : public QObject, private HandWindow {
     window_->bridge().submit(cmd::BrokerAction{cmd::BrokerVerb::kill, BrokerId{2}, 0});
     QVERIFY(until([this] { return painted().contains("At 00:25: Broker 2 killed"); }, 2000));
     compare();
-    click(view().row("0"));
+    watch(0, own_run);
     QVERIFY(until([this] { return shown().now < Time{} + secs(25); }, 2000));
     QVERIFY2(!painted().contains("At 00:25"), qPrintable(painted()));
   }
@@ -261,17 +294,18 @@ class TestComparison : public QObject, private HandWindow {
     play("advance 5s");
     window_->canvas().activate("reruns");
     QCOMPARE(view().closeButton()->text(), "Cancel");
-    QVERIFY(view().progressBar()->isVisible());
+    QVERIFY(!view().copyButton()->isEnabled());
     view().closeButton()->click();
     pass(100);
     QVERIFY(!shown().compared && window_->canvas().isVisible());
   }
 
-  void aRowThatIsAboutToPlayCanBeCancelled() {
+  void aCellThatIsAboutToPlayCanBeCancelled() {
     play("kill broker 1;advance 15s");
     const api::Moment own = shown().time.moment;
     compare();
-    view().row("1")->click();
+    clickAt(table().rectOf(place(1, own_run)));
+    view().watchButton()->click();
     view().closeButton()->click();
     QVERIFY(until([this] { return window_->canvas().isVisible(); }, 2000));
     pass(500);

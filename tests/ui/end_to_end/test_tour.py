@@ -92,12 +92,12 @@ def follow_tour(desktop):
     desktop.expect_caption("Nothing was lost or duplicated.")
 
     desktop.click("Compare settings")
-    desktop.expect_caption("has lost nothing so far.")
-    desktop.click("acks=1")
+    desktop.expect_caption("only acks=all, min ISR 2 or 3 lost nothing.")
+    desktop.click("Settings against failures")
+    desktop.click("Watch")
     desktop.expect("Back to the comparison")
-    desktop.expect_caption("on 2 of 6 partitions. Nothing was lost.")
     desktop.click("Back to the comparison")
-    desktop.expect_caption("has lost nothing so far.")
+    desktop.expect_caption("only acks=all, min ISR 2 or 3 lost nothing.")
     desktop.click("Close")
     desktop.expect_caption("Broker 1 killed. 2 new leaders")
 
@@ -125,6 +125,7 @@ def follow_tour(desktop):
     desktop.expect_caption(DEMO_PAUSES["acks 1 / all"])
     desktop.click("Continue")
     desktop.expect("acks=all lost 0 records")
+    desktop.expect_caption("only acks=all, min ISR 2 or 3 lost nothing.")
     desktop.click("Back to my cluster")
     desktop.expect_caption("2 new leaders")
 

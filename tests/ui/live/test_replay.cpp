@@ -22,7 +22,6 @@
 #include "tests/ui/window_program.h"
 #include "ui/canvas/layout/scene.h"
 #include "ui/caption/caption_strip.h"
-#include "ui/docks/compare_panel.h"
 #include "ui/docks/incident_panel.h"
 #include "ui/shared/text.h"
 #include "ui/shared/words.h"
@@ -197,11 +196,15 @@ class TestReplay : public QObject {
 
     // The comparison covers the whole incident, although the window has played only its start.
     window_->source().compareButton()->click();
-    const auto* panel = window_->findChild<ComparePanel*>();
-    QTRY_VERIFY(panel->isVisible() && panel->model()->rowCount() == 4);
-    const auto lost = [panel](int row) { return panel->model()->index(row, CompareModel::kFirstSum).data(SortRole).toDouble(); };
-    QCOMPARE(CompareModel::settingsOf(panel->model()->row(0)), "min.insync.replicas=1, unclean.leader.election.enable=true");
-    QVERIFY(lost(0) > 0 && lost(1) == 0 && lost(2) == 0);
+    const ComparisonView& view = window_->reruns().view();
+    QTRY_VERIFY_WITH_TIMEOUT(view.isVisible() && view.copyButton()->isEnabled(), 60000);
+    const auto loses = [&view](const char* name) {
+      const auto& rows = view.table().sheet().rows;
+      const auto row = std::ranges::find(rows, Text(name), explain::full_name);
+      return rows.at(static_cast<std::size_t>(row - rows.begin())).cells.front().outcome == explain::GridOutcome::lost;
+    };
+    QVERIFY(loses("acks=all, min ISR 1, unclean election"));
+    QVERIFY(!loses("acks=all, min ISR 1, no unclean election") && !loses("acks=all, min ISR 2, unclean election"));
   }
 
   void aNewWindowInheritsNoSocket() {
@@ -270,3 +273,4 @@ HW_WINDOW_SUITE("ui.live.replay", TestReplay)
 }  // namespace test_replay
 
 #include "test_replay.moc"
+#include "ui/shell/reruns.h"

@@ -9,7 +9,6 @@
 #include <QtTest/QtTest>
 
 #include "tests/ui/window_program.h"
-#include "ui/docks/compare_panel.h"
 #include "ui/export/shot.h"
 #include "ui/shared/signs.h"
 #include "ui/shared/style.h"
@@ -167,16 +166,10 @@ class TestBeside : public QObject, private TimeWindow {
     QCOMPARE(sides().differenceModel()->row(row).tone, Tone::loss);
   }
 
-  void settingsOfBrokersByTheComparePanel() {
+  void settingsOfBrokersNeedABranchFromTheStart() {
     open();
     run("advance 3s");
-    ComparePanel& panel = window_->panels().compare();
-    window_->panels().raise(panel);
-    panel.vary()->setText(QStringLiteral("brokers:replica.lag.time.max.ms=2000"));
-    settle();
-    panel.run();
-    QVERIFY(until([&] { return settle(), panel.model()->rowCount() == 1; }));
-    emit panel.table()->activated(panel.table()->model()->index(0, 0));
+    core_->replay_with({{"brokers:replica.lag.time.max.ms", "2000"}}, "");
     QVERIFY(becomes([](const Snapshot& s) { return s.lag_time_max == secs(2) && s.beside && s.beside->lag_time_max == secs(30); }));
     QCOMPARE(shown().now, Time{3000000});
   }

@@ -4,7 +4,6 @@
 #include <QtTest/QtTest>
 
 #include "ui/demos/demos.h"
-#include "ui/docks/compare_panel.h"
 #include "ui/export/shot.h"
 #include "ui/shell/panels.h"
 #include "ui/shell/stage.h"
@@ -241,29 +240,6 @@ class TestDemonstration : public QObject, private TimeWindow {
     QCOMPARE(window_->presenter().largeText(), large);
     QVERIFY(window_->menu()->isVisible() && !shown().stops);
     QCOMPARE(docks(), before);
-  }
-
-  void settingsAreComparedInTheWindow() {
-    open(true);
-    run("advance 3s");
-    run("kill broker 0");
-    run("advance 12s");
-    ComparePanel& panel = window_->panels().compare();
-    window_->panels().raise(panel);
-    panel.vary()->setText(QStringLiteral("acks=0,all"));
-    panel.run();
-    QVERIFY(until([&] { return shown().compared && shown().compared->rows.size() == 2; }));
-    settle();  // panels refresh by a real clock
-    QCOMPARE(panel.model()->rowCount(), 2);
-    QCOMPARE(panel.model()->index(0, 0).data().toString(), QStringLiteral("acks=0"));
-    QVERIFY(panel.model()->index(1, 0).data().toString().contains(QStringLiteral("(current)")));
-    QVERIFY(!panel.chart()->points().empty());
-    run("cluster brokers=2");
-    settle();
-    QCOMPARE(panel.model()->rowCount(), 0);
-    panel.vary()->setText(QStringLiteral("nosuch=1"));
-    panel.run();
-    QVERIFY(until([&] { return panel.said()->text().contains(QStringLiteral("nosuch")); }));
   }
 };
 

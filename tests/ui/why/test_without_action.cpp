@@ -7,7 +7,6 @@
 #include <QToolButton>
 
 #include "tests/ui/window_program.h"
-#include "ui/docks/compare_panel.h"
 #include "ui/docks/console_panel.h"
 #include "ui/docks/why_panel.h"
 #include "ui/shell/focus.h"
@@ -111,15 +110,8 @@ class TestWithoutAction : public QObject, private HandWindow {
   void closingRerunsWithOtherSettingsReturnsToTheUsersRun() {
     start(scenario::Session::article(), {.paused = true});
     for (const char* line : {"advance 1s", "stop broker 1", "advance 1s"}) run(line);
-    auto* panel = window_->findChild<ComparePanel*>();
-    window_->panels().raise(*panel);
-    settle();
-    panel->findChild<QLineEdit*>()->setText("acks=0,1");
-    emit panel->findChild<QLineEdit*>()->returnPressed();
-    auto* table = panel->findChild<QTableView*>();
-    QVERIFY(until([&] { return settle(), table->model()->rowCount() == 2; }));
     for (const int row : {0, 1}) {
-      emit table->activated(table->model()->index(row, 0));
+      core_->replay_with({{"acks", std::to_string(row)}}, "");
       QVERIFY(showsBranch(row + 1, true));
     }
     closeSideBySide();

@@ -218,7 +218,7 @@ Html controlTip(const api::Snapshot& s, const Control& c) {
     case ControlKind::send_record:
       return name + lineBreak() + CanvasText::tr("Follows the record to the consumer, step by step.");
     case ControlKind::rerun:
-      return name + lineBreak() + CanvasText::tr("Reruns your actions with each acks value and each min ISR.");
+      return name + lineBreak() + CanvasText::tr("Tries each acks value and min ISR against typical failures.");
     case ControlKind::consumer_power: return c.on ? name + lineBreak() + CanvasText::tr("Stop (leave the group)") : name;
     case ControlKind::consumer_kill: return name + lineBreak() + CanvasText::tr("Kill (detected after the session timeout)");
     case ControlKind::link: return name + lineBreak() + CanvasText::tr("Right-click to add delay or packet loss, or to cut the link.");

@@ -247,7 +247,7 @@ Entries producerMenu(const api::Snapshot& s, const api::ProducerView& p) {
   const auto set = [&](const char* key, const std::string& value) { return cmd::ProducerSet{p.name, {{key, value}}}; };
   for (api::Acks a : {api::Acks::none, api::Acks::leader, api::Acks::all})
     e.push_back(checkedEntry(QStringLiteral("acks = ") + acksWord(a), set("acks", acksWord(a).toStdString()), p.acks == a));
-  for (int r : {1, 5, 10, 50, 200, 1000})
+  for (int r : {1, 5, 10, 50, 200, 1000, 2000, 5000, 10000})
     rates.push_back(checkedEntry(rateText(r), set("rate", std::to_string(r) + "/s"), p.rate_per_s == r));
   keys.push_back(checkedEntry(CanvasText::tr("No key"), set("key", "none"), p.key_mode == "none"));
   for (const int count : {1, 4, 8})

@@ -1,4 +1,4 @@
-#include "ui/docks/point_labels.h"
+#include "ui/export/point_labels.h"
 
 #include <algorithm>
 #include <numeric>
