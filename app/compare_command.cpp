@@ -3,7 +3,6 @@
 #include <CLI/CLI.hpp>
 #include <iostream>
 
-#include "core/explain/grid_document.h"
 #include "core/language/command_text.h"
 #include "core/scenario/compare/grid_output.h"
 #include "core/scenario/play/output_paths.h"
@@ -20,11 +19,10 @@ int print_grid(const scenario::Scenario& scenario, const CompareArguments& argum
   const Result<api::CompareGrid> grid = server::whole_grid(scenario, {.vary = arguments.vary, .topic = arguments.topic}, &refused);
   const int status = fail_each(refused);
   if (!grid) return fail(grid.error().text);
-  const explain::GridSheet sheet = explain::sheet_of(grid.value(), budget.value());
-  const Status written = arguments.html.empty() ? Done{} : scenario::write_grid_page(arguments.html, sheet);
+  const Status written = arguments.html.empty() ? Done{} : scenario::write_grid_page(arguments.html, grid.value(), budget.value());
   if (!written) return fail(written.error().text);
   std::cout << (arguments.json ? scenario::grid_json(grid.value(), budget.value()) + "\n"
-                               : explain::grid_markdown(sheet, &Text::english));
+                               : scenario::show_grid(grid.value(), budget.value()));
   return status;
 }
 

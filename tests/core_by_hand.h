@@ -95,9 +95,6 @@ class CoreByHand final : public api::SimulationHost {
   api::CommandId play(std::shared_ptr<const api::Script> script, std::string name, Time from) override {
     return ask(&engine::Engine::play, std::move(script), std::move(name), from);
   }
-  api::CommandId replay_with(std::vector<std::pair<std::string, std::string>> settings, std::string name) override {
-    return ask(&engine::Engine::replay_with, std::move(settings), std::move(name));
-  }
   api::CommandId replay_without(EventSeq action) override { return ask(&engine::Engine::replay_without, action); }
   // Files are read and written within the call, and there are no ports.
   std::optional<double> session_progress(api::CommandId) override { return std::nullopt; }

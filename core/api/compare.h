@@ -13,7 +13,7 @@
 
 namespace hw::api {
 
-/// A setting and the values to try: "acks" with 0, 1 and all. Names as Branches::replay_with has them, and "replication": that of each topic made.
+/// A setting and the values to try: "acks" with 0, 1 and all. A prefix such as "brokers:" says whose it is. "replication" is that of each topic made.
 struct Vary {
   std::string name;
   std::vector<std::string> values;

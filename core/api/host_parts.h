@@ -78,10 +78,6 @@ class Branches {
   virtual void rename_branch(BranchId branch, std::string name) = 0;
   /// It fails for the first branch, the current one, and the parents of others.
   virtual CommandId remove_branch(BranchId branch) = 0;
-  /// Repeats the commands up to the moment shown with other settings, as a new branch beside the current one. A setting applies
-  /// wherever a producer, a topic or the brokers have one of that name. The prefixes "producers:", "topics:" and "brokers:" choose
-  /// among them.
-  virtual CommandId replay_with(std::vector<std::pair<std::string, std::string>> settings, std::string name) = 0;
   /// Runs the script as a new branch, which is then shown alone, and plays from that moment.
   virtual CommandId play(std::shared_ptr<const Script> script, std::string name, Time from) = 0;
   /// Repeats the whole branch without the user action that emitted this event, as a new branch beside the current one.

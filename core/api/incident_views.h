@@ -74,8 +74,6 @@ struct GroupPartitionView {
   Offset group_offset{-1}, next{-1};
   /// The stopped consumer that still owns the partition until its session ends, or -1.
   ConsumerIndex absent_owner{-1};
-  /// The records of `lag` that a former member has processed but not committed.
-  std::int64_t processed = 0;
 };
 
 struct InjectionView {

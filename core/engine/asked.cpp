@@ -76,22 +76,12 @@ void Engine::remove_branch(api::CommandId id, BranchId branch) {
   publisher_.touch();
 }
 
-void Engine::replay_with(api::CommandId id, std::vector<std::pair<std::string, std::string>> settings, std::string name) {
-  std::string named;
-  for (const auto& [key, value] : settings) named += " " + key + "=" + value;
-  begin_rerun(id, "replay with" + named, [&] {
-    Result<Rerun> run = rerun_with(*travel_.timeline(), travel_.timeline()->current(), session_.made_by(), travel_.shown().now(), settings);
-    if (run) run.value().name = name.empty() && !named.empty() ? named.substr(1) : std::move(name);
-    return run;
-  });
-}
-
 void Engine::play(api::CommandId id, std::shared_ptr<const api::Script> script, std::string name, Time from) {
   begin_rerun(id, "play", [&]() -> Result<Rerun> {
     const Result<Cluster> start = Cluster::create(script->cluster);
     if (!start) return start.error();
     history::Course course(start.value(), scenario::entries_of(script->lines), script->end);
-    return Rerun{travel_.timeline()->current(), start.value(), script->cluster, std::move(course), 0, name, false, from};
+    return Rerun{travel_.timeline()->current(), start.value(), script->cluster, std::move(course), 0, name, from};
   });
 }
 
@@ -130,14 +120,14 @@ void Engine::end_rerun(EndedRerun ended) {
     resume();
   }
   publisher_.touch();
-  say(id, "replay with", done,
+  say(id, "rerun", done,
       refused_ones == 0 ? Text() : Text::of("timeline.replay.commands_failed"_msg, refused_ones));
 }
 
 void Engine::drop_rerun(const Text& because) {
   if (!rerun_) return;
   aside_.reruns().drop();
-  say(*std::exchange(rerun_, std::nullopt), "replay with", refused(because));
+  say(*std::exchange(rerun_, std::nullopt), "rerun", refused(because));
 }
 
 void Engine::compare(api::CommandId id, api::CompareWanted wanted) {

@@ -129,8 +129,6 @@ Status Travel::adopt(Rerun run) {
   // Meanwhile somebody may have clicked on.
   if (clients_) return clients_are_live();
   if (!timeline_->has(run.from)) return refused("timeline.error.parent_branch_removed"_msg);
-  if (run.course.taken().empty() && !run.made_by && !run.omits_action)
-    return refused("timeline.error.first_changed_command_rejected"_msg);
   const BranchId before = timeline_->current();
   const BranchId made = run.made_by ? timeline_->begin_again(*run.made_by, run.start, session_.cluster())
                                     : timeline_->fork(run.from, run.start, session_.cluster());

@@ -87,7 +87,6 @@ class Engine {
   void compare_with(BranchId branch);
   void rename_branch(BranchId branch, std::string name);
   void remove_branch(api::CommandId id, BranchId branch);
-  void replay_with(api::CommandId id, std::vector<std::pair<std::string, std::string>> settings, std::string name);
   void play(api::CommandId id, std::shared_ptr<const api::Script> script, std::string name, Time from);
   void replay_without(api::CommandId id, EventSeq action);
   void compare(api::CommandId id, api::CompareWanted wanted);

@@ -10,33 +10,6 @@ namespace hw::engine {
 
 Error refused(Text text) { return Error{ErrorCode::INVALID_REQUEST, std::move(text)}; }
 
-Result<Rerun> rerun_with(const history::Timeline& timeline, BranchId branch, const cmd::CreateCluster& made_by, Time until,
-                         const scenario::OtherSettings& settings) {
-  if (const Status fine = scenario::check_settings(settings); !fine) return fine.error();
-  const cmd::CreateCluster* own = timeline.made_by(branch);
-  const Result<std::optional<cmd::CreateCluster>> anew = scenario::other_cluster(own != nullptr ? *own : made_by, settings);
-  if (!anew) return anew.error();
-  std::vector<history::Entry> wanted;
-  timeline.for_each_input(branch, [&](const history::Entry& e) {
-    const auto* command = get_if<Command>(&e.input);
-    if (command == nullptr || e.before.at > until) return;
-    Command other = scenario::with_settings(*command, settings);
-    const bool differs = scenario::format_command(other) != scenario::format_command(*command);
-    if (differs || !wanted.empty() || anew.value()) wanted.push_back({e.before, std::move(other)});
-  });
-  if (anew.value()) {
-    if (timeline.begin_of(branch) > timeline.branches().begin()->second.fork)
-      return refused("timeline.error.start_not_in_history"_msg);
-    const Cluster start = std::move(Cluster::create(*anew.value()).value());
-    return Rerun{branch, start, *anew.value(), history::Course(start, std::move(wanted), until)};
-  }
-  if (wanted.empty()) return refused("timeline.error.setting_unused"_msg);
-  const history::Place first = wanted.front().before;
-  if (first < timeline.begin_of(branch)) return refused("timeline.error.first_change_not_in_history"_msg);
-  const Cluster start = timeline.cluster_at(branch, first);
-  return Rerun{branch, start, std::nullopt, history::Course(start, std::move(wanted), until)};
-}
-
 Result<Rerun> rerun_without(const history::Timeline& timeline, BranchId branch, const World& end, EventSeq action) {
   const Event* event = end.event(action);
   const history::Entry* first = event == nullptr ? nullptr : timeline.command_from(branch, {event->time, 0, 0});
@@ -59,7 +32,7 @@ Result<Rerun> rerun_without(const history::Timeline& timeline, BranchId branch, 
       if (e.before >= after && holds_alternative<Command>(e.input)) rest.push_back(e);
     });
     const std::string name = english("timeline.branch.without"_msg, scenario::format_command(get<Command>(omitted.front()->input)));
-    return Rerun{branch, start, std::nullopt, history::Course(start, std::move(rest), end.now()), 0, name, true};
+    return Rerun{branch, start, std::nullopt, history::Course(start, std::move(rest), end.now()), 0, name};
   }
   return refused("timeline.error.action_not_in_history"_msg);
 }

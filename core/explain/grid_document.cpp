@@ -51,7 +51,8 @@ std::string markdown_table(const std::vector<DocumentLine>& lines) {
 }
 
 std::string html_row(const GridSheet& sheet, const SheetRow& row, const Translate& translate) {
-  std::string html = fmt::format(R"(<tr><th align="left" scope="row">{}</th>)", html_text(row_heading(row, translate)));
+  std::string html =
+      fmt::format(R"(<tr><th align="left" scope="row" style="white-space:nowrap">{}</th>)", html_text(row_heading(row, translate)));
   if (!row.rejection.empty()) {
     html += fmt::format(R"(<td colspan="{}">{}</td>)", sheet.cost_titles.size() + sheet.columns.size(),
                         html_text(translate(row.rejection)));

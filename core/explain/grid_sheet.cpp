@@ -133,8 +133,12 @@ Text price_sentence(const api::CompareGrid& grid, const GridSheet& sheet, const 
   };
   const std::size_t best = *std::ranges::min_element(safe, {}, price);
   const SheetRow& row = sheet.rows[best];
-  if (const std::ptrdiff_t stops = cells_from(row, GridOutcome::blocked); stops > 0)
-    return Text::of("grid.summary.price_stops"_msg, full_name(row), row.costs.front(), stops);
+  const std::ptrdiff_t stops = cells_from(row, GridOutcome::blocked);
+  if (stops > 1) return Text::of("grid.summary.price_stops"_msg, full_name(row), row.costs.front(), stops);
+  if (stops == 1) {
+    const auto column = static_cast<std::size_t>(std::ranges::max_element(row.cells, {}, &SheetCell::outcome) - row.cells.begin());
+    return Text::of("grid.summary.price_stops_in"_msg, full_name(row), row.costs.front(), words_of(sheet.columns[column]).title);
+  }
   api::Waited longest;
   for (const auto& cell : grid.rows[best].cells)
     if (cell->cost.longest_wait.time > longest.time) longest = cell->cost.longest_wait;

@@ -89,7 +89,7 @@ void add_coordinators_readings(const api::GroupView& group, std::map<TopicPartit
     // A member that has missed a rebalance still takes the partition for its own.
     if (row.owner.v >= 0 && reading.owner.v >= 0 && !reading.is_from_commit) reading.owner = row.owner;
     if (reading.owner.v < 0) reading.owner = row.absent_owner;
-    if (!reading.is_from_commit || !reading.flows) reading.unread = row.lag - row.processed;
+    if (!reading.is_from_commit || !reading.flows) reading.unread = row.lag;
   }
 }
 

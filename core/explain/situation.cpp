@@ -162,9 +162,12 @@ Situation situation_of(const api::Snapshot& snapshot, const RecentEvents& recent
   if (now.claims.empty()) return now;
 
   name_causes(now, evidence, Selection(now).causes());
-  if (now.headline && now.headline->kind == lost)
-    std::get<claim::Records>(now.headline->facts).names_acks =
-        has_claim(now.claims, {lost_without_acks_all}) && !has_claim(now.line, {lost_without_acks_all});
+  // Only the first claim of the line is sure to be shown. A deposed leader explains the loss itself, and needs the words.
+  if (now.headline && now.headline->kind == lost && has_claim(now.claims, {lost_without_acks_all}) &&
+      !has_claim(now.line, {stale_leaders}) && (now.line.empty() || now.line.front().kind != lost_without_acks_all)) {
+    std::get<claim::Records>(now.headline->facts).names_acks = true;
+    std::erase_if(now.line, [](const Claim& claim) { return claim.kind == lost_without_acks_all; });
+  }
   if (now.headline) now.mood = mood_of(*now.headline, evidence);
   for (const Claim& claim : now.line) now.mood = std::max(now.mood, mood_of(claim, evidence));
   choose_subject(now, evidence);

@@ -70,7 +70,7 @@ class CauseCheck {
     // Min ISR takes no partition offline, but it would read as the cause of the headline.
     const bool would_mislead =
         now_.headline && now_.headline->kind == ClaimKind::offline && is_any_named(sets_min_isr) && shows(ClaimKind::stalled);
-    if (would_mislead || may_have_needless_cause() || may_lack_a_setting(has_other_member) ||
+    if (would_mislead || omits_an_outage(named) || may_have_needless_cause() || may_lack_a_setting(has_other_member) ||
         any_of(others_, [this](const Event* other) { return may_need(*other); }))
       now_.causes.clear();
   }
@@ -165,6 +165,12 @@ class CauseCheck {
   /// What a consumer reads also depends on the other members, and on min ISR.
   bool may_lack_a_setting(bool has_other_member) const {
     const Duration age = age_of(*now_.causes.back().event);
+    // A failover has ended by now, so a min ISR that was lowered a moment ago may be what began the stall.
+    const bool was_just_changed =
+        any_of(evidence_.actions(), [this](const Event* action) { return sets_min_isr(*action) && age_of(*action) < secs(30); });
+    if (lead_.kind == ClaimKind::stalled && was_just_changed && has_other_min_isr() && age > secs(11) &&
+        is_outage(*now_.causes.back().event) && !shows(ClaimKind::offline))
+      return true;
     const bool stalls_only_readers = lead_.kind == ClaimKind::stalled && lead_.clients.back().producer.v < 0;
     const bool only_reads_resumed = !now_.headline && shows(ClaimKind::reads_resumed) && !is_any_named(is_outage);
     if (has_other_member && (only_reads_resumed || (stalls_only_readers && age > secs(20)))) return true;
@@ -177,6 +183,14 @@ class CauseCheck {
       return partition != nullptr &&
              any_of(partition->replicas, [&fault](const api::ReplicaView& replica) { return concerns(fault, replica.broker); });
     });
+  }
+
+  /// An election outside the ISR needs every replica that was ahead to have failed, also one that has returned since.
+  bool omits_an_outage(const std::vector<EventSeq>& named) const {
+    return shows(ClaimKind::last_known_leader) && any_of(evidence_.actions(), [&](const Event* action) {
+             return is_outage(*action) && !is_among(named, action->seq) &&
+                    !is_any_named([action](const Event& other) { return is_outage(other) && other.broker == action->broker; });
+           });
   }
 
   bool cuts_off_a_stale_leader(const Event& fault) const {

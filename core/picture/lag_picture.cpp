@@ -115,6 +115,8 @@ std::vector<TopicPartition> partitions_of_group(const World& world, const std::s
     for (const auto& [tp, offset] : group->offsets) topics.insert(tp.topic);
     for (const coordinator::Member& member : group->members)
       for (const TopicPartition tp : member.assignment) topics.insert(tp.topic);
+  } else if (const GroupProgress* progress = consumer::find_progress(world, id)) {
+    for (const auto& [tp, partition] : progress->partitions) topics.insert(tp.topic);
   }
   // Real members that left without a commit leave no trace in the group itself.
   if (const GroupTraffic* traffic = real_groups::find(world, id); traffic != nullptr && topics.empty()) {
@@ -185,13 +187,6 @@ Offset resume_offset(const coordinator::Group* group, const GroupProgress* progr
   const auto found = progress->partitions.find(tp);
   if (found == progress->partitions.end()) return kNoOffset;
   return group == nullptr ? found->second.frontier : found->second.start;
-}
-
-std::int64_t processed_within(const GroupProgress* progress, TopicPartition tp, OffsetRange range) {
-  if (progress == nullptr || range.size() <= 0 || !progress->partitions.contains(tp)) return 0;
-  std::int64_t offsets = 0;
-  for (const OffsetRange visited : progress->partitions.at(tp).visited.within(range)) offsets += visited.size();
-  return offsets;
 }
 
 /// Returns the offset that the owner processes next, if it knows one.
@@ -288,7 +283,6 @@ void show_group_lag(const World& world, const coordinator::Group* group, const s
     if (flow.log == nullptr || flow.next.v < 0) continue;
     flow.next = std::max(flow.next, flow.log->start());
     row.lag = std::max<std::int64_t>(0, high_watermark(world, tp) - flow.next);
-    row.processed = processed_within(progress, tp, {flow.next, flow.next + row.lag});
     const bool works = flow.owner != nullptr && flow.owner->settings.work.us > 0;
     if (works || row.lag > 0) flow.produced_per_s = produce_rate(*flow.log, world.now());
     if (!works || row.blocked_at) continue;

@@ -422,9 +422,6 @@ api::CommandId CoreThread::remove_branch(BranchId branch) { return impl_->ask(&E
 api::CommandId CoreThread::play(std::shared_ptr<const api::Script> script, std::string name, Time from) {
   return impl_->ask(&Engine::play, std::move(script), std::move(name), from);
 }
-api::CommandId CoreThread::replay_with(std::vector<std::pair<std::string, std::string>> settings, std::string name) {
-  return impl_->ask(&Engine::replay_with, std::move(settings), std::move(name));
-}
 
 api::CommandId CoreThread::replay_without(EventSeq action) { return impl_->ask(&Engine::replay_without, action); }
 

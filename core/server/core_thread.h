@@ -80,7 +80,6 @@ class CoreThread final : public api::SimulationHost {
   void rename_branch(BranchId branch, std::string name) override;
   api::CommandId remove_branch(BranchId branch) override;
   api::CommandId play(std::shared_ptr<const api::Script> script, std::string name, Time from) override;
-  api::CommandId replay_with(std::vector<std::pair<std::string, std::string>> settings, std::string name) override;
   api::CommandId replay_without(EventSeq action) override;
   api::CommandId compare(api::CompareWanted wanted) override;
   api::CommandId save_session(std::string path) override;

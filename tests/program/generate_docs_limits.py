@@ -40,8 +40,9 @@ TABLES: dict[str, list[tuple[str, ...]]] = {
         ("Results of `find`", "The newest {core/analysis/find.h kFoundMax count}"),
         (
             "Runs in one `compare`",
-            "{core/scenario/compare/compare.h kComparedRunsMax count}, with {app/program.cpp compare:--seeds count} seeds",
+            "{core/scenario/compare/compare.h kComparedRunsMax count}, with {app/compare_command.cpp compare:--seeds count} seeds",
         ),
+        ("Rows of the grid of Compare settings", "{core/api/compare_grid.h kGridRowsMax count}"),
     ],
     "console": [
         ("Item", "Maximum"),

@@ -122,7 +122,7 @@ class Simulation(InAFolder):
 
     def test_options(self):
         file = self.write("cluster brokers=3\ntopic create t partitions=1 replication=3\nproduce t\n")
-        seeds = constant("app/program.cpp", "compare:--seeds")
+        seeds = constant("app/compare_command.cpp", "compare:--seeds")
         runs = constant("core/scenario/compare/compare.h", "kComparedRunsMax")
         values = ",".join(map(str, range(runs // seeds + 1)))
         self.refuses(f"{runs} runs", "compare", file, "--vary", f"linger.ms={values}", "--seeds", str(seeds))

@@ -207,6 +207,7 @@ TEST(CaptionCauses, ClicksInAPausedWindowAreJudgedOneByOne) {
   const std::vector<std::vector<Action>> clicks{
       {{"set topic t min.insync.replicas=3"}, {"lag broker 2 40s"}, {"kill broker 1", 60}},
       {{"set topic t min.insync.replicas=3"}, {"stop broker 0"}, {"stop broker 1", 10}, {"set topic t min.insync.replicas=2", 5}},
+      {{"set topic t min.insync.replicas=3", 1}, {"kill broker 1", 12}, {"set topic t min.insync.replicas=2", 1}},
       {{"kill broker 2", 20}, {"kill broker 1", 20}, {"kill broker 0", 20}, {"start broker 2", 25}, {"start broker 0", 25}},
       {{"set topic t min.insync.replicas=2"}, {"kill broker 0"}, {"kill broker 1", 20}}};
   Verdicts verdicts;

@@ -9,6 +9,7 @@
 
 #include "core/analysis/why.h"
 #include "core/api/snapshot_lookup.h"
+#include "core/cluster/top/client_waits.h"
 #include "core/console/lines/parse_line.h"
 #include "tests/sim/random_actions.h"
 
@@ -78,7 +79,8 @@ void try_fixes_of_losses(const Sequence& sequence, Plant plant, Verdicts& verdic
 // --- why error ---
 
 /// Whether a new producer with the same acks gets a record acknowledged.
-bool accepts_record(Cluster cluster, std::vector<std::string> commands, TopicPartition id, bool acks_all) {
+bool accepts_record(Cluster cluster, std::vector<std::string> commands, TopicPartition id, bool acks_all,
+                    const std::string& asker) {
   execute(cluster, fmt::format("producer start probe topic=t partition={} rate=1/s acks={} enable.idempotence=false",
                                id.partition.v, acks_all ? "all" : "1"));
   // It may try a paused broker first, and wait for request.timeout.ms.
@@ -87,7 +89,13 @@ bool accepts_record(Cluster cluster, std::vector<std::string> commands, TopicPar
     cluster.advance_to(cluster.now() + secs(1));
     if (cluster.world().ledger.sums(cluster.world().producers.back().index).acked > 0) return true;
   }
-  return false;
+  // A new client can keep asking a cut-off broker for the leader. It then says nothing of the fix, but the client that asked does.
+  const World& world = cluster.world();
+  if (client_waits::present(world, ClientIndex{world.producers.back().index}).value_or(api::ClientWait{}).obstacle.reason !=
+      api::StallReason::stale_leader)
+    return false;
+  const ProducerIndex client = std::ranges::find(world.producers, asker, &Producer::name)->index;
+  return client_records::of(world, client).progress_of(client_records::key_of(id.partition.v)) > world.now() - secs(10);
 }
 
 void try_delivery_timeout(const Sequence& sequence, const WhyStep& step, const std::string& producer, Verdicts& verdicts) {
@@ -121,8 +129,8 @@ void try_fixes_of_errors(const Sequence& sequence, Plant plant, Verdicts& verdic
         commands.push_back(next->args.front().english());
       const bool acks_all = producer == "p" && !commands.back().starts_with("producer set");
       const std::string details = fmt::format("{} t-{}: {}", producer, step->partition.partition.v, commands);
-      verdicts.check("a printed fix", accepts_record(run.session.cluster(), commands, step->partition, acks_all), sequence,
-                     details);
+      verdicts.check("a printed fix", accepts_record(run.session.cluster(), commands, step->partition, acks_all, producer),
+                     sequence, details);
     }
   }
 }

@@ -24,6 +24,7 @@
 #include "core/language/command_text.h"
 #include "tests/fuzz/plausible.h"
 #include "tests/seeds.h"
+#include "tests/scripts.h"
 
 namespace hw::fuzz {
 namespace lifecycle_test {
@@ -252,7 +253,7 @@ class Life {
         case 6: note("switch branch"), engine_->switch_branch(branch); break;
         case 7: note("compare"), engine_->compare_with(branch); break;
         case 8: note("remove branch"), engine_->remove_branch(++last_id_, branch); break;
-        case 9: note("replay with acks=1"), engine_->replay_with(++last_id_, {{"acks", "1"}}, ""); wait_for(last_id_); break;
+        case 9: note("play a cell"), engine_->play(++last_id_, hw::tests::default_cluster_with("advance 3s"), "", Time{}); wait_for(last_id_); break;
         case 10: say(fmt::format("step {}", 1 + pick(50))); break;
         default: disturb(); break;
       }

@@ -9,6 +9,7 @@
 
 #include "core/server/core_thread.h"
 #include "core_by_hand.h"
+#include "tests/scripts.h"
 
 namespace hw::server {
 namespace host_time_test {
@@ -367,43 +368,13 @@ TEST(HostTime, TwoBranchesSideBySide) {
   desk.until([](const api::Snapshot& x) { return x.beside == nullptr; });
 }
 
-TEST(HostTime, TheSameCommandsWithOtherSettings) {
-  scenario::Session session;
-  Desk desk(std::move(session));
-  for (const char* line : {"cluster brokers=3 seed=3", "topic create t partitions=1 replication=3", "producer start p topic=t acks=1 rate=50/s", "advance 3s",
-                           "freeze replica t-0 1", "advance 2s", "kill broker 0", "advance 20s"})
-    ASSERT_TRUE(desk.run(line).ok) << line;
-  const auto first = desk.at(Time{25000000});
-  EXPECT_FALSE(desk.answer(desk.core().replay_with({{"retention.ms", "x"}}, "")).ok);
-  EXPECT_FALSE(desk.answer(desk.core().replay_with({{"no.such", "1"}}, "")).ok);
-  EXPECT_THAT(desk.answer(desk.core().replay_with({{"acks", "1"}}, "")).error.english(), HasSubstr("nothing would change"));
-  const api::CommandResult done = desk.answer(desk.core().replay_with({{"acks", "all"}}, ""));
-  EXPECT_TRUE(done.ok) << done.error;
-  const auto s = desk.until([](const api::Snapshot& x) { return x.time.branches.size() == 2; });
-  EXPECT_EQ(s->now, first->now);
-  EXPECT_EQ(s->time.branches[1].name, "acks=all");
-  EXPECT_EQ(s->producers[0].acks, api::Acks::all);
-  EXPECT_EQ(first->producers[0].acks, api::Acks::leader);
-  EXPECT_EQ(s->brokers[0]->state, api::BrokerState::killed) << "all other commands were carried out again";
-}
-
 std::int64_t lost(const api::Snapshot& s) {
   std::int64_t n = 0;
   for (const api::LostCount& l : s.lost) n += l.records;
   return n;
 }
 
-TEST(HostTime, WhatWasMadeAnewStandsBesideWhatItWasMadeFrom) {
-  Desk desk;
-  desk.run("advance 3s");
-  ASSERT_TRUE(desk.answer(desk.core().replay_with({{"acks", "1"}}, "")).ok);
-  const auto s = desk.until([](const api::Snapshot& x) { return x.time.branches.size() == 2; });
-  ASSERT_NE(s->beside, nullptr) << "in the first picture of it";
-  EXPECT_EQ(s->time.branch, BranchId{1});
-  EXPECT_EQ(s->time.beside, BranchId{0});
-}
-
-TEST(HostTime, TheSameCommandsWithOtherSettingsOfTheBrokers) {
+TEST(HostTime, APlayedScriptIsABranchWithItsOwnCluster) {
   const std::string path = (std::filesystem::temp_directory_path() / ("hw-brokers-" + std::to_string(getpid()) + ".hwsession")).string();
   Desk desk(scenario::Session{});
   for (const char* line : {"cluster brokers=3 seed=3", "topic create t assignment=0:1:2", "producer start p topic=t acks=all rate=20/s", "advance 3s",
@@ -414,19 +385,16 @@ TEST(HostTime, TheSameCommandsWithOtherSettingsOfTheBrokers) {
   EXPECT_EQ(lost(*first), 0);
   EXPECT_EQ(first->topics[0]->partitions[0]->leader, BrokerId{1});
 
-  EXPECT_THAT(desk.answer(desk.core().replay_with({{"brokers:acks", "1"}}, "")).error.english(), HasSubstr("acks is not a setting of 'brokers'"));
-  EXPECT_THAT(desk.answer(desk.core().replay_with({{"replica.lag.time.max.ms", "soon"}}, "")).error.english(), HasSubstr("replica.lag.time.max.ms"));
-  EXPECT_THAT(desk.answer(desk.core().replay_with({{"replica.lag.time.max.ms", "30000"}}, "")).error.english(), HasSubstr("nothing would change"))
-      << "that is what it was";
-  EXPECT_THAT(desk.answer(desk.core().replay_with({{"broker.heartbeat.interval.ms", "10000"}}, "")).error.english(), HasSubstr("must be below"));
-  EXPECT_EQ(desk.core().latest()->time.branches.size(), 1u) << "what is refused makes no branch";
-
   // With 1 s the leader is alone in the ISR when it dies, and what it acknowledged alone is gone where unclean elections are on.
-  const api::CommandResult done = desk.answer(
-      desk.core().replay_with({{"replica.lag.time.max.ms", "1000"}, {"brokers:unclean.leader.election.enable", "true"}}, "fast and unclean"));
+  const auto script = tests::script_of(
+      "cluster brokers=4 seed=3 replica.lag.time.max.ms=1000 unclean.leader.election.enable=true\ntopic create t assignment=0:1:2\n"
+      "producer start p topic=t acks=all rate=20/s\nadvance 3s\nfreeze replica t-0 1\nfreeze replica t-0 2\nadvance 5s\nkill broker 0\nadvance 20s");
+  const api::CommandResult done = desk.answer(desk.core().play(script, "fast and unclean", script->end));
   ASSERT_TRUE(done.ok) << done.error;
-  const auto s = desk.until([](const api::Snapshot& x) { return x.time.branch == BranchId{1} && x.beside && x.beside->now == x.now; });
-  EXPECT_EQ(s->now, first->now);
+  desk.core().pause();
+  desk.core().compare_with(BranchId{0});
+  const auto s = desk.until([](const api::Snapshot& x) { return x.time.branch == BranchId{1} && x.paused && x.beside && x.beside->now == x.now; });
+  EXPECT_GE(s->now, first->now);
   EXPECT_EQ(s->lag_time_max, secs(1));
   EXPECT_EQ(s->beside->lag_time_max, secs(30));
   EXPECT_EQ(s->time.branches[1].name, "fast and unclean");
@@ -449,13 +417,6 @@ TEST(HostTime, TheSameCommandsWithOtherSettingsOfTheBrokers) {
   EXPECT_EQ(text_of(*other.until([](const api::Snapshot& x) { return x.time.branches.size() == 2; })), end);
   other.core().switch_branch(BranchId{0});
   EXPECT_EQ(text_of(*other.until([](const api::Snapshot& x) { return x.time.branch == BranchId{0}; })), text_of(*first));
-  // And once more, from the new one.
-  desk.core().switch_branch(BranchId{1});
-  ASSERT_TRUE(desk.answer(desk.core().replay_with({{"brokers:unclean.leader.election.enable", "false"}}, "")).ok);
-  const auto third = desk.until([](const api::Snapshot& x) { return x.time.branch == BranchId{2}; });
-  EXPECT_EQ(third->lag_time_max, secs(1)) << "the rest stays as it was on the branch it was made from";
-  EXPECT_EQ(lost(*third), 0);
-  EXPECT_EQ(third->topics[0]->partitions[0]->leader, BrokerId{-1}) << "it waits for the only one who has all";
   ASSERT_TRUE(desk.answer(desk.core().save_scenario(path)).ok);
   std::ifstream file(path);
   const std::string text((std::istreambuf_iterator<char>(file)), {});

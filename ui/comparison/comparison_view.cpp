@@ -1,6 +1,7 @@
 #include "ui/comparison/comparison_view.h"
 
 #include <QDoubleSpinBox>
+#include <algorithm>
 #include <cmath>
 
 #include "ui/language/core_text.h"
@@ -48,6 +49,8 @@ ComparisonView::ComparisonView(QWidget* parent)
   column->addLayout(head);
   column->addWidget(table_, 1);
   column->addWidget(detail_);
+  // The rows would move under the pointer if a click made room for the chart.
+  detail_->setFixedHeight(scaled(150));
 
   connect(budget_, &QDoubleSpinBox::valueChanged, this, &ComparisonView::refresh);
   connect(copy_, &QPushButton::clicked, this, &ComparisonView::copyRequested);
@@ -78,6 +81,7 @@ void ComparisonView::refresh() {
   const bool is_finished = grid_ && grid_->is_finished();
   const Duration budget = millis(std::llround(budget_->value() * 1000));
   table_->present(grid_ ? explain::sheet_of(*grid_, budget) : explain::GridSheet{}, offers_apply_);
+  if (is_finished && !table_->chosen()) chooseWorst();
   setButtonText(close_, is_finished ? tr("Close") : tr("Cancel"));
   copy_->setEnabled(is_finished);
   save_->setEnabled(is_finished);
@@ -85,11 +89,19 @@ void ComparisonView::refresh() {
   emit changed();
 }
 
+/// Shows the worst that happens with the current settings.
+void ComparisonView::chooseWorst() {
+  const std::vector<explain::SheetRow>& rows = table_->sheet().rows;
+  const auto row = std::ranges::find(rows, true, &explain::SheetRow::is_current);
+  if (row == rows.end() || row->cells.empty()) return;
+  const auto worst = std::ranges::max_element(row->cells, {}, &explain::SheetCell::outcome);
+  table_->choose({static_cast<std::size_t>(row - rows.begin()), static_cast<std::size_t>(worst - row->cells.begin())});
+}
+
 void ComparisonView::showChosen() {
   const std::optional<GridTable::Place> place = table_->chosen();
   const bool has_place = grid_ && place && place->row < grid_->rows.size() && place->row < table_->sheet().rows.size();
   const std::shared_ptr<const api::GridCell> cell = has_place ? grid_->rows[place->row].cells.at(place->column) : nullptr;
-  detail_->setFixedHeight(scaled(cell ? 150 : 24));
   chart_->present(cell);
   chart_->setVisible(cell != nullptr);
   watch_->setVisible(cell && cell->script);

@@ -40,6 +40,7 @@ class ComparisonView : public QWidget {
 
  private:
   void refresh();
+  void chooseWorst();
   void showChosen();
   void watchChosen();
 

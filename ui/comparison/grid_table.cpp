@@ -64,7 +64,7 @@ class GridTable::Painter : public QStyledItemDelegate {
     painter.drawRoundedRect(rect, scaled(6), scaled(6));
     const QString figure = (QString::fromUtf8(look.symbol) + QLatin1Char(' ') + coreSaid(cell.figure)).trimmed();
     const QRectF inner = rect.adjusted(3, 0, -3, 0);
-    const int pixels = rect.height() > scaled(64) ? 22 : 17;
+    const int pixels = std::clamp(static_cast<int>(std::min(rect.width() / 5.6, rect.height() / 2.6) * 100 / scaled(100)), 14, 26);
     drawFitted(painter, line(inner, scaled(-4 - pixels), pixels + 7), figure, pixels, true, ink, Qt::AlignHCenter);
     drawFitted(painter, line(inner, scaled(2), 18), coreSaid(cell.word), 13, false, ink, Qt::AlignHCenter);
   }

@@ -88,6 +88,7 @@ NewClusterDialog::NewClusterDialog(HostBridge& b, QWidget* parent) : CommandDial
   addBeside(picture_);
   const auto show_more = [this, options](bool shown) {
     showField(options, shown);
+    showField(zones_, !shown);  // The table of racks takes its place.
     picture_->setVisible(shown);
     showCommand(false);
     layout()->activate();

@@ -15,21 +15,23 @@ namespace {
 
 std::string inWindowLanguage(const Text& text) { return coreSaid(text).toStdString(); }
 
-/// It is light in both themes, as a document is.
+/// It is light in both themes, as a document is. These three tones are the same in each.
 QImage gridPicture(const explain::GridSheet& sheet) {
   constexpr int kScale = 2;
+  const Theme& theme = Theme::instance();
   QTextDocument document;
   document.setDocumentMargin(24);
   document.setDefaultStyleSheet(
-      QStringLiteral("table { border-collapse: collapse; } th, td { padding: 6px; border: 1px solid #c5ccd6; }"));
+      QStringLiteral("table { border-collapse: collapse; } th, td { padding: 6px; border: 1px solid %1; }")
+          .arg(theme.color(Tone::on_slab_dim).name()));
   document.setHtml(gridSection(sheet).toString());
   document.setTextWidth(1400);
   QImage image(document.size().toSize() * kScale, QImage::Format_RGB32);
-  image.fill(Qt::white);
+  image.fill(theme.color(Tone::on_solid));
   QPainter painter(&image);
   painter.scale(kScale, kScale);
   QAbstractTextDocumentLayout::PaintContext context;
-  context.palette.setColor(QPalette::Text, Qt::black);
+  context.palette.setColor(QPalette::Text, theme.color(Tone::on_waiting));
   document.documentLayout()->draw(&painter, context);
   return image;
 }

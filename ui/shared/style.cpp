@@ -215,9 +215,9 @@ QLineEdit:focus, QSpinBox:focus, QDoubleSpinBox:focus, QComboBox:focus { border-
 QLineEdit:disabled, QSpinBox:disabled, QDoubleSpinBox:disabled, QComboBox:disabled { color: @text_dim; border-style: dashed; }
 QLineEdit[role="filter"] { background: @window; border-color: transparent; }
 QLineEdit[role="filter"]:focus { border-color: @focus; }
-QSpinBox::up-button, QSpinBox::down-button { border: none; width: #20#; }
-QSpinBox::up-arrow { image: url(@img_up); width: #9#; height: #9#; }
-QSpinBox::down-arrow { image: url(@img_down); width: #9#; height: #9#; }
+QAbstractSpinBox::up-button, QAbstractSpinBox::down-button { border: none; width: #20#; }
+QAbstractSpinBox::up-arrow { image: url(@img_up); width: #9#; height: #9#; }
+QAbstractSpinBox::down-arrow { image: url(@img_down); width: #9#; height: #9#; }
 QComboBox::drop-down { border: none; width: #20#; }
 QComboBox::down-arrow { image: url(@img_down); width: #9#; height: #9#; }
 QComboBox QAbstractItemView { background: @raised; border: 1px solid @panel_border; selection-background-color: @accent_soft;

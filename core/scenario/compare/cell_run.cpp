@@ -4,7 +4,6 @@
 
 #include "core/base/search.h"
 #include "core/cluster/top/client_waits.h"
-#include "core/cluster/world/topic_rules.h"
 #include "core/language/command_text.h"
 #include "core/scenario/compare/grid_failures.h"
 #include "core/scenario/compare/run_cost.h"
@@ -39,19 +38,6 @@ api::Script with_row(api::Script script, const Combination& how) {
 bool has_late_records(const World& world, const Producer& producer) {
   return client_waits::stuck_in_sockets(world, producer) > 0 ||
          world.now() - client_waits::backlog_of(world, producer).since.value_or(world.now()) > kBlockedLimit;
-}
-
-/// Nobody starts a broker while the run drains, so a partition with too few running replicas stays blocked.
-bool is_blocked_for_good(const World& world, const Producer& producer) {
-  return !world.operations.restart && any_of(client_waits::of(world, producer.index), [&](const client_waits::PartitionWait& wait) {
-    const Slot slot = wait.key.topic.v < 0 ? Slot{-1} : world.meta.live_slot_of(wait.key);
-    if (slot.v < 0 || !wait.gap.is_stall()) return false;
-    const std::vector<BrokerId>& replicas = world.meta.partition(slot).now().replicas;
-    const int needed =
-        producer.settings->acks == -1 ? effective_min_isr(world, world.meta.topic(wait.key.topic), replicas.size()) : 1;
-    return count_if(replicas, [&world](BrokerId id) { return world.broker(id) != nullptr && world.broker(id)->process_alive(); }) <
-           needed;
-  });
 }
 
 /// A producer gives up on a silent broker after its request timeout, and then finds the new leader.
@@ -146,10 +132,8 @@ bool CellRun::drain(history::Course& course) {
     cell_.not_run = "grid.not_run.endless_restart"_msg;
     return false;
   }
-  const auto may_recover = [&world](const Producer& producer) {
-    return has_late_records(world, producer) && !is_blocked_for_good(world, producer);
-  };
-  if (!restarts && (world.now() >= drain_limit_ || none_of(world.producers, may_recover))) return false;
+  const auto waits = [&world](const Producer& producer) { return has_late_records(world, producer); };
+  if (!restarts && (world.now() >= drain_limit_ || none_of(world.producers, waits))) return false;
   course.go_on_to(world.now() + kDrainStep);
   return true;
 }

@@ -57,6 +57,10 @@ GridJson row_json(const api::CompareGrid& grid, const api::GridRow& row, Duratio
 
 }  // namespace
 
+std::string show_grid(const api::CompareGrid& grid, Duration budget) {
+  return explain::grid_markdown(explain::sheet_of(grid, budget), &Text::english);
+}
+
 std::string grid_json(const api::CompareGrid& grid, Duration budget) {
   const explain::GridSheet sheet = explain::sheet_of(grid, budget);
   GridJson out;
@@ -68,7 +72,8 @@ std::string grid_json(const api::CompareGrid& grid, Duration budget) {
   return json_text(out, 2);
 }
 
-Status write_grid_page(const std::string& path, const explain::GridSheet& sheet) {
+Status write_grid_page(const std::string& path, const api::CompareGrid& grid, Duration budget) {
+  const explain::GridSheet sheet = explain::sheet_of(grid, budget);
   return os::replace_file(path, html_page(sheet.title.english(), "<main>" + explain::grid_html(sheet, &Text::english) + "</main>"));
 }
 

@@ -80,16 +80,4 @@ Status check_settings(const OtherSettings& settings) {
   return Done{};
 }
 
-Result<std::optional<cmd::CreateCluster>> other_cluster(const cmd::CreateCluster& made_by, const OtherSettings& settings) {
-  const auto other = get<cmd::CreateCluster>(with_settings(made_by, settings));
-  const Result<Cluster> after = Cluster::create(other);
-  if (!after) return after.error();
-  const Result<Cluster> before = Cluster::create(made_by);
-  if (!before) return before.error();
-  const World &a = before.value().world(), &b = after.value().world();
-  const bool same = a.preset.rules == b.preset.rules && a.config.rack_aware_reads == b.config.rack_aware_reads &&
-                    broker_config_values(a.config, a.preset) == broker_config_values(b.config, b.preset);
-  return same ? std::optional<cmd::CreateCluster>() : std::optional<cmd::CreateCluster>(other);
-}
-
 }  // namespace hw::scenario

@@ -21,8 +21,5 @@ using OtherSettings = std::vector<std::pair<std::string, std::string>>;
 Command with_settings(const Command& command, const OtherSettings& settings);
 /// Errors: a name that nobody knows, or not the one who is named; a value that Kafka refuses for it; an empty list.
 Status check_settings(const OtherSettings& settings);
-/// How the cluster is made with these settings, where its brokers then are not as they were; else nothing. Errors: a value that
-/// Kafka refuses, or that does not go with another one.
-Result<std::optional<cmd::CreateCluster>> other_cluster(const cmd::CreateCluster& made_by, const OtherSettings& settings);
 
 }  // namespace hw::scenario

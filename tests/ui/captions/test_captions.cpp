@@ -350,13 +350,12 @@ class TestCaptions : public QObject, private HandWindow {
     QVERIFY(damage("advance 10s; kill broker 0,1,2 lose=3; advance 12s; start all; advance 200s").contains(lost));
   }
 
-  void unreadRecordsAreThoseThatNobodyProcessed() {
+  void unreadRecordsOutlastTheCoordinator() {
     const auto unread = [](const QString& script) {
       const auto damage = NarratedRun(linesOf(kSixPartitions + script)).situation().damage;
       const auto found = std::ranges::find(damage, explain::Damage::Kind::unread, &explain::Damage::kind);
       return found == damage.end() ? 0 : found->count;
     };
-    QCOMPARE(unread("advance 14s; consumer kill c1; advance 10s"), 100);
     for (const char* broker : {"0", "1", "2"})
       QVERIFY(unread(QStringLiteral("advance 10s; consumer stop c1; advance 20s; kill broker %1; advance 3s").arg(broker)) > 100);
   }

@@ -276,7 +276,9 @@ class TestDemos : public QObject, private HandWindow {
     open(Forecasts::off);
     action("view.stage")->trigger();
     action(demoId(kDemos.front()))->trigger();
-    const auto press = [this](Qt::Key key) { QTest::keyClick(&window_->canvas(), key); };
+    const auto press = [this](Qt::Key key) {
+      QTest::keyClick(window_->focusWidget() != nullptr ? window_->focusWidget() : window_.get(), key);
+    };
     QVERIFY(playsUntil(DemoState::paused, 500));
     QCOMPARE(demos().player().step(), 0);
     press(Qt::Key_PageDown);
@@ -291,6 +293,7 @@ class TestDemos : public QObject, private HandWindow {
         QCOMPARE(demos().demo(), std::optional(demo));
         for (int clicks = 0; clicks < 12 && !playsUntil(DemoState::finished, 1000); ++clicks) press(Qt::Key_PageDown);
         QCOMPARE(result(), expectedResult(demo, variant));
+        QCOMPARE(window_->reruns().showsView(), demo == Demo::acks && variant);
         press(Qt::Key_PageDown);
       }
     }

@@ -96,7 +96,7 @@ class Replay {
         {ClaimKind::stalled, R"(\w+ stalled on (?<p>\d+) partitions?|Producer \w+ is stalled or delayed on .*)"},
         {ClaimKind::flapping, "ISRs flap.*"},
         {ClaimKind::unowned, R"(No consumer is reading (?<n>\d+) of (?<t>\d+) partitions?)"},
-        {ClaimKind::lost, R"((?<n>\d+) records? lost( \((?<t>\d+) in total\))?)"},
+        {ClaimKind::lost, R"((?<n>\d+) records? lost( \((?<t>\d+) in total\)| without acks=all)?)"},
         {ClaimKind::truncated, R"(Brokers? (?<b>[\d, ]+) truncated (up to )?(?<n>\d+) records?( each)?)"},
         {ClaimKind::failed, R"((?<n>\d+) records? failed( \((?<t>\d+) in total\))?)"},
         {ClaimKind::old_leader, R"((It still uses|Requests still go to) brokers? (?<b>[\d, ]+))"},

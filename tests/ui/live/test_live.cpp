@@ -295,6 +295,9 @@ class TestLive : public QObject, private HandWindow {
       if (!control(id).isEmpty()) QTest::mouseClick(&window_->canvas(), Qt::LeftButton, {}, spot(id));
       QVERIFY(newPicture());
     }
+    // Send one waits for a click at each step.
+    thread_->stop_following();
+    thread_->resume();
     const auto whole = [&] { return all(*now(), [](const auto& p) { return p.leader.v >= 0 && p.isr.size() == 3; }); };
     for (int i = 0; i < 1000 && !whole(); ++i) {
       thread_->submit(cmd::BringBack{});

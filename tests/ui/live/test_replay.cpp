@@ -25,6 +25,7 @@
 #include "ui/docks/incident_panel.h"
 #include "ui/shared/text.h"
 #include "ui/shared/words.h"
+#include "ui/shell/reruns.h"
 #include "ui/shell/source_bar.h"
 #include "where.h"
 
@@ -273,4 +274,3 @@ HW_WINDOW_SUITE("ui.live.replay", TestReplay)
 }  // namespace test_replay
 
 #include "test_replay.moc"
-#include "ui/shell/reruns.h"

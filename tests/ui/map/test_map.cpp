@@ -118,7 +118,12 @@ class TestMap : public QObject, private HandWindow {
       for (std::size_t left_out = 0; left_out < cause.enough.size(); ++left_out) {
         std::vector<BrokerId> fewer = cause.enough;
         fewer.erase(fewer.begin() + static_cast<std::ptrdiff_t>(left_out));
-        QVERIFY(healed(fewer) < cause.partitions);
+        // The brokers for the partitions under min ISR also bring back the offline ones.
+        std::vector<std::string> acts;
+        for (const BrokerId id : fewer) acts.push_back(back(id));
+        acts.push_back("advance 40s");
+        const bool leaves_offline = explain::recoveries_of(*after(kBroken, acts)).front().status == explain::PartitionStatus::offline;
+        QVERIFY(healed(fewer) < cause.partitions || leaves_offline);
       }
       ++seen;
     }

@@ -13,6 +13,7 @@
 #include <QSpinBox>
 #include <QTreeWidget>
 #include <QtTest/QtTest>
+#include <QRadioButton>
 
 #include "runs.h"
 #include "tests/ui/window_program.h"
@@ -89,7 +90,21 @@ class TestDialogs : public QObject {
     }
   }
 
-  void newClusterAsksFourThingsAndRejectsTooManyReplicas() {
+  void aLayoutKeepsTheChosenNumberOfBrokers() {
+    tests::CoreByHand core(test::calm(), {.paused = true});
+    HostBridge bridge(core);
+    NewClusterDialog dialog(bridge, nullptr);
+    const auto racks = [&dialog] { return get<cmd::CreateCluster>(dialog.commands().front()).racks; };
+    named<QSpinBox>(&dialog, "Brokers")->setValue(6);
+    named<QRadioButton>(&dialog, "Three zones")->click();
+    QVERIFY(racks() == (std::vector<std::string>{"zone-a", "zone-a", "zone-b", "zone-b", "zone-c", "zone-c"}));
+    QCOMPARE(named<QSpinBox>(&dialog, "Zones")->value(), 3);
+    named<QSpinBox>(&dialog, "Zones")->setValue(2);
+    named<QSpinBox>(&dialog, "Brokers")->setValue(3);
+    QVERIFY(racks() == (std::vector<std::string>{"zone-a", "zone-a", "zone-b"}));
+  }
+
+  void newClusterAsksSixThingsAndRejectsTooManyReplicas() {
     tests::CoreByHand core(test::calm(), {.paused = true});
     HostBridge bridge(core);
     NewClusterDialog dialog(bridge, nullptr);
@@ -98,7 +113,8 @@ class TestDialogs : public QObject {
     for (const QWidget* field : dialog.findChildren<QWidget*>())
       if (field->isVisible() && (field->inherits("QSpinBox") || field->inherits("QComboBox") || field->inherits("QCheckBox")))
         asked << field->accessibleName();
-    QCOMPARE(asked, (QStringList{"Brokers", "Partitions", "Replication factor", "Kafka version", "More options"}));
+    QCOMPARE(asked, (QStringList{"Brokers", "Zones", "Partitions", "Replication factor", "Records per second", "Kafka version",
+                                 "More options"}));
     auto* replication = named<QSpinBox>(&dialog, "Replication factor");
     named<QSpinBox>(&dialog, "Brokers")->stepDown();
     named<QSpinBox>(&dialog, "Partitions")->setValue(3);

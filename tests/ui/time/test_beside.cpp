@@ -17,6 +17,7 @@
 #include "ui/timebar/difference_model.h"
 #include "ui/timebar/side_by_side.h"
 #include "ui/timebar/time_bar.h"
+#include "tests/scripts.h"
 
 namespace test_beside {
 
@@ -150,9 +151,12 @@ class TestBeside : public QObject, private TimeWindow {
     for (const char* line : {"advance 3s", "freeze replica test_repli-0 0", "freeze replica test_repli-0 1", "freeze replica test_repli-0 2", "advance 3s", "kill leader test_repli-0",
                              "advance 15s"})
       run(line);
-    core_->replay_with({{"acks", "all"}}, "");
+    const auto with_all = tests::default_cluster_with("advance 3s\nkill leader test_repli-0\nadvance 18s");
+    core_->play(with_all, "acks=all", with_all->end);
     QVERIFY(becomes([](const Snapshot& s) { return s.time.branches.size() == 2; }));
-    QVERIFY(shown().beside != nullptr);  // at once
+    core_->pause();
+    core_->compare_with(BranchId{0});
+    QVERIFY(becomes([](const Snapshot& s) { return s.beside != nullptr; }));
     QCOMPARE(shown().producers[0].acks, api::Acks::all);
     QCOMPARE(shown().beside->producers[0].acks, api::Acks::leader);
     QVERIFY(becomes([](const Snapshot& s) { return s.beside && s.beside->now == s.now; }));
@@ -164,14 +168,6 @@ class TestBeside : public QObject, private TimeWindow {
     const int row = rowOf("partition/test_repli-0");
     QVERIFY(row >= 0);
     QCOMPARE(sides().differenceModel()->row(row).tone, Tone::loss);
-  }
-
-  void settingsOfBrokersNeedABranchFromTheStart() {
-    open();
-    run("advance 3s");
-    core_->replay_with({{"brokers:replica.lag.time.max.ms", "2000"}}, "");
-    QVERIFY(becomes([](const Snapshot& s) { return s.lag_time_max == secs(2) && s.beside && s.beside->lag_time_max == secs(30); }));
-    QCOMPARE(shown().now, Time{3000000});
   }
 
   void twentyBranchesScrollAndTheShownOneStays() {

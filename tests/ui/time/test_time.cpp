@@ -18,6 +18,7 @@
 #include "ui/timebar/side_by_side.h"
 #include "ui/timebar/time_bar.h"
 #include "tests/seeds.h"
+#include "tests/scripts.h"
 
 namespace test_time {
 
@@ -204,16 +205,6 @@ class TestTime : public QObject, private TimeWindow {
     QVERIFY(becomes([](const Snapshot& s) { return s.now == s.time.begin && s.paused; }));
   }
 
-  void theSameCommandsWithAnotherSettingAreOneAction() {
-    open();
-    run("advance 3s");
-    core_->replay_with({{"acks", "1"}}, "");
-    QVERIFY(becomes([](const Snapshot& s) { return s.time.branches.size() == 2; }));
-    QCOMPARE(shown().producers[0].acks, api::Acks::leader);
-    QCOMPARE(QString::fromStdString(shown().time.branches[1].name), QStringLiteral("acks=1"));
-    QCOMPARE(shown().now, Time{3000000});
-  }
-
   // An order nobody planned. A branch that left what its parent has from its own parent once ended the program here.
   void oddOrders_data() {
     QTest::addColumn<unsigned>("seed");
@@ -250,8 +241,7 @@ class TestTime : public QObject, private TimeWindow {
         case 6: core_->switch_branch(branch()); break;
         case 7: core_->compare_with(branch()); break;
         case 8:
-          if (below(6) == 0) core_->replay_with({{"acks", below(2) ? "all" : "1"}}, "");
-          if (below(6) == 0) core_->replay_with({{"brokers:replica.lag.time.max.ms", "1000"}}, "");
+          if (below(3) == 0) core_->play(tests::default_cluster_with("producer set orders acks=1\nadvance 5s"), "", Time{});
           if (below(4) == 0) core_->remove_branch(branch());
           break;
         case 9: window_->bridge().togglePaused(); break;

@@ -15,6 +15,7 @@
 #include "ui/shell/main_window.h"
 #include "ui/theme/theme.h"
 #include "ui/timebar/side_by_side.h"
+#include "tests/scripts.h"
 
 namespace time_pictures_tool {
 
@@ -77,7 +78,11 @@ void article(const QString& folder) {
   d.run("producer set orders acks=1");
   for (const char* line : {"advance 3s", "freeze replica test_repli-0 0", "freeze replica test_repli-0 1", "freeze replica test_repli-0 2", "advance 3s", "kill leader test_repli-0", "advance 15s"})
     d.run(line);
-  d.core.replay_with({{"acks", "all"}}, "");
+  const auto with_all = tests::default_cluster_with("advance 6s\nkill leader test_repli-0\nadvance 15s");
+  d.core.play(with_all, "acks=all", with_all->end);
+  spin([&] { return d.shown().time.branches.size() == 2; });
+  d.core.pause();
+  d.core.compare_with(BranchId{0});
   spin([&] { return d.shown().time.branches.size() == 2 && d.shown().beside && d.shown().beside->now == d.shown().now; });
   const api::PartitionView& p = *d.shown().topics[0]->partitions[0];
   d.window.select(Selection::ofReplica(p.id, p.leader));

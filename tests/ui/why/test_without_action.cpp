@@ -107,17 +107,6 @@ class TestWithoutAction : public QObject, private HandWindow {
     QVERIFY(showsBranch(2, false));
   }
 
-  void closingRerunsWithOtherSettingsReturnsToTheUsersRun() {
-    start(scenario::Session::article(), {.paused = true});
-    for (const char* line : {"advance 1s", "stop broker 1", "advance 1s"}) run(line);
-    for (const int row : {0, 1}) {
-      core_->replay_with({{"acks", std::to_string(row)}}, "");
-      QVERIFY(showsBranch(row + 1, true));
-    }
-    closeSideBySide();
-    QVERIFY(showsBranch(0, false));
-  }
-
   void theConsoleSaysWhatWasUndoneAndRedone() {
     takeAPartitionOffline();
     action("time.undo")->trigger();
