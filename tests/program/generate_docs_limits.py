@@ -209,7 +209,7 @@ def constant(file: str, name: str, root: Path = ROOT) -> int:
     """Returns the value of a constant, a field's default, a setting's default or the upper end of an option's range."""
     if ":" in name:
         command, option = name.split(":")
-        pattern = rf'\b{command}\.add_option\("{option}"(?:(?!add_option).)*?Range\(\d+, (\d+)\)'
+        pattern = rf'\b{command}\s*\.add_option\("{option}"(?:(?!add_option).)*?Range\(\d+, (\d+)\)'
     elif "." in name:
         pattern = rf'\.name = "{re.escape(name)}"[^}}]*?\.standard = "(\d+)"'
     else:

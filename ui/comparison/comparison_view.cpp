@@ -26,6 +26,8 @@ ComparisonView::ComparisonView(QWidget* parent)
       watch_(makeButton(detail_, [] { return tr("Watch"); })),
       chart_(new WritesChart(detail_)) {
   setFocusPolicy(Qt::ClickFocus);
+  // It shares a stack with the canvas, and must take no room from the panels while it is hidden.
+  setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
   budget_->setRange(0.01, 600);
   budget_->setSingleStep(0.5);
   budget_->setSuffix(QStringLiteral(" s"));

@@ -123,6 +123,8 @@ QWidget* NewClusterDialog::makeMoreOptions() {
   combined_->setAccessibleName(combined_->text());
   combined_->setToolTip(tr("If the table has no controllers, the first three brokers vote."));
   nodes->addRow(combined_);
+  first_id_ = makeSpinBox(0, 1000000, 0, this);
+  addField(tr("First broker &id"), first_id_, {}, nodes);
   connect(combined_, &QCheckBox::toggled, this, &NewClusterDialog::showLayout);
 
   QFormLayout* rest = add_page(tr("Clients and settings"));
@@ -137,8 +139,6 @@ QWidget* NewClusterDialog::makeMoreOptions() {
   key_->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);  // its long lines would squeeze the names of the fields
   key_->setMinimumContentsLength(24);
   addField(tr("Record &keys"), key_, tr("A record's key determines its partition"), rest);
-  first_id_ = makeSpinBox(0, 1000000, 0, this);
-  addField(tr("First broker &id"), first_id_, {}, rest);
   seed_ = makeSpinBox(0, 2147483647, 1, this);
   addField(tr("&Seed"), seed_, tr("The same seed and the same commands give the same run"), rest);
   auto* settings = new SettingsEdit(api::SettingOf::broker,

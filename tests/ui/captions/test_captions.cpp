@@ -190,9 +190,8 @@ class TestCaptions : public QObject, private HandWindow {
     row("an offline partition waits for its ELR", six + kAllKilled,
         "Broker 1 killed. Brokers 0, 2 killed and restarted. 6 partitions offline.", "2 clients stalled. Kafka waits for broker 1.",
         "Records fail in 82 s");
-    row("the last known leader is elected", six + kAllKilled + "; start broker 1; advance 8s",
-        "Broker 2 killed and restarted. Broker 1 started.", "With no ISR or ELR, the last known leader is elected.",
-        "Preferred election in 250 s");
+    row("the last known leader is elected", six + kAllKilled + "; start broker 1; advance 8s", "6 unclean elections.",
+        "With no ISR or ELR, the last known leader is elected.", "Preferred election in 250 s");
     row("min ISR rejects acks=all",
         six + "advance 10s; kill broker 1; advance 15s; set topic test_repli min.insync.replicas=3; advance 5s",
         "Broker 1 killed. Min ISR set to 3. Now 6 partitions under min ISR.", "Producer orders is stalled: NOT_ENOUGH_REPLICAS.",

@@ -128,7 +128,7 @@ class TestApplicationView : public QObject, private HandWindow {
 
   void aLossHasItsCauseAndTheCardsAgree() {
     play("producer set orders acks=1;lag broker 0 10s;advance 1s;lag broker 2 10s;advance 6s;kill broker 1;advance 14900ms");
-    HW_SHOWS("Brokers 0, 2 lag. Broker 1 killed. 26 records lost without acks=all. Consumer c1 is stalled");
+    HW_SHOWS("Brokers 0, 2 lag. Broker 1 killed. 26 records lost without acks=all. c1 stalled on 4 partitions");
     HW_SHOWS(QStringLiteral(" %1 records above").arg(shown().producers.front().pending->acked_uncommitted));
     HW_SHOWS("4 of 6 partitions stalled for up to");
   }
