@@ -327,7 +327,11 @@ Texts producer_values(const World& world, const ToldError& told) {
     const PartitionState& now = world.meta.partition(slot).now();
     v[1] = world.meta.name_of(told.partition);
     v[2] = brokers_or_none(isr_at(world, told.partition, told.at));
-    v[3] = std::to_string(min_isr_at(world, *topic, told.at));
+    // A leader applies a lower min ISR a moment after the controller, and rejects writes by the former one until then.
+    const Event* change = world.event(topic->config_event);
+    const bool meets_min_isr = std::ssize(isr_at(world, told.partition, told.at)) >= min_isr_at(world, *topic, told.at);
+    const bool was_former = told.error == ErrorCode::NOT_ENOUGH_REPLICAS && meets_min_isr && change != nullptr && change->time <= told.at;
+    v[3] = std::to_string(min_isr_at(world, *topic, was_former ? change->time : told.at));
     v[5] = now.leader.v < 0 ? "why.value.no_leader"_msg : Text::of("why.value.leader_broker"_msg, now.leader.v);
 
   }

@@ -16,6 +16,7 @@ Text obstacle_text(const Obstacle& obstacle) {
   std::string brokers;
   for (const BrokerId id : obstacle.brokers) brokers += (brokers.empty() ? "" : ",") + std::to_string(id.v);
   const auto clause = [&](StallReason reason) { return Text::of(kClauses.at(static_cast<std::size_t>(reason)), brokers); };
+  if (obstacle.reason == StallReason::high_watermark && obstacle.detail == obstacle.reason) return "stall.stale_high_watermark"_msg;
   if (obstacle.detail == obstacle.reason) return clause(obstacle.reason);
   if (obstacle.reason == StallReason::quorum)
     return Text::of("stall.and_quorum"_msg, clause(obstacle.detail), clause(obstacle.reason));

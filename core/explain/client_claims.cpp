@@ -101,15 +101,16 @@ void add_stalls(const ClaimEvidence& evidence, Claims& claims) {
   for (const api::ProducerView& producer : evidence.snapshot.producers) add(producer.index);
   for (const api::ConsumerView& consumer : evidence.snapshot.consumers) add(consumer.index);
   if (!all) return;
-  const api::ProducerView* producer =
-      all->clients.size() == 1 ? api::producer_in(evidence.snapshot, all->clients.front().producer) : nullptr;
+  const api::ProducerView* producer = api::producer_in(evidence.snapshot, all->clients.front().producer);
   if (auto& stall = std::get<claim::Stall>(all->facts); producer != nullptr && stall.share) {
     const auto is_closed = [&](const api::WireView& wire) {
       const api::PartitionView* partition = api::partition_in(evidence.snapshot, wire.partition);
       return partition != nullptr && gate_of(evidence.snapshot, *partition, producer).is_closed;
     };
-    if (const auto closed = count_if(producer->record->wires, is_closed); closed > stall.share->part)
-      stall.waiting = {closed, stall.share->whole};
+    // The share of the stalled partitions would contradict the gates and the cards, which also count the delayed ones.
+    const auto closed = count_if(producer->record->wires, is_closed);
+    if (closed > stall.share->part && all->clients.size() == 1) stall.waiting = {closed, stall.share->whole};
+    if (closed > stall.share->part && all->clients.size() > 1) stall.share.reset();
   }
   finish(std::move(*all), evidence, claims);
 }

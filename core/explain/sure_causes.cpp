@@ -165,6 +165,10 @@ class CauseCheck {
   /// What a consumer reads also depends on the other members, and on min ISR.
   bool may_lack_a_setting(bool has_other_member) const {
     const Duration age = age_of(*now_.causes.back().event);
+    // With a broker down, min ISR alone stalls nobody.
+    if (lead_.kind == ClaimKind::stalled && !is_any_named(is_harmful_action) && is_any_named(sets_min_isr) &&
+        any_of(others_, [](const Event* other) { return is_outage(*other); }))
+      return true;
     // A failover has ended by now, so a min ISR that was lowered a moment ago may be what began the stall.
     const bool was_just_changed =
         any_of(evidence_.actions(), [this](const Event* action) { return sets_min_isr(*action) && age_of(*action) < secs(30); });
@@ -187,7 +191,10 @@ class CauseCheck {
 
   /// An election outside the ISR needs every replica that was ahead to have failed, also one that has returned since.
   bool omits_an_outage(const std::vector<EventSeq>& named) const {
-    return shows(ClaimKind::last_known_leader) && any_of(evidence_.actions(), [&](const Event* action) {
+    const bool is_unclean =
+        shows(ClaimKind::last_known_leader) ||
+        (shows(ClaimKind::lost) && std::ranges::count(now_.claims, ClaimKind::unclean_elections, &Claim::kind) > 0);
+    return is_unclean && any_of(evidence_.actions(), [&](const Event* action) {
              return is_outage(*action) && !is_among(named, action->seq) &&
                     !is_any_named([action](const Event& other) { return is_outage(other) && other.broker == action->broker; });
            });

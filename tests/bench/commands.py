@@ -1,19 +1,41 @@
-"""Runs commands as users do, at one size and at ten times that size, and prints how their CPU time and memory grow.
+"""Times features through the command line, and sorts them by their gap to the goals.
 
-A ratio near 10 is linear, and a ratio near 100 is quadratic. Compare only figures from one run, because machines differ.
+Each input has one size and ten times that size. A ratio near 10 is linear, and a ratio near 100 is quadratic. Compare only figures
+from one run, because machines differ.
 """
 
 import argparse
 import os
+import random
 import subprocess
 import sys
 import tempfile
-from collections.abc import Callable
+import time
+from collections.abc import Callable, Iterator
+from dataclasses import dataclass
 from pathlib import Path
+
+# --seed sets it. It varies the cluster's seed, and the brokers and times of the faults.
+RANDOM = random.Random()
+# The start of a process takes about this long, and its noise would decide the ratio of a shorter run.
+LEAST_CPU_S = 0.05
+
+
+@dataclass
+class Row:
+    work: str
+    value: float
+    goal: float
+    unit: str
+
+    @property
+    def gap(self) -> float:
+        return self.value / self.goal
 
 
 def scenario(brokers: int, partitions: int, *commands: str) -> str:
-    return "\n".join([f"cluster brokers={brokers}", f"topic create t partitions={partitions} replication=3", *commands, ""])
+    cluster = f"cluster brokers={brokers} seed={RANDOM.randrange(1, 10**6)}"
+    return "\n".join([cluster, f"topic create t partitions={partitions} replication=3", *commands, ""])
 
 
 def describe(brokers: int, partitions: int) -> str:
@@ -41,8 +63,29 @@ def log(lines: int) -> str:
     return line * lines + describe(3, 3)
 
 
-def traffic(seconds: int) -> str:
-    return scenario(3, 6, "producer start p topic=t rate=1000/s", "consumer start c group=g topic=t", f"advance {seconds}s")
+def traffic(seconds: int, rate: int = 1000, clients: int = 1) -> str:
+    producers = (f"producer start p{i} topic=t rate={rate}/s" for i in range(clients))
+    return scenario(3, 6, *producers, "consumer start c0 group=g topic=t", f"advance {seconds}s")
+
+
+def failures(count: int, seconds_each: int = 30) -> str:
+    """A broker is killed and started again in each period."""
+    lines = ["producer start p0 topic=t rate=10/s key=sequence", "consumer start c0 group=g topic=t"]
+    for _ in range(count):
+        broker, before = RANDOM.randrange(3), RANDOM.randrange(1, 8)
+        lines += [f"advance {before}s", f"kill broker {broker}", "advance 12s", f"start broker {broker}"]
+        lines.append(f"advance {seconds_each - 12 - before}s")
+    return scenario(3, 6, *lines)
+
+
+def backlog(seconds: int) -> str:
+    producer = "producer start p0 topic=t rate=5000/s batch.size=200 linger.ms=0 key=sequence"
+    return scenario(3, 6, producer, f"lag broker {RANDOM.randrange(3)} 1s", f"advance {seconds}s")
+
+
+def large_cluster(brokers: int, partitions: int) -> str:
+    producer = "producer start p0 topic=t rate=100/s key=sequence"
+    return scenario(brokers, partitions, producer, "advance 1s", f"kill broker {RANDOM.randrange(brokers)}", "advance 15s")
 
 
 def in_a_loop(count: int, line: str) -> str:
@@ -52,12 +95,13 @@ def in_a_loop(count: int, line: str) -> str:
 # The size at 10x, the input for a scale of 1 or 10, and the command, in which FILE is that input.
 CASES: list[tuple[str, Callable[[int], str], str]] = [
     ("1,000 brokers, 200,000 partitions", lambda n: scenario(100 * n, 20000 * n, "advance 5s"), "play FILE"),
-    (
-        "200 brokers, 20,000 partitions, one killed",
-        lambda n: scenario(20 * n, 2000 * n, "advance 1s", "kill broker 1", "advance 15s"),
-        "play FILE",
-    ),
+    ("200 brokers, 20,000 partitions, one killed", lambda n: large_cluster(20 * n, 2000 * n), "play FILE"),
     ("300 s of traffic", lambda n: traffic(30 * n), "play FILE"),
+    ("20,000 records per second", lambda n: traffic(20, 2000 * n), "play FILE"),
+    ("200 producers", lambda n: traffic(30, 20, 20 * n), "play FILE"),
+    ("400 failures", lambda n: failures(40 * n), "play FILE"),
+    ("300 s of a backlog", lambda n: backlog(30 * n), "play FILE"),
+    ("1,000 records per second", lambda n: traffic(5, 100 * n), "compare FILE --grid"),
     ("100 s of traffic", lambda n: traffic(10 * n), "compare FILE --vary acks=1,all --seeds 2"),
     ("1,000 console producers", lambda n: in_a_loop(100 * n, "echo m$i | kafka-console-producer --topic t"), "play FILE"),
     (
@@ -74,14 +118,32 @@ CASES: list[tuple[str, Callable[[int], str], str]] = [
 ]
 
 
-def measure(command: list[str]) -> tuple[float, float]:
-    """Returns the user CPU time in seconds and the peak memory in MiB."""
-    with subprocess.Popen(command, stdout=subprocess.DEVNULL) as process:
-        _, status, usage = os.wait4(process.pid, 0)
-        process.returncode = os.waitstatus_to_exitcode(status)
-    if process.returncode != 0:
+# The inputs of `shot`, `report` and `why`.
+RUNS: list[tuple[str, Callable[[int], str]]] = [
+    ("ten failures", lambda _: failures(10)),
+    ("a backlog of 100,000 records", lambda _: backlog(20)),
+    ("10,000 partitions", lambda _: large_cluster(100, 10000)),
+]
+
+BEYOND_LIMITS: list[tuple[str, Callable[[int], str]]] = [
+    ("too many partitions", lambda _: scenario(3, 10**7)),
+    ("a line of 20 MB", lambda _: scenario(3, 1, "describe " + "x" * 20_000_000)),
+    (
+        "too much shell text",
+        lambda _: scenario(3, 1, "a=xxxxxxxxxxxxxxxx; for i in {1..15}; do a=$a$a; done")
+        + "for i in {1..520}; do echo $a | wc -l >/dev/null; done\n",
+    ),
+]
+
+
+def measure(command: list[str], status: int = 0) -> tuple[float, float]:
+    """Returns the CPU time in seconds and the peak memory in MiB."""
+    with subprocess.Popen(command, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL if status else None) as process:
+        _, ended, usage = os.wait4(process.pid, 0)
+        process.returncode = os.waitstatus_to_exitcode(ended)
+    if process.returncode != status:
         raise subprocess.CalledProcessError(process.returncode, command)
-    return usage.ru_utime, usage.ru_maxrss / 1024
+    return usage.ru_utime + usage.ru_stime, usage.ru_maxrss / 1024
 
 
 def write_input(file: Path, make_input: Callable[[int], str], scale: int) -> None:
@@ -98,32 +160,65 @@ def write_input(file: Path, make_input: Callable[[int], str], scale: int) -> Non
         os._exit(status)
 
 
-def print_outage_cost(program: str, file: Path) -> None:
-    """A producer's backlog must not make the simulation much slower."""
+def growth(program: str, file: Path) -> Iterator[Row]:
+    for size, make_input, command in CASES:
+        results = []
+        for scale in (1, 10):
+            write_input(file, make_input, scale)
+            results.append(measure([program, *(str(file) if word == "FILE" else word for word in command.split())]))
+        (small, small_memory), (large, large_memory) = results
+        yield Row(f"CPU time of {command} ({size}: {large:.2f} s)", large / max(small, LEAST_CPU_S), 12, "x")
+        yield Row(f"Memory of {command} ({size}: {large_memory:.0f} MiB)", large_memory / small_memory, 12, "x")
+
+
+def beyond_the_run(program: str, file: Path) -> Iterator[Row]:
+    for name, make_input in RUNS:
+        file.write_text(make_input(1) + "kill broker 0\nadvance 3s\n", encoding="utf-8")
+        run, _ = measure([program, "play", str(file)])
+        for command, suffix in (("shot", ".png"), ("report", ".html")):
+            spent, _ = measure([program, command, str(file), "--out", str(file.with_suffix(suffix))])
+            yield Row(f"{command} beyond the run ({name})", spent - run, 1, "s")
+        with file.open("a", encoding="utf-8") as lines:
+            lines.write("why error p0\n")
+        yield Row(f"why beyond the run ({name})", measure([program, "play", str(file)])[0] - run, 1, "s")
+
+
+def export(program: str, file: Path) -> Iterator[Row]:
+    write_input(file, lambda _: failures(10), 1)
+    for suffix in (".html", ".gif"):
+        start = time.monotonic()
+        measure([program, "export", str(file), "--out", str(file.with_name("film" + suffix))])
+        yield Row(f"export of five minutes with ten failures ({suffix})", time.monotonic() - start, 2, "s")
+
+
+def refusals(program: str, file: Path) -> Iterator[Row]:
+    for name, make_input in BEYOND_LIMITS:
+        write_input(file, make_input, 1)
+        yield Row(f"Refusal of {name}", measure([program, "play", str(file)], status=2)[0], 1, "s")
+
+
+def outage_cost(program: str, file: Path) -> Iterator[Row]:
     load = ("set topic t min.insync.replicas=2", "producer start p topic=t rate=1000/s key=sequence", "advance 3s")
     times = []
     for fault in ("", "kill broker 1"):
         file.write_text(scenario(100, 10000, *load, fault, "advance 12s"), encoding="utf-8")
         times.append(min(measure([program, "play", str(file)])[0] for _ in range(3)))
-    print(f"A failover under load costs {times[1] / times[0]:.2f} times as much as the same run without it ({times[0]:.2f} s).")
+    yield Row("A failover under load against the same run without it", times[1] / times[0], 2, "x")
 
 
 def main() -> int:
+    parts = {part.__name__: part for part in (growth, beyond_the_run, export, refusals, outage_cost)}
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("program")
-    program = parser.parse_args().program
-    print("   1x s   10x s  CPU ratio  memory ratio  command (size at 10x)")
+    parser.add_argument("--only", choices=parts, action="append")
+    parser.add_argument("--seed", type=int, default=random.randrange(10**6))
+    arguments = parser.parse_args()
+    RANDOM.seed(arguments.seed)
     with tempfile.TemporaryDirectory() as folder:
-        file = Path(folder, "input.hw")
-        for size, make_input, command in CASES:
-            results = []
-            for scale in (1, 10):
-                write_input(file, make_input, scale)
-                results.append(measure([program, *(str(file) if word == "FILE" else word for word in command.split())]))
-            (small, small_memory), (large, large_memory) = results
-            ratios = f"{large / max(small, 0.001):10.1f} {large_memory / small_memory:13.1f}"
-            print(f"{small:7.2f} {large:7.2f} {ratios}  {command} ({size})", flush=True)
-        print_outage_cost(program, file)
+        rows = [row for name in arguments.only or parts for row in parts[name](arguments.program, Path(folder, "input.hw"))]
+    print(f"Seed {arguments.seed}\n  gap    result   goal  work")
+    for row in sorted(rows, key=lambda each: -each.gap):
+        print(f"{row.gap:5.2f} {row.value:7.2f} {row.unit} {row.goal:4.0f} {row.unit}  {row.work}")
     return 0
 
 

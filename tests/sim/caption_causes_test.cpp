@@ -208,6 +208,12 @@ TEST(CaptionCauses, ClicksInAPausedWindowAreJudgedOneByOne) {
       {{"set topic t min.insync.replicas=3"}, {"lag broker 2 40s"}, {"kill broker 1", 60}},
       {{"set topic t min.insync.replicas=3"}, {"stop broker 0"}, {"stop broker 1", 10}, {"set topic t min.insync.replicas=2", 5}},
       {{"set topic t min.insync.replicas=3", 1}, {"kill broker 1", 12}, {"set topic t min.insync.replicas=2", 1}},
+      {{"set topic t min.insync.replicas=3"},
+       {"kill broker 1", 15},
+       {"set topic t min.insync.replicas=2", 5},
+       {"stop broker 2", 5},
+       {"set topic t min.insync.replicas=1", 5}},
+      {{"stop broker 0", 5}, {"stop broker 1", 5}, {"kill broker 2", 15}, {"start broker 0", 5}, {"elect unclean t", 15}},
       {{"kill broker 2", 20}, {"kill broker 1", 20}, {"kill broker 0", 20}, {"start broker 2", 25}, {"start broker 0", 25}},
       {{"set topic t min.insync.replicas=2"}, {"kill broker 0"}, {"kill broker 1", 20}}};
   Verdicts verdicts;

@@ -349,6 +349,12 @@ class TestCaptions : public QObject, private HandWindow {
     QVERIFY(damage("advance 10s; kill broker 0,1,2 lose=3; advance 12s; start all; advance 200s").contains(lost));
   }
 
+  void severalClientsGetNoShareThatTheGatesContradict() {
+    const NarratedRun run(
+        linesOf(kSixPartitions + QString("advance 10s; isolate broker 1; advance 3s; lag broker 2 2s; advance 20s")));
+    QVERIFY2(run.line().startsWith("2 clients stalled, "), qPrintable(run.line()));
+  }
+
   void unreadRecordsOutlastTheCoordinator() {
     const auto unread = [](const QString& script) {
       const auto damage = NarratedRun(linesOf(kSixPartitions + script)).situation().damage;
