@@ -1,6 +1,7 @@
 #include "app/compare_command.h"
 
 #include <CLI/CLI.hpp>
+#include <algorithm>
 #include <iostream>
 
 #include "core/language/command_text.h"
@@ -23,7 +24,8 @@ int print_grid(const scenario::Scenario& scenario, const CompareArguments& argum
   if (!written) return fail(written.error().text);
   std::cout << (arguments.json ? scenario::grid_json(grid.value(), budget.value()) + "\n"
                                : scenario::show_grid(grid.value(), budget.value()));
-  return status;
+  const auto has_figures = [](const api::GridRow& row) { return !row.cells.back()->is_rejected; };
+  return std::ranges::any_of(grid.value().rows, has_figures) ? status : fail("Kafka rejects the settings of every row");
 }
 
 int print_table(const scenario::Scenario& scenario, const std::vector<api::Vary>& settings, const CompareArguments& arguments,

@@ -52,7 +52,7 @@ struct GridCell {
   std::vector<std::pair<Time, std::string>> actions;
   /// The partition that shows the failure best.
   TopicPartition partition;
-  /// A partition of the topic got another leader.
+  /// A partition of the topic has another leader than before the failure. It is not known for the user's own run.
   bool has_failover = false;
   /// What followers fetched from leaders in other racks.
   double rack_bytes_per_s = 0;

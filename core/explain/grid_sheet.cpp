@@ -125,13 +125,25 @@ Text safe_rows_sentence(const api::CompareGrid& grid, const GridSheet& sheet, co
   return Text::of("grid.summary.safe"_msg, full_name(merged));
 }
 
-Text price_sentence(const api::CompareGrid& grid, const GridSheet& sheet, const std::vector<std::size_t>& safe) {
+std::vector<std::size_t> safe_rows(const GridSheet& sheet) {
+  std::vector<std::size_t> safe;
+  for (std::size_t i = 0; i < sheet.rows.size(); ++i)
+    if (sheet.rows[i].loses_nothing) safe.push_back(i);
+  return safe;
+}
+
+std::optional<std::size_t> best_row_of(const api::CompareGrid& grid, const GridSheet& sheet) {
+  const std::vector<std::size_t> safe = safe_rows(sheet);
+  if (safe.empty() || !grid.is_finished()) return std::nullopt;
   const auto price = [&](std::size_t i) {
     const auto& latency = grid.cell(grid.rows[i], api::GridColumn::no_failure)->cost.usual_latency;
     return std::tuple(cells_from(sheet.rows[i], GridOutcome::blocked), cells_from(sheet.rows[i], GridOutcome::slow),
                       grid.rows[i].copies, !grid.rows[i].is_current, latency.value_or(api::Waited{}).time);
   };
-  const std::size_t best = *std::ranges::min_element(safe, {}, price);
+  return *std::ranges::min_element(safe, {}, price);
+}
+
+Text price_sentence(const api::CompareGrid& grid, const GridSheet& sheet, std::size_t best) {
   const SheetRow& row = sheet.rows[best];
   const std::ptrdiff_t stops = cells_from(row, GridOutcome::blocked);
   if (stops > 1) return Text::of("grid.summary.price_stops"_msg, full_name(row), row.costs.front(), stops);
@@ -157,23 +169,23 @@ Text nearly_safe_sentence(const GridSheet& sheet) {
   return Text::of("grid.summary.nearly_safe"_msg, most->second, words_of(sheet.columns[most->first]).title);
 }
 
+Text budget_sentence(const api::CompareGrid& grid, const GridSheet& sheet, Duration budget) {
+  const Text limit = duration_text(budget, Precision::rounded);
+  if (!sheet.best_row) return Text::of("grid.summary.budget_moot"_msg, limit);
+  if (cells_from(sheet.rows[*sheet.best_row], GridOutcome::slow) == 0) return Text::of("grid.summary.budget_met"_msg, limit);
+  const api::GridCell* killed = grid.cell(grid.rows[*sheet.best_row], api::GridColumn::killed_leader);
+  if (outcome_of(killed, budget) != GridOutcome::stalled) return Text::of("grid.summary.budget_missed"_msg, limit);
+  return Text::of("grid.summary.budget_missed_in_failover"_msg, limit, waited_text(killed->cost.longest_wait));
+}
+
 Texts summary_of(const api::CompareGrid& grid, const GridSheet& sheet, Duration budget) {
   if (!grid.is_finished())
     return {Text::of("grid.summary.running"_msg, grid.finished_cells(), grid.rows.size() * grid.columns.size())};
   if (none_of(sheet.rows, [](const SheetRow& row) { return row.rejection.empty(); })) return {"grid.summary.all_rejected"_msg};
-  std::vector<std::size_t> safe;
-  for (std::size_t i = 0; i < sheet.rows.size(); ++i)
-    if (sheet.rows[i].loses_nothing) safe.push_back(i);
-  Texts summary{safe_rows_sentence(grid, sheet, safe)};
-  if (Text next = safe.empty() ? nearly_safe_sentence(sheet) : price_sentence(grid, sheet, safe); !next.empty())
-    summary.push_back(std::move(next));
-  const bool is_met = any_of(safe, [&sheet](std::size_t i) { return cells_from(sheet.rows[i], GridOutcome::slow) == 0; });
-  const Text limit = duration_text(budget, Precision::rounded);
-  if (is_met) {
-    summary.push_back(Text::of("grid.summary.budget_met"_msg, limit));
-  } else {
-    summary.push_back(Text::of(safe.empty() ? "grid.summary.budget_moot"_msg : "grid.summary.budget_missed"_msg, limit));
-  }
+  Texts summary{safe_rows_sentence(grid, sheet, safe_rows(sheet)),
+                sheet.best_row ? price_sentence(grid, sheet, *sheet.best_row) : nearly_safe_sentence(sheet),
+                budget_sentence(grid, sheet, budget)};
+  std::erase(summary, Text());
   if (grid.omits_real_clients) summary.emplace_back("grid.summary.real_clients"_msg);
   if (!grid.warning.empty()) summary.push_back(Text::of("grid.summary.warning"_msg, grid.warning));
   return summary;
@@ -207,6 +219,7 @@ GridSheet sheet_of(const api::CompareGrid& grid, Duration budget) {
   GridSheet sheet{Text::of("grid.title"_msg, grid.topic), {"grid.cost.latency"_msg, "grid.cost.copies"_msg}, grid.columns};
   if (grid.racks > 1) sheet.cost_titles.emplace_back("grid.cost.racks"_msg);
   for (const api::GridRow& row : grid.rows) sheet.rows.push_back(sheet_row(grid, row, budget));
+  sheet.best_row = best_row_of(grid, sheet);
   sheet.summary = summary_of(grid, sheet, budget);
   sheet.assumptions = assumptions_of(grid, budget);
   return sheet;

@@ -1,6 +1,7 @@
 // The grid in words, which the window, Markdown, HTML and JSON share.
 #pragma once
 
+#include <optional>
 #include <vector>
 
 #include "core/explain/grid_outcome.h"
@@ -52,6 +53,8 @@ struct GridSheet {
   Texts cost_titles;
   std::vector<api::GridColumn> columns;
   std::vector<SheetRow> rows;
+  /// Of the rows that lose nothing, the one whose writes stop or wait in the fewest columns, and then the cheapest.
+  std::optional<std::size_t> best_row;
   /// The first sentence says which rows lose nothing. It is never empty.
   Texts summary;
   Texts assumptions;

@@ -90,7 +90,9 @@ EventSeq event_of_state(const Claim& claim, const ClaimEvidence& evidence) {
 void choose_subject(Situation& now, const ClaimEvidence& evidence) {
   const Claim& lead = now.claims.front();
   const bool tells_loss = now.headline && now.headline->kind == ClaimKind::lost;
-  if (!lead.clients.empty() && !tells_loss) {
+  // The last error of a consumer that reads again is usually about its coordinator, and not about the headline.
+  const bool is_over = now.headline && lead.kind == ClaimKind::reads_resumed;
+  if (!lead.clients.empty() && !tells_loss && !is_over) {
     // A consumer often stalls because the producer does.
     const ClientIndex* producer = first_where(lead.clients, [](ClientIndex client) { return client.producer.v >= 0; });
     now.client = producer != nullptr ? *producer : lead.clients.front();

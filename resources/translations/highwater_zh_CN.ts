@@ -9058,6 +9058,10 @@ Type its name to continue: %1</source>
 <context>
     <name>hw::ui::ComparisonView</name>
     <message>
+        <source>Brokers: %1 · Partitions: %2 · %3/s…</source>
+        <translation>broker：%1 · 分区：%2 · %3/s…</translation>
+    </message>
+    <message>
         <source>Cancel</source>
         <translation>取消</translation>
     </message>
@@ -9096,6 +9100,10 @@ Type its name to continue: %1</source>
     <message>
         <source>The longest time for which a write may wait</source>
         <translation>一次写入最多可以等待的时间</translation>
+    </message>
+    <message>
+        <source>To compare another design, create it as a new cluster</source>
+        <translation>要比较另一种设计，请把它创建为新的集群</translation>
     </message>
     <message>
         <source>Watch</source>

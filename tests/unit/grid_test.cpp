@@ -43,8 +43,8 @@ TEST(Grid, AgreesWithTheTextbookForTheDefaultCluster) {
   EXPECT_EQ(outcome_at(grid, 2, last_replica), GridOutcome::lost);
   EXPECT_EQ(outcome_at(grid, 3, killed_leader), GridOutcome::stalled);
   EXPECT_EQ(outcome_at(grid, 3, killed_leader, secs(15)), GridOutcome::fine);
-  EXPECT_THAT(markdown_of(grid), HasSubstr("only acks=all, min ISR 2 or 3 lost nothing. The cheapest is acks=all, min ISR 2:"));
-  EXPECT_THAT(markdown_of(grid), HasSubstr("No row that lost nothing always meets the budget of 1 s."));
+  EXPECT_THAT(markdown_of(grid), HasSubstr("only acks=all, min ISR 2 or 3 lost nothing. Most available: acks=all, min ISR 2,"));
+  EXPECT_THAT(markdown_of(grid), HasSubstr("None meets the budget of 1 s: a killed leader costs 9"));
 }
 
 TEST(Grid, WithoutElrTheSummaryNamesTheOneFailureThatNoRowSurvives) {
@@ -82,6 +82,32 @@ TEST(Grid, AShortSessionTimeoutTurnsAPauseIntoAFailover) {
   EXPECT_TRUE(grid.cell(grid.rows.at(1), brief_pause)->has_failover);
   EXPECT_LT(grid.cell(grid.rows.at(1), killed_leader)->cost.longest_wait.time, secs(5));
   EXPECT_FALSE(grid.rows.at(1).apply);
+}
+
+TEST(Grid, NoOtherMomentOfAKillIsWorseThanTheColumn) {
+  const std::vector<std::string> vary{"acks=all", "min.insync.replicas=2", "broker.session.timeout.ms=3000"};
+  for (int ms = 5000; ms < 7000; ms += 400) {
+    const api::CompareGrid grid = grid_of(fmt::format("{}advance {}ms\nkill broker 0", kDefaultCluster, ms), vary);
+    const auto wait = [&grid](api::GridColumn column) { return grid.cell(grid.rows.front(), column)->cost.longest_wait.time.ms(); };
+    // A producer finds the new leader only at its next retry, up to a second later.
+    EXPECT_LE(wait(own_run), wait(killed_leader) + 1000) << ms;
+    EXPECT_GE(wait(killed_leader), 2700);
+  }
+}
+
+TEST(Grid, TheRackThatIsLostIsTheOneThatHoldsAWholePartition) {
+  const api::CompareGrid grid =
+      grid_of("cluster brokers=6 racks=a,a,b,b,c,c\ntopic create t assignment=0:2,1:4,0:3,4:5", {"acks=1"});
+  EXPECT_EQ(outcome_at(grid, 0, lost_rack), GridOutcome::blocked);
+}
+
+TEST(Grid, AnAppliedReplicationFactorCostsWhatItsRowSaid) {
+  const std::string cluster =
+      "cluster brokers=6 racks=a,a,b,b,c,c\ntopic create t partitions=24 replication=3\nproducer start p topic=t rate=200/s "
+      "key=sequence\n";
+  const auto traffic = [](const api::CompareGrid& grid) { return grid.cell(grid.rows.front(), no_failure)->rack_bytes_per_s; };
+  const double applied = traffic(grid_of(cluster + "topic alter t replication=4\nadvance 5s", {"acks=1"}));
+  EXPECT_NEAR(traffic(grid_of(cluster, {"acks=1", "replication=4"})), applied, applied / 50);
 }
 
 TEST(Grid, AFailureFindsThePartitionOfAProducerWithoutKeys) {

@@ -14,6 +14,7 @@ namespace hw::ui {
 
 ComparisonView::ComparisonView(QWidget* parent)
     : QWidget(parent),
+      cluster_(new QPushButton(this)),
       added_(new AddedSettings(this)),
       budget_(new QDoubleSpinBox(this)),
       copy_(makeButton(this, [] { return tr("Copy as Markdown"); })),
@@ -36,6 +37,7 @@ ComparisonView::ComparisonView(QWidget* parent)
   setRole(watch_, "primary");
   auto* budget_label = new QLabel(this);
   auto* head = new QHBoxLayout;
+  head->addWidget(cluster_);
   head->addWidget(added_, 1);
   for (QWidget* widget : std::initializer_list<QWidget*>{budget_label, budget_, copy_, save_, close_}) head->addWidget(widget);
   auto* words = new QVBoxLayout;
@@ -55,6 +57,7 @@ ComparisonView::ComparisonView(QWidget* parent)
   detail_->setFixedHeight(scaled(150));
 
   connect(budget_, &QDoubleSpinBox::valueChanged, this, &ComparisonView::refresh);
+  connect(cluster_, &QPushButton::clicked, this, &ComparisonView::newClusterRequested);
   connect(copy_, &QPushButton::clicked, this, &ComparisonView::copyRequested);
   connect(save_, &QPushButton::clicked, this, &ComparisonView::saveRequested);
   connect(close_, &QPushButton::clicked, this, &ComparisonView::closeRequested);
@@ -85,16 +88,24 @@ void ComparisonView::refresh() {
   table_->present(grid_ ? explain::sheet_of(*grid_, budget) : explain::GridSheet{}, offers_apply_);
   if (is_finished && !table_->chosen()) chooseWorst();
   setButtonText(close_, is_finished ? tr("Close") : tr("Cancel"));
+  cluster_->setVisible(grid_ && offers_apply_);
+  if (grid_) {
+    setButtonText(cluster_,
+                  tr("Brokers: %1 · Partitions: %2 · %3/s…").arg(grid_->brokers).arg(grid_->partitions).arg(grid_->records_per_s));
+    cluster_->setToolTip(tr("To compare another design, create it as a new cluster"));
+  }
   copy_->setEnabled(is_finished);
   save_->setEnabled(is_finished);
   showChosen();
   emit changed();
 }
 
-/// Shows the worst that happens with the current settings.
+/// Shows the worst that happens in the row that the summary names, or else with the current settings.
 void ComparisonView::chooseWorst() {
   const std::vector<explain::SheetRow>& rows = table_->sheet().rows;
-  const auto row = std::ranges::find(rows, true, &explain::SheetRow::is_current);
+  const std::optional<std::size_t> best = table_->sheet().best_row;
+  const auto row =
+      best ? rows.begin() + static_cast<std::ptrdiff_t>(*best) : std::ranges::find(rows, true, &explain::SheetRow::is_current);
   if (row == rows.end() || row->cells.empty()) return;
   const auto worst = std::ranges::max_element(row->cells, {}, &explain::SheetCell::outcome);
   table_->choose({static_cast<std::size_t>(row - rows.begin()), static_cast<std::size_t>(worst - row->cells.begin())});

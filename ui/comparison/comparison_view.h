@@ -34,6 +34,7 @@ class ComparisonView : public QWidget {
   /// The table has another sheet.
   void changed();
   void watchRequested(hw::ui::GridTable::Place place);
+  void newClusterRequested();
   void copyRequested();
   void saveRequested();
   void closeRequested();
@@ -46,6 +47,7 @@ class ComparisonView : public QWidget {
 
   std::shared_ptr<const api::CompareGrid> grid_;
   bool offers_apply_ = false;
+  QPushButton* cluster_;
   AddedSettings* added_;
   QDoubleSpinBox* budget_;
   QPushButton* copy_;

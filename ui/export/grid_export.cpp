@@ -4,6 +4,7 @@
 #include <QBuffer>
 #include <QPainter>
 #include <QTextDocument>
+#include <algorithm>
 
 #include "core/explain/grid_document.h"
 #include "ui/export/html.h"
@@ -25,7 +26,11 @@ QImage gridPicture(const explain::GridSheet& sheet) {
       QStringLiteral("table { border-collapse: collapse; } th, td { padding: 6px; border: 1px solid %1; }")
           .arg(theme.color(Tone::on_slab_dim).name()));
   document.setHtml(gridSection(sheet).toString());
-  document.setTextWidth(1400);
+  // In a narrower table, headings would break within words.
+  qsizetype longest_name = 0;
+  for (const explain::SheetRow& row : sheet.rows) longest_name = std::max(longest_name, coreSaid(explain::full_name(row)).size());
+  document.setTextWidth(
+      static_cast<double>(200 + 9 * longest_name + 110 * std::ssize(sheet.columns) + 90 * std::ssize(sheet.cost_titles)));
   QImage image(document.size().toSize() * kScale, QImage::Format_RGB32);
   image.fill(theme.color(Tone::on_solid));
   QPainter painter(&image);

@@ -230,6 +230,7 @@ void MainWindow::connectAll() {
   connect(canvas_, &ClusterCanvas::messageRequested, this, &MainWindow::showMessage);
   connect(time_, &TimeBar::messageRequested, this, &MainWindow::showMessage);
   connect(reruns_, &Reruns::messageRequested, this, &MainWindow::showMessage);
+  connect(&reruns_->view(), &ComparisonView::newClusterRequested, this, [this] { actions_->run("file.new_cluster"); });
   connect(time_->chart(), &ClientChart::whyRequested, focus_, &Focus::askWhy);
   connect(plots_, &Plots::messageRequested, this, &MainWindow::showMessage);
   connect(plots_, &Plots::seekRequested, this, [this](Time when) { bridge_.host().seek(when); });

@@ -11,9 +11,9 @@
 #include "ui/export/grid_export.h"
 #include "ui/language/core_text.h"
 #include "ui/language/sentences.h"
+#include "ui/shared/file_error.h"
 #include "ui/shared/save_path.h"
 #include "ui/shared/style.h"
-#include "ui/shared/file_error.h"
 #include "ui/widgets/builders.h"
 #include "ui/widgets/controls.h"
 
@@ -111,8 +111,10 @@ void Reruns::apply(const api::Snapshot& snapshot, bool is_scripted) {
   followBranch(snapshot);
   const bool shows_own_run =
       is_open_ && playing_.isEmpty() && snapshot.time.branch == compared_->time.branch && !snapshot.time.seeking;
-  // After an action or an undo, the grid would describe another run.
-  if (shows_own_run && snapshot.time.acts != compared_->time.acts) compare();
+  if (!shows_own_run || snapshot.time.acts == compared_->time.acts) return;
+  // After an action or an undo, the grid would describe another run. Watching a cell counts as an action too, but changes nothing.
+  if (snapshot.time.moment.inputs != compared_->time.moment.inputs) return compare();
+  compared_ = bridge_.current();
 }
 
 void Reruns::followBranch(const api::Snapshot& snapshot) {

@@ -16,23 +16,27 @@ constexpr Duration kDrainStep = millis(500);
 constexpr Duration kRestartPerBroker = secs(120);
 constexpr std::int64_t kCellSliceEvents = 10000;
 
-/// An assignment loses its last replicas. If it has too few, the brokers place the topic.
-Command with_row(Command command, const Combination& how) {
-  auto* create = get_if<cmd::TopicCreate>(&command);
-  if (create != nullptr && create->name.starts_with("__")) return command;
-  if (create != nullptr && !how.replication.empty() && !create->assignment.empty()) {
-    const std::size_t factor = std::stoul(how.replication);
-    if (any_of(create->assignment, [factor](const auto& replicas) { return replicas.size() != factor; })) create->state.clear();
-    if (any_of(create->assignment, [factor](const auto& replicas) { return replicas.size() < factor; }))
-      create->partitions = std::ssize(std::exchange(create->assignment, {}));
+/// The replication factor changes as Apply changes it, so that the row measures the placement that the user would get.
+api::Script with_row(const api::Script& script, Combination how, const std::set<std::string>& written_topics) {
+  const std::string factor = std::exchange(how.replication, {});
+  api::Script out{get<cmd::CreateCluster>(with_combination(script.cluster, how)), {}, script.end};
+  for (const api::Script::Line& line : script.lines) {
+    const auto* create = get_if<cmd::TopicCreate>(&line.command);
+    const bool is_internal = create != nullptr && create->name.starts_with("__");
+    out.lines.push_back({line.at, is_internal ? line.command : with_combination(line.command, how)});
+    if (create == nullptr || factor.empty() || !written_topics.contains(create->name)) continue;
+    const std::int64_t former =
+        create->assignment.empty() ? create->replication.value_or(0) : std::ssize(create->assignment.front());
+    if (former != std::stoll(factor)) out.lines.push_back({line.at, cmd::TopicReplication{create->name, std::stoll(factor)}});
   }
-  return with_combination(std::move(command), how);
+  return out;
 }
 
-api::Script with_row(api::Script script, const Combination& how) {
-  script.cluster = get<cmd::CreateCluster>(with_combination(script.cluster, how));
-  for (api::Script::Line& line : script.lines) line.command = with_row(std::move(line.command), how);
-  return script;
+std::vector<BrokerId> leaders_of(const World& world, const Topic& topic) {
+  std::vector<BrokerId> leaders;
+  leaders.reserve(topic.slots.size());
+  for (const Slot slot : topic.slots) leaders.push_back(world.meta.partition(slot).now().leader);
+  return leaders;
 }
 
 bool has_late_records(const World& world, const Producer& producer) {
@@ -71,10 +75,15 @@ std::shared_ptr<const api::GridCell> CellRun::work() {
   if (phase_ == Phase::setup) set_up();
   std::int64_t events = kCellSliceEvents;
   while (course_ && cell_.not_run.empty()) {
-    if (!course_->work(events)) return nullptr;
+    const auto has_heartbeat = [this](const Cluster& cluster) {
+      return cluster.world().meta.broker(awaited_)->last_contact != last_contact_;
+    };
+    if (!course_->work(events, phase_ == Phase::heartbeat ? history::Course::Look(has_heartbeat) : nullptr)) return nullptr;
     if (course_->refused() > 0) {
       cell_.not_run = "grid.not_run.action_failed"_msg;
     } else if (phase_ == Phase::warm_up) {
+      await_heartbeat(*course_);
+    } else if (phase_ == Phase::heartbeat) {
       begin_failure(std::move(*course_).take());
     } else if (!drain(*course_)) {
       measure(course_->cluster().world());
@@ -91,7 +100,7 @@ void CellRun::set_up() {
     cell_.is_rejected = true;
   };
   const bool is_own = column_ == api::GridColumn::own_run;
-  script_ = with_row(is_own ? plan_.own_run : plan_.setup, how_);
+  script_ = with_row(is_own ? plan_.own_run : plan_.setup, how_, plan_.written_topics);
   Result<Cluster> cluster = Cluster::create(script_.cluster);
   if (!cluster) return reject(cluster.error());
   if (is_own) return begin_own_run(std::move(cluster.value()));
@@ -115,9 +124,19 @@ void CellRun::begin_own_run(Cluster cluster) {
   course_.emplace(std::move(cluster), entries_of(script_.lines), end);
 }
 
+void CellRun::await_heartbeat(history::Course& course) {
+  const World& world = course.cluster().world();
+  awaited_ = failure_of(column_, world, plan_.grid.topic).times_out;
+  if (awaited_ == kNoBroker) return begin_failure(std::move(course).take());
+  phase_ = Phase::heartbeat;
+  last_contact_ = world.meta.broker(awaited_)->last_contact;
+  course.go_on_to(world.now() + world.config.session_timeout);
+}
+
 void CellRun::begin_failure(Cluster cluster) {
   phase_ = Phase::failure;
   const GridFailure failure = failure_of(column_, cluster.world(), plan_.grid.topic);
+  leaders_ = leaders_of(cluster.world(), *cluster.world().meta.find(plan_.grid.topic));
   cell_.not_run = failure.impossible;
   cell_.partition = failure.partition;
   script_.lines.insert(script_.lines.end(), failure.lines.begin(), failure.lines.end());
@@ -146,10 +165,7 @@ void CellRun::measure(const World& world) {
     cell_.rack_bytes_per_s = bytes_between_racks(world) / (world.now() - plan_.setup.end).seconds();
   if (const Topic* topic = world.meta.find(plan_.grid.topic)) {
     if (cell_.partition.topic.v < 0) cell_.partition = world.meta.partition(topic->slots.front()).tp;
-    cell_.has_failover = any_of(topic->slots, [&world](Slot slot) {
-      const PartitionState& state = world.meta.partition(slot).now();
-      return state.leader != state.replicas.front();
-    });
+    cell_.has_failover = !leaders_.empty() && leaders_ != leaders_of(world, *topic);
   }
   if (!cell_.cost.losses.empty()) cell_.partition = cell_.cost.losses.front().partition;
   for (const api::Script::Line& line : script_.lines) {

@@ -16,11 +16,12 @@ class CellRun {
   std::shared_ptr<const api::GridCell> work();
 
  private:
-  enum class Phase : std::uint8_t { setup, warm_up, failure, drain };
+  enum class Phase : std::uint8_t { setup, warm_up, heartbeat, failure, drain };
 
   /// Each of these begins the next phase, or says in `cell_` why the cell has no figures.
   void set_up();
   void begin_own_run(Cluster cluster);
+  void await_heartbeat(history::Course& course);
   void begin_failure(Cluster cluster);
   /// Whether the run goes on, because records still wait or brokers still restart.
   bool drain(history::Course& course);
@@ -32,6 +33,11 @@ class CellRun {
   Phase phase_ = Phase::setup;
   std::optional<history::Course> course_;
   api::Script script_;
+  /// The broker whose next heartbeat begins the failure, and when its last one arrived.
+  BrokerId awaited_ = kNoBroker;
+  Time last_contact_;
+  /// The leaders of the topic before the failure.
+  std::vector<BrokerId> leaders_;
   Time drain_limit_;
   api::GridCell cell_;
 };

@@ -16,6 +16,7 @@ struct FailureTargets {
   std::vector<BrokerId> followers;
   /// The followers of all its partitions.
   std::set<BrokerId> all_followers;
+  /// It is empty unless a rack fails. The leader is then in it, if it has any.
   std::string rack;
   /// The leader takes a few records in this time, also under a light load.
   Duration some_writes;
@@ -31,27 +32,59 @@ std::vector<Slot> written_partitions(const World& world, const Topic& topic) {
   return slots.empty() ? topic.slots : slots;
 }
 
-/// Of equal counts, the lowest key wins.
-template <class Key>
-Key most_frequent(const std::map<Key, int>& counts) {
-  return std::ranges::max_element(counts, {}, &std::pair<const Key, int>::second)->first;
+/// Of equal values, the lowest key wins.
+template <class Key, class Value>
+Key highest(const std::map<Key, Value>& values) {
+  return std::ranges::max_element(values, {}, &std::pair<const Key, Value>::second)->first;
 }
 
-/// In the rack of a producer, an isolation would stop its writes with any settings.
-std::string rack_to_fail(const World& world, const std::map<BrokerId, int>& leaders) {
-  std::map<std::string, int> racks;
+struct RackWeight {
+  bool holds_quorum = false;
+  /// The most replicas that one partition has in the rack, and how many partitions have that many.
+  std::pair<std::ptrdiff_t, int> replicas;
+  int leaders = 0;
+  auto operator<=>(const RackWeight&) const = default;
+};
+
+RackWeight weight_of(const World& world, const std::vector<Slot>& slots, const std::string& rack) {
+  RackWeight weight;
+  const auto& controllers = world.quorum.controllers;
+  const auto is_inside = [&](BrokerId id) { return world.broker(id) != nullptr && world.broker(id)->rack == rack; };
+  const auto voters = count_if(
+      controllers, [&](const ControllerNode& node) { return node.combined ? is_inside(BrokerId{node.id}) : node.rack == rack; });
+  weight.holds_quorum = voters > 0 && 2 * voters >= std::ssize(controllers);
+  for (const Slot slot : slots) {
+    const PartitionState& state = world.meta.partition(slot).now();
+    const std::ptrdiff_t inside = count_if(state.replicas, is_inside);
+    if (inside > weight.replicas.first) weight.replicas = {inside, 0};
+    weight.replicas.second += inside == weight.replicas.first ? 1 : 0;
+    weight.leaders += is_inside(state.leader) ? 1 : 0;
+  }
+  return weight;
+}
+
+/// The isolation of a producer's own rack would stop its writes with any settings.
+std::string worst_rack(const World& world, const std::vector<Slot>& slots, bool spares_producers) {
+  std::map<std::string, RackWeight> racks;
   for (const Broker& broker : world.brokers)
-    if (!broker.rack.empty()) racks[broker.rack] += leaders.contains(broker.id) ? leaders.at(broker.id) : 0;
+    if (!broker.rack.empty() && !racks.contains(broker.rack)) racks[broker.rack] = weight_of(world, slots, broker.rack);
   for (const Producer& producer : world.producers)
-    if (racks.size() > 1) racks.erase(producer.settings->rack);
-  return racks.empty() ? std::string() : most_frequent(racks);
+    if (spares_producers && racks.size() > 1) racks.erase(producer.settings->rack);
+  return racks.empty() ? std::string() : highest(racks);
 }
 
-FailureTargets targets_in(const World& world, const Topic& topic) {
+FailureTargets targets_in(const World& world, const Topic& topic, api::GridColumn column) {
   const std::vector<Slot> slots = written_partitions(world, topic);
-  std::map<BrokerId, int> leaders;
-  for (const Slot slot : slots) ++leaders[world.meta.partition(slot).now().leader];
-  FailureTargets targets{.leader = most_frequent(leaders), .rack = rack_to_fail(world, leaders)};
+  FailureTargets targets;
+  if (column >= api::GridColumn::lost_rack) targets.rack = worst_rack(world, slots, column == api::GridColumn::isolated_rack);
+  std::map<BrokerId, std::pair<bool, int>> leaders;
+  for (const Slot slot : slots) {
+    const Broker* leader = world.broker(world.meta.partition(slot).now().leader);
+    if (leader != nullptr)
+      leaders[leader->id] = {!targets.rack.empty() && leader->rack == targets.rack, leaders[leader->id].second + 1};
+  }
+  if (leaders.empty()) return targets;
+  targets.leader = highest(leaders);
   for (const Slot slot : slots) {
     const PartitionState& state = world.meta.partition(slot).now();
     if (state.leader != targets.leader) continue;
@@ -143,7 +176,8 @@ Duration reaction_time(const World& world) { return world.config.session_timeout
 
 GridFailure failure_of(api::GridColumn column, const World& world, const std::string& topic) {
   using enum api::GridColumn;
-  FailureTargets targets = targets_in(world, *world.meta.find(topic));
+  FailureTargets targets = targets_in(world, *world.meta.find(topic), column);
+  if (targets.leader == kNoBroker) return {.impossible = "grid.not_run.no_leader"_msg};
   if (column == two_brokers && targets.followers.empty()) {
     const Broker* other = first_where(world.brokers, [&targets](const Broker& broker) { return broker.id != targets.leader; });
     if (other == nullptr) return {.impossible = "grid.not_run.one_broker"_msg};
@@ -151,10 +185,13 @@ GridFailure failure_of(api::GridColumn column, const World& world, const std::st
   }
   if ((column == slow_follower || column == lagging_followers) && targets.followers.empty())
     return {.impossible = "grid.not_run.no_follower"_msg};
-  FailureWriter out(world.now());
+  FailureWriter out(world.now() + millis(1));
+  // A pause is worst just before the next heartbeat, because the silence has begun with the last one.
+  if (column == brief_pause) out.advance(std::max(Duration{}, world.config.heartbeat_interval - millis(50)));
   write_failure(out, column, targets, reaction_time(world));
   GridFailure failure = std::move(out).take();
   failure.partition = targets.partition;
+  if (column != no_failure && column != rolling_restart && column != slow_follower) failure.times_out = targets.leader;
   return failure;
 }
 

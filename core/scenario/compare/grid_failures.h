@@ -14,6 +14,8 @@ struct GridFailure {
   /// By then, the failure has had its effects. The run goes on while records wait.
   Time end;
   TopicPartition partition;
+  /// The failure is worst if it begins just after a heartbeat of this broker. It is kNoBroker if the moment does not matter.
+  BrokerId times_out = kNoBroker;
   /// Why the cluster cannot have this failure. It is empty if it can.
   Text impossible;
 };

@@ -14,7 +14,7 @@ using GridJson = nlohmann::ordered_json;
 
 double milliseconds_of(Duration span) { return static_cast<double>(span.us) / 1000; }
 
-GridJson cell_json(const api::GridCell& cell, Duration budget) {
+GridJson cell_json(const api::GridCell& cell, api::GridColumn column, Duration budget) {
   GridJson out;
   out["outcome"] = explain::look_of(explain::outcome_of(&cell, budget)).name;
   if (!cell.not_run.empty()) {
@@ -29,7 +29,7 @@ GridJson cell_json(const api::GridCell& cell, Duration budget) {
   out["duplicated"] = count(cell.fared.twice);
   out["longest_wait_ms"] = milliseconds_of(cell.cost.longest_wait.time);
   out["still_waiting"] = cell.cost.longest_wait.is_lower_bound;
-  out["leaders_moved"] = cell.has_failover;
+  out["leaders_moved"] = column == api::GridColumn::own_run ? GridJson() : GridJson(cell.has_failover);
   out["scenario"] = scenario_text(*cell.script);
   return out;
 }
@@ -51,7 +51,7 @@ GridJson row_json(const api::CompareGrid& grid, const api::GridRow& row, Duratio
   out["copies"] = row.copies;
   out["bytes_per_s_between_racks"] = grid.racks > 1 ? GridJson(static_cast<std::int64_t>(healthy.rack_bytes_per_s)) : GridJson();
   for (std::size_t i = 0; i < grid.columns.size(); ++i)
-    out["cells"][explain::words_of(grid.columns[i]).name] = cell_json(*row.cells[i], budget);
+    out["cells"][explain::words_of(grid.columns[i]).name] = cell_json(*row.cells[i], grid.columns[i], budget);
   return out;
 }
 

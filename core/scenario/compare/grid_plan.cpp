@@ -111,16 +111,13 @@ CurrentSettings current_settings(const World& world, const Topic& topic, const G
 }
 
 /// with_combination() knows whose each setting is, so it is asked with commands that have no settings.
-std::optional<std::vector<Command>> commands_to_apply(const World& world, const std::string& topic, const Combination& changes) {
+std::optional<std::vector<Command>> commands_to_apply(const World& world, const std::set<std::string>& topics,
+                                                      const Combination& changes) {
   if (!get<cmd::CreateCluster>(with_combination(cmd::CreateCluster{}, changes)).settings.empty()) return std::nullopt;
   std::vector<Command> commands;
-  std::set<std::string> topics{topic};
   const cmd::Settings of_producers = get<cmd::ProducerStart>(with_combination(cmd::ProducerStart{}, changes)).settings;
-  for (const Producer& producer : world.producers) {
-    if (!is_load(producer) || world.meta.find(producer.topic) == nullptr) continue;
-    topics.insert(producer.topic);
-    if (!of_producers.empty()) commands.emplace_back(cmd::ProducerSet{producer.name, of_producers});
-  }
+  for (const Producer& producer : world.producers)
+    if (is_load(producer) && !of_producers.empty()) commands.emplace_back(cmd::ProducerSet{producer.name, of_producers});
   for (const Consumer& consumer : world.consumers) {
     if (consumer.real || consumer.tool || changes.consumers.empty()) continue;
     commands.emplace_back(cmd::ConsumerSet{consumer.name, {changes.consumers.begin(), changes.consumers.end()}});
@@ -139,7 +136,7 @@ void add_row(GridPlan& plan, api::GridRow row, const CurrentSettings& current, c
   plan.combinations.push_back(combination_of(settings));
   std::erase_if(settings, [&current](const auto& setting) { return current.at(setting.first) == setting.second; });
   row.is_current = settings.empty();
-  row.apply = commands_to_apply(own, plan.grid.topic, combination_of(settings));
+  row.apply = commands_to_apply(own, plan.written_topics, combination_of(settings));
   row.cells.resize(plan.grid.columns.size());
   plan.grid.rows.push_back(std::move(row));
 }
@@ -236,12 +233,14 @@ Result<GridPlan> plan_grid(const OwnRun& own, const api::CompareWanted& wanted) 
   const World& world = healthy.value().cluster().world();
   if (world.meta.find(topic->name) == nullptr) return grid_error("grid.error.no_topic"_msg);
   describe_cluster(world, *world.meta.find(topic->name), plan.grid);
+  for (const Producer& producer : world.producers)
+    if (world.meta.find(producer.topic) != nullptr) plan.written_topics.insert(producer.topic);
   plan.grid.preset = plan.setup.cluster.preset;
   plan.grid.omits_real_clients = own.has_real_clients;
   plan.grid.columns = columns_for(own, plan.grid.racks);
   plan.grid.added = axes.value().others;
   std::vector<api::Vary> settings = plan.grid.added;
-  // Unlike the table of `compare`, the grid places more replicas anew.
+  // Unlike the table of `compare`, the grid can extend an assignment.
   std::erase_if(settings, [](const api::Vary& vary) { return vary.name == kReplication; });
   plan.grid.warning = warning_of(setup_scenario(plan.setup), settings);
   if (const Status added = add_rows(plan, axes.value(), world, own.cluster.world()); !added) return added.error();

@@ -1,6 +1,7 @@
 // The rows and columns of the grid for a cluster, and what their runs start from.
 #pragma once
 
+#include <set>
 #include <vector>
 
 #include "core/api/compare_grid.h"
@@ -28,6 +29,8 @@ struct GridPlan {
   /// It creates the user's cluster again, healthy and with its clients.
   api::Script setup;
   api::Script own_run;
+  /// A row changes the replication factor of these.
+  std::set<std::string> written_topics;
 };
 
 /// Errors: a setting that nobody knows, too many rows, or no topic.

@@ -107,7 +107,7 @@ class TestComparison : public QObject, private HandWindow {
     play("kill broker 1;advance 15s");
     compare();
     QVERIFY(!window_->canvas().isVisible());
-    HW_MATCHES(caption(), "^In these failures, only acks=all, min ISR 2 or 3 lost nothing. The cheapest is acks=all, min ISR 2");
+    HW_MATCHES(caption(), "^In these failures, only acks=all, min ISR 2 or 3 lost nothing. Most available: acks=all, min ISR 2");
     HW_MATCHES(figures(3, own_run), R"(: [789]\.?\d? s stall$)");
     HW_MATCHES(figures(1, lagging_followers), R"(^acks=1, min ISR 1, Followers lag, leader dies: [1-9]\d* lost$)");
     clickAt(table().rectOf(place(1, lagging_followers)));
@@ -145,8 +145,9 @@ class TestComparison : public QObject, private HandWindow {
     const api::Moment own = shown().time.moment;
     compare();
     const QString promised = figures(1, lagging_followers);
+    const std::uint64_t request = shown().compared->request;
     watch(1, lagging_followers);
-    QVERIFY(!shown().paused && !shown().beside && shown().now < Time{} + secs(3));
+    QVERIFY(!shown().paused && !shown().beside && shown().now < Time{} + secs(5));
     QVERIFY(window_->canvas().recordsShown().topic.v >= 0);
     HW_MATCHES(painted(), "acks=1, min ISR 1: Followers lag");
     core_->go_live();
@@ -155,6 +156,7 @@ class TestComparison : public QObject, private HandWindow {
     click(window_->reruns().barButton());
     QVERIFY(hasRows() && shown().time.moment == own && shown().paused);
     QCOMPARE(shown().time.branches.size(), 1U);
+    QCOMPARE(shown().compared->request, request);
     QTest::keyClick(&view(), Qt::Key_Escape);
     QVERIFY(window_->canvas().isVisible() && !window_->reruns().bar().isVisible());
     QVERIFY(window_->canvas().recordsShown().topic.v < 0);
