@@ -13,7 +13,7 @@ option(HIGHWATER_UI "Build the Qt window (off: core, play, check only; no Qt nee
 option(HIGHWATER_TESTS "Build the tests" ON)
 option(HIGHWATER_BENCH "Build the benchmarks" OFF)
 option(HIGHWATER_COVERAGE "The core counts what of it runs (Clang)" OFF)
-option(HIGHWATER_QUICK_BUILD "Optimize only the code whose speed users notice (docs/building.md)" OFF)
+option(HIGHWATER_QUICK_BUILD "Optimize only the code whose speed users notice (docs/contributing/building.md)" OFF)
 option(HIGHWATER_PREFER_CLANG "Compile with Clang 22 or 19 if one is installed" OFF)
 option(HIGHWATER_UNITS "Group the sources as resources/cmake/units.cmake lists them" ON)
 option(CMAKE_UNITY_BUILD "Compile several files as one unit" ON)

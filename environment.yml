@@ -12,7 +12,7 @@ dependencies:
   - mold
   - ccache
   - pkg-config
-  # The libraries of docs/dependencies.md
+  # The libraries of docs/contributing/dependencies.md
   - qt6-main >=6.4
   - libgl-devel
   - libboost-headers >=1.81

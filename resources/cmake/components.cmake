@@ -1,4 +1,4 @@
-# Declares the components of docs/architecture.md.
+# Declares the components of docs/contributing/architecture.md.
 
 # hw_component(NAME [DEPENDS component...] FOLDERS folder... [SOURCES file...] [LIBRARIES target...]): the static library
 # highwater_NAME, with every source in and below the folders.

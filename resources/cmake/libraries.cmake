@@ -1,4 +1,4 @@
-# The libraries of docs/dependencies.md, as imported targets.
+# The libraries of docs/contributing/dependencies.md, as imported targets.
 if(APPLE)
   # Homebrew keeps these out of its common folders, because macOS has the libraries without their headers.
   foreach(keg icu4c libarchive)

@@ -1,4 +1,4 @@
-# Warnings, optimization, precompiled headers and instrumentation. docs/building.md explains the choices.
+# Warnings, optimization, precompiled headers and instrumentation. docs/contributing/building.md explains the choices.
 if(NOT CMAKE_BUILD_TYPE)
   # Without a preset or a build type, build as ./run does, which is much quicker than -O3.
   set(CMAKE_BUILD_TYPE Release)

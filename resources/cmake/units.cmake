@@ -1,5 +1,5 @@
 # Makes the build several times quicker, and changes nothing else: it compiles each component in a few units with a precompiled
-# header, and optimizes only the hot ones. Everything builds without this file. docs/building.md explains the choices.
+# header, and optimizes only the hot ones. Everything builds without this file. docs/contributing/building.md explains the choices.
 
 # hw_unit(COMPONENT HOT|COLD PATH...): sources that are compiled as one translation unit. A folder stands for those of its own
 # sources that no earlier unit has. A quick build optimizes only HOT units.

@@ -1,4 +1,4 @@
-"""The diagram in docs/architecture.md matches the includes. Its boxes are written by hand, and each names its folders. Every source folder
+"""The diagram in docs/contributing/architecture.md matches the includes. Its boxes are written by hand, and each names its folders. Every source folder
 must be in one box, and the arrows must be the includes between the boxes and the dependencies of their CMake targets.
 `architecture.py ROOT --write` rewrites the arrows."""
 
@@ -8,7 +8,7 @@ import sys
 
 import lint
 
-PAGE = "docs/architecture.md"
+PAGE = "docs/contributing/architecture.md"
 BUILD_FILES = ("core/CMakeLists.txt", "ui/CMakeLists.txt")
 BEGIN, END = "```mermaid\n", "```\n"
 BOX = re.compile(r'^  (\w+)\["[^"]*<br>([^"]+)"\]$', re.MULTILINE)

@@ -1,4 +1,4 @@
-"""Each component of docs/architecture.md has a README.md in its first folder, and the top of the tree has nothing stray."""
+"""Each component of docs/contributing/architecture.md has a README.md in its first folder, and the top of the tree has nothing stray."""
 
 import architecture
 import lint

@@ -119,7 +119,7 @@ def main():
     planted = "[a](#none) `highwater play a.hw` `./run fly` `./run play --fly`\n```sh\n./run serve --exec 'highwater ctl health'\n```\n"
     assert len(faults_of(ROOT / "README.md", planted)) == 5, "a planted wrong command or anchor is not found"
     pages = [ROOT / name for name in sys.argv[1:] if name != "--pictures"] or [
-        *sorted(ROOT.glob("docs/*.md")), *sorted(ROOT.glob("README*.md")), ROOT / "CONTRIBUTING.md", ROOT / "core/README.md"]
+        *sorted(ROOT.glob("docs/**/*.md")), *sorted(ROOT.glob("README*.md")), ROOT / "CONTRIBUTING.md", ROOT / "core/README.md"]
     faults = [f"{page.relative_to(ROOT)}: {fault}" for page in pages for fault in faults_of(page, page.read_text(encoding="utf-8"))]
     print(*faults, f"{len(pages)} pages, {len(faults)} faults", sep="\n")
     return 1 if faults else 0
