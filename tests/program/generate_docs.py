@@ -118,8 +118,11 @@ def api_table(program: str, presets: Sequence[str]) -> str:
     known = (ROOT / "tests/data/api_versions.txt").read_text(encoding="utf-8")
     names = {int(key): name for name, key in re.findall(r"^(\w+) (\d+) ", known, re.MULTILINE)}
     keys = sorted({key for versions in served for key in versions})
-    rows = ((names[key], *(versions.get(key, "") for versions in served)) for key in keys)
-    return table(("API", *presets), rows)
+    # APIs with the same versions in every preset share a row.
+    rows: dict[tuple[str, ...], list[str]] = {}
+    for key in keys:
+        rows.setdefault(tuple(versions.get(key, "") for versions in served), []).append(names[key])
+    return table(("API", *presets), ((", ".join(apis), *versions) for versions, apis in rows.items()))
 
 
 def settings_table(title: str, settings: Sequence[Setting]) -> str:
