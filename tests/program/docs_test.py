@@ -5,6 +5,8 @@
 The shell has only what a clone has: ./run starts the program, which is not on PATH. Commands that cannot run here (```sh, inline code)
 must also use ./run, with subcommands and options that exist.
 Links and their anchors resolve, paths of the source tree exist, and *Menu > Entry* is an entry of the window.
+In the pages for users, a name in **bold** or *italics* is a text of the window, with N or key=value for an argument. Emphasize
+other words with _underscores_. A bold clause with a comma that opens a paragraph is advice, not a name.
 --pictures saves the screenshots in docs/pictures.
 """
 
@@ -22,8 +24,24 @@ import tempfile
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 PROGRAM = pathlib.Path(os.environ["HIGHWATER_PROGRAM"]).resolve()
 PICTURES = ROOT / "docs" / "pictures"
-ENTRIES = {html.unescape(text).replace("&", "").rstrip("…")
-           for text in re.findall(r"<source>(.*)</source>", (ROOT / "resources/translations/highwater_zh_TW.ts").read_text(encoding="utf-8"))}
+
+
+def window_texts(tag):
+    """The window's texts without mnemonics and ellipses: in English for the tag `source`, in zh_TW for `translation`."""
+    catalog = (ROOT / "resources/translations/highwater_zh_TW.ts").read_text(encoding="utf-8")
+    texts = map(html.unescape, re.findall(rf"<{tag}>(.*)</{tag}>", catalog))
+    return {re.sub(r"\(&\w\)|&", "", text).rstrip("…") for text in texts}
+
+
+def labels(tag, language):
+    """What a page can call a control or a heading: a text of the window or a message of the core, with N for each argument."""
+    catalog = (ROOT / f"resources/messages/{language}.txt").read_text(encoding="utf-8")
+    messages = re.findall(r'^[\w.]+ = "(.*)"$', catalog, re.MULTILINE)
+    return {re.sub(r"%[1-9n]|\{\d\}", "N", text).replace("(s)", "s").rstrip(":") for text in window_texts(tag) | set(messages)}
+
+
+ENTRIES = window_texts("source")
+LABELS = {"en": labels("source", "en"), "zh_TW": labels("translation", "zh_TW")}
 
 
 def anchors_of(page):
@@ -69,6 +87,18 @@ def wrong_words(page, text):
             yield f"no menu has {entry}"
 
 
+def wrong_controls(page, text):
+    if page.parent != ROOT / "docs" and page not in ROOT.glob("README*.md"):
+        return
+    prose = re.sub(r"^```.*?^```|`[^`]*`|\\\*", "", text, flags=re.MULTILINE | re.DOTALL)
+    known = LABELS["zh_TW" if page.name == "README.zh-TW.md" else "en"]
+    prose = re.sub(r"(?<=\n\n)\*\*[^*]*, [^*]*\*\*", "", prose)
+    for _, name in re.findall(r"(\*\*?)([^*\s][^*]*)\1", prose):
+        parts = " ".join(name.split()).split(" > ")
+        if any(known.isdisjoint({part, re.sub(r"(?<= )\S+=\S+", "N", part)}) for part in parts):
+            yield f"the window has no text '{name}'"
+
+
 def commands_of(text, folder):
     """Each line with what it must print."""
     for kind, block in re.findall(r"^```(hw|console)\n(.*?)^```", text, re.MULTILINE | re.DOTALL):
@@ -110,12 +140,17 @@ def faults_of(page, text):
         faults = list(wrong_commands(text, pathlib.Path(name)))
         if "--pictures" in sys.argv:
             keep_pictures(text, pathlib.Path(name))
-    return faults + list(wrong_calls(text)) + list(wrong_words(page, text))
+    return faults + list(wrong_calls(text)) + list(wrong_words(page, text)) + list(wrong_controls(page, text))
 
 
 def main():
     planted = "[a](none.md) `core/none.cpp` *File > Fly*\n```hw\nnone\n```\n```console\n$ echo a\nb\n$ false\n$ echo a b c\na ... c\n```\n"
-    assert len(faults_of(ROOT / "README.md", planted)) == 6, "what is wrong on purpose is not found"
+    assert len(faults_of(ROOT / "README.md", planted)) == 7, "what is wrong on purpose is not found"
+    right = "**Send\none**, *Your run*, **If broker N died**, **Try acks=all**, `**a**`, _term_\n\n**If so, do this**"
+    for name, known in (("docs/window.md", right), ("README.md", right), ("README.zh-TW.md", "**送出一則**")):
+        assert not list(wrong_controls(ROOT / name, known)), "a control of the window is not recognized"
+        for wrong in ("**Send two**", "*Send two*", "**Send on**", "**Fly a=1**", "**If broker N flew**", "**送出兩則**"):
+            assert len(faults_of(ROOT / name, f"{known}\n\n{wrong}")) == 1, f"the planted name {wrong} is not found"
     planted = "[a](#none) `highwater play a.hw` `./run fly` `./run play --fly`\n```sh\n./run serve --exec 'highwater ctl health'\n```\n"
     assert len(faults_of(ROOT / "README.md", planted)) == 5, "a planted wrong command or anchor is not found"
     pages = [ROOT / name for name in sys.argv[1:] if name != "--pictures"] or [
