@@ -1,6 +1,9 @@
 # The tests. README.md lists the folders, and suites.cmake divides them between `./test` and `./test full`.
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
 find_package(GTest REQUIRED)
+if(NOT TARGET GTest::gmock)
+  message(FATAL_ERROR "GoogleMock is missing. Install it (Debian: libgmock-dev), or pass -DHIGHWATER_TESTS=OFF.")
+endif()
 include(GoogleTest)
 include(suites.cmake)
 set_directory_properties(PROPERTIES COMPILE_OPTIONS "${HW_TEST_OPTIONS}")

@@ -6,9 +6,11 @@
 #include <string_view>
 #include <system_error>
 #include <thread>
+#include <utility>
 
 #include "core/base/decode.h"
 #include "core/base/strings.h"
+#include "core/system/paths.h"
 #include "core/system/system.h"
 
 namespace hw::remote {
@@ -16,10 +18,7 @@ namespace {
 
 constexpr std::uintmax_t kMaxCommandOutputBytes = 1U << 20U;
 
-bool exceeds_output_limit(const std::string& path) {
-  std::error_code missing;
-  return std::filesystem::file_size(path, missing) > kMaxCommandOutputBytes && !missing;
-}
+bool exceeds_output_limit(const std::string& path) { return std::cmp_greater(os::size_of_open_file(path), kMaxCommandOutputBytes); }
 
 std::string read_command_output(const std::string& path) {
   const Result<std::string> bytes = read_setting_file({"--token-command", path});

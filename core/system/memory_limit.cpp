@@ -46,13 +46,13 @@ MemoryBytes cgroup_limit(const std::filesystem::path& folder, const CgroupFiles&
   return number_after_label(folder / files.limit, "");
 }
 
-/// The usage includes cached files, which the kernel drops before it kills a process.
+/// The usage includes cached files and directory entries, which the kernel drops before it kills a process.
 MemoryBytes cgroup_bytes_left(const std::filesystem::path& folder, const CgroupFiles& files) {
   constexpr std::int64_t kUnlimited = std::int64_t{1} << 60;
   const MemoryBytes limit = cgroup_limit(folder, files);
   if (!limit || *limit >= kUnlimited) return std::nullopt;
   std::int64_t used = number_after_label(folder / files.usage, "").value_or(0);
-  for (const char* cache : {"active_file ", "inactive_file "})
+  for (const char* cache : {"active_file ", "inactive_file ", "slab_reclaimable "})
     used -= number_after_label(folder / "memory.stat", std::string(files.totals) + cache).value_or(0);
   return *limit - std::max<std::int64_t>(used, 0);
 }
@@ -79,7 +79,8 @@ MemoryBytes least_of_cgroups(const std::filesystem::path& root, decltype(cgroup_
     const std::string group = line.substr(second + 1);
     if (controllers.empty()) {
       look_along(root / "sys/fs/cgroup", group, {"memory.max", "memory.current", ""});
-      look_along(root / "sys/fs/cgroup", group, {"memory.high", "memory.current", ""});
+      // Above memory.high the kernel slows a process down, and never kills it.
+      if (value_of == cgroup_limit) look_along(root / "sys/fs/cgroup", group, {"memory.high", "memory.current", ""});
     } else if (("," + controllers + ",").find(",memory,") != std::string::npos) {
       look_along(root / "sys/fs/cgroup/memory", group, {"memory.limit_in_bytes", "memory.usage_in_bytes", "total_"});
     }

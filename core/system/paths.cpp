@@ -1,5 +1,7 @@
 #include "core/system/paths.h"
 
+#include <algorithm>
+#include <fstream>
 #include <string>
 #include <system_error>
 
@@ -16,6 +18,10 @@ std::filesystem::path follow_symbolic_links(std::filesystem::path path) {
   for (int i = 0; i < kLinksMax && !names_descriptor(path) && std::filesystem::is_symlink(path, error); ++i)
     path = path.parent_path() / std::filesystem::read_symlink(path, error);
   return path;
+}
+
+std::int64_t size_of_open_file(const std::filesystem::path& path) {
+  return std::max<std::int64_t>(0, std::ifstream(path, std::ios::binary | std::ios::ate).tellg());
 }
 
 }  // namespace hw::os

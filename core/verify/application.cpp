@@ -12,6 +12,7 @@
 #include "core/server/ctl.h"
 #include "core/system/command_line.h"
 #include "core/system/output_file.h"
+#include "core/system/paths.h"
 
 namespace hw::verify {
 namespace {
@@ -24,12 +25,6 @@ constexpr const char* kBrokersVariable = "KAFKA_BROKERS";
 constexpr std::size_t kOutputChunkBytes = std::size_t{1} << 18;
 constexpr std::size_t kLastWordsBytes = 300;
 constexpr std::int64_t kTailBytes = 8192;
-
-std::int64_t size_of_log(const std::string& path) {
-  std::error_code error;
-  const std::uintmax_t size = std::filesystem::file_size(path, error);
-  return error ? 0 : static_cast<std::int64_t>(size);
-}
 
 std::string read_log(const std::string& path, std::int64_t from, std::size_t most) {
   std::ifstream file(path, std::ios::binary);
@@ -82,7 +77,7 @@ Status Application::start() {
 }
 
 bool Application::read_lines(const std::string& log, LogReader& reader) {
-  if (size_of_log(log) <= reader.bytes_read) return false;
+  if (os::size_of_open_file(log) <= reader.bytes_read) return false;
   const std::string bytes = read_log(log, reader.bytes_read, kOutputChunkBytes);
   reader.bytes_read += std::ssize(bytes);
   std::string& text = reader.partial_line;
@@ -106,7 +101,7 @@ int Application::end_all_processes() {
   const int status = os::reap(*process_).value_or(0);
   process_.reset();
   os::kill_processes_with(marker_, program_.environment.at(marker_));
-  flooded_ = flooded_ || size_of_log(program_.log) + size_of_log(program_.error_log) > kOutputBytesMax;
+  flooded_ = flooded_ || os::size_of_open_file(program_.log) + os::size_of_open_file(program_.error_log) > kOutputBytesMax;
   if (flooded_) {
     // The start of a flood is enough to see what it is.
     for (const std::string& log : {program_.log, program_.error_log})
@@ -125,7 +120,7 @@ int Application::end_all_processes() {
 
 void Application::poll() {
   if (!process_) return;
-  if (size_of_log(program_.log) + size_of_log(program_.error_log) > kOutputBytesMax) return kill();
+  if (os::size_of_open_file(program_.log) + os::size_of_open_file(program_.error_log) > kOutputBytesMax) return kill();
   read_output();
   // A start script ends on SIGTERM at once, while the program that it started is still shutting down.
   if (os::has_ended(*process_) && !(stopping_ && os::group_is_running(*process_))) exit_status_ = end_all_processes();
@@ -143,7 +138,7 @@ void Application::kill() {
 std::string Application::last_words() const {
   // Reports are shared more widely than logs. A line is cut only after its redaction, which needs the name before a secret.
   const auto tail_of = [](const std::string& log) {
-    return '\n' + redact_secrets(read_log(log, std::max<std::int64_t>(0, size_of_log(log) - kTailBytes), kTailBytes));
+    return '\n' + redact_secrets(read_log(log, std::max<std::int64_t>(0, os::size_of_open_file(log) - kTailBytes), kTailBytes));
   };
   // Go prints the reason of a panic before the stacks.
   const std::string errors = tail_of(program_.error_log);

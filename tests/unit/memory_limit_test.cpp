@@ -86,6 +86,9 @@ TEST_F(UsableMemory, WhatIsLeftInACgroupCountsOtherProcessesButNotCachedFiles) {
   write("sys/fs/cgroup/a/memory.current", bytes(990));
   write("sys/fs/cgroup/a/memory.stat", "inactive_file " + bytes(200) + "\nactive_file " + bytes(50));
   EXPECT_EQ(mebibytes_left(), 1000 - 990 + 250);
+  write("sys/fs/cgroup/a/memory.high", bytes(500));
+  write("sys/fs/cgroup/a/memory.stat", "inactive_file " + bytes(200) + "\nslab_reclaimable " + bytes(100));
+  EXPECT_EQ(mebibytes_left(), 1000 - 990 + 300);
   write("proc/self/cgroup", "4:memory:/docker/abc");
   write("sys/fs/cgroup/memory/memory.limit_in_bytes", bytes(512));
   write("sys/fs/cgroup/memory/memory.usage_in_bytes", bytes(500));

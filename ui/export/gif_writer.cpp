@@ -29,14 +29,14 @@ int distance(QRgb a, QRgb b) {
 /// The smallest rectangle around all that differs; all of it where there is nothing to compare with.
 QRect changed(const QImage& now, const QImage& before) {
   if (before.isNull()) return now.rect();
-  int left = now.width(), right = -1, top = -1, bottom = -1;
+  const int width = now.width();
+  int left = width, right = -1, top = -1, bottom = -1;
   for (int y = 0; y < now.height(); ++y) {
     const QRgb *a = lineOf(now, y), *b = lineOf(before, y);
-    int x = 0;
-    while (x < now.width() && a[x] == b[x]) ++x;
-    if (x == now.width()) continue;
+    if (std::equal(a, a + width, b)) continue;
+    const auto x = static_cast<int>(std::mismatch(a, a + width, b).first - a);
     left = std::min(left, x);
-    int end = now.width() - 1;
+    int end = width - 1;
     while (end > right && a[end] == b[end]) --end;
     right = std::max(right, end);
     if (top < 0) top = y;
@@ -51,8 +51,13 @@ QList<QRgb> paletteOf(const QImage& picture, const QImage& before) {
   QHash<QRgb, int> count;
   for (int y = 0; y < picture.height(); ++y) {
     const QRgb *a = lineOf(picture, y), *b = before.isNull() ? nullptr : lineOf(before, y);
-    for (int x = 0; x < picture.width(); ++x)
-      if (!b || a[x] != b[x]) ++count[a[x]];
+    // Neighbours mostly have one colour, so they share a lookup.
+    for (int x = 0, width = picture.width(); x < width;) {
+      const QRgb rgb = a[x];
+      int run = 0;
+      for (; x < width && a[x] == rgb; ++x) run += !b || b[x] != rgb ? 1 : 0;
+      if (run > 0) count[rgb] += run;
+    }
   }
   struct Colour {
     QRgb rgb;
@@ -105,14 +110,22 @@ bool GifWriter::add(const QImage& frame, int hundredths) {
   if (where.isEmpty()) where = QRect(0, 0, 1, 1);  // a frame is needed all the same: for its time
   const QImage part = now.copy(where), old = before_.isNull() ? QImage() : before_.copy(where);
   const QList<QRgb> palette = paletteOf(part, old);
-  QImage indexed = part.convertToFormat(QImage::Format_Indexed8, palette.isEmpty() ? QList<QRgb>{part.pixel(0, 0)} : palette);
-  if (!old.isNull())
-    for (int y = 0; y < part.height(); ++y) {
-      const QRgb *a = lineOf(part, y), *b = lineOf(old, y);
-      uchar* line = indexed.scanLine(y);
-      for (int x = 0; x < part.width(); ++x)
-        if (a[x] == b[x]) line[x] = kColours;
+  // QImage::convertToFormat would also map the unchanged pixels, which are most of them.
+  QImage indexed(part.size(), QImage::Format_Indexed8);
+  QHash<QRgb, uchar> nearest;
+  const auto indexOf = [&](QRgb rgb) {
+    if (const auto known = nearest.constFind(rgb); known != nearest.cend()) return *known;
+    const auto best = std::ranges::min_element(palette, {}, [rgb](QRgb each) { return distance(rgb, each); });
+    return nearest[rgb] = static_cast<uchar>(best - palette.begin());
+  };
+  for (int y = 0, width = part.width(); y < part.height(); ++y) {
+    const QRgb *a = lineOf(part, y), *b = old.isNull() ? nullptr : lineOf(old, y);
+    uchar* line = indexed.scanLine(y);
+    for (int x = 0; x < width; ++x) {
+      if (b != nullptr && a[x] == b[x]) line[x] = kColours;
+      else line[x] = x > 0 && a[x] == a[x - 1] && line[x - 1] != kColours ? line[x - 1] : indexOf(a[x]);
     }
+  }
   before_ = now;
   return put(indexed, where.topLeft(), palette, hundredths);
 }

@@ -80,6 +80,10 @@ void Audit::look_at(const World& world, TopicPartition tp) {
   if (leader->epoch > book.epoch || log.end() < book.end) {
     // What lies below its start was deleted in good order; the rest is what it says it is. What stood there is remembered, without
     // an offset: a topic that is made anew may have lost what the one before still had.
+    // A batch that is read again below needs no such entry, and each election would add a copy of the whole log.
+    std::vector<std::pair<Offset, std::int64_t>> again;
+    log.for_each_from(log.start(), [&](const LogEntry& e) { again.emplace_back(e.base, e.batch->id); });
+    std::erase_if(book.held, [&](const Held& h) { return h.base >= log.start() && std::ranges::binary_search(again, std::pair(h.base, h.batch->id)); });
     for (Held& h : book.held)
       if (h.base >= log.start()) h.base = kNoOffset;
     book.leader = id;

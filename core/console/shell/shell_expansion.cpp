@@ -4,11 +4,13 @@
 #include <re2/re2.h>
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 #include <cstdlib>
 #include <string_view>
 #include <utility>
 
+#include "core/base/search.h"
 #include "core/base/strings.h"
 #include "core/console/shell/shell_limits.h"
 #include "core/console/shell/shell_syntax.h"
@@ -161,20 +163,32 @@ class WordExpander {
   void append(std::string_view text, bool is_quoted) {
     if (!std::exchange(is_in_field_, true)) fields_.emplace_back();
     fields_.back().text += text;
-    fields_.back().is_pattern |= splits_ && !is_quoted && text.find_first_of("*?[") != std::string_view::npos;
+    fields_.back().is_pattern |= splits_ && !is_quoted && any_of(std::array{'*', '?', '['}, [text](char c) {
+                                   return text.find(c) != std::string_view::npos;
+                                 });
     check_bytes(bytes_ += text.size(), kWordBytesMax, "console.limit.word"_msg);
   }
 
   void append_value(const std::string& value, bool is_quoted) {
     if (is_quoted || !splits_) return append(value, true);
     bool is_unknown = false;
-    for (const char& c : value) {
-      is_unknown = is_unknown != (c == kUnknownMark);
-      if (!is_unknown && (c == ' ' || c == '\t' || c == '\n')) {
-        is_in_field_ = false;
+    constexpr std::array kSpecial{' ', '\t', '\n', kUnknownMark};
+    std::array<std::size_t, kSpecial.size()> next{};
+    std::ranges::transform(kSpecial, next.begin(), [&value](char c) { return value.find(c); });
+    for (std::size_t at = 0; at < value.size();) {
+      auto* const nearest = std::ranges::min_element(next);
+      const std::size_t end = std::min(*nearest, value.size());
+      if (end > at) append(std::string_view(value).substr(at, end - at), is_unknown);
+      if (end == value.size()) break;
+      const char special = value[end];
+      is_unknown = is_unknown != (special == kUnknownMark);
+      if (is_unknown || special == kUnknownMark) {
+        append({&special, 1}, is_unknown);
       } else {
-        append({&c, 1}, is_unknown);
+        is_in_field_ = false;
       }
+      at = end + 1;
+      *nearest = value.find(special, at);
     }
   }
 
