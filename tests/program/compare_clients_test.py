@@ -1,9 +1,12 @@
 """`compare` reports what the clients experienced."""
 
 import json
+import pathlib
+import subprocess
+import tempfile
 import unittest
 
-from ignored_settings_test import run
+from ignored_settings_test import PROGRAM, ROOT, run
 
 START = "cluster brokers=3; topic create t assignment=0:1:2 min.insync.replicas=2; consumer start c group=g topic=t; advance 5s"
 
@@ -22,6 +25,13 @@ class Grid(unittest.TestCase):
         cell = grid["rows"][1]["cells"]["lagging_followers"]
         self.assertEqual(cell["outcome"], "lost")
         self.assertIn(f"acknowledged and then lost {cell['lost']},", run("play", cell["scenario"] + "ledger").stdout)
+
+    def test_the_player_of_the_acks_demo_ends_on_the_grid(self):
+        for demo, has_grid in (("acks.hw", True), ("leader-failover.hw", False)):
+            with tempfile.TemporaryDirectory() as folder:
+                page = pathlib.Path(folder, "player.html")
+                subprocess.run([PROGRAM, "export", ROOT / "resources/demos" / demo, "--out", page], capture_output=True, check=True)
+                self.assertEqual("min ISR 2 or 3 lost nothing" in page.read_text(encoding="utf-8"), has_grid, demo)
 
     def test_a_rejected_row_has_no_figures(self):
         row = json.loads(run("compare", START, "--grid", "--vary", "replication=4", "--json").stdout)["rows"][0]
