@@ -20,6 +20,13 @@ void add_awaited(const api::TopicView& topic, const api::PartitionView& partitio
   for (const BrokerId id : awaited.clean.empty() ? awaited.unclean : awaited.clean) brokers.insert(id);
 }
 
+std::vector<BrokerId> not_running(const api::Snapshot& snapshot, const std::set<BrokerId>& brokers) {
+  std::vector<BrokerId> down;
+  for (const BrokerId id : brokers)
+    if (const api::BrokerView* broker = api::broker_in(snapshot, id); broker != nullptr && !api::is_up(*broker)) down.push_back(id);
+  return down;
+}
+
 std::vector<BrokerId> fewest_tried(const api::Snapshot& snapshot, PartitionStatus status) {
   std::vector<BrokerId> fewest;
   if (!snapshot.remedies || status == PartitionStatus::under_replicated) return fewest;
@@ -46,9 +53,7 @@ std::vector<Recovery> recoveries_of(const api::Snapshot& snapshot, bool internal
         add_awaited(*topic, *partition, snapshot, brokers);
       }
     }
-    for (const BrokerId id : brokers)
-      if (const api::BrokerView* broker = api::broker_in(snapshot, id); broker != nullptr && !api::is_up(*broker))
-        recovery.awaited.push_back(id);
+    recovery.awaited = not_running(snapshot, brokers);
     // The trials count only the user's partitions.
     if (!has_internal) recovery.enough = fewest_tried(snapshot, status);
     if (recovery.partitions > 0) recoveries.push_back(std::move(recovery));

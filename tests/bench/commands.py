@@ -130,8 +130,10 @@ BEYOND_LIMITS: list[tuple[str, Callable[[int], str]]] = [
     ("a line of 20 MB", lambda _: scenario(3, 1, "describe " + "x" * 20_000_000)),
     (
         "too much shell text",
-        lambda _: scenario(3, 1, "a=xxxxxxxxxxxxxxxx; for i in {1..15}; do a=$a$a; done")
-        + "for i in {1..520}; do echo $a | wc -l >/dev/null; done\n",
+        lambda _: (
+            scenario(3, 1, "a=xxxxxxxxxxxxxxxx; for i in {1..15}; do a=$a$a; done")
+            + "for i in {1..520}; do echo $a | wc -l >/dev/null; done\n"
+        ),
     ),
 ]
 

@@ -158,6 +158,7 @@ TEST(Grid, RefusesWhatItCannotRun) {
   const auto error_of = [](const std::string& text, const api::CompareWanted& wanted) {
     return server::whole_grid(parsed(text), wanted).error().text.english();
   };
+  EXPECT_THAT(error_of(kDefaultCluster, {.vary = {"brokers:min.insync.replicas=x"}}), HasSubstr("whole number"));
   EXPECT_THAT(error_of("cluster brokers=3", {}), HasSubstr("needs a topic"));
   EXPECT_THAT(error_of(kDefaultCluster, {.topic = "other"}), HasSubstr("no topic other"));
   EXPECT_THAT(error_of(kDefaultCluster, {.vary = {"linger.ms=1,2,3,4,5", "retries=1,2,3,4,5"}}), HasSubstr("more than 120 rows"));

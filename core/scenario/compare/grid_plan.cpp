@@ -1,6 +1,7 @@
 #include "core/scenario/compare/grid_plan.h"
 
 #include <algorithm>
+#include <charconv>
 #include <set>
 
 #include "core/api/settings.h"
@@ -159,16 +160,19 @@ Result<GridAxes> read_axes(const std::vector<std::string>& texts) {
       std::ranges::replace(axes.acks, std::string("-1"), std::string("all"));
     } else if (vary.name.ends_with(setting::kMinIsr)) {
       axes.min_isrs.clear();
-      for (const std::string& value : vary.values) axes.min_isrs.push_back(std::atoi(value.c_str()));
+      for (const std::string& value : vary.values) {
+        int& min_isr = axes.min_isrs.emplace_back();
+        if (std::from_chars(value.data(), std::to_address(value.end()), min_isr).ec != std::errc() || min_isr < 1)
+          return grid_error(Text::of("grid.error.min_isr"_msg, value));
+      }
     } else {
       std::erase_if(axes.others, [&vary](const api::Vary& other) { return other.name == vary.name; });
       axes.others.push_back(vary);
     }
   }
   std::size_t combinations = 1;
-  for (const api::Vary& vary : axes.others)
-    if ((combinations *= vary.values.size()) > api::kGridRowsMax)
-      return grid_error(Text::of("grid.error.rows"_msg, api::kGridRowsMax));
+  for (const api::Vary& vary : axes.others) combinations = std::min(combinations * vary.values.size(), api::kGridRowsMax + 1);
+  if (combinations > api::kGridRowsMax) return grid_error(Text::of("grid.error.rows"_msg, api::kGridRowsMax));
   return axes;
 }
 

@@ -155,6 +155,15 @@ void add_outlook(const Cluster& cluster, const std::optional<TrialResult>& unaid
         .finding = Finding::end_of_wait;
 }
 
+/// A broker's return can be enough for one partition under min ISR, and leave the client stalled on the others.
+std::vector<api::ClientWait> waits_to_end(const World& world, ClientIndex client, const api::ClientWait& wait) {
+  std::vector<api::ClientWait> waits{wait};
+  if (wait.obstacle.detail != api::StallReason::min_isr) return waits;
+  for (const client_waits::PartitionWait& other : client_waits::of(world, client))
+    if (other.obstacle.detail == wait.obstacle.detail) waits.emplace_back(wait).partition = other.gap.partition;
+  return waits;
+}
+
 void add_client_fixes(const Cluster& cluster, WhySteps& steps) {
   const World& world = cluster.world();
   const ClientIndex client = history::subject_of(steps).client;
@@ -189,13 +198,7 @@ void add_client_fixes(const Cluster& cluster, WhySteps& steps) {
     return;
   // An error and its fixes can concern another partition than the longest wait.
   if (subject.partition.v >= 0) wait->partition = subject;
-  // A broker's return can be enough for one partition under min ISR, and leave the client stalled on the others.
-  std::vector<api::ClientWait> waits{*wait};
-  for (const client_waits::PartitionWait& other : client_waits::of(world, client)) {
-    if (wait->obstacle.detail != api::StallReason::min_isr || other.obstacle.detail != wait->obstacle.detail) continue;
-    waits.push_back(*wait);
-    waits.back().partition = other.gap.partition;
-  }
+  const std::vector<api::ClientWait> waits = waits_to_end(world, client, *wait);
   const auto has_ended = [client, waits, start = cluster.now()](const World& copy) {
     return all_of(waits, [&](const api::ClientWait& each) { return has_wait_ended(copy, client, each, start); });
   };
