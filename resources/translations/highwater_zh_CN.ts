@@ -9086,6 +9086,10 @@ Type its name to continue: %1</source>
         <translation>延迟预算</translation>
     </message>
     <message>
+        <source>New cluster</source>
+        <translation>新建集群</translation>
+    </message>
+    <message>
         <source>Saves the grid with its assumptions, as an HTML page or a picture</source>
         <translation>把对照表连同假设保存为 HTML 网页或图片</translation>
     </message>

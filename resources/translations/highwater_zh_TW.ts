@@ -9086,6 +9086,10 @@ Type its name to continue: %1</source>
         <translation>延遲預算</translation>
     </message>
     <message>
+        <source>New cluster</source>
+        <translation>新增叢集</translation>
+    </message>
+    <message>
         <source>Saves the grid with its assumptions, as an HTML page or a picture</source>
         <translation>把對照表連同假設儲存為 HTML 網頁或圖片</translation>
     </message>

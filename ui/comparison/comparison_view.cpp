@@ -67,6 +67,7 @@ ComparisonView::ComparisonView(QWidget* parent)
   inEveryLanguage(this, [this, budget_label] {
     setAccessibleName(tr("Compare settings"));
     table_->setAccessibleName(tr("Settings against failures"));
+    setNameAndTip(cluster_, tr("New cluster"), tr("To compare another design, create it as a new cluster"));
     budget_label->setText(tr("Latency budget"));
     setNameAndTip(budget_, budget_label->text(), tr("The longest time for which a write may wait"));
     save_->setToolTip(tr("Saves the grid with its assumptions, as an HTML page or a picture"));
@@ -90,9 +91,8 @@ void ComparisonView::refresh() {
   setButtonText(close_, is_finished ? tr("Close") : tr("Cancel"));
   cluster_->setVisible(grid_ && offers_apply_);
   if (grid_) {
-    setButtonText(cluster_,
-                  tr("Brokers: %1 · Partitions: %2 · %3/s…").arg(grid_->brokers).arg(grid_->partitions).arg(grid_->records_per_s));
-    cluster_->setToolTip(tr("To compare another design, create it as a new cluster"));
+    cluster_->setText(
+        tr("Brokers: %1 · Partitions: %2 · %3/s…").arg(grid_->brokers).arg(grid_->partitions).arg(grid_->records_per_s));
   }
   copy_->setEnabled(is_finished);
   save_->setEnabled(is_finished);
