@@ -33,6 +33,7 @@ libre2-dev                     RE2
 libyaml-cpp-dev                yaml-cpp
 libarchive-dev                 libarchive
 libssl-dev                     OpenSSL 3
+ca-certificates                the system's trusted certificates, for attach
 libgif-dev                     giflib
 fonts-dejavu-core              DejaVu fonts, or any other
 '
@@ -225,11 +226,12 @@ need_packages() {
 
   if [ "$(id -u)" = 0 ]; then
     sudo='' how='with apt-get'
-  elif command -v sudo >/dev/null 2>&1; then
-    sudo=sudo how='with apt-get, through sudo, which may ask for your password'
+  elif command -v sudo >/dev/null 2>&1 &&
+    sudo -p 'Missing Debian packages will be installed. Password of %p: ' apt-get --version >/dev/null; then
+    sudo=sudo how='with apt-get, through sudo'
   else
     use_environment && return 0
-    fail "Debian packages are missing, and you are neither root nor have sudo. Install micromamba, mamba or conda and run this" \
+    fail "Debian packages are missing, and you are not root and cannot use sudo. Install micromamba, mamba or conda and run this" \
       "again, or have root run \`apt-get install --no-install-recommends $(names_of "$missing")\`."
   fi
   say "These Debian packages are missing and will be installed $how:"

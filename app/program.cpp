@@ -442,10 +442,13 @@ int fail(const std::string& sentence) {
 int run(int argc, char** argv, Window* window) {
   // A fault of the program names itself, on whatever thread.
   const ChecksThrow throwing;
-  server::prepare_process();
+  std::vector<std::string> arguments = server::prepare_process(argc, argv);
+  std::vector<char*> words;
+  for (std::string& argument : arguments) words.push_back(argument.data());
+  words.push_back(nullptr);
   watch_standard_output();
   try {
-    return finish_standard_output(parse_and_run(argc, argv, window));
+    return finish_standard_output(parse_and_run(static_cast<int>(arguments.size()), words.data(), window));
   } catch (const std::exception& error) {
     std::cerr << "highwater: " << server::sentence_of(error) << '\n';
     return server::kFaultOfProgram;

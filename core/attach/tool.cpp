@@ -27,10 +27,11 @@ constexpr std::chrono::seconds kSearchProgressInterval{2};
 
 /// Where desktop programs keep a person's data.
 std::string data_folder() {
-  const char* data = std::getenv("XDG_DATA_HOME");
-  const char* home = std::getenv("HOME");
-  const std::string base = data != nullptr && *data != '\0' ? data : home != nullptr ? std::string(home) + "/.local/share" : std::string();
-  return base.empty() ? base : base + "/Highwater/Highwater/clusters";
+  // APPDATA comes before HOME, which Git's shell also sets on Windows.
+  for (const auto& [variable, below] : {std::pair("XDG_DATA_HOME", ""), {"APPDATA", ""}, {"HOME", "/.local/share"}})
+    if (const char* base = std::getenv(variable); base != nullptr && *base != '\0')
+      return fmt::format("{}{}/Highwater/Highwater/clusters", base, below);
+  return {};
 }
 
 /// What the host has to say, as lines.

@@ -106,7 +106,16 @@ Result<Release> find_release(const std::string& folder) {
   return refuse(fmt::format("{}: Apache Kafka not found: expected an unpacked release, or the directory of its jar files", folder));
 }
 
-LabCluster::LabCluster(ClusterOptions options, Release release, std::string java, WorkFolder folder)
+Result<os::WorkFolder> broker_folder(const std::string& path) {
+  if (path.empty()) return os::WorkFolder::make_temporary();
+  std::error_code error;
+  std::filesystem::create_directories(path, error);
+  if (!error && std::filesystem::is_empty(path, error)) return os::WorkFolder::kept(std::filesystem::absolute(path).string());
+  const std::string why = error ? error.message() : "the directory must be empty, because the brokers write their data there";
+  return Error{ErrorCode::INVALID_REQUEST, fmt::format("{}: {}", path, why)};
+}
+
+LabCluster::LabCluster(ClusterOptions options, Release release, std::string java, os::WorkFolder folder)
     : options_(std::move(options)), release_(std::move(release)), java_(std::move(java)), folder_(std::move(folder)) {}
 LabCluster::~LabCluster() = default;
 
@@ -116,7 +125,7 @@ Result<std::unique_ptr<LabCluster>> LabCluster::start(ClusterOptions options) {
   Result<std::string> java = find_java();
   if (!java.ok()) return java.error();
   if (options.brokers.empty()) return refuse("a cluster needs at least one broker");
-  Result<WorkFolder> folder = WorkFolder::make(options.folder);
+  Result<os::WorkFolder> folder = broker_folder(options.folder);
   if (!folder.ok()) return folder.error();
   std::unique_ptr<LabCluster> out(new LabCluster(std::move(options), release.value(), java.value(), std::move(folder.value())));
   for (const auto step : {&LabCluster::take_ports, &LabCluster::write_login, &LabCluster::write_files, &LabCluster::format}) {

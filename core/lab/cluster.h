@@ -12,8 +12,8 @@
 #include "core/lab/held_port.h"
 #include "core/lab/processes.h"
 #include "core/lab/proxies.h"
-#include "core/lab/work_folder.h"
 #include "core/remote/address.h"
+#include "core/system/work_folder.h"
 
 namespace hw::lab {
 
@@ -38,6 +38,9 @@ struct Release {
 };
 /// Errors: there is no Kafka, or none that runs without ZooKeeper.
 Result<Release> find_release(const std::string& folder);
+
+/// Where the brokers keep their data and logs: a temporary folder if `path` is empty. Errors: it cannot be made, or is not empty.
+Result<os::WorkFolder> broker_folder(const std::string& path);
 
 class LabCluster {
  public:
@@ -79,7 +82,7 @@ class LabCluster {
     int pid = 0;
     bool paused = false, stopping = false, up = false, killed = false;
   };
-  LabCluster(ClusterOptions options, Release release, std::string java, WorkFolder folder);
+  LabCluster(ClusterOptions options, Release release, std::string java, os::WorkFolder folder);
   Node& node_of(BrokerId id) { return nodes_.contains(id) ? nodes_.at(id) : controllers_.at(id); }
   Status take_ports();
   Status write_login();
@@ -96,7 +99,7 @@ class LabCluster {
   ClusterOptions options_;
   Release release_;
   std::string java_;
-  WorkFolder folder_;
+  os::WorkFolder folder_;
   std::map<BrokerId, Node> nodes_, controllers_;
   Proxies links_;
   Processes processes_;  // last: what uses the folder and the ports ends first

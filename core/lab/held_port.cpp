@@ -39,8 +39,8 @@ Result<HeldPort> HeldPort::take_from(std::uint16_t port) {
 bool is_open(std::uint16_t port) {
   boost::asio::io_context loop{1};
   boost::asio::ip::tcp::socket socket(loop);
-  // On loopback it is known at once, unless the queue is full of a program that hangs: that listens.
-  bool open = true;
+  // On loopback, a connection is accepted at once. Windows retries a refused one for 2 s, so no answer does not mean open.
+  bool open = false;
   socket.async_connect({boost::asio::ip::address_v4::loopback(), port}, [&](const boost::system::error_code& error) { open = !error; });
   loop.run_for(std::chrono::milliseconds(20));
   loop.poll();  // a busy machine may have let the time pass without a look

@@ -29,7 +29,7 @@ class HeldPort {
   std::uint16_t port_;
 };
 
-/// Somebody listens there on loopback.
+/// Whether a connection to this port on loopback is accepted.
 bool is_open(std::uint16_t port);
 
 }  // namespace hw::lab

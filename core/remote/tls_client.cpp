@@ -55,6 +55,9 @@ Result<std::shared_ptr<boost::asio::ssl::context>> make_tls_client_context(const
   boost::system::error_code error;
   if (tls.trusted.empty()) {
     if (tls.check_certificate) context->set_default_verify_paths(error);
+#if defined(_WIN32)
+    if (tls.check_certificate) SSL_CTX_load_verify_store(native, "org.openssl.winstore://");
+#endif
   } else {
     context->add_certificate_authority(boost::asio::buffer(tls.trusted), error);
     // Java trusts every certificate in a trust store. Without this flag, OpenSSL trusts only self-signed ones.

@@ -12,6 +12,7 @@
 #include "core/base/strings.h"
 #include "core/system/paths.h"
 #include "core/system/system.h"
+#include "core/system/work_folder.h"
 
 namespace hw::remote {
 namespace {
@@ -64,15 +65,9 @@ Result<BearerToken> run_token_command_in(const std::string& folder, const std::s
 
 Result<BearerToken> run_token_command(const std::string& command, std::chrono::milliseconds timeout,
                                       const std::atomic<bool>& cancelled) {
-  std::error_code error;
-  const std::filesystem::path temporary = std::filesystem::temp_directory_path(error);
-  if (error) return token_error(Text::of("sasl.token.command_not_started"_msg, error.message()));
-  // Only this user can read the folder.
-  const Result<std::string> folder = os::make_folder((temporary / "highwater-token-").string());
+  const Result<os::WorkFolder> folder = os::WorkFolder::make_temporary();
   if (!folder.ok()) return token_error(Text::of("sasl.token.command_not_started"_msg, folder.error().text));
-  Result<BearerToken> token = run_token_command_in(folder.value(), command, timeout, cancelled);
-  std::filesystem::remove_all(folder.value(), error);
-  return token;
+  return run_token_command_in(folder.value().path(), command, timeout, cancelled);
 }
 
 }  // namespace hw::remote

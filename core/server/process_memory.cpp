@@ -5,9 +5,10 @@
 
 namespace hw::server {
 
-void prepare_process() {
+std::vector<std::string> prepare_process(int argc, char** argv) {
   os::fit_heap_to_limits();
   os::prepare_standard_streams();
+  return os::arguments(argc, argv);
 }
 
 void require_memory() { os::require_memory(); }

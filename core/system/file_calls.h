@@ -6,6 +6,13 @@
 
 namespace hw::os {
 
+/// On Windows, a rename fails while a virus scanner or an indexer has the new file open.
+#if defined(_WIN32)
+inline constexpr int kRenameRetries = 40;
+#else
+inline constexpr int kRenameRetries = 0;
+#endif
+
 /// Creates a file that must not exist yet. Returns null and sets errno on failure.
 std::FILE* create_new_file(const std::string& path, bool owner_only);
 /// Creates a file in the folder that disappears with the process, unless name_file() is called. Returns null if the system or the

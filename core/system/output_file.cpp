@@ -1,6 +1,7 @@
 #include "core/system/output_file.h"
 
 #include <fmt/format.h>
+#include <chrono>
 
 #include <algorithm>
 #include <atomic>
@@ -13,6 +14,7 @@
 #include <iterator>
 #include <set>
 #include <system_error>
+#include <thread>
 #include <utility>
 
 #include "core/system/file_calls.h"
@@ -161,6 +163,10 @@ struct OutputFile::State {
 
   void rename() {
     fs::rename(temporary, destination, failure);
+    for (int tries = kRenameRetries; failure && tries > 0; --tries) {
+      std::this_thread::sleep_for(std::chrono::milliseconds(50));
+      fs::rename(temporary, destination, failure);
+    }
     if (!failure) temporary.clear();
     if (!existed || !forbids_replacement(failure)) return;
     std::ifstream written(temporary, std::ios::binary);

@@ -17,6 +17,9 @@
 #include <malloc.h>
 #include <sys/prctl.h>
 #endif
+#if defined(__APPLE__)
+#include <mach/mach.h>
+#endif
 
 #include <algorithm>
 #include <atomic>
@@ -164,6 +167,10 @@ void close_all_at_exec() {
 int own_process() { return ::getpid(); }
 
 void prepare_standard_streams() {}
+std::vector<std::string> arguments(int count, char** words) { return {words, words + count}; }
+void leave_console() {}
+bool are_animations_off() { return false; }
+void set_fine_timers(bool) {}
 
 void keep_descriptors_from_children() { close_all_at_exec(); }
 
@@ -172,7 +179,13 @@ std::int64_t memory_bytes() { return std::max<std::int64_t>(0, ::sysconf(_SC_PHY
 std::optional<MemoryUse> memory_use_without_proc() {
 #if defined(__APPLE__)
   // macOS compresses and swaps as needed, so only a process that outgrows the machine is in trouble. It counts in bytes.
-  if (rusage usage{}; ::getrusage(RUSAGE_SELF, &usage) == 0) return MemoryUse{usage.ru_maxrss, memory_bytes() - usage.ru_maxrss};
+  // The footprint falls when memory is freed, unlike the peak that getrusage gives.
+  task_vm_info_data_t info{};
+  mach_msg_type_number_t count = TASK_VM_INFO_COUNT;
+  if (::task_info(mach_task_self(), TASK_VM_INFO, reinterpret_cast<task_info_t>(&info), &count) == KERN_SUCCESS) {
+    const auto used = static_cast<std::int64_t>(info.phys_footprint);
+    return MemoryUse{used, memory_bytes() - used};
+  }
 #endif
   return std::nullopt;
 }

@@ -15,6 +15,14 @@ namespace hw::os {
 int own_process();
 /// Call it first. On Windows, the standard streams then carry the same bytes as elsewhere, and a console shows them as UTF-8.
 void prepare_standard_streams();
+/// The words of the command line. cmd.exe leaves wildcards to the program, so on Windows this expands them.
+std::vector<std::string> arguments(int count, char** words);
+/// On Windows, Ctrl+C in the caller's console, or closing it, no longer ends this program. Nothing more is printed there.
+void leave_console();
+/// Windows' setting "Animation effects" is off. It is false elsewhere.
+bool are_animations_off();
+/// Windows' timers tick every 15.6 ms, or every millisecond between `true` and `false`. The calls must alternate.
+void set_fine_timers(bool on);
 /// Programs that start afterwards inherit none of the files and sockets that are open now, except the three standard streams.
 void keep_descriptors_from_children();
 /// Of the machine; 0: not known.

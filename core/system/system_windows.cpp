@@ -6,13 +6,18 @@
 #include <share.h>
 #include <sys/stat.h>
 #include <windows.h>
+// It needs windows.h first.
+#include <timeapi.h>
 
+#include <chrono>
 #include <cstdio>
 #include <cstdlib>
 #include <cstring>
 #include <filesystem>
+#include <future>
 #include <mutex>
 #include <system_error>
+#include <thread>
 
 #include "core/base/search.h"
 #include "core/base/strings.h"
@@ -20,9 +25,9 @@
 #include "core/system/file_calls.h"
 #include "core/system/system.h"
 
-// cmd.exe leaves wildcards to the program, and with this MinGW's start-up code expands those that are not quoted.
+// The C library would also expand quoted wildcards, so arguments() does that instead.
 extern "C" {
-int _dowildcard = -1;  // NOLINT
+int _dowildcard = 0;  // NOLINT
 }
 
 namespace hw::os {
@@ -77,8 +82,11 @@ bool create_process(std::string& line, std::string& environment, const std::stri
   const bool inherits =
       !streams.empty() && ::UpdateProcThreadAttribute(extended.lpAttributeList, 0, PROC_THREAD_ATTRIBUTE_HANDLE_LIST,
                                                       streams.data(), streams.size() * sizeof(HANDLE), nullptr, nullptr);
-  return ::CreateProcessA(nullptr, line.data(), nullptr, nullptr, inherits, CREATE_SUSPENDED | EXTENDED_STARTUPINFO_PRESENT,
-                          environment.data(), folder.c_str(), &extended.StartupInfo, &made);
+  // A console program opens a console of its own, unless it can share this one.
+  const DWORD hidden = ::GetConsoleCP() == 0 ? CREATE_NO_WINDOW : 0;
+  return ::CreateProcessA(nullptr, line.data(), nullptr, nullptr, inherits,
+                          CREATE_SUSPENDED | EXTENDED_STARTUPINFO_PRESENT | hidden, environment.data(), folder.c_str(),
+                          &extended.StartupInfo, &made);
 }
 
 bool is_open(DWORD stream) { return ::GetFileType(::GetStdHandle(stream)) != FILE_TYPE_UNKNOWN; }
@@ -89,6 +97,51 @@ void open_output(std::FILE* stream, const char* device) {
   // Wine's freopen refuses a stream that has no descriptor yet.
   stream->_file = ::_open(device, _O_RDWR);
 #endif
+}
+
+UINT callers_output_page = 0;
+UINT callers_input_page = 0;
+
+/// The console outlives the program, and cmd.exe reads batch files in its code page.
+void restore_console() {
+  std::fflush(nullptr);
+  ::SetConsoleOutputCP(callers_output_page);
+  ::SetConsoleCP(callers_input_page);
+}
+
+/// A pattern that matches nothing stays as it is.
+std::vector<std::string> files_matching(const std::string& pattern) {
+  WIN32_FIND_DATAW found{};
+  const HANDLE search = ::FindFirstFileW(std::filesystem::path(pattern).c_str(), &found);
+  if (search == INVALID_HANDLE_VALUE) return {pattern};
+  const std::string folder = pattern.substr(0, pattern.find_last_of("/\\:") + 1);
+  std::vector<std::string> files;
+  do {
+    const std::string name = std::filesystem::path(found.cFileName).string();
+    if (name != "." && name != "..") files.push_back(folder + name);
+  } while (::FindNextFileW(search, &found));
+  ::FindClose(search);
+  return files.empty() ? std::vector{pattern} : files;
+}
+
+std::string read_some(HANDLE input, std::size_t most) {
+  std::string bytes(most, '\0');
+  DWORD count = 0;
+  bytes.resize(::ReadFile(input, bytes.data(), static_cast<DWORD>(most), &count, nullptr) ? count : 0);
+  return bytes;
+}
+
+/// A console signals every key and every change of focus, but a read returns only after Enter. So it runs on a thread that nobody
+/// joins.
+std::optional<std::string> read_console(HANDLE input, std::size_t most, int wait_ms) {
+  static std::future<std::string> pending;
+  if (!pending.valid()) {
+    std::packaged_task<std::string()> read([=] { return read_some(input, most); });
+    pending = read.get_future();
+    std::thread(std::move(read)).detach();
+  }
+  if (pending.wait_for(std::chrono::milliseconds(wait_ms)) != std::future_status::ready) return std::nullopt;
+  return pending.get();
 }
 
 }  // namespace
@@ -103,16 +156,40 @@ void prepare_standard_streams() {
   if (!has_output) open_output(stdout, has_console ? "CONOUT$" : "NUL");
   if (!has_errors) open_output(stderr, has_console ? "CONOUT$" : "NUL");
   for (std::FILE* stream : {stdin, stdout, stderr}) ::_setmode(::_fileno(stream), _O_BINARY);
-  // The console outlives the program, and cmd.exe reads batch files in its code page.
-  static const UINT output_page = ::GetConsoleOutputCP();
-  static const UINT input_page = ::GetConsoleCP();
+  callers_output_page = ::GetConsoleOutputCP();
+  callers_input_page = ::GetConsoleCP();
   if (!::SetConsoleOutputCP(CP_UTF8)) return;
   ::SetConsoleCP(CP_UTF8);
-  std::atexit([] {
-    std::fflush(nullptr);
-    ::SetConsoleOutputCP(output_page);
-    ::SetConsoleCP(input_page);
-  });
+  std::atexit(restore_console);
+}
+
+std::vector<std::string> arguments(int count, char** words) {
+  const std::vector<bool> patterns = wildcard_words(::GetCommandLineA());
+  std::vector<std::string> expanded;
+  for (std::size_t i = 0; i < static_cast<std::size_t>(count); ++i) {
+    const bool is_pattern = i < patterns.size() && patterns[i];
+    for (std::string& word : is_pattern ? files_matching(words[i]) : std::vector<std::string>{words[i]})
+      expanded.push_back(std::move(word));
+  }
+  return expanded;
+}
+
+void leave_console() {
+  restore_console();
+  ::FreeConsole();
+}
+
+bool are_animations_off() {
+  BOOL on = TRUE;
+  return ::SystemParametersInfoW(SPI_GETCLIENTAREAANIMATION, 0, &on, 0) && !on;
+}
+
+void set_fine_timers(bool on) {
+  // Windows 11 ignores the request while the window is hidden, unless this throttling is off. MinGW's headers lack its name.
+  constexpr ULONG kIgnoreTimerResolution = 4;
+  PROCESS_POWER_THROTTLING_STATE throttling{PROCESS_POWER_THROTTLING_CURRENT_VERSION, kIgnoreTimerResolution, 0};
+  ::SetProcessInformation(::GetCurrentProcess(), ProcessPowerThrottling, &throttling, sizeof throttling);
+  (on ? ::timeBeginPeriod : ::timeEndPeriod)(1);
 }
 
 // A child inherits handles only if its parent asks for that.
@@ -143,9 +220,9 @@ std::optional<std::size_t> read_input(std::span<char> room, int wait_ms) {
     ::Sleep(static_cast<DWORD>(wait_ms));
     return std::nullopt;
   }
-  if (::GetFileType(input) == FILE_TYPE_CHAR && ::WaitForSingleObject(input, static_cast<DWORD>(wait_ms)) == WAIT_TIMEOUT)
-    return std::nullopt;
-  return ::ReadFile(input, room.data(), static_cast<DWORD>(room.size()), &count, nullptr) ? count : 0;
+  const std::optional<std::string> bytes =
+      ::GetFileType(input) == FILE_TYPE_CHAR ? read_console(input, room.size(), wait_ms) : read_some(input, room.size());
+  return bytes ? std::optional(bytes->copy(room.data(), room.size())) : std::nullopt;
 }
 
 // Who may read a file is a matter of its folder here.

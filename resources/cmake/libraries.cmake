@@ -58,7 +58,7 @@ target_compile_definitions(highwater_common INTERFACE BOOST_ASIO_SEPARATE_COMPIL
 target_link_libraries(highwater_common INTERFACE Boost::headers fmt::fmt nlohmann_json::nlohmann_json Threads::Threads)
 if(WIN32)
   add_compile_definitions(NOMINMAX NOGDI WIN32_LEAN_AND_MEAN _WIN32_WINNT=0x0A00 _USE_MATH_DEFINES)
-  link_libraries(ws2_32 mswsock)
+  link_libraries(ws2_32 mswsock winmm)
   enable_language(RC)
 endif()
 if(MINGW AND CMAKE_CROSSCOMPILING)

@@ -10,7 +10,7 @@ import subprocess
 import sys
 
 HERE = pathlib.Path(__file__).resolve().parent
-PLUGINS = ("platforms/libqxcb.so", "platforms/libqoffscreen.so", "iconengines/libqsvgicon.so", "imageformats/libqsvg.so",
+PLUGINS = ("platforms/libqxcb.so", "platforms/libqoffscreen.so",
            *(f"platforminputcontexts/lib{name}platforminputcontextplugin.so" for name in ("compose", "ibus", "fcitx5")))
 FONTS = ("dejavu/DejaVuSans.ttf", "dejavu/DejaVuSans-Bold.ttf", "dejavu/DejaVuSansMono.ttf", "wqy/wqy-microhei.ttc")
 LAUNCHER = """#!/bin/sh
@@ -20,6 +20,10 @@ export HIGHWATER_LAUNCHER FONTCONFIG_FILE="$here/fonts/fonts.conf" QT_XCB_GL_INT
 # The desktop's own plugins are of another Qt.
 unset QT_PLUGIN_PATH QT_QPA_PLATFORM_PLUGIN_PATH QT_QPA_PLATFORMTHEME
 case ${{QT_QPA_PLATFORM-}} in wayland*) unset QT_QPA_PLATFORM ;; esac
+# This OpenSSL looks for the system's certificates only where Debian has them.
+for bundle in /etc/ssl/certs/ca-certificates.crt /etc/pki/tls/certs/ca-bundle.crt /etc/ssl/ca-bundle.pem /etc/ssl/cert.pem; do
+  [ -n "${{SSL_CERT_FILE-}}${{SSL_CERT_DIR-}}" ] || [ ! -f "$bundle" ] || export SSL_CERT_FILE="$bundle"
+done
 exec "$here/lib/{loader}" --library-path "$here/lib" "$here/lib/highwater" "$@"
 """
 FONTS_CONF = """<?xml version="1.0"?>

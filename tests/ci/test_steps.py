@@ -193,6 +193,18 @@ class Build(unittest.TestCase):
             self.assertEqual(done.returncode, 20, done.stderr)
 
 
+class Packages(unittest.TestCase):
+    def test_conda_supplies_them_if_sudo_refuses(self):
+        script = """root=/nowhere; . "$0"
+            id() { echo 1000; }; sudo() { return 1; }; use_environment() { echo conda; }
+            in_environment() { return 1; }; apt_can_supply() { return 0; }; known_of() { :; }; missing_of() { echo absent; }
+            apt_get() { echo apt; }
+            need_packages 'absent a package'"""
+        environment = {**os.environ, "HIGHWATER_INSTALL": "yes"}
+        done = subprocess.run(["sh", "-c", script, ROOT / ".ci/setup.sh"], env=environment, capture_output=True, check=False)
+        self.assertEqual((done.returncode, done.stdout), (0, b"conda\n"), done.stderr)
+
+
 class ClientSuites(unittest.TestCase):
     def test_a_run_whose_suites_were_all_left_out_does_not_pass(self):
         without_node = {**os.environ, "PATH": ""}

@@ -69,6 +69,11 @@ class Zip(unittest.TestCase):
         status, output, _ = self.run_program("play", "實*.hw")
         self.assertEqual((status, "你好" in output), (0, True))
 
+    def test_a_quoted_wildcard_is_kept(self):
+        (self.programs / "quoted.bat").write_text('@highwater-cli play "*.bat" 2>errors.txt\r\n')
+        subprocess.run(["wine", "cmd", "/c", "quoted.bat"], cwd=self.programs, stdin=subprocess.DEVNULL, timeout=180, check=False)
+        self.assertIn("*.bat", (self.programs / "errors.txt").read_text(encoding="utf-8"))
+
     def test_verify_finds_a_batch_file_as_cmd_does(self):
         (self.folder / "gradlew").write_text("#!/bin/sh\n")
         (self.folder / "gradlew.bat").write_text("@exit 5\r\n")

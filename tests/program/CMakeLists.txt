@@ -20,6 +20,8 @@ hw_python_split(program.input program input_test.py DEFAULT
   Streams)
 hw_python_split(program.output program output_test.py DEFAULT
   AttachHistory.test_a_new_file_has_one_header
+  AttachHistory.test_appdata_comes_before_home_as_on_windows
+  KilledWindow.test_the_next_start_deletes_its_temporary_files
   Destinations.test_links_are_followed_and_stay_links
   FailedWrites.test_a_failed_command_keeps_the_old_result
   Overwriting.test_each_command_refuses_its_inputs

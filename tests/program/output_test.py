@@ -484,6 +484,26 @@ class StandardOutput(InAFolder):
         self.assertEqual((server.wait(TIMEOUT_S), server.stderr.read()), (0, ""))
 
 
+@unittest.skipUnless(HAS_WINDOW, "this program has no window")
+class KilledWindow(InAFolder):
+    def test_the_next_start_deletes_its_temporary_files(self):
+        temporary = self.home / "temporary"
+        temporary.mkdir()
+        self.environment["TMPDIR"] = str(temporary)
+        with subprocess.Popen([PROGRAM, "--fresh", "--no-ports"], env=self.environment, stderr=subprocess.DEVNULL) as window:
+            try:
+                deadline = time.monotonic() + TIMEOUT_S
+                while not (marks := list(temporary.rglob("*.png"))):
+                    self.assertLess(time.monotonic(), deadline)
+                    time.sleep(0.05)
+                self.succeeds("shot a.hw --size 320x240 --out shot.png")
+                self.assertTrue(marks[0].exists())
+            finally:
+                window.kill()
+        self.succeeds("shot a.hw --size 320x240 --out shot.png")
+        self.assertEqual(list(temporary.iterdir()), [])
+
+
 class AttachHistory(InAFolder):
     HEADER = '{"format":"hwhistory","version":2}\n'
     COMMAND = '{"answer":"","asked":"an earlier command","ms":1000}\n'
@@ -504,6 +524,12 @@ class AttachHistory(InAFolder):
         self.assertNotIn("not being saved", self.attach())
         self.assertTrue(self.file.read_text().startswith(self.HEADER))
         self.assertEqual(self.file.read_text().count(self.HEADER), 1)
+
+    def test_appdata_comes_before_home_as_on_windows(self):
+        del self.environment["XDG_DATA_HOME"]
+        self.environment |= {"APPDATA": str(self.home), "HOME": str(self.folder)}
+        self.attach()
+        self.assertTrue(self.file.read_text().startswith(self.HEADER))
 
     def test_a_newer_file_is_neither_read_nor_changed(self):
         newer = self.HEADER.replace("2", "3") + self.COMMAND

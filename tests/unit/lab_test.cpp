@@ -77,6 +77,16 @@ TEST(LabPorts, APortStaysTakenWhileItsBrokerIsDown) {
   EXPECT_GT(next.value().port(), port);
 }
 
+// A full queue leaves a connection unanswered, as Windows does while it retries a refused one.
+TEST(LabPorts, APortThatDoesNotAnswerIsNotOpen) {
+  std::uint16_t port = 0;
+  const int server = listen_on(0, &port);
+  ASSERT_EQ(::listen(server, 0), 0);
+  EXPECT_TRUE(is_open(port));
+  EXPECT_FALSE(is_open(port));
+  ::close(server);
+}
+
 TEST(LabPorts, APortThatAnotherProgramHoldsOnAWildcardAddressIsNotTaken) {
   using boost::asio::ip::tcp;
   boost::asio::io_context loop;
@@ -331,30 +341,14 @@ TEST(Lab, AReleaseIsFoundByItsJars) {
   fs::remove_all(top);
 }
 
-TEST(Lab, AFolderGoesWithItsProgramAndOneThatAPersonNamesStays) {
+TEST(Lab, AFolderThatTheUserNamesMustBeEmptyAndStays) {
   namespace fs = std::filesystem;
-  std::string gone;
-  {
-    const Result<WorkFolder> folder = WorkFolder::make("");
-    ASSERT_TRUE(folder.ok()) << folder.error().text;
-    gone = folder.value().path();
-    std::ofstream(gone + "/log.txt") << "text";
-    const Result<WorkFolder> another = WorkFolder::make("");
-    EXPECT_TRUE(fs::exists(gone)) << "another lab leaves those alone that are in use";
-  }
-  EXPECT_FALSE(fs::exists(gone));
-  // As a program leaves it that was killed.
-  fs::create_directories(gone);
-  std::ofstream(gone + "/in-use") << "";
-  { EXPECT_TRUE(WorkFolder::make("").ok()); }
-  EXPECT_FALSE(fs::exists(gone));
-
   const std::string named = testing::TempDir() + "lab_named";
   fs::remove_all(named);
-  { EXPECT_TRUE(WorkFolder::make(named).ok()); }
+  { EXPECT_TRUE(broker_folder(named).ok()); }
   EXPECT_TRUE(fs::exists(named));
   std::ofstream(named + "/of-a-person.txt") << "text";
-  EXPECT_FALSE(WorkFolder::make(named).ok());
+  EXPECT_FALSE(broker_folder(named).ok());
   fs::remove_all(named);
 }
 

@@ -12,7 +12,6 @@
 #include <QProgressBar>
 #include <QPushButton>
 #include <QRegularExpression>
-#include <QTemporaryDir>
 #include <cmath>
 
 #include "core/api/source.h"
@@ -26,6 +25,7 @@
 #include "ui/shared/client_records.h"
 #include "ui/shared/save_path.h"
 #include "ui/shared/style.h"
+#include "ui/shared/temporary_folder.h"
 #include "ui/shared/text.h"
 #include "ui/widgets/builders.h"
 #include "ui/widgets/controls.h"
@@ -289,7 +289,7 @@ QString ExportDialog::writeFromCopy(const QString& path) {
     return failure_of(bridge_.request(&api::IncidentFiles::save_incident_report, path.toStdString()));
   ExportOptions chosen = options();
   chosen.path = path.toStdString();
-  const QTemporaryDir folder;
+  const TemporaryFolder folder;
   if (!chosen.lesson) {
     if (!folder.isValid()) return folder.errorString();
     chosen.session = folder.filePath(QStringLiteral("run.hwsession")).toStdString();

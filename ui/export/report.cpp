@@ -4,7 +4,6 @@
 #include <QFile>
 #include <QLocale>
 #include <QRegularExpression>
-#include <QTemporaryDir>
 #include <algorithm>
 #include <map>
 #include <tuple>
@@ -20,6 +19,7 @@
 #include "ui/export/without_window.h"
 #include "ui/language/core_text.h"
 #include "ui/language/language.h"
+#include "ui/shared/temporary_folder.h"
 #include "ui/shared/text.h"
 #include "ui/shared/words.h"
 #include "ui/shared/write_output.h"
@@ -307,7 +307,7 @@ constexpr std::size_t kReportFramesMax = 24;
 
 QString scenarioOf(HostBridge& bridge) {
   // The core writes scenarios into files alone.
-  const QTemporaryDir folder;
+  const TemporaryFolder folder;
   QFile file(folder.filePath(QStringLiteral("run.hw")));
   const auto saved = resultOf(bridge, bridge.host().save_scenario(file.fileName().toStdString()));
   return saved && saved->ok && file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();

@@ -1,7 +1,6 @@
 // The panel of lessons: a list by chapter, and the lesson that was chosen. GUI thread.
 #pragma once
 
-#include <QTemporaryDir>
 #include <QWidget>
 #include <memory>
 #include <optional>
@@ -10,6 +9,7 @@
 #include "ui/lessons/lesson_player.h"
 #include "ui/lessons/lesson_progress.h"
 #include "ui/shared/selection.h"
+#include "ui/shared/temporary_folder.h"
 
 class QLabel;
 class QListWidget;
@@ -117,7 +117,7 @@ class LessonsPanel : public QWidget {
   QListWidget* list_;
   QLabel *intro_, *farewell_, *faults_;
   QPushButton *file_, *forget_, *make_;
-  QTemporaryDir kept_;            // the run of before the lesson, as a session file
+  TemporaryFolder kept_;          // the run of before the lesson, as a session file
   QString not_kept_;              // why it could not be written
   QString reason_;                // why it is not back; empty: it is
   /// What a session file does not keep of the user's cluster.

@@ -13,11 +13,11 @@
 #include <QStyle>
 #include <QStyleFactory>
 #include <QWidget>
-#include <QTemporaryDir>
 #include <algorithm>
 #include <cmath>
 
 #include "ui/language/language.h"
+#include "ui/shared/temporary_folder.h"
 #include "ui/shared/write_output.h"
 #include "ui/theme/theme.h"
 
@@ -31,7 +31,7 @@ double g_scale = 1.0;
 
 /// The few marks a style sheet can only take from files: painted in the theme's colours, kept for the run of the program.
 QString image(const char* name, Tone tone, const QPolygonF& line) {
-  static const QTemporaryDir folder;
+  static const TemporaryFolder folder;
   const QColor color = Theme::instance().color(tone);
   const QString path = folder.filePath(QStringLiteral("%1-%2.png").arg(QLatin1String(name), color.name(QColor::HexArgb).mid(1)));
   if (!QFile::exists(path)) {

@@ -2,8 +2,10 @@
 
 #include <QApplication>
 #include <QElapsedTimer>
+#include <QPainter>
 #include <QSettings>
 #include <QStandardPaths>
+#include <QSvgRenderer>
 #include <QThread>
 #include <QTimer>
 #include <algorithm>
@@ -15,6 +17,7 @@
 #include "core/api/story.h"
 #include "core/base/printable.h"
 #include "core/base/search.h"
+#include "core/system/system.h"
 #include "ui/export/shot.h"
 #include "ui/export/without_window.h"
 #include "ui/language/language.h"
@@ -48,7 +51,21 @@ void nameProgram(const std::string& version) {
   QApplication::setOrganizationName(QStringLiteral("Highwater"));
   QApplication::setDesktopFileName(QStringLiteral("org.highwater.Highwater"));
   QApplication::setApplicationVersion(QString::fromStdString(version));
-  QApplication::setWindowIcon(QIcon(QStringLiteral(":/icons/highwater.svg")));  // linked into the program by app/
+}
+
+/// QIcon would need Qt's SVG plugins, which some systems package separately. app/ links the file into the program.
+QIcon programIcon() {
+  QSvgRenderer drawing(QStringLiteral(":/icons/highwater.svg"));
+  QIcon icon;
+  for (const int size : {16, 32, 48, 128}) {
+    QPixmap picture(size, size);
+    picture.fill(Qt::transparent);
+    QPainter painter(&picture);
+    drawing.render(&painter);
+    painter.end();
+    icon.addPixmap(picture);
+  }
+  return icon;
 }
 
 /// "broker 2" or "test_repli-0" in the snapshot; nothing if there is no such thing.
@@ -91,6 +108,7 @@ bool hasDisplay() {
 int runWindow(api::Host& host, int& argc, char** argv, const WindowOptions& options) {
   QApplication app(argc, argv);
   nameProgram(options.version);
+  QApplication::setWindowIcon(programIcon());
   QSettings settings;
   ThemeMode mode = modeOf(options.theme);
   bool large = options.large_text;
@@ -134,6 +152,7 @@ int runWindow(api::Host& host, int& argc, char** argv, const WindowOptions& opti
     window.showFirstHint();
   else if (api::has(*host.latest(), api::Capability::live))
     QTimer::singleShot(0, &window, [&] { window.files().open(QString::fromStdString(options.scenario)); });
+  os::leave_console();
   return QApplication::exec();
 }
 

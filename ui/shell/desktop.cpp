@@ -1,6 +1,5 @@
 #include "ui/shell/desktop.h"
 
-#include <QApplication>
 #include <QProcess>
 #include <QSettings>
 #include <QStandardPaths>
@@ -27,7 +26,7 @@ bool desktopReducesMotion() {
 #ifdef Q_OS_MACOS
   return QSettings(QStringLiteral("apple.com"), QStringLiteral("universalaccess")).value("reduceMotion").toBool();
 #elif defined(Q_OS_WIN)
-  return !QApplication::isEffectEnabled(Qt::UI_General);
+  return os::are_animations_off();
 #else
   const auto setting = [](const char* file, const char* key) {
     const QString path = QStandardPaths::locate(QStandardPaths::GenericConfigLocation, QLatin1String(file));

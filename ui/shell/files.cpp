@@ -200,7 +200,7 @@ void Files::askOlderRun() {
 
 void Files::rerunWithTodaysRules() {
   work_.leave([this] {
-    const auto folder = std::make_shared<QTemporaryDir>();
+    const auto folder = std::make_shared<TemporaryFolder>();
     if (!folder->isValid()) return showFileError(window_, folder->errorString());
     const QString path = folder->filePath(QStringLiteral("rerun.hwsession"));
     bridge_.saveSession(path, this, [this, folder, path](const api::CommandResult& r) {
@@ -210,7 +210,7 @@ void Files::rerunWithTodaysRules() {
   });
 }
 
-void Files::loadSession(const QString& path, Loading how, std::shared_ptr<QTemporaryDir> folder) {
+void Files::loadSession(const QString& path, Loading how, std::shared_ptr<TemporaryFolder> folder) {
   const api::CommandId id = bridge_.openSession(path, how == Loading::rerun, this, [this, path, how, folder](const api::CommandResult& r) {
     const auto& warning = r.session_warning;
     const QString opened = how == Loading::own_file ? tr("Opened %1").arg(path) : how == Loading::copy ? tr("Run restored") : tr("The run is the same with today's rules.");

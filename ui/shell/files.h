@@ -2,7 +2,6 @@
 #pragma once
 
 #include <QObject>
-#include <QTemporaryDir>
 #include <QString>
 #include <QStringList>
 #include <functional>
@@ -11,6 +10,7 @@
 #include "ui/bridge/host_bridge.h"
 #include "ui/export/run_export.h"
 #include "ui/shared/selection.h"
+#include "ui/shared/temporary_folder.h"
 
 class QMainWindow;
 class QSettings;
@@ -86,7 +86,7 @@ class Files : public QObject {
   void reportUnreadable(const QString& error);
   enum class Loading : std::uint8_t { own_file, copy, rerun };
   /// `folder` holds a temporary file until it has been read.
-  void loadSession(const QString& path, Loading how, std::shared_ptr<QTemporaryDir> folder = nullptr);
+  void loadSession(const QString& path, Loading how, std::shared_ptr<TemporaryFolder> folder = nullptr);
 
   HostBridge& bridge_;
   Panels& panels_;

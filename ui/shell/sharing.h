@@ -2,8 +2,9 @@
 #pragma once
 
 #include <QObject>
-#include <QTemporaryDir>
 #include <optional>
+
+#include "ui/shared/temporary_folder.h"
 
 class QWidget;
 
@@ -32,7 +33,7 @@ class Sharing : public QObject {
   Files& files_;
   QWidget& window_;
   HostBridge& bridge_;
-  std::optional<QTemporaryDir> folder_;
+  std::optional<TemporaryFolder> folder_;
 };
 
 }  // namespace hw::ui

@@ -19,10 +19,8 @@ for module in Core Gui Widgets Svg; do cp "$prefix/bin/Qt6$module.dll" "$name"; 
 for runtime in libstdc++-6 libgcc_s_seh-1 libssp-0 libwinpthread-1; do
   cp "$(x86_64-w64-mingw32-g++-posix -print-file-name=$runtime.dll)" "$name"
 done
-for plugin in platforms/qwindows iconengines/qsvgicon imageformats/qsvg; do
-  mkdir -p "$name/plugins/${plugin%/*}"
-  cp "$prefix/plugins/$plugin.dll" "$name/plugins/$plugin.dll"
-done
+mkdir -p "$name/plugins/platforms"
+cp "$prefix/plugins/platforms/qwindows.dll" "$name/plugins/platforms"
 find "$name" \( -name '*.exe' -o -name '*.dll' \) -exec x86_64-w64-mingw32-strip {} +
 cp /usr/share/qt6/translations/qtbase_zh_TW.qm /usr/share/qt6/translations/qtbase_zh_CN.qm "$name/translations"
 printf '[Paths]\r\nPrefix=.\r\n' >"$name/qt.conf"
