@@ -245,8 +245,9 @@ class TestFirstScreen : public QObject, private HandWindow {
     QTest::newRow("kill") << QStringList{"kill broker 2"} << "0" << 2 << "Broker 2 killed";
     QTest::newRow("preferred") << QStringList{"stop broker 2", "start broker 2", "elect preferred all"} << "2" << 0
                                << "Preferred election requested";
+    // This loss needs all four actions, so the headline gives the effect, and the election is in the explanation.
     QTest::newRow("unclean") << QStringList{"stop broker 0,1", "kill broker 2", "start broker 1", "elect unclean test_repli"} << "1"
-                             << kNoBroker.v << "Unclean election";
+                             << kNoBroker.v << "120 records lost.";
     QTest::newRow("reassignment") << QStringList{"reassign test_repli-0 replicas=1,0"} << "1" << 2 << "reassignment";
   }
   void everyKindOfElectionIsMarkedAndExplained() {
@@ -264,6 +265,7 @@ class TestFirstScreen : public QObject, private HandWindow {
     expectText("cell/test_repli-0/" + cell, "New leader");
     QCOMPARE(formerLeaderOf(0), former);
     QVERIFY2(headline().contains(reason), qPrintable(headline() + " " + explanation()));
+    QCOMPARE(explanation().contains("6 unclean elections."), former == kNoBroker.v);
     QVERIFY(CanvasProbe::rectOf(canvas(), "crown/test_repli-0").isEmpty());
   }
 
