@@ -6,6 +6,7 @@
 #include <optional>
 
 #include "core/api/command.h"
+#include "ui/caption/narration.h"
 #include "ui/comparison/comparison_view.h"
 
 class QLabel;
