@@ -33,7 +33,7 @@ libre2-dev                     RE2
 libyaml-cpp-dev                yaml-cpp
 libarchive-dev                 libarchive
 libssl-dev                     OpenSSL 3
-ca-certificates                the system's trusted certificates, for attach
+ca-certificates                trusted certificates, for attach
 libgif-dev                     giflib
 fonts-dejavu-core              DejaVu fonts, or any other
 '
