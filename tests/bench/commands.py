@@ -1,10 +1,11 @@
-"""Times features through the command line, and sorts them by their gap to the goals.
+"""Times features through the command line, the window, the control port and the Kafka protocol, sorted by the gap to their goals.
 
 Each input has one size and ten times that size. A ratio near 10 is linear, and a ratio near 100 is quadratic. Compare only figures
 from one run, because machines differ.
 """
 
 import argparse
+import json
 import os
 import random
 import subprocess
@@ -12,85 +13,11 @@ import sys
 import tempfile
 import time
 from collections.abc import Callable, Iterator
-from dataclasses import dataclass
 from pathlib import Path
 
-# --seed sets it. It varies the cluster's seed, and the brokers and times of the faults.
-RANDOM = random.Random()
-# The start of a process takes about this long, and its noise would decide the ratio of a shorter run.
-LEAST_CPU_S = 0.05
-
-
-@dataclass
-class Row:
-    work: str
-    value: float
-    goal: float
-    unit: str
-
-    @property
-    def gap(self) -> float:
-        return self.value / self.goal
-
-
-def scenario(brokers: int, partitions: int, *commands: str) -> str:
-    cluster = f"cluster brokers={brokers} seed={RANDOM.randrange(1, 10**6)}"
-    return "\n".join([cluster, f"topic create t partitions={partitions} replication=3", *commands, ""])
-
-
-def describe(brokers: int, partitions: int) -> str:
-    lines = [f"Topic: t\tPartitionCount: {partitions}\tReplicationFactor: 3\tConfigs: min.insync.replicas=2\n"]
-    for partition in range(partitions):
-        ids = [str((partition + i) % brokers + 1) for i in range(3)]
-        lines.append(f"\tTopic: t\tPartition: {partition}\tLeader: {ids[0]}\tReplicas: {','.join(ids)}\tIsr: {','.join(ids)}\n")
-    return "".join(lines)
-
-
-def three_new_brokers(partitions: int, per_topic: int) -> str:
-    """Six of nine brokers hold all replicas."""
-    lines = ["Topic: __new\tPartitionCount: 1\tConfigs: \n", "Topic: __new\tPartition: 0\tLeader: 7\tReplicas: 7,8,9\tIsr: 7,8,9\n"]
-    for partition in range(partitions):
-        ids = ",".join(str((partition + i) % 6 + 1) for i in range(3))
-        topic, number = divmod(partition, per_topic)
-        if number == 0:
-            lines.append(f"Topic: t{topic}\tPartitionCount: {per_topic}\tConfigs: \n")
-        lines.append(f"Topic: t{topic}\tPartition: {number}\tLeader: {ids[0]}\tReplicas: {ids}\tIsr: {ids}\n")
-    return "".join(lines)
-
-
-def log(lines: int) -> str:
-    line = "[2026-01-01 10:00:00,000] INFO [ReplicaFetcher replicaId=1, leaderId=2] Truncating partition t-0 (kafka.server)\n"
-    return line * lines + describe(3, 3)
-
-
-def traffic(seconds: int, rate: int = 1000, clients: int = 1) -> str:
-    producers = (f"producer start p{i} topic=t rate={rate}/s" for i in range(clients))
-    return scenario(3, 6, *producers, "consumer start c0 group=g topic=t", f"advance {seconds}s")
-
-
-def failures(count: int, seconds_each: int = 30) -> str:
-    """A broker is killed and started again in each period."""
-    lines = ["producer start p0 topic=t rate=10/s key=sequence", "consumer start c0 group=g topic=t"]
-    for _ in range(count):
-        broker, before = RANDOM.randrange(3), RANDOM.randrange(1, 8)
-        lines += [f"advance {before}s", f"kill broker {broker}", "advance 12s", f"start broker {broker}"]
-        lines.append(f"advance {seconds_each - 12 - before}s")
-    return scenario(3, 6, *lines)
-
-
-def backlog(seconds: int) -> str:
-    producer = "producer start p0 topic=t rate=5000/s batch.size=200 linger.ms=0 key=sequence"
-    return scenario(3, 6, producer, f"lag broker {RANDOM.randrange(3)} 1s", f"advance {seconds}s")
-
-
-def large_cluster(brokers: int, partitions: int) -> str:
-    producer = "producer start p0 topic=t rate=100/s key=sequence"
-    return scenario(brokers, partitions, producer, "advance 1s", f"kill broker {RANDOM.randrange(brokers)}", "advance 15s")
-
-
-def in_a_loop(count: int, line: str) -> str:
-    return scenario(3, 1, "produce t count=1", f"for i in {{1..{count}}}; do {line}; done")
-
+from inputs import RANDOM, backlog, describe, failures, in_a_loop, large_cluster, log, scenario, three_new_brokers, traffic
+from rows import Row, growth_rows
+from served import control_port, kafka_protocol, the_mock
 
 # The size at 10x, the input for a scale of 1 or 10, and the command, in which FILE is that input.
 CASES: list[tuple[str, Callable[[int], str], str]] = [
@@ -123,6 +50,15 @@ RUNS: list[tuple[str, Callable[[int], str]]] = [
     ("ten failures", lambda _: failures(10)),
     ("a backlog of 100,000 records", lambda _: backlog(20)),
     ("10,000 partitions", lambda _: large_cluster(100, 10000)),
+]
+
+MATRIX_CLICKS = ["Kill broker 1", "Start broker 1", "Stop broker 2"]
+# The input of the window, and the controls that are clicked in it.
+CLICKS: list[tuple[str, Callable[[], str], list[str]]] = [
+    ("a backlog of 10,000 records", lambda: backlog(2), MATRIX_CLICKS),
+    ("a backlog of 100,000 records", lambda: backlog(20), MATRIX_CLICKS),
+    ("1,000 partitions", lambda: large_cluster(100, 1000), ["Bring back broker", "Undo"]),
+    ("10,000 partitions", lambda: large_cluster(100, 10000), ["Bring back broker", "Undo"]),
 ]
 
 BEYOND_LIMITS: list[tuple[str, Callable[[int], str]]] = [
@@ -168,9 +104,7 @@ def growth(program: str, file: Path) -> Iterator[Row]:
         for scale in (1, 10):
             write_input(file, make_input, scale)
             results.append(measure([program, *(str(file) if word == "FILE" else word for word in command.split())]))
-        (small, small_memory), (large, large_memory) = results
-        yield Row(f"CPU time of {command} ({size}: {large:.2f} s)", large / max(small, LEAST_CPU_S), 12, "x")
-        yield Row(f"Memory of {command} ({size}: {large_memory:.0f} MiB)", large_memory / small_memory, 12, "x")
+        yield from growth_rows(f"{command} ({size})", *results)
 
 
 def beyond_the_run(program: str, file: Path) -> Iterator[Row]:
@@ -208,8 +142,22 @@ def outage_cost(program: str, file: Path) -> Iterator[Row]:
     yield Row("A failover under load against the same run without it", times[1] / times[0], 2, "x")
 
 
+def clicks(program: str, file: Path) -> Iterator[Row]:
+    """AT-SPI needs a bus of its own, and the system's Python."""
+    desktop = ["xvfb-run", "--auto-servernum", "--server-args=-noreset -screen 0 1440x900x24", "dbus-run-session", "--"]
+    for name, text, controls in CLICKS:
+        file.write_text(text(), encoding="utf-8")
+        line = [*desktop, "/usr/bin/python3", "-B", str(Path(__file__).with_name("clicks.py")), program, str(file), *controls]
+        done = subprocess.run(line, capture_output=True, text=True, check=False)
+        if done.returncode != 0:
+            raise RuntimeError(done.stderr)
+        for control, milliseconds in json.loads(done.stdout.splitlines()[-1]):
+            yield Row(f"A click on {control} ({name})", milliseconds, 100, "ms")
+
+
 def main() -> int:
-    parts = {part.__name__: part for part in (growth, beyond_the_run, export, refusals, outage_cost)}
+    every_part = (growth, beyond_the_run, export, refusals, outage_cost, clicks, control_port, kafka_protocol, the_mock)
+    parts = {part.__name__: part for part in every_part}
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("program")
     parser.add_argument("--only", choices=parts, action="append")
@@ -218,9 +166,9 @@ def main() -> int:
     RANDOM.seed(arguments.seed)
     with tempfile.TemporaryDirectory() as folder:
         rows = [row for name in arguments.only or parts for row in parts[name](arguments.program, Path(folder, "input.hw"))]
-    print(f"Seed {arguments.seed}\n  gap    result   goal  work")
+    print(f"Seed {arguments.seed}\n  gap     result    goal  work")
     for row in sorted(rows, key=lambda each: -each.gap):
-        print(f"{row.gap:5.2f} {row.value:7.2f} {row.unit} {row.goal:4.0f} {row.unit}  {row.work}")
+        print(f"{row.gap:5.2f} {row.value:7.2f} {row.unit:2} {row.goal:4.0f} {row.unit:2}  {row.work}")
     return 0
 
 
