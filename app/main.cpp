@@ -60,6 +60,8 @@ struct ReportArguments {
 
 /// An export waits for several snapshots in each frame, so they come quickly.
 const hw::server::CoreThread::Options kExportHost{.paused = true, .frame = std::chrono::milliseconds(1)};
+/// A screenshot shows only the last snapshot, and each step of an analysis would make one.
+const hw::server::CoreThread::Options kShotHost{.paused = true, .frame = std::chrono::milliseconds(150)};
 
 hw::ui::WindowTheme theme_of(const std::string& word) {
   return word == "dark" ? hw::ui::WindowTheme::dark : word == "light" ? hw::ui::WindowTheme::light : hw::ui::WindowTheme::desktop;
@@ -160,7 +162,7 @@ hw::Result<std::unique_ptr<hw::api::Host>> host_for_shot(const std::string& file
   hw::Result<Session> session = session_of(file, at, damage);
   if (!session.ok()) return session.error();
   session.value().show_topic_ids(true);
-  return std::unique_ptr<hw::api::Host>(std::make_unique<hw::server::CoreThread>(std::move(session.value()), hw::server::CoreThread::Options{true, 1}));
+  return std::unique_ptr<hw::api::Host>(std::make_unique<hw::server::CoreThread>(std::move(session.value()), kShotHost));
 }
 
 int run_shot(const ShotArguments& arguments, int& argc, char** argv) {

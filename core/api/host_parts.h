@@ -32,6 +32,13 @@ class Playback {
   virtual void set_speed(double factor) = 0;
 };
 
+/// What the core finds out on copies of the cluster. Each value includes those before it.
+enum class Analyses : std::uint8_t {
+  none,
+  forecasts,  // Snapshot::future, Snapshot::what_if, and the timeline of a run that nobody watched.
+  remedies,
+};
+
 /// The forecast, and the pacing that depends on it. None of it applies while real clients are connected.
 class Forecasts {
  public:
@@ -52,6 +59,8 @@ class Forecasts {
   virtual void set_beats(bool on) = 0;
   /// Calculates this broker's row of Snapshot::what_if first, or the rack's if the broker is -1.
   virtual void look_first(BrokerId broker, std::string rack) = 0;
+  /// Ends the other analyses for good. A picture that does not show them need not wait for them.
+  virtual void limit_analyses(Analyses wanted) = 0;
 };
 
 /// An action in the past creates a branch, and the former course of events stays. While real clients are connected, the past is

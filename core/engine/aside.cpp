@@ -53,6 +53,17 @@ void Aside::look_first(BrokerId broker, std::string rack) {
   background_.wake();
 }
 
+void Aside::limit(api::Analyses wanted) {
+  if (wanted == api::Analyses::remedies) return;
+  options_.remedies = false;
+  remedier_.drop();
+  if (wanted == api::Analyses::forecasts) return;
+  options_.future = options_.deaths = false;
+  ahead_.drop();
+  deaths_.forget();
+  surveyor_.drop();
+}
+
 bool Aside::survey(Travel& travel) {
   if (!options_.future || !travel.timeline()) return false;
   const bool found = travel.gauges().put(surveyor_.take());
@@ -73,7 +84,7 @@ void Aside::follow(const Travel& travel, bool stands, Clock::time_point now) {
   const api::Moment moment = travel.moment();
   const Course course{moment.cluster, moment.branch, moment.inputs, travel.course_number()};
   if (options_.future) follow_future(travel, course);
-  if (options_.future) follow_remedies(travel, course, now);
+  if (options_.remedies) follow_remedies(travel, course, now);
   if (options_.deaths && travel.timeline()) follow_deaths(travel, course, stands, now);
 }
 

@@ -7,6 +7,7 @@
 #include <optional>
 #include <string>
 
+#include "core/api/host_parts.h"
 #include "core/engine/ahead.h"
 #include "core/engine/background.h"
 #include "core/engine/comparing.h"
@@ -22,6 +23,7 @@ class Aside {
  public:
   struct Options {
     bool future = false, deaths = false;
+    bool remedies = future;
     /// Any thread: there is something new. Without it there is no thread, and work_here() does it all.
     std::function<void()> poke = {};
   };
@@ -32,6 +34,7 @@ class Aside {
   /// Has measured what ran before anybody looked; whether there is something new.
   bool survey(Travel& travel);
   void look_first(BrokerId broker, std::string rack);
+  void limit(api::Analyses wanted);
   /// Null: nobody looks, or it is not found out yet.
   history::FutureRef future() const { return options_.future ? ahead_.told() : nullptr; }
   /// The same, where it is surely that of what is shown: nobody was told of the newest command yet.
@@ -40,7 +43,7 @@ class Aside {
   history::WhatIfTableRef deaths() const { return options_.deaths ? deaths_.told() : nullptr; }
 
   /// Null: nothing is wrong, nobody looks, or it is not found out yet.
-  history::RemediesRef remedies() const { return options_.future ? remedier_.told() : nullptr; }
+  history::RemediesRef remedies() const { return options_.remedies ? remedier_.told() : nullptr; }
 
   void compare(ComparisonJob asked);
   void cancel_comparison() { comparing_.drop(); }

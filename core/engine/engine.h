@@ -71,6 +71,7 @@ class Engine {
   void set_beats(bool on) { beats_ = on; }
   void set_pacing(api::Pacing pacing) { guide_.set_pacing(pacing); }
   void set_detail(std::vector<TopicPartition> partitions) { publisher_.set_detail(std::move(partitions)); }
+  void limit_analyses(api::Analyses wanted) { aside_.limit(wanted); }
   void look_first(BrokerId broker, std::string rack) { aside_.look_first(broker, std::move(rack)); }
   void look_at_records(const api::RecordsWanted& wanted) { publisher_.look_at_records(wanted); }
 

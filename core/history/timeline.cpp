@@ -293,7 +293,8 @@ Cluster Timeline::cluster_at(BranchId id, Place place) const {
 
 void Timeline::leave_mark(BranchId id, const Cluster& passed) {
   const Place place = place_of(passed.world());
-  const std::int64_t replicas = replicas_of(passed);
+  // A queued batch takes about as long to copy as a replica.
+  const std::int64_t replicas = replicas_of(passed) + backlog_bytes(passed) / static_cast<std::int64_t>(sizeof(ProducerBatch));
   // Where a state costs more than the way from the last one, that one is good enough.
   if (place.steps - nearest(id, place).steps < replicas) return;
   passed_.push_back({id, {place, shared(passed)}});

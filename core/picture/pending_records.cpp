@@ -59,8 +59,8 @@ std::int64_t unacknowledged_in_log(const World& world, const Producer& producer)
   for (const std::int32_t number : producer.active) {
     const ProducerPartition& queue = producer.partitions.at(number);
     for (const auto* batches : {&queue.flying, &queue.waiting})
-      for (const ProducerBatch& batch : *batches)
-        if (batch.sealed && world.ledger.find(batch.id)->copies > 0) records += batch.records();
+      for (auto batch = batches->begin(); batch != batches->end() && batch->was_sent(); ++batch)
+        if (world.ledger.find(batch->id)->copies > 0) records += batch->records();
   }
   return records;
 }

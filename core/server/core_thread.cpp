@@ -447,6 +447,8 @@ void CoreThread::set_detail(std::vector<TopicPartition> partitions) { impl_->pos
 
 void CoreThread::look_at_records(const api::RecordsWanted& wanted) { impl_->post(&Engine::look_at_records, wanted); }
 
+void CoreThread::limit_analyses(api::Analyses wanted) { impl_->post(&Engine::limit_analyses, wanted); }
+
 void CoreThread::look_first(BrokerId broker, std::string rack) { impl_->post(&Engine::look_first, broker, std::move(rack)); }
 
 }  // namespace hw::server

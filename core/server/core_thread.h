@@ -92,6 +92,7 @@ class CoreThread final : public api::SimulationHost {
   void set_detail(std::vector<TopicPartition> partitions) override;
   void look_at_records(const api::RecordsWanted& wanted) override;
   void look_first(BrokerId broker, std::string rack) override;
+  void limit_analyses(api::Analyses wanted) override;
 
  private:
   struct Impl;

@@ -42,7 +42,7 @@ hw_unit(analysis HOT
   analysis/failure_run.cpp analysis/foresight.cpp analysis/stalled_producers.cpp analysis/what_if_copy.cpp)
 hw_unit(analysis COLD analysis)
 
-hw_unit(console HOT console/lines/wait.cpp console/lines/wait_for.cpp console/paste)
+hw_unit(console HOT console/lines/wait.cpp console/lines/wait_for.cpp console/paste console/terminal/terminal_text.cpp)
 hw_unit(console COLD console/terminal console/shell)
 hw_unit(console COLD console/describe console/lines console/tools language)
 
@@ -85,7 +85,7 @@ hw_unit(ui HOT
   theme export/gif_writer.cpp
   map/census.cpp map/cluster_map.cpp map/link_overlay.cpp map/map_layout.cpp map/map_legend.cpp map/map_paint.cpp
   map/map_picture.cpp map/rack_title.cpp
-  shared/cost_words.cpp shared/signs.cpp shared/text.cpp
+  shared/cost_words.cpp shared/html.cpp shared/signs.cpp shared/text.cpp
   timebar/client_chart.cpp timebar/curves.cpp timebar/plots.cpp timebar/track.cpp timebar/track_paint.cpp timebar/track_story.cpp)
 hw_unit(ui COLD
   bridge caption comparison demos export language lessons map shared timebar widgets ${CMAKE_BINARY_DIR}/ui/mocs.cpp)

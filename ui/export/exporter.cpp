@@ -79,18 +79,28 @@ void ExportedFile::add(const FilmFrame& frame, FilmScene& scene) {
   // Words that were shown while the cluster moved have been read in part. A number that changes in them is no new text.
   static const QRegularExpression number(QStringLiteral("[\\d.,]+"));
   if (const QString words = QString(frame.headline + frame.explanation).remove(number); std::exchange(words_, words) != words) {
-    if (gif_ && hundredths_owed_ > 0) is_whole_ = is_whole_ && gif_->add(last_image_, hundredths_owed_);
+    if (gif_ && hundredths_owed_ > 0) addToGif(last_image_, hundredths_owed_);
     hundredths_shown_ = 0;
   }
   const int hundredths = hundredthsOf(frame, frame.question ? 0 : hundredths_shown_);
   hundredths_shown_ += hundredths;
   hundredths_owed_ = has_steps_ && !frame.rests ? leastHundredthsOf(frame) - hundredths_shown_ : 0;
   last_image_ = image;
-  is_whole_ = is_whole_ && (gif_ ? gif_->add(image, hundredths) : image.save(&buffer_, "PNG"));
+  if (gif_) return addToGif(image, hundredths);
+  is_whole_ = image.save(&buffer_, "PNG");
+}
+
+void ExportedFile::addToGif(const QImage& image, int hundredths) {
+  if (isWhole()) encoding_ = std::async(std::launch::async, &GifWriter::add, &*gif_, image, hundredths);
+}
+
+bool ExportedFile::isWhole() {
+  if (encoding_.valid()) is_whole_ = encoding_.get();
+  return is_whole_;
 }
 
 QString ExportedFile::write(const QString& path) {
-  if (!is_whole_ || (gif_ && !gif_->finish())) return QStringLiteral("%1: the picture could not be encoded").arg(path);
+  if (!isWhole() || (gif_ && !gif_->finish())) return QStringLiteral("%1: the picture could not be encoded").arg(path);
   return writeOutput(path,
                      format_ == ExportFormat::html ? html::page(title_, page_.player() + appendix_).toUtf8() : buffer_.data());
 }

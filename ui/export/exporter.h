@@ -2,6 +2,7 @@
 #pragma once
 
 #include <QBuffer>
+#include <future>
 
 #include "ui/export/film_page.h"
 #include "ui/export/gif_writer.h"
@@ -23,6 +24,10 @@ class ExportedFile {
   QString write(const QString& path);
 
  private:
+  /// The frame is encoded on another thread, while the next one is painted.
+  void addToGif(const QImage& image, int hundredths);
+  bool isWhole();
+
   ExportOptions::Format format_;
   QSize size_;
   QString title_;
@@ -38,6 +43,8 @@ class ExportedFile {
   int hundredths_owed_ = 0;
   QImage last_image_;
   bool is_whole_ = true;
+  /// It comes last, so that its thread ends before the writer does.
+  std::future<bool> encoding_;
 };
 
 /// What only the window adds to an export.

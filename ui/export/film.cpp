@@ -2,7 +2,6 @@
 
 #include <fmt/format.h>
 
-#include <QThread>
 #include <algorithm>
 #include <cmath>
 #include <map>
@@ -91,11 +90,7 @@ bool FilmRecorder::awaitForecast() {
   const auto reach = [this] { return bridge_.current()->future ? bridge_.current()->future->until : Time{}; };
   // On a busy machine it can take minutes, so the time limit applies to each advance of the forecast.
   while (!hasFilmForecast(*bridge_.current())) {
-    const auto has_advanced = [&, before = reach()] {
-      // The forecast's thread has a low priority, and a loop that never rests would starve it.
-      QThread::msleep(1);
-      return reach() != before || hasFilmForecast(*bridge_.current());
-    };
+    const auto has_advanced = [&, before = reach()] { return reach() != before || hasFilmForecast(*bridge_.current()); };
     if (!waitForCore(bridge_, has_advanced) || !goesOn()) return false;
   }
   return true;
@@ -144,8 +139,13 @@ bool FilmRecorder::takeNarrated(bool rests) {
   return take({shown->now, caption.headline.value(0), caption.explanation.value(0), rests, std::nullopt});
 }
 
+void FilmRecorder::chooseAnalyses(const api::Snapshot& end) {
+  has_forecast_ = affordsForecast(end);
+  bridge_.host().tell(&api::Forecasts::limit_analyses, has_forecast_ ? api::Analyses::forecasts : api::Analyses::none);
+}
+
 QString FilmRecorder::recordMoment() {
-  has_forecast_ = affordsForecast(*bridge_.current());
+  chooseAnalyses(*bridge_.current());
   return takeNarrated(true) ? QString() : failure_;
 }
 
@@ -153,7 +153,7 @@ QString FilmRecorder::recordRun(Time from, std::size_t most_frames) {
   constexpr std::size_t kDenseFramesMax = 40;
   const std::shared_ptr<const api::Snapshot> last = bridge_.current();
   if (!waitForCore(bridge_, [&] { return events_.log().has_events_of(*last); })) return failure_;
-  has_forecast_ = affordsForecast(*last);
+  chooseAnalyses(*last);
   if (isDense(*last)) most_frames = std::min(most_frames, kDenseFramesMax);
   from = std::max(from, last->time.begin);
   const Time begin = from;

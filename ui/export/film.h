@@ -50,9 +50,12 @@ class FilmRecorder {
   QString recordLesson(const api::LessonFile& file);
   /// The partition to show record by record, unless a lesson's step names one.
   void showRecords(std::string partition) { records_ = std::move(partition); }
+  /// The snapshot of the last frame. It does not depend on how far the core's background work has come.
+  const std::shared_ptr<const api::Snapshot>& shown() const { return shown_; }
 
  private:
   bool awaitNewSnapshot();
+  void chooseAnalyses(const api::Snapshot& end);
   bool awaitForecast();
   bool showSnapshot();
   bool take(const FilmFrame& frame);

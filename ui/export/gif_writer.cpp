@@ -21,6 +21,12 @@ int putBytes(GifFileType* gif, const GifByteType* bytes, int count) {
 
 const QRgb* lineOf(const QImage& image, int y) { return reinterpret_cast<const QRgb*>(image.constScanLine(y)); }
 
+/// It shares the image's pixels.
+QImage viewOf(const QImage& image, const QRect& part) {
+  const auto* first = reinterpret_cast<const uchar*>(lineOf(image, part.y()) + part.x());
+  return {first, part.width(), part.height(), image.bytesPerLine(), image.format()};
+}
+
 int distance(QRgb a, QRgb b) {
   const int r = qRed(a) - qRed(b), g = qGreen(a) - qGreen(b), u = qBlue(a) - qBlue(b);
   return 2 * r * r + 4 * g * g + 3 * u * u;  // an eye sees green best
@@ -108,7 +114,7 @@ bool GifWriter::add(const QImage& frame, int hundredths) {
   const QImage now = frame.convertToFormat(QImage::Format_RGB32);
   QRect where = changed(now, before_);
   if (where.isEmpty()) where = QRect(0, 0, 1, 1);  // a frame is needed all the same: for its time
-  const QImage part = now.copy(where), old = before_.isNull() ? QImage() : before_.copy(where);
+  const QImage part = viewOf(now, where), old = before_.isNull() ? QImage() : viewOf(before_, where);
   const QList<QRgb> palette = paletteOf(part, old);
   // QImage::convertToFormat would also map the unchanged pixels, which are most of them.
   QImage indexed(part.size(), QImage::Format_Indexed8);

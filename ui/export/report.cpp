@@ -330,8 +330,9 @@ QString writeReport(HostBridge& bridge, const EventModel& events, const ReportOp
   FilmPage page;
   FilmScene scene({1240, 640}, view);
   const auto add = [&](const FilmFrame& frame) { page.add(frame, scene); };
-  if (QString failure = FilmRecorder(bridge, events, scene, add, progress).recordRun({}, kReportFramesMax); !failure.isEmpty()) return failure;
-  return writeOutput(path, Report(snapshot, events, scenario, options, details).html(page.player()).toUtf8());
+  FilmRecorder recorder(bridge, events, scene, add, progress);
+  if (QString failure = recorder.recordRun({}, kReportFramesMax); !failure.isEmpty()) return failure;
+  return writeOutput(path, Report(recorder.shown(), events, scenario, options, details).html(page.player()).toUtf8());
 }
 
 }  // namespace hw::ui

@@ -3,6 +3,7 @@
 
 #include <QByteArray>
 #include <QDeadlineTimer>
+#include <QTimer>
 #include <algorithm>
 #include <chrono>
 
@@ -31,9 +32,12 @@ std::unique_ptr<QApplication> startWithoutWindow(int& argc, char** argv, bool da
 }
 
 bool waitForCore(HostBridge& bridge, const std::function<bool()>& holds) {
+  // The core wakes the loop when it has news. This timer wakes it for conditions that do not depend on the core.
+  QTimer tick;
+  tick.start(20);
   for (const QDeadlineTimer deadline(std::chrono::minutes(2)); !holds(); bridge.poll()) {
     if (deadline.hasExpired()) return false;
-    QCoreApplication::processEvents(QEventLoop::AllEvents, 20);
+    QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents);
   }
   return true;
 }

@@ -188,6 +188,10 @@ int runShot(api::Host& host, int& argc, char** argv, const ShotOptions& options,
   if (options.view == "records")
     window.views().showRecords(options.partition.empty() ? window.focus().targetPartition()
                                                           : selectionOf(options.partition, *window.bridge().current()).partition);
+  window.bridge().poll();
+  QApplication::processEvents();
+  // Only the map and the inspector show remedies, whose trials take longest.
+  if (options.select.empty() && window.views().shown() != Views::View::map) host.tell(&api::Forecasts::limit_analyses, api::Analyses::forecasts);
   // The panels ask the core for texts (describe); its answers come from another thread.
   QElapsedTimer waited;
   waited.start();

@@ -81,14 +81,27 @@ void Audit::look_at(const World& world, TopicPartition tp) {
     // What lies below its start was deleted in good order; the rest is what it says it is. What stood there is remembered, without
     // an offset: a topic that is made anew may have lost what the one before still had.
     // A batch that is read again below needs no such entry, and each election would add a copy of the whole log.
+    // The whole log is compared, because before KIP-101 two logs could differ anywhere.
+    Offset same_until = log.start();
+    auto held = book.held.begin();
     std::vector<std::pair<Offset, std::int64_t>> again;
-    log.for_each_from(log.start(), [&](const LogEntry& e) { again.emplace_back(e.base, e.batch->id); });
-    std::erase_if(book.held, [&](const Held& h) { return h.base >= log.start() && std::ranges::binary_search(again, std::pair(h.base, h.batch->id)); });
-    for (Held& h : book.held)
-      if (h.base >= log.start()) h.base = kNoOffset;
+    log.for_each_from(log.start(), [&](const LogEntry& e) {
+      if (e.base < log.start() || e.batch->numbers.empty()) return;
+      while (held != book.held.end() && held->base < log.start()) ++held;
+      const bool is_same = again.empty() && held != book.held.end() && held->base == e.base && held->id == e.batch->id &&
+                           held->numbers == e.batch->numbers.size();
+      if (!is_same) return void(again.emplace_back(e.base, e.batch->id));
+      same_until = e.base + 1;
+      ++held;
+    });
+    const auto is_read_again = [&](const Held& h) { return std::ranges::binary_search(again, std::pair(h.base, h.id)); };
+    const auto kept = std::remove_if(held, book.held.end(), is_read_again);
+    for (; held != kept; ++held)
+      if (held->base >= log.start()) held->base = kNoOffset;
+    book.held.erase(kept, book.held.end());
     book.leader = id;
     book.epoch = leader->epoch;
-    book.end = log.start();
+    book.end = same_until;
   }
   log.for_each_from(book.end, [&](const LogEntry& e) {
     if (e.base >= book.end && !e.batch->numbers.empty()) book.held.push_back({e.base, e.batch});

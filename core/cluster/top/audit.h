@@ -21,6 +21,9 @@ class Audit {
   struct Held {
     Offset base;
     BatchRef batch;
+    // Copies of the batch's, so that an election compares a log without visiting each batch. Compaction removes numbers.
+    std::int64_t id = batch->id;
+    std::size_t numbers = batch->numbers.size();
   };
   struct Book {
     TopicPartition tp;        // {-1,-1}: never looked at

@@ -86,10 +86,10 @@ Result<std::vector<Command>> parse_file_line(std::string_view line) {
   // It is one of Kafka's tools, or it has a path or an option.
   static const RE2 kProgram(R"(^(?:kafka-[\w.-]+(?: |$)|[.~]*/[\w.]|[A-Za-z][\w./-]*(?: +[\w./:-]+){0,2} +--?[A-Za-z]))");
   Result<Commands> commands = parse_line(line);
-  if (commands) return commands;
+  if (commands || line.size() > kLongestLine) return commands;
   const std::string command = clean_command(line);
   const Result<std::vector<Word>> words = split_words(command);
-  if (!words || !RE2::PartialMatch(command, kProgram) || is_continued(command) || command.size() > kLongestLine) return commands;
+  if (!words || !RE2::PartialMatch(command, kProgram) || is_continued(command)) return commands;
   if (find_syntax(words.value().front().text) != nullptr) return commands;
   return Commands{cmd::Terminal{command}};
 }
