@@ -9,6 +9,7 @@ namespace {
 
 // Up to so many partitions a copy costs the core thread less than a millisecond.
 constexpr std::size_t kCopiedHere = 500;
+constexpr std::int64_t kBacklogBytesCopiedHere = 1 << 20;
 
 /// Each trial of a large cluster takes seconds if it has traffic, and would hold up the other work.
 bool is_worth_trials(const World& world) {
@@ -21,7 +22,9 @@ bool is_worth_trials(const World& world) {
 history::Way way_to(const Travel& travel) {
   const Cluster& shown = travel.shown();
   const history::Place here = history::place_of(shown.world());
-  if (travel.timeline() && shown.world().meta.partitions().size() > kCopiedHere)
+  const bool is_large =
+      shown.world().meta.partitions().size() > kCopiedHere || history::backlog_bytes(shown) > kBacklogBytesCopiedHere;
+  if (travel.timeline() && is_large)
     if (std::optional<history::Way> way = travel.timeline()->way(travel.branch(), here, std::nullopt)) return std::move(*way);
   return {std::make_shared<const Cluster>(shown), {}, here};
 }

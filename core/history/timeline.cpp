@@ -30,22 +30,6 @@ std::int64_t replicas_of(const Cluster& cluster) {
   return n;
 }
 
-/// What a copy of the producers' queued batches takes. It is derived from their counters, because a backlog can be long.
-std::int64_t backlog_bytes(const Cluster& cluster) {
-  constexpr std::int64_t kSmallestRecordBytes = 7;
-  constexpr std::int64_t kCopyBytesPerRecord = sizeof(std::int64_t) + sizeof(Time);
-  constexpr std::int64_t kCopyBytesPerBatch = sizeof(ProducerBatch) + 64;  // With the overhead of its two lists.
-  std::int64_t bytes = 0;
-  for (const Producer& p : cluster.world().producers) {
-    if (p.buffered <= 0) continue;
-    const std::int64_t records = std::min(std::max<std::int64_t>(p.made - p.told_acked - p.told_failed, 0),
-                                          p.buffered / kSmallestRecordBytes);
-    const std::int64_t batches = std::min(records, p.buffered / std::max<std::int64_t>(p.settings->batch_size, 1));
-    bytes += records * kCopyBytesPerRecord + batches * kCopyBytesPerBatch;
-  }
-  return bytes;
-}
-
 std::size_t at_most(std::size_t usual, std::int64_t replicas_in_all, std::int64_t replicas) {
   return std::min(usual, std::max(kFewestKept, static_cast<std::size_t>(replicas_in_all / replicas)));
 }
@@ -69,6 +53,21 @@ std::shared_ptr<const Cluster> shared(const Cluster& cluster) {
 }
 
 }  // namespace
+
+std::int64_t backlog_bytes(const Cluster& cluster) {
+  constexpr std::int64_t kSmallestRecordBytes = 7;
+  constexpr std::int64_t kCopyBytesPerRecord = sizeof(std::int64_t) + sizeof(Time);
+  constexpr std::int64_t kCopyBytesPerBatch = sizeof(ProducerBatch) + 64;  // With the overhead of its two lists.
+  std::int64_t bytes = 0;
+  for (const Producer& p : cluster.world().producers) {
+    if (p.buffered <= 0) continue;
+    const std::int64_t records = std::min(std::max<std::int64_t>(p.made - p.told_acked - p.told_failed, 0),
+                                          p.buffered / kSmallestRecordBytes);
+    const std::int64_t batches = std::min(records, p.buffered / std::max<std::int64_t>(p.settings->batch_size, 1));
+    bytes += records * kCopyBytesPerRecord + batches * kCopyBytesPerBatch;
+  }
+  return bytes;
+}
 
 Place place_of(const World& world) { return {world.now(), world.steps, world.inputs}; }
 

@@ -231,4 +231,7 @@ class Replay {
   mutable std::int64_t index_ = 0;   // of the next entry in that stretch, counted from the branch's first ever
 };
 
+/// What a copy of the producers' queued batches takes. It is derived from their counters, because a backlog can be long.
+std::int64_t backlog_bytes(const Cluster& cluster);
+
 }  // namespace hw::history

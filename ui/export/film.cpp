@@ -38,7 +38,10 @@ constexpr Duration kFilmForecast = secs(30);
 /// The forecast of a large or busy cluster would take many times as long as the rest of the export.
 bool affordsForecast(const api::Snapshot& end) {
   constexpr double kEventsPerSecondMax = 5000;
-  return !isDense(end) && static_cast<double>(end.steps) <= kEventsPerSecondMax * std::max((end.now - Time{}).seconds(), 1.0);
+  // A producer makes many records in one event, and those that wait cost as much as events do.
+  std::int64_t events = end.steps;
+  for (const api::ProducerView& producer : end.producers) events += producer.unanswered;
+  return !isDense(end) && static_cast<double>(events) <= kEventsPerSecondMax * std::max((end.now - Time{}).seconds(), 1.0);
 }
 
 bool hasFilmForecast(const api::Snapshot& shown) {
