@@ -125,7 +125,8 @@ class BrokerLogReader {
   void count_jvm_error(std::string_view text, std::int64_t number) {
     static const RE2 kError(R"(java\.lang\.(?:OutOfMemory|StackOverflow|Internal)Error\b)", RE2::Latin1);
     re2::StringPiece name;
-    if (!has_substring(text, "java.lang.") || !kError.Match(text, 0, text.size(), RE2::UNANCHORED, &name, 1)) return;
+    if (!has_substring(text, "java.lang.") || !kError.Match({text.data(), text.size()}, 0, text.size(), RE2::UNANCHORED, &name, 1))
+      return;
     JvmError& error = jvm_errors_.try_emplace(std::string(name), JvmError{number}).first->second;
     ++error.lines;
   }
