@@ -193,7 +193,7 @@ class Build(unittest.TestCase):
             self.assertEqual(done.returncode, 20, done.stderr)
 
 
-class Packages(unittest.TestCase):
+class WithoutRoot(unittest.TestCase):
     def test_conda_supplies_them_if_sudo_refuses(self):
         script = """root=/nowhere; . "$0"
             id() { echo 1000; }; sudo() { return 1; }; use_environment() { echo conda; }
