@@ -88,12 +88,12 @@ func TestOnlyOneCommandIsSent(t *testing.T) {
 func TestEachGoroutineGetsItsOwnAnswers(t *testing.T) {
 	c := orders(t)
 	var all sync.WaitGroup
-	for i := 0; i < 8; i++ {
+	for i := range 8 {
 		all.Add(1)
 		go func(name string) {
 			defer all.Done()
 			c.CreateTopic(name, 1, 1)
-			for j := 0; j < 20; j++ {
+			for range 20 {
 				want(t, c.Run("describe "+name), `^Topic: `+name)
 			}
 		}(fmt.Sprint("t", i))

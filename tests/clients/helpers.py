@@ -161,7 +161,7 @@ def run_go(suite, build):
 def run_junit(suite, build):
     if not shutil.which("javac"):
         raise install.Unreachable("javac is not installed")
-    probe = ["mvn", "-q", "-B", "dependency:get", "-Dartifact=org.junit:junit-bom:5.11.4:pom", "-Dtransitive=false"]
+    probe = ["mvn", "-q", "-B", "dependency:get", "-Dartifact=org.junit:junit-bom:6.1.3:pom", "-Dtransitive=false"]
     install.once(build / "maven-reached", lambda: install.quick(probe, "the Maven repository", 90))
     source = copy("junit", build / "junit")
     (source / "both.xml").write_text(BOTH_MODULES)

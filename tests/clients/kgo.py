@@ -9,7 +9,7 @@ import time
 
 from serve import Serve
 
-VERSION = "v1.22.3"
+VERSION = "v1.22.6"
 MODULE = f"github.com/twmb/franz-go@{VERSION}"
 RECORDS = "50000"
 LIMIT = 900

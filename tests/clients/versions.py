@@ -12,7 +12,7 @@ from serve import Serve
 
 HERE = pathlib.Path(__file__).resolve().parent
 JAVA = ("2.1.1", "2.8.2", "3.9.1")
-SARAMA = "v1.60.2"
+SARAMA = "v1.63.0"
 SARAMA_VERSIONS = ("1.0.0", "2.1.0", "2.8.0", "3.6.0", "4.0.0")
 
 

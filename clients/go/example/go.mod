@@ -1,6 +1,6 @@
 module shop
 
-go 1.23
+go 1.27
 
 require (
 	github.com/segmentio/kafka-go v0.4.51
@@ -8,8 +8,8 @@ require (
 )
 
 require (
-	github.com/klauspost/compress v1.15.9 // indirect
-	github.com/pierrec/lz4/v4 v4.1.15 // indirect
+	github.com/klauspost/compress v1.21.1 // indirect
+	github.com/pierrec/lz4/v4 v4.2.1 // indirect
 )
 
 replace highwater => ../

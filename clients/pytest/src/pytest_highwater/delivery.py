@@ -1,7 +1,5 @@
 """Judges the output of `ledger PRODUCER`."""
 
-from __future__ import annotations
-
 import re
 
 # A count that is not a plain number is unknown, and must never pass for 0.
