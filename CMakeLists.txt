@@ -1,6 +1,7 @@
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 include(resources/cmake/toolchain.cmake)
 project(Highwater VERSION 0.7.0 LANGUAGES CXX)
+hw_require_compiler()
 # The day of this version: every time that a package holds, so that two builds give the same bytes.
 if(NOT DEFINED ENV{SOURCE_DATE_EPOCH})
   set(ENV{SOURCE_DATE_EPOCH} 1799107200)
@@ -19,9 +20,10 @@ option(HIGHWATER_UNITS "Group the sources as resources/cmake/units.cmake lists t
 option(CMAKE_UNITY_BUILD "Compile several files as one unit" ON)
 set(HIGHWATER_SANITIZE "" CACHE STRING "Sanitizers for the program's own code, not for its tests: address,undefined")
 
-set(CMAKE_CXX_STANDARD 20)
+set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)  # There are no modules, and a scan would read each source twice.
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
 

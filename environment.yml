@@ -5,10 +5,10 @@ channels:
   - nodefaults
 dependencies:
   # The tools
-  - cmake >=3.25
+  - cmake >=4.4
   - ninja
   - clangxx
-  - gxx
+  - gxx >=16
   - mold
   - ccache
   - pkg-config
@@ -37,10 +37,13 @@ dependencies:
   - gmock
   - librdkafka
   - kafkacat
-  - python >=3.10
-  - python-confluent-kafka
+  - python >=3.14
   - font-ttf-noto
   - font-ttf-noto-cjk
   - patch
   - zsh
   - fish
+  # conda-forge has no build of this one for that Python.
+  - pip
+  - pip:
+      - confluent-kafka

@@ -5,9 +5,8 @@
 
 # Debian's name ("a|b|c": the first of these that exists), then what it is, for systems with other names.
 build_packages='
-cmake                          CMake 3.25 or newer
 ninja-build                    Ninja
-g++                            a C++20 compiler, GCC 12 or newer
+g++                            GCC 16, or only its C++ library if there is Clang
 clang-22|clang-19|g++          Clang 22 or 19, which builds Highwater faster (optional)
 mold                           mold, a faster linker (optional)
 pkg-config                     pkg-config
@@ -54,7 +53,7 @@ at-spi2-core                   the AT-SPI bus
 dbus-daemon                    dbus-run-session
 fonts-noto-core                Noto Sans
 fonts-noto-cjk                 Noto Sans CJK
-python3                        Python 3.10 or newer
+python3                        Python 3.14 or newer
 patch                          patch
 zsh                            zsh, whose completion is tested
 fish                           fish, whose completion is tested
@@ -66,6 +65,7 @@ tshark                         tshark
 '
 
 packing_packages='
+clang-22                       Clang 22
 dpkg-dev                       dpkg-shlibdeps
 file                           file
 fonts-wqy-microhei             a Chinese font for the portable folder
@@ -94,8 +94,8 @@ llvm-22|llvm-19|g++            llvm-symbolizer, which names the functions in the
 '
 
 fuzz_packages='
-clang-19                       Clang 19
-libclang-rt-19-dev             the runtime of its fuzzer, sanitizers and coverage
+clang-22                       Clang 22
+libclang-rt-22-dev             the runtime of its fuzzer, sanitizers and coverage
 '
 
 lint_packages='
@@ -173,6 +173,9 @@ apt_can_supply() {
   case $(apt-get --version) in 'apt '[01].* | 'apt 2.'[0-5].*) return 1 ;; esac
 }
 
+# Debian's own CMake is too old, so apt cannot supply it.
+cmake_is_recent() { cmake --version 2>/dev/null | awk -F'[ .]' 'NR == 1 { recent = $3 * 100 + $4 >= 404 } END { exit !recent }'; }
+
 # Many users always have conda's base environment active. resources/cmake/toolchain.cmake makes the same test.
 in_environment() { [ -n "${CONDA_PREFIX-}" ] && [ -d "$CONDA_PREFIX/include/fast_float" ]; }
 
@@ -197,6 +200,11 @@ use_environment() {
 # build may still work. `quiet` leaves the names out, for a tree that has been built here before.
 need_packages() {
   in_environment && return 0
+  if ! cmake_is_recent; then
+    [ "$(uname -s)" = Linux ] && use_environment && return 0
+    fail 'Highwater needs CMake 4.4 or newer. Install it. On Linux, you can install micromamba, mamba or conda instead, and run' \
+      'this again: it then installs everything without root.'
+  fi
   if ! apt_can_supply; then
     [ "$(uname -s)" = Linux ] && use_environment && return 0
     if [ "${2-}" != quiet ]; then
@@ -272,7 +280,7 @@ install_names() {
 
 # Ends with a sentence when a tool is missing without which no build can work.
 check_tools() {
-  for tool in cmake ninja "${CXX:-c++}"; do
+  for tool in ninja "${CXX:-c++}"; do
     command -v "${tool%% *}" >/dev/null 2>&1 || fail "There is no ${tool%% *} here, so Highwater cannot be built."
   done
 }

@@ -1,5 +1,5 @@
 # The tests. README.md lists the folders, and suites.cmake divides them between `./test` and `./test full`.
-find_package(Python3 REQUIRED COMPONENTS Interpreter)
+find_package(Python3 3.14 REQUIRED COMPONENTS Interpreter)
 find_package(GTest REQUIRED)
 if(NOT TARGET GTest::gmock)
   message(FATAL_ERROR "GoogleMock is missing. Install it (Debian: libgmock-dev), or pass -DHIGHWATER_TESTS=OFF.")

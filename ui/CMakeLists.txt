@@ -45,7 +45,7 @@ endforeach()
 qt_add_resources(highwater_ui translations PREFIX /translations BASE ${CMAKE_CURRENT_BINARY_DIR} FILES ${HW_QM} OPTIONS ${CMAKE_AUTORCC_OPTIONS})
 file(GLOB HW_CATALOGS CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/messages/zh_*.txt)
 qt_add_resources(highwater_ui messages PREFIX /messages BASE ${CMAKE_SOURCE_DIR}/resources/messages FILES ${HW_CATALOGS} OPTIONS ${CMAKE_AUTORCC_OPTIONS})
-find_package(Python3 COMPONENTS Interpreter)
+find_package(Python3 3.14 COMPONENTS Interpreter)
 if(Python3_FOUND)
   add_custom_target(update_translations
     COMMAND Python3::Interpreter -B ${CMAKE_SOURCE_DIR}/tests/lint/translations.py ${CMAKE_SOURCE_DIR}

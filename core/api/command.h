@@ -26,12 +26,6 @@ namespace hw::cmd {
 inline constexpr const char* kNewestPreset = "4.4";
 
 // --- the cluster itself ---------------------------------------------------------------------------------------------
-/// 0, 1, 2. One by one: GCC 12 holds the elements of an initializer list to be uninitialized wherever this is inlined.
-inline std::vector<BrokerId> three_brokers() {
-  std::vector<BrokerId> out;
-  for (std::int32_t id = 0; id < 3; ++id) out.emplace_back(id);
-  return out;
-}
 struct CreateCluster {
   static constexpr Sort sort = Sort::session;
   static constexpr Row rows[] = {{"cluster brokers=3 | ids=1,2,3 [preset=4.4|4.1|3.9|2.8|0.11|0.8] [seed=N] [racks=a,b,c] "
@@ -40,7 +34,7 @@ struct CreateCluster {
                                   "[files=a.properties:1] [services=zoo:zookeeper,ui:other] [compose-topics=TOPIC] [tools=3.3] "
                                   "[rules=0.3] [key=value ...]",
                                   "help.cluster"_msg}};
-  std::vector<BrokerId> ids = three_brokers();
+  std::vector<BrokerId> ids = {BrokerId(0), BrokerId(1), BrokerId(2)};
   std::vector<std::string> racks;  // of the brokers, in turn; none for none
   std::string preset = kNewestPreset;  // a version of Kafka
   std::uint64_t seed = 1;

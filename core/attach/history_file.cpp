@@ -18,7 +18,7 @@ constexpr std::uintmax_t kLongestFile = 32 << 20;
 
 /// Returns nothing if the line is not a header, and null if the header has no version.
 std::optional<nlohmann::json> version_in_header(const std::string& line) {
-  if (line.find(kHistoryFormat) == std::string::npos) return std::nullopt;
+  if (!line.contains(kHistoryFormat)) return std::nullopt;
   const nlohmann::json header = parse_json(line);
   if (!header.contains("format") || header.at("format") != kHistoryFormat) return std::nullopt;
   return std::make_optional(header.value("version", nlohmann::json()));

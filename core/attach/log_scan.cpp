@@ -21,7 +21,7 @@ bool field_matches(const std::optional<std::string_view>& field, std::string_vie
   if (!field) return false;
   if (history::has_text(std::string(*field), text)) return true;
   // Binary data is displayed with escapes, and users copy it from there.
-  return text.find('\\') != std::string_view::npos && history::has_text(wire::shown_text(field), text);
+  return text.contains('\\') && history::has_text(wire::shown_text(field), text);
 }
 
 }  // namespace

@@ -35,7 +35,7 @@ bool is_count(std::string_view text) { return !text.empty() && text.find_first_n
 
 /// What "(s)" becomes. A list that follows it decides, and otherwise the last count before it.
 std::string_view plural_ending(const std::string* count, const std::string* list) {
-  if (list != nullptr) return list->find(',') != std::string::npos ? "s" : "";
+  if (list != nullptr) return list->contains(',') ? "s" : "";
   if (count == nullptr) return "(s)";
   return *count == "1" ? "" : "s";
 }

@@ -50,8 +50,7 @@ std::string unescape_property(std::string_view text) {
 
 void split_property(std::string_view line, JavaProperty& out) {
   std::size_t end = 0;
-  while (end < line.size() && std::string_view("=: \t\f").find(line[end]) == std::string_view::npos)
-    end += line[end] == '\\' ? 2 : 1;
+  while (end < line.size() && !std::string_view("=: \t\f").contains(line[end])) end += line[end] == '\\' ? 2 : 1;
   end = std::min(end, line.size());
   out.key = unescape_property(line.substr(0, end));
   std::string_view value = skip_property_blanks(line.substr(end));

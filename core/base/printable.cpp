@@ -21,7 +21,7 @@ std::string escape_except(std::string_view text, std::string_view kept) {
   while (!text.empty()) {
     const std::size_t length = utf8_length(text);
     const std::string_view character = text.substr(0, std::max<std::size_t>(length, 1));
-    if (length > 0 && (!is_control_character(character) || kept.find(character) != std::string_view::npos)) {
+    if (length > 0 && (!is_control_character(character) || kept.contains(character))) {
       out += character;
     } else {
       for (const char byte : character) out += fmt::format("\\x{:02x}", static_cast<unsigned char>(byte));

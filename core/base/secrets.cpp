@@ -99,7 +99,7 @@ std::string redact_secrets(std::string_view text) {
     // file.
     const std::size_t before = key_begin == 0 ? std::string::npos : text.find_last_not_of(" \t-", key_begin - 1);
     const bool to_line_end = before == std::string::npos || text[before] == '\n' || text[before] == '"' || text[before] == '\'' ||
-                             to_lower(key).find("jaas") != std::string::npos;
+                             to_lower(key).contains("jaas");
     out.append(text, copied, value - copied).append(kHiddenValue);
     copied = to_line_end ? end_of_logical_line(text, value) : end_of_secret(text, value);
   }

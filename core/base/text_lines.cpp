@@ -47,7 +47,7 @@ Result<TextLines> read_text_lines(const std::string& name, std::string_view byte
       return Error{ErrorCode::INVALID_REQUEST, Text::of("scenario.file.too_many_lines"_msg, name, max_lines, max_lines)};
     }
     const std::string_view text = bytes.substr(0, bytes.find_first_of("\r\n"));
-    if (text.find('\0') != std::string_view::npos) return error_at_line(name, file.lines.size() + 1, "input.error.not_utf8"_msg);
+    if (text.contains('\0')) return error_at_line(name, file.lines.size() + 1, "input.error.not_utf8"_msg);
     const std::string_view end = leading_line_end(bytes.substr(text.size()));
     file.lines.push_back({std::string(text), std::string(end)});
     bytes.remove_prefix(text.size() + end.size());
@@ -81,7 +81,7 @@ bool is_invisible(std::uint32_t code_point) {
 
 std::string with_plain_lines(std::string text) {
   // Most text needs no change, and these searches are much faster than copying it.
-  if (text.find('\r') != std::string::npos) {
+  if (text.contains('\r')) {
     std::string out;
     out.reserve(text.size());
     std::string_view rest = text;
@@ -91,7 +91,7 @@ std::string with_plain_lines(std::string text) {
     }
     text = std::move(out.append(rest));
   }
-  if (text.find('\x1B') != std::string::npos) text = without_ansi_escapes(text);
+  if (text.contains('\x1B')) text = without_ansi_escapes(text);
   if (has_substring(text, "\uFEFF")) RE2::GlobalReplace(&text, "\uFEFF", "");
   return text;
 }

@@ -43,9 +43,7 @@ constexpr std::array<DescribeLabel, 21> kDescribeLabels = {{
 // Markdown tables put bars between the cells, and spreadsheets put quotes around a cell that contains a comma.
 constexpr std::string_view kCellBorders = " \t|\"";
 
-bool begins_cell(std::string_view line, std::size_t at) {
-  return at == 0 || kCellBorders.find(line[at - 1]) != std::string_view::npos;
-}
+bool begins_cell(std::string_view line, std::size_t at) { return at == 0 || kCellBorders.contains(line[at - 1]); }
 
 std::string cell_text(std::string_view cell) {
   cell.remove_prefix(std::min(cell.find_first_not_of(kCellBorders), cell.size()));

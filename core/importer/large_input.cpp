@@ -64,7 +64,7 @@ Status LargeInput::finish() {
 /// The position after the last line end at or after `from`, or 0. A CR counts only if what follows shows that no LF belongs to it.
 std::size_t LargeInput::end_of_last_line(std::size_t from) const {
   const std::string_view fresh = std::string_view(pending_).substr(from);
-  if (fresh.find('\n') == std::string_view::npos && fresh.find('\r') == std::string_view::npos) return 0;
+  if (!fresh.contains('\n') && !fresh.contains('\r')) return 0;
   bool before_text = false;
   for (std::size_t end = pending_.size(); end > from; --end) {
     const char c = pending_[end - 1];
@@ -90,7 +90,7 @@ Status LargeInput::take_block(std::string decoded) {
     skipping_ = !needed;
     if (!needed) continue;
     // Only a log message may lose characters. Elsewhere, two names could become one.
-    if (!in_log_ && (line.find('\0') != std::string_view::npos || has_substring(line, "\uFFFD"))) return invalid_text_at(line_);
+    if (!in_log_ && (line.contains('\0') || has_substring(line, "\uFFFD"))) return invalid_text_at(line_);
     if (text_.size() + line.size() + ++lines_kept_ * kBytesPerKeptLine > kKeptBytesMax) return kept_too_much();
     text_ += line;
   }

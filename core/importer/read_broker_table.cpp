@@ -87,7 +87,7 @@ std::optional<BrokerColumns> read_table_header(std::string line) {
   if (!RE2::PartialMatch(line, kMayBeHeader) || !RE2::PartialMatch(line, kNamesPlace)) return std::nullopt;
   if (is_table_comment(line)) line.erase(0, line.find_first_not_of(" \t#/"));
   for (const char separator : {'|', ',', ';', '\t', ' '}) {
-    if (line.find(separator) == std::string::npos) continue;
+    if (!line.contains(separator)) continue;
     if (std::optional<BrokerColumns> columns = read_table_header(line, separator)) return columns;
   }
   return std::nullopt;

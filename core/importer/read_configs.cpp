@@ -74,7 +74,7 @@ class ConfigsReader {
       return is_cut ? damaged(i) : 0;
     }
     // A line that lost its end would otherwise borrow the end of the next one.
-    if (value.find("sensitive=") != std::string::npos || synonyms.find("sensitive=") != std::string::npos) return damaged(i);
+    if (value.contains("sensitive=") || synonyms.contains("sensitive=")) return damaged(i);
     if (value != "null") store(key, value, synonyms);
     return whole.lines;
   }

@@ -105,7 +105,7 @@ class RpkReader {
   }
 
   std::size_t take_partition(std::size_t i) {
-    const auto starts_row = [](std::string_view line) { return line.find('[') != std::string_view::npos; };
+    const auto starts_row = [](std::string_view line) { return line.contains('['); };
     const Rejoined whole =
         rejoin(text_, i, {starts_row, [this](const std::string& joined) { return read_row(joined).has_value(); }});
     if (whole.lines == 0) return end_table(i);

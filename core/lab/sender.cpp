@@ -126,7 +126,6 @@ awaitable<Error> Sender::reach_leader() {
   const auto broker = seen_.brokers.find(now);
   if (broker == seen_.brokers.end()) co_return remote::told(static_cast<std::int16_t>(ErrorCode::LEADER_NOT_AVAILABLE));
   if (now == leader_id_ && leader_) co_return kWell;
-  // Apart: where one expression holds both, GCC 12 destroys what it made on the way twice.
   const boost::asio::any_io_executor loop = co_await boost::asio::this_coro::executor;
   remote::Connection::Options options;
   options.timeout_ms = common_->settings->request_timeout.ms();

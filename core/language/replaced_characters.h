@@ -20,8 +20,7 @@ inline char ascii_of_fullwidth(std::uint32_t c) {
   if (c == 0x3001) return ',';
   if (c < 0xFF01 || c > 0xFF5E) return '\0';
   const char ascii = static_cast<char>(c - 0xFEE0);
-  const bool has_meaning =
-      is_ascii_letter_code(c - 0xFEE0) || std::string_view("0123456789,=:./-<>%#*@_").find(ascii) != std::string_view::npos;
+  const bool has_meaning = is_ascii_letter_code(c - 0xFEE0) || std::string_view("0123456789,=:./-<>%#*@_").contains(ascii);
   return has_meaning ? ascii : '\0';
 }
 

@@ -96,7 +96,7 @@ boost::asio::awaitable<Status> Connection::log_in_with_token() {
   login.tokens->reject(token.value);
   if (!response.ok()) {
     const std::string& text = response.error().text.english();
-    if (text.find(token.value) == std::string::npos) co_return response.error();
+    if (!text.contains(token.value)) co_return response.error();
     co_return Error{ErrorCode::SASL_AUTHENTICATION_FAILED, hide_secret(text, token.value)};
   }
   // A response that is not empty describes an error. The client acknowledges it, and the broker then ends the exchange.

@@ -27,7 +27,7 @@ Status use_client_identity(boost::asio::ssl::context& context, const Tls& tls) {
   const bool mismatch = error ? ERR_GET_REASON(static_cast<unsigned long>(error.value())) == X509_R_KEY_VALUES_MISMATCH
                               : SSL_CTX_check_private_key(context.native_handle()) != 1;
   if (mismatch) return tls_setup_error("tls.error.client_key_mismatch"_msg);
-  if (error && tls.key.find("ENCRYPTED") != std::string::npos) return tls_setup_error("tls.error.client_key_password"_msg);
+  if (error && tls.key.contains("ENCRYPTED")) return tls_setup_error("tls.error.client_key_password"_msg);
   if (error) return tls_setup_error("tls.error.client_key_unreadable"_msg, error);
   return Done{};
 }

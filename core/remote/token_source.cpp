@@ -38,9 +38,8 @@ std::optional<Result<BearerToken>> TokenSource::poll(Clock::time_point now) {
     return std::nullopt;
   }
   const bool still_valid = token_ && token_->lifetime && now < token_at_ + *token_->lifetime;
-  // The result is built in place, because GCC 12 wrongly warns about moving it.
-  if (error_ && !still_valid) return std::optional<Result<BearerToken>>(std::in_place, *error_);
-  return std::optional<Result<BearerToken>>(std::in_place, *token_);
+  if (error_ && !still_valid) return *error_;
+  return *token_;
 }
 
 void TokenSource::store(Result<BearerToken> result, Clock::time_point now) {

@@ -25,7 +25,7 @@ double ReadProgress::fraction() const {
 std::string_view plain_text(std::string_view line, std::string& scratch) {
   constexpr std::string_view kNoBreakSpace = "\xC2\xA0";
   // Syslog writes control characters in octal.
-  const auto has = [line](char c) { return line.find(c) != std::string_view::npos; };
+  const auto has = [line](char c) { return line.contains(c); };
   if (!has('\x1b') && !has('\0') && !has_substring(line, kNoBreakSpace) && !has_substring(line, "#0")) return line;
   scratch.clear();
   while (!line.empty()) {

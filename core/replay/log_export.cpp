@@ -230,7 +230,7 @@ bool LogExport::take_part_of_document(std::string_view& line) {
 bool LogExport::read_first_line(std::string_view& line) {
   has_begun_ = true;
   is_indented_ = trim(line) == "{" || trim(line) == "[";
-  if (is_indented_ || line.find('{') != std::string_view::npos || read_log_line(line)) return false;
+  if (is_indented_ || line.contains('{') || read_log_line(line)) return false;
   for (const char separator : {',', ';', '\t'}) {
     std::vector<std::string> names = csv_fields(to_lower(line), separator).value_or(std::vector<std::string>());
     if (names.size() < 2 || std::ranges::find_first_of(names, kMessageFields) == names.end()) continue;

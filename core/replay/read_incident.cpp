@@ -31,7 +31,7 @@ bool may_be_data_segment(const fs::path& path) {
   const std::string name = path.filename().string();
   const std::string folder = path.parent_path().filename().string();
   const bool is_segment = name.size() > 20 && std::all_of(name.begin(), name.begin() + 20, is_digit);
-  return is_segment && name.find(".checkpoint") == std::string::npos && folder.find('-') != std::string::npos &&
+  return is_segment && !name.contains(".checkpoint") && folder.contains('-') &&
          (is_digit(folder.back()) || folder.ends_with("-delete") || folder.ends_with("-future")) &&
          folder != "__cluster_metadata-0";
 }
@@ -204,7 +204,7 @@ class IncidentReader {
       described_.emplace_back(file, in.peek(kDescribeBytesMax));
       return true;
     }
-    if (head.substr(0, 512).find('\0') != std::string_view::npos && !has_log_line(head.substr(0, 512))) return false;
+    if (head.substr(0, 512).contains('\0') && !has_log_line(head.substr(0, 512))) return false;
     set_kind(InputKind::broker_log);
     return read_broker_log(in, file, collected_);
   }

@@ -31,7 +31,7 @@ class SegmentReader {
 
   void read() {
     const std::string name = std::filesystem::path(collected_.file_name(file_)).filename().string();
-    is_snapshot_ = name.find(".checkpoint") != std::string::npos;
+    is_snapshot_ = name.contains(".checkpoint");
     if (is_snapshot_) sink_.begin_part(leading_number<std::int64_t>(name).value_or(0));
     while (!stopped_ && !in_.peek(1).empty()) read_batch();
     if (is_snapshot_ && !stopped_ && !has_footer_) report("replay.input.snapshot_incomplete"_msg);

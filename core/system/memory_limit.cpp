@@ -81,7 +81,7 @@ MemoryBytes least_of_cgroups(const std::filesystem::path& root, decltype(cgroup_
       look_along(root / "sys/fs/cgroup", group, {"memory.max", "memory.current", ""});
       // Above memory.high the kernel slows a process down, and never kills it.
       if (value_of == cgroup_limit) look_along(root / "sys/fs/cgroup", group, {"memory.high", "memory.current", ""});
-    } else if (("," + controllers + ",").find(",memory,") != std::string::npos) {
+    } else if (("," + controllers + ",").contains(",memory,")) {
       look_along(root / "sys/fs/cgroup/memory", group, {"memory.limit_in_bytes", "memory.usage_in_bytes", "total_"});
     }
   }

@@ -171,7 +171,7 @@ Result<std::vector<std::string>> resolve_command(std::vector<std::string> comman
   }
   std::string hint = "Check its path";
   if (os::program_at(program)) hint = fmt::format("Write .{} before a program in this directory", os::kShellIsCmd ? '\\' : '/');
-  if (program.find(' ') != std::string::npos)
+  if (program.contains(' '))
     hint = fmt::format("To run a shell line, use: -- {}", os::kShellIsCmd ? R"(cmd /c "LINE")" : "sh -c 'LINE'");
   return refuse(fmt::format("the command '{}' was not found. {}", printable(program), hint));
 }

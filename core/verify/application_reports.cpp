@@ -35,7 +35,7 @@ std::string reported_id(std::string_view line, OutputStream stream, const std::o
 }  // namespace
 
 void ApplicationReports::read_line(std::string_view line, OutputStream stream) {
-  const std::string plain = line.find('\x1b') == std::string_view::npos ? std::string() : without_ansi_escapes(line);
+  const std::string plain = !line.contains('\x1b') ? std::string() : without_ansi_escapes(line);
   line = trim(plain.empty() ? line : plain);
   if (const std::string id = reported_id(line, stream, patterns.confirmed, "confirmed "); !id.empty()) ++confirmed[id];
   if (const std::string id = reported_id(line, stream, patterns.processed, "processed "); !id.empty()) {

@@ -65,7 +65,7 @@ std::string_view last_number(std::string_view text) {
   return text.substr(begin, end - begin);
 }
 
-bool is_column_character(char c) { return std::string_view(" \t,;|\"'=").find(c) == std::string_view::npos; }
+bool is_column_character(char c) { return !std::string_view(" \t,;|\"'=").contains(c); }
 
 /// Each place that may hold an id, with its text. The names sort by preference.
 using IdPlaces = std::map<std::string, std::string>;

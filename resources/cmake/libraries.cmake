@@ -5,6 +5,8 @@ if(APPLE)
     list(APPEND CMAKE_PREFIX_PATH $ENV{HOMEBREW_PREFIX}/opt/${keg} /opt/homebrew/opt/${keg} /usr/local/opt/${keg})
   endforeach()
 endif()
+# The python3 on the PATH follows .python-version, and a versioned name does not.
+set(Python3_FIND_UNVERSIONED_NAMES FIRST)
 find_package(Boost 1.81 REQUIRED)
 find_package(CLI11 REQUIRED)
 find_package(fmt REQUIRED)

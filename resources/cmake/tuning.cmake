@@ -18,18 +18,15 @@ else()
   # On arm64, compilers fuse a multiplication with an addition, which rounds differently, so a saved run would not replay.
   add_compile_options(-ffp-contract=off)
 endif()
-# GCC 12 sees overlaps in std::string operator+ that are not there (its bug 105651).
-add_compile_options($<$<CXX_COMPILER_ID:GNU>:-Wno-restrict> $<$<CXX_COMPILER_ID:GNU>:-Wno-stringop-overflow>
-                    $<$<CXX_COMPILER_ID:GNU>:-Wno-array-bounds> $<$<CXX_COMPILER_ID:GNU>:-Wno-tsan>)
+# GCC reports overflows in inlined code of the standard containers that cannot happen, and each fence in Asio under TSan.
+add_compile_options("$<$<CXX_COMPILER_ID:GNU>:-Wno-stringop-overflow;-Wno-array-bounds;-Wno-tsan>")
 if(CMAKE_CXX_COMPILER_ID STREQUAL Clang)
   # Without a time in it, a precompiled header is the same each time, and ccache can keep the units that use it.
   add_compile_options("SHELL:-Xclang -fno-pch-timestamp")
   # GCC instantiates the templates of a precompiled header again in each unit, so this file would only slow it down.
   set(HW_COMMON_TEMPLATES ${CMAKE_SOURCE_DIR}/core/base/common_templates.h)
-  # From version 19, Clang reports that libstdc++ 12's own std::stable_sort calls a deprecated function.
-  if(CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 19)
-    add_compile_options(-Wno-deprecated-declarations)
-  endif()
+  # Clang reports that libstdc++ 12's own std::stable_sort calls a deprecated function.
+  add_compile_options(-Wno-deprecated-declarations)
 endif()
 
 if(HIGHWATER_QUICK_BUILD AND NOT MSVC)

@@ -67,7 +67,9 @@ def main(program, qmake, epoch, target):
     plugins, words = (pathlib.Path(said(qmake, "-query", f"QT_INSTALL_{what}")) for what in ("PLUGINS", "TRANSLATIONS"))
     files = {f"plugins/{name}": plugins / name for name in PLUGINS}
     require_installed(files.values())
-    loaded = map(pathlib.Path, re.findall(r"(/\S+) \(0x", said("ldd", program, *files.values())))
+    # The loader may prefer the C++ library of a newer compiler, which no package of Debian's owns.
+    debian = said(qmake, "-query", "QT_INSTALL_LIBS")
+    loaded = map(pathlib.Path, re.findall(r"(/\S+) \(0x", said("env", f"LD_LIBRARY_PATH={debian}", "ldd", program, *files.values())))
     files |= {f"lib/{path.name}": path for path in loaded}
     files |= {f"fonts/{name.split('/')[1]}": pathlib.Path("/usr/share/fonts/truetype", name) for name in FONTS}
     files |= {f"translations/{name}": words / name for name in ("qtbase_zh_TW.qm", "qtbase_zh_CN.qm")}

@@ -9,10 +9,10 @@ import unittest
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 PROJECT = {
-    "CMakeLists.txt": "cmake_minimum_required(VERSION 3.25)\nproject(Planted CXX)\nadd_library(planted core/a.cpp)\n",
+    "CMakeLists.txt": "cmake_minimum_required(VERSION 4.4)\nproject(Planted CXX)\nadd_library(planted core/a.cpp)\n",
     "CMakePresets.json": '{"version": 6, "configurePresets": [{"name": "lint", "generator": "Ninja", "binaryDir": "build/lint",'
     ' "cacheVariables": {"CMAKE_EXPORT_COMPILE_COMMANDS": "ON"}}]}',
-    "go/go.mod": "module planted\n\ngo 1.19\n",
+    "go/go.mod": "module planted\n\ngo 1.27\n",
 }
 FAULTS = {
     "core/a.cpp": "double half(int n) {return n / 2 * 1.0;}\n",

@@ -132,6 +132,7 @@ class Environments(unittest.TestCase):
         dpkg-query() { echo a installed; }
         conda_program() { [ -n "$CONDA" ] && echo micromamba; }
         micromamba() { mkdir -p "$5/include/fast_float"; echo created >&2; }
+        cmake() { echo "cmake version ${CMAKE:-4.4.0}"; }
         check_tools() { :; }
     """
 
@@ -155,6 +156,13 @@ class Environments(unittest.TestCase):
         self.assertEqual((prefix, said.count("created")), ("/build/environment", 1))
         self.assertEqual(self.need(APT="2.4.13", CONDA="yes"), ("/build/environment", ""))
 
+    def test_an_old_cmake_gets_an_environment_or_a_clear_error(self):
+        self.assertEqual(self.need(APT="2.6.1", CMAKE="4.10.1", CONDA="yes"), ("", ""))
+        with self.assertRaises(subprocess.CalledProcessError) as refused:
+            self.need(APT="2.6.1", CMAKE="3.31.6")
+        self.assertIn("needs CMake 4.4 or newer", refused.exception.stderr)
+        self.assertEqual(self.need(APT="2.6.1", CMAKE="4.3.9", CONDA="yes")[0], "/build/environment")
+
     def test_without_conda_it_says_what_to_install(self):
         self.assertIn("install micromamba, mamba or conda", self.need(APT="2.4.13")[1])
 
@@ -170,7 +178,7 @@ class Build(unittest.TestCase):
         preset = {"name": "scratch", "generator": "Ninja", "binaryDir": "build/scratch"}
         files = {
             "CMakePresets.json": json.dumps({"version": 6, "configurePresets": [preset]}),
-            "CMakeLists.txt": "cmake_minimum_required(VERSION 3.25)\nproject(a CXX)\nadd_executable(a a.cpp)\n"
+            "CMakeLists.txt": "cmake_minimum_required(VERSION 4.4)\nproject(a CXX)\nadd_executable(a a.cpp)\n"
             "target_precompile_headers(a PRIVATE library.h)\n",
             "library.h": "#pragma once\ninline int version() { return 10; }\n",
             "a.cpp": '#include "library.h"\nint main() { return version(); }\n',

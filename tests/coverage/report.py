@@ -13,11 +13,11 @@ AIM = {"lines": 95, "branches": 85}
 
 def main(build):
     merged = build / "all.profdata"
-    subprocess.run(["llvm-profdata-19", "merge", "--sparse", "--failure-mode=all", "-o", merged, *build.glob("profiles/*")], check=True)
+    subprocess.run(["llvm-profdata-22", "merge", "--sparse", "--failure-mode=all", "-o", merged, *build.glob("profiles/*")], check=True)
     programs = [build / "highwater", *(f"--object={build / name}" for name in ("test_unit", "test_sim", "test_protocol")), f"--instr-profile={merged}", CORE]
-    subprocess.run(["llvm-cov-19", "show", "--format=html", "--show-branches=count", "--show-instantiations=false", f"--output-dir={build / 'html'}", *programs], check=True)
+    subprocess.run(["llvm-cov-22", "show", "--format=html", "--show-branches=count", "--show-instantiations=false", f"--output-dir={build / 'html'}", *programs], check=True)
     sums = collections.defaultdict(collections.Counter)
-    for file in json.loads(subprocess.check_output(["llvm-cov-19", "export", "--summary-only", *programs]))["data"][0]["files"]:
+    for file in json.loads(subprocess.check_output(["llvm-cov-22", "export", "--summary-only", *programs]))["data"][0]["files"]:
         for row in ("all of core", str(pathlib.Path(file["filename"]).parent.relative_to(CORE.parent))):
             sums[row].update({(kind, what): file["summary"][kind][what] for kind in AIM for what in ("covered", "count")})
     percent = lambda row, kind: 100 * sums[row][kind, "covered"] / max(1, sums[row][kind, "count"])

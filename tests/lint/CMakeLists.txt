@@ -1,4 +1,4 @@
-foreach(rule include_levels state_is_data architecture versions determinism colours file_sizes folders texts waits glossary messages coroutines portable one_writer)
+foreach(rule include_levels state_is_data architecture versions determinism colours file_sizes folders texts waits glossary messages portable one_writer)
   add_test(NAME lint.${rule} COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/${rule}.py ${CMAKE_SOURCE_DIR})
   add_test(NAME lint.${rule}.self_test COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/${rule}.py --self-test)
   set_tests_properties(lint.${rule} lint.${rule}.self_test PROPERTIES LABELS lint TIMEOUT 60)

@@ -133,7 +133,7 @@ void try_leader_fixes(const Sequence& sequence, Verdicts& verdicts) {
   Run run = run_of(sequence);
   for (const BrokerId broker : {BrokerId{0}, BrokerId{1}, BrokerId{2}}) {
     const Answer answer = ask(run, fmt::format("why leader t-0 {}", broker.v));
-    if (answer.output.find("is the leader of") != std::string::npos) continue;
+    if (answer.output.contains("is the leader of")) continue;
     const auto leads = [&](const World& world) {
       return partition_of(world, PartitionIndex{0}).now().leader == broker && world.broker(broker)->working();
     };

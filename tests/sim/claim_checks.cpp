@@ -194,7 +194,7 @@ class Judge {
     return all_of(claim_.as<facts::Moves>().changes, [&](const explain::OwnerChange& move) {
       const auto had_it = [&](const auto& event) {
         return event->title == "consumer.assignment.received"_msg && event->client.consumer == move.from &&
-               (event->args.at(1).english() + ",").find(world_.meta.name_of(move.partition) + ",") != std::string::npos;
+               (event->args.at(1).english() + ",").contains(world_.meta.name_of(move.partition) + ",");
       };
       return move.from != move.to && reads(move.to, move.partition) && std::ranges::any_of(world_.events, had_it);
     });

@@ -75,12 +75,11 @@ Sequence claim_sequence_of(std::uint64_t seed) {
   std::mt19937_64 random(~seed);
   const std::string wait = std::move(sequence.setup.back());
   sequence.setup.pop_back();
-  std::erase_if(sequence.setup,
-                [&random](const std::string& line) { return line.find(" start ") != std::string::npos && random() % 4 == 0; });
+  std::erase_if(sequence.setup, [&random](const std::string& line) { return line.contains(" start ") && random() % 4 == 0; });
   const bool has_one_broker = sequence.setup.front().starts_with("cluster brokers=1");
   sequence.setup.push_back(fmt::format("topic create u partitions=3 replication={}", has_one_broker ? 1 : 2));
   sequence.setup.emplace_back("topic create idle partitions=2 replication=1");
-  const bool has_delivery_timeout = sequence.setup.front().find("preset=0.") == std::string::npos;
+  const bool has_delivery_timeout = !sequence.setup.front().contains("preset=0.");
   const std::string timeouts = has_delivery_timeout ? " request.timeout.ms=3000 delivery.timeout.ms=8000" : "";
   for (const std::string& client :
        Lines{"producer start zero topic=u acks=0 rate=3/s key=sequence",

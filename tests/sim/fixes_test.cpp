@@ -34,7 +34,7 @@ std::vector<std::string> matches_in(const std::string& text, const char* pattern
 Sequence with_fix(Sequence sequence, const std::string& sentence) {
   const auto drop = [&sequence](const char* words) {
     for (Action& action : sequence.actions)
-      if (action.command.find(words) != std::string::npos) action.command.clear();
+      if (action.command.contains(words)) action.command.clear();
   };
   if (sentence.starts_with("Use acks=all"))
     sequence.setup[3] = std::regex_replace(sequence.setup[3], std::regex("acks=1"), "acks=all");
@@ -103,8 +103,8 @@ void try_delivery_timeout(const Sequence& sequence, const WhyStep& step, const s
   Sequence longer = sequence;
   std::string& start = longer.setup[producer == "p" ? 2 : 3];
   start = start.substr(0, start.find(" delivery.timeout.ms"));
-  start += sentence_of(step).find("outage") == std::string::npos && step.because.empty() ? " delivery.timeout.ms=40000"
-                                                                                         : " delivery.timeout.ms=1000000";
+  start +=
+      !sentence_of(step).contains("outage") && step.because.empty() ? " delivery.timeout.ms=40000" : " delivery.timeout.ms=1000000";
   start += " request.timeout.ms=4000";
   const Run rerun = run_until_recovered(longer);
   const bool fails_again = std::ranges::any_of(rerun.world().events, [&step](const auto& event) {

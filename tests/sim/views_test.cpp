@@ -151,7 +151,7 @@ class Observer {
       return answer.output + answer.error.text.english() + ',';
     }();
     const auto console_says = [&health](const char* name, int count) {
-      return health.find(fmt::format("{} {},", name, count)) != std::string::npos;
+      return health.contains(fmt::format("{} {},", name, count));
     };
     const auto claim = [&situation](ClaimKind kind) {
       const auto found = std::ranges::find(situation.claims, kind, &explain::Claim::kind);

@@ -77,8 +77,8 @@ api::CommandResult ask(api::Host& host, const std::string& line) { return result
 
 bool reports_unavailable(AttachedHost& host, const std::string& text) {
   const auto source = host.latest()->source;
-  return source && std::any_of(source->untold.begin(), source->untold.end(),
-                               [&](const Text& item) { return item.english().find(text) != std::string::npos; });
+  return source &&
+         std::any_of(source->untold.begin(), source->untold.end(), [&](const Text& item) { return item.english().contains(text); });
 }
 
 /// A loopback listener that counts connections. It forwards them to a loopback port, or closes them if that port is 0.

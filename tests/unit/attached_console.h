@@ -52,7 +52,7 @@ inline std::string error_of(api::Host& host, const std::string& line) {
 }
 
 inline bool prints_eventually(api::Host& host, const std::string& line, const std::string& part) {
-  return wait_until([&] { return enter(host, line).output.find(part) != std::string::npos; });
+  return wait_until([&] { return enter(host, line).output.contains(part); });
 }
 
 /// `text` with one blank between its words, for comparing tables.

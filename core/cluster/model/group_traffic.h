@@ -28,7 +28,7 @@ struct MemberDeparture {
   bool rejoined = false;
 
   bool exceeded_poll_interval() const {
-    return reason.find("poll timeout") != std::string::npos || (rejoined && eviction.empty() && since_rebalance >= poll_interval);
+    return reason.contains("poll timeout") || (rejoined && eviction.empty() && since_rebalance >= poll_interval);
   }
 };
 

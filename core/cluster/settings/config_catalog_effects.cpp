@@ -11,7 +11,7 @@ bool is_named(std::string_view name, std::initializer_list<std::string_view> nam
 
 /// The code looks these up by name, so their rows have no field.
 bool is_looked_up(const std::string& name) {
-  const auto has = [&name](const char* part) { return name.find(part) != std::string::npos; };
+  const auto has = [&name](const char* part) { return name.contains(part); };
   const bool is_group_bound =
       name.starts_with("group.") && (has(".min.") || has(".max.")) && !has(".coordinator.") && !has(".sessions");
   return is_group_bound || has("errors.deadletterqueue.") || has(".replication.throttled.") ||

@@ -43,7 +43,7 @@ bool names_replica(std::string_view list, PartitionIndex partition, BrokerId bro
   for (std::size_t at = list.find(wanted); at != std::string_view::npos; at = list.find(wanted, at + 1)) {
     if ((at == 0 || !is_digit_at(at - 1)) && !is_digit_at(at + wanted.size())) return true;
   }
-  return list.find('*') != std::string_view::npos;
+  return list.contains('*');
 }
 
 bool is_listed(const World& world, const Broker& broker, Side side, TopicPartition tp) {

@@ -189,7 +189,7 @@ bool starts_like_kafka_tool(std::string_view command) {
 }
 
 bool ends_with_continuation(std::string_view text, bool is_tool) {
-  if (text.empty() || std::string_view("\\^`").find(text.back()) == std::string_view::npos) return false;
+  if (text.empty() || !std::string_view("\\^`").contains(text.back())) return false;
   // The second backtick ends a substitution.
   if (text.back() == '`' && std::ranges::count(text, '`') % 2 == 0) return false;
   const bool after_blank = text.size() == 1 || text[text.size() - 2] == ' ' || text[text.size() - 2] == '\t';
@@ -280,7 +280,7 @@ std::string double_quoted(std::string_view text) {
 }
 
 std::string awaited_input(const std::string& command) {
-  if (command.find('\n') == std::string::npos && is_continued(command)) return english("console.input.awaits_command"_msg);
+  if (!command.contains('\n') && is_continued(command)) return english("console.input.awaits_command"_msg);
   OpenSyntax open;
   if (may_span_lines(command))
     for (const std::string_view line : split_at(command, '\n')) open.add_line(line);
@@ -306,7 +306,7 @@ std::optional<std::string> CommandJoiner::add(std::string_view line, bool is_com
                                        : !pending_.empty() ? join(line)
                                                            : begin_command(line, is_command);
   if (!command) return command;
-  if (command->find('\n') == std::string::npos && !is_continued(*command) && may_span_lines(*command)) {
+  if (!command->contains('\n') && !is_continued(*command) && may_span_lines(*command)) {
     (open_ = {}).add_line(*command);
     if (open_.is_open()) {
       script_ = *command;
@@ -408,7 +408,7 @@ std::vector<std::string> CommandStream::split(std::string_view bytes, bool is_la
   std::vector<std::string> commands;
   const auto add = [&commands](std::optional<std::string> command) {
     if (!command || command->empty()) return;
-    commands.push_back(command->find(kInvalid) == std::string::npos ? std::move(*command) : std::string{kInvalid});
+    commands.push_back(!command->contains(kInvalid) ? std::move(*command) : std::string{kInvalid});
   };
   std::string text;
   decoder_.decode(bytes, is_last, text);

@@ -92,7 +92,7 @@ class Arithmetic {
 
   char take(std::string_view signs) {
     const std::size_t at = rest_.find_first_not_of(" \t\n");
-    if (at == std::string_view::npos || signs.find(rest_[at]) == std::string_view::npos) return '\0';
+    if (at == std::string_view::npos || !signs.contains(rest_[at])) return '\0';
     const char sign = rest_[at];
     rest_.remove_prefix(at + 1);
     return sign;
@@ -163,9 +163,8 @@ class WordExpander {
   void append(std::string_view text, bool is_quoted) {
     if (!std::exchange(is_in_field_, true)) fields_.emplace_back();
     fields_.back().text += text;
-    fields_.back().is_pattern |= splits_ && !is_quoted && any_of(std::array{'*', '?', '['}, [text](char c) {
-                                   return text.find(c) != std::string_view::npos;
-                                 });
+    fields_.back().is_pattern |=
+        splits_ && !is_quoted && any_of(std::array{'*', '?', '['}, [text](char c) { return text.contains(c); });
     check_bytes(bytes_ += text.size(), kWordBytesMax, "console.limit.word"_msg);
   }
 

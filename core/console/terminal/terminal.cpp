@@ -166,7 +166,7 @@ void Run::report(const std::string& sentence, Exit status) {
 
 void Run::warn(const std::string& sentence) {
   // A loop would repeat it.
-  if (warning_.find(sentence) == std::string::npos) warning_ += (warning_.empty() ? "" : "; ") + sentence;
+  if (!warning_.contains(sentence)) warning_ += (warning_.empty() ? "" : "; ") + sentence;
 }
 
 void Run::drop_program() {

@@ -52,7 +52,7 @@ void require_known_values(Arguments& arguments) {
   static const RE2 kAddress(R"((?s)(?:--bootstrap-server|--broker-list|--zookeeper|bootstrap\.servers)=.*)");
   for (std::size_t i = 0; i < arguments.size(); ++i) {
     std::string& word = arguments[i];
-    if (word.find(shell::kUnknownMark) == std::string::npos) continue;
+    if (!word.contains(shell::kUnknownMark)) continue;
     const bool is_in_folder = word.find_first_of("/\\", word.rfind(shell::kUnknownMark)) != std::string::npos;
     if (!is_in_folder && !RE2::FullMatch(word, kAddress) && (i == 0 || !RE2::FullMatch(arguments[i - 1], kUnread)))
       shell::require_known(word);

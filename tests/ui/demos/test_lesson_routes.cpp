@@ -38,7 +38,7 @@ class TestLessonRoutes : public LessonWindow {
   void startLesson(const char* name) {
     const LessonLibrary library;
     for (std::size_t i = 0; i < library.lessons().size(); ++i)
-      if (library.lessons()[i].name.find(name) != std::string::npos) panel().start(static_cast<int>(i));
+      if (library.lessons()[i].name.contains(name)) panel().start(static_cast<int>(i));
     QVERIFY(panel().active());
   }
 

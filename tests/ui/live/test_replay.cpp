@@ -67,8 +67,8 @@ class TestReplay : public QObject {
 
   void pick(const char* words) {
     const auto& all = now().source->replay->summary;
-    const auto found = std::find_if(all.begin(), all.end(),
-                                    [&](const auto& s) { return s.at && s.text.english().find(words) != std::string::npos; });
+    const auto found =
+        std::find_if(all.begin(), all.end(), [&](const auto& s) { return s.at && s.text.english().contains(words); });
     QVERIFY(found != all.end());
     const Time at = *found->at;
     emit summary()->anchorClicked(QUrl(QStringLiteral("#%1").arg(found - all.begin())));

@@ -77,9 +77,9 @@ bool is_fetch_session_error(ErrorCode error) {
 bool can_handle_anyway(const InjectionRule& rule) {
   if (rule.api == ApiKey::fetch) return !is_fetch_session_error(rule.command.error);
   const std::string name = protocol::api_name(static_cast<std::int16_t>(rule.api));
-  return name.starts_with("List") || name.find("Describe") != std::string::npos || rule.api == ApiKey::produce ||
-         rule.api == ApiKey::metadata || rule.api == ApiKey::offset_fetch || rule.api == ApiKey::offset_for_leader_epoch ||
-         rule.api == ApiKey::find_coordinator || rule.api == ApiKey::api_versions;
+  return name.starts_with("List") || name.contains("Describe") || rule.api == ApiKey::produce || rule.api == ApiKey::metadata ||
+         rule.api == ApiKey::offset_fetch || rule.api == ApiKey::offset_for_leader_epoch || rule.api == ApiKey::find_coordinator ||
+         rule.api == ApiKey::api_versions;
 }
 
 /// A partition that a rule does not name may report success only if the broker has handled the request.
