@@ -48,7 +48,7 @@ class LabRun:
         """The leader and the ISR, as a client sees them. The leader is -1 if there is none or no broker responds."""
         try:
             partition = json.loads(self.kcat("-L", "-J", "-m", "2"))["topics"][0]["partitions"][0]
-        except (json.JSONDecodeError, LookupError):
+        except json.JSONDecodeError, LookupError:
             return -1, set()
         return partition["leader"], {replica["id"] for replica in partition["isrs"]}
 

@@ -21,7 +21,7 @@ CONSUME_KEYS = CONSUME.replace("%s", "%k")
 def has_ended(pid):
     try:
         return pathlib.Path(f"/proc/{pid}/stat").read_text().rpartition(") ")[2].startswith("Z")
-    except (FileNotFoundError, ProcessLookupError):
+    except FileNotFoundError, ProcessLookupError:
         return True
 
 
