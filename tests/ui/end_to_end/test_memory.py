@@ -19,10 +19,12 @@ def main():
     with tempfile.TemporaryDirectory() as home:
         scenario, session = Path(home, "backlog.hw"), Path(home, "backlog.hwsession")
         scenario.write_text(SCENARIO)
+        # The program arranges its heap for a limit only if it starts with one.
+        resource.setrlimit(resource.RLIMIT_AS, (1 << 40, resource.RLIM_INFINITY))
         desktop = Desktop(sys.argv[1], home, ["--port", "0", "--speed", "1000", scenario])
         try:
             desktop.expect_caption("Producer busy waits")
-            # This is `ulimit -v`, set only now, because the size of a window's libraries depends on the machine.
+            # This is `ulimit -v`, lowered only now, because the size of a window's libraries depends on the machine.
             status = Path(f"/proc/{desktop.program.pid}/status").read_text()
             limit = (int(re.search(r"VmSize:\s*(\d+)", status)[1]) << 10) + SPARE_BYTES
             resource.prlimit(desktop.program.pid, resource.RLIMIT_AS, (limit, limit))

@@ -280,6 +280,8 @@ class TestLive : public QObject, private HandWindow {
     QTRY_VERIFY(!control("broker/2/power").isEmpty());
     const auto newPicture = [&] {
       const auto last = window_->bridge().current();
+      // Send one pauses at each step, and a paused run has no new picture for a click that only selects.
+      if (last->paused) thread_->resume();
       return QTest::qWaitFor([&] { return window_->bridge().current() != last; }, tests::kPatienceMs);
     };
     std::uint64_t seed = 42;
