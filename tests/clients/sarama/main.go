@@ -157,9 +157,9 @@ func administration(version string, admin sarama.ClusterAdmin) {
 	if err == nil {
 		entries, err = admin.DescribeConfig(sarama.ConfigResource{Type: sarama.TopicResource, Name: "made", ConfigNames: []string{"min.insync.replicas"}})
 	}
-	if version != "2.1.0" {
-		// As with Kafka 4.1.2: DescribeConfigs v0 is gone, and Sarama's AlterConfigs v2 lacks the tags of a flexible version.
-		require(err != nil, "a malformed or removed version was taken")
+	if version == "1.0.0" {
+		// As with Kafka 4.1.2, DescribeConfigs v0 is gone.
+		require(err != nil, "a removed version was taken")
 		return
 	}
 	check(err)
