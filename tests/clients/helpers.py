@@ -1,4 +1,4 @@
-"""The helpers of clients/: their own tests, each example green as it is and red when careless, and the wheel."""
+"""The helpers of clients/: their own tests, and each example green as it is and red when careless. tests/packages calls run_wheel."""
 
 import concurrent.futures
 import dataclasses
@@ -206,7 +206,7 @@ def run_wheel(suite, build):
         assert again.read_bytes() == wheel.read_bytes(), f"{wheel} and {again} differ"
 
 
-PARTS = {"pytest": run_pytest, "go": run_go, "junit": run_junit, "wheel": run_wheel}
+PARTS = {"pytest": run_pytest, "go": run_go, "junit": run_junit}
 
 
 def run_part(suite, build, part):

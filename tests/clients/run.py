@@ -236,7 +236,7 @@ SUITES = {
     "cards": ("the cards of real clients", "",
               "each figure against the log of librdkafka and of the Java client, under seeded faults",
               lambda suite: cards.run(suite, BUILD, NEWER)),
-    "helpers": ("our test helpers", "", "pytest, go, junit, wheel: their own tests; each example green, and red when careless",
+    "helpers": ("our test helpers", "", "pytest, go, junit: their own tests; each example green, and red when careless",
                 lambda suite: helpers.run(suite, BUILD / "helpers")),
     "verify": ("highwater verify", "", "planted bugs and their fixed twins in librdkafka, Java and KafkaJS, 10 times each", run_verify),
     "verify-fixes": ("highwater verify's fixes", "", "each recommended fix, applied in nine client libraries", run_verify_fixes),

@@ -12,6 +12,7 @@ import time
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT / "tests" / "clients"))
+import helpers  # pylint: disable=wrong-import-position
 import report  # pylint: disable=wrong-import-position
 
 BUILD = ROOT / "build" / "package"
@@ -113,7 +114,7 @@ def try_debs(suite):
 
 
 def try_program(suite):
-    """The packages are optimized and hardened unlike the program of ./test, and come from another compiler."""
+    """The packages are optimized and hardened unlike the program of ./test, and may have another C++ library."""
     program = BUILD / "highwater"
     environment = {**os.environ, "HIGHWATER_PROGRAM": str(program), "QT_QPA_PLATFORM": "offscreen", "LC_ALL": "C.UTF-8", "TZ": "UTC"}
     with suite.case("the packaged program plays every scenario and lesson"):
@@ -146,6 +147,8 @@ def main():
     suite = report.Suite("packages", "", "")
     pack(BUILD)
     try_program(suite)
+    os.environ["HIGHWATER_PROGRAM"] = str(BUILD / "highwater")
+    helpers.run_wheel(suite, BUILD / "helpers")
     try_debs(suite)
     for release in ("bullseye", "trixie"):
         with suite.case(f"the portable folder opens its window in a bare {release}"):

@@ -82,6 +82,10 @@ def test_close_ends_the_program():
 def test_the_program_ends_with_a_killed_test_process():
     code = "import pytest_highwater; cluster = pytest_highwater.Cluster(); print(cluster.pid, flush=True); input()"
     with subprocess.Popen([sys.executable, "-c", code], stdin=subprocess.PIPE, stdout=subprocess.PIPE) as test:
-        with open(os.pidfd_open(int(test.stdout.readline())), "rb") as program:
+        # The pipe of the program's output hangs up when the program ends.
+        with open(f"/proc/{int(test.stdout.readline())}/fd/1", "rb") as output:
+            ended = select.poll()
+            ended.register(output, select.POLLHUP)
+            assert not ended.poll(0)
             test.kill()
-            assert select.select([program], [], [], 30)[0]
+            assert ended.poll(30_000)
