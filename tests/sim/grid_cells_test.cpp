@@ -67,7 +67,9 @@ void expect_same_when_played(const api::GridCell& cell, bool has_acks) {
   EXPECT_EQ(sum_of(latency, R"(\((\d+) of them have reached no broker)"), cell.fared.undelivered) << latency;
   const auto [longest, rounding] = longest_wait_in(latency);
   // `latency` has no time for a record that needs no acknowledgement.
-  if (has_acks) EXPECT_NEAR(longest, cell.cost.longest_wait.time.seconds() * 1000, rounding) << latency;
+  if (has_acks) {
+    EXPECT_NEAR(longest, cell.cost.longest_wait.time.seconds() * 1000, rounding) << latency;
+  }
 }
 
 TEST(GridCells, GiveTheSameFiguresAsOrdinaryScenarios) {
