@@ -67,10 +67,13 @@ def main(program, qmake, epoch, target):
     plugins, words = (pathlib.Path(said(qmake, "-query", f"QT_INSTALL_{what}")) for what in ("PLUGINS", "TRANSLATIONS"))
     files = {f"plugins/{name}": plugins / name for name in PLUGINS}
     require_installed(files.values())
-    # The loader may prefer the C++ library of a newer compiler, which no package of Debian's owns.
+    # The loader may prefer the runtime libraries of a newer compiler, whose licences and sources Debian does not know.
     debian = said(qmake, "-query", "QT_INSTALL_LIBS")
     loaded = map(pathlib.Path, re.findall(r"(/\S+) \(0x", said("env", f"LD_LIBRARY_PATH={debian}", "ldd", program, *files.values())))
     files |= {f"lib/{path.name}": path for path in loaded}
+    # Such a compiler may also have redirected Debian's link to the C++ library.
+    owned = said("dpkg-query", "--listfiles", "libstdc++6")
+    files["lib/libstdc++.so.6"] = pathlib.Path(re.search(r"^/.*/libstdc\+\+\.so\.6[.\d]+$", owned, re.MULTILINE)[0])
     files |= {f"fonts/{name.split('/')[1]}": pathlib.Path("/usr/share/fonts/truetype", name) for name in FONTS}
     files |= {f"translations/{name}": words / name for name in ("qtbase_zh_TW.qm", "qtbase_zh_CN.qm")}
     require_installed(files.values())

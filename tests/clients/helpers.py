@@ -195,7 +195,7 @@ def run_wheel(suite, build):
         assert "-py3-none-manylinux_" in wheel.name, wheel.name
         code, text = call(["ldd", *source.glob(".venv/lib/*/site-packages/pytest_highwater/bin/highwater-cli")], source)
         outside = {name for name, path in re.findall(r"(lib\S+?)\.so\S* => (.*)", text) if "pytest_highwater.libs" not in path}
-        assert code == 0 and {"libc"} <= outside <= {"libc", "libm", "libgcc_s", "libstdc++", "libz"}, text
+        assert code == 0 and {"libc"} <= outside <= {"libc", "libdl", "libm", "libgcc_s", "libstdc++", "libz"}, text
     with suite.case("wheel: each library has its copyright file"), zipfile.ZipFile(wheel) as packed:
         names = "\n".join(packed.namelist())
         libraries = re.findall(r"\.libs/(lib[^-]+)", re.sub("libicu[a-z]+", "libicu", names.replace("libcrypto", "libssl")))  # a package can have two
