@@ -56,7 +56,7 @@ Result<ConsoleLine> read_console_line(const std::string& typed) {
   const std::string text = clean_command(typed);
   Result<scenario::ToolCall> call = scenario::parse_tool_call(text);
   if (!call.ok()) return Error{call.error().code, without_echoes(call.error().text, secret_tail(text))};
-  if (call.value().options.bootstrap_servers.empty() && has_substring(to_lower(text), "--command-config")) {
+  if (call.value().options.bootstrap_servers.empty() && to_lower(text).contains("--command-config")) {
     return Error{ErrorCode::INVALID_REQUEST, english("console.error.command_config_without_server"_msg)};
   }
   const auto secrets = secret_settings(call.value().commands);

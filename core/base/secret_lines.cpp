@@ -4,7 +4,6 @@
 #include <vector>
 
 #include "core/base/secrets.h"
-#include "core/base/strings.h"
 
 namespace hw {
 namespace {
@@ -36,7 +35,7 @@ std::string_view secret_tail(std::string_view line) {
     if (next == std::string_view::npos) break;
     if (line[next] == '=' || line[next] == ':') return line.substr(next + 1);
     // The = may have been forgotten. A topic named auth.token is no setting, and --delete-config takes a key without a value.
-    const bool is_security_setting = has_substring(key, "ssl.") || has_substring(key, "sasl.");
+    const bool is_security_setting = key.contains("ssl.") || key.contains("sasl.");
     if (is_security_setting && line[next] != ',' && !line.substr(next).starts_with("--")) return line.substr(next);
   }
   return {};

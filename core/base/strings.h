@@ -22,8 +22,6 @@ inline std::string to_lower(std::string_view text) {
   return out;
 }
 
-constexpr bool has_substring(std::string_view text, std::string_view part) { return text.contains(part); }
-
 /// The parts between the separators, including empty ones, so there is at least one. They point into `text`.
 inline std::vector<std::string_view> split_at(std::string_view text, char separator) {
   std::vector<std::string_view> parts;

@@ -92,7 +92,7 @@ std::string with_plain_lines(std::string text) {
     text = std::move(out.append(rest));
   }
   if (text.contains('\x1B')) text = without_ansi_escapes(text);
-  if (has_substring(text, "\uFEFF")) RE2::GlobalReplace(&text, "\uFEFF", "");
+  if (text.contains("\uFEFF")) RE2::GlobalReplace(&text, "\uFEFF", "");
   return text;
 }
 

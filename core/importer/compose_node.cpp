@@ -11,7 +11,6 @@
 
 #include "core/base/java_properties.h"
 #include "core/base/search.h"
-#include "core/base/strings.h"
 #include "core/cluster/settings/config.h"
 #include "core/importer/compose_table.h"
 #include "core/importer/pieces.h"
@@ -97,7 +96,7 @@ class NodeReader {
   /// Nobody writes KAFKA_CFG_ for an image that is not derived from Bitnami's.
   bool is_like_bitnami() const {
     const auto has_cfg = [](const auto& entry) { return entry.first.starts_with("KAFKA_CFG_"); };
-    return is_known_image(image_) ? has_substring(image_, "bitnami") : any_of(variables_, has_cfg);
+    return is_known_image(image_) ? image_.contains("bitnami") : any_of(variables_, has_cfg);
   }
 
   void report_missing(const std::string& path) {
@@ -139,7 +138,7 @@ class NodeReader {
       note(key, use_of_setting(key));
       // The container's shell fills in a variable of the service.
       const bool is_variable = RE2::FullMatch(value, R"(\$\{?(\w+)\}?)", &name) && variables_.contains(name);
-      settings[key] = is_variable ? variables_.at(name) : Value{value, has_substring(value, "$")};
+      settings[key] = is_variable ? variables_.at(name) : Value{value, value.contains('$')};
     }
     return settings;
   }
@@ -152,11 +151,11 @@ class NodeReader {
       // Another step of the command may apply the variables to the file.
       return {{named, is_known_image(image_) && !has_own_command()}};
     }
-    if (has_substring(image_, "bitnami"))
+    if (image_.contains("bitnami"))
       return {{"/bitnami/kafka/config/server.properties", true}, {"/opt/bitnami/kafka/config/server.properties"}};
-    if (has_substring(image_, "wurstmeister/")) return {{"/opt/kafka/config/server.properties"}};
+    if (image_.contains("wurstmeister/")) return {{"/opt/kafka/config/server.properties"}};
     // Confluent's image writes its own file from the variables.
-    if (has_substring(image_, "confluentinc/")) return {};
+    if (image_.contains("confluentinc/")) return {};
     std::vector<ConfigurationPath> paths{{"/mnt/shared/config/server.properties"}};
     if (is_apache_image(image_) && has_no_variables) paths.push_back({"/etc/kafka/docker/server.properties"});
     if (is_known_image(image_)) return paths;
@@ -311,7 +310,7 @@ class NodeReader {
 
   void add_image_defaults(bool has_no_settings, cmd::Settings& settings) const {
     // Without any setting, Apache's image runs its own file for a single node.
-    const bool is_local = has_substring(image_, "/confluent-local");
+    const bool is_local = image_.contains("/confluent-local");
     // Confluent's image for development has a default for each variable of a single node.
     const bool is_default_node = (has_no_settings && is_apache_image(image_)) || is_local;
     if (is_default_node) {
@@ -320,7 +319,7 @@ class NodeReader {
     }
     if (is_local) settings.emplace("group.initial.rebalance.delay.ms", "0");
     // The images of wurstmeister and Bitnami start from Kafka's example server.properties.
-    if (!is_default_node && !has_substring(image_, "wurstmeister/") && !is_like_bitnami()) return;
+    if (!is_default_node && !image_.contains("wurstmeister/") && !is_like_bitnami()) return;
     for (const char* key :
          {"offsets.topic.replication.factor", "transaction.state.log.replication.factor", "transaction.state.log.min.isr"})
       settings.emplace(key, "1");
@@ -338,17 +337,17 @@ class NodeReader {
 std::vector<std::string> log_dirs_of(const std::string& image, const cmd::Settings& settings) {
   for (const char* key : {"log.dirs", "log.dir"})
     if (settings.contains(key)) return scenario::split_list(settings.at(key));
-  if (has_substring(image, "bitnami")) return {"/bitnami/kafka/data"};
-  if (has_substring(image, "confluentinc/")) return {"/var/lib/kafka/data"};
-  if (has_substring(image, "wurstmeister/")) return {"/kafka/kafka-logs"};
-  if (has_substring(image, "apache/")) return {"/tmp/kafka-logs"};
+  if (image.contains("bitnami")) return {"/bitnami/kafka/data"};
+  if (image.contains("confluentinc/")) return {"/var/lib/kafka/data"};
+  if (image.contains("wurstmeister/")) return {"/kafka/kafka-logs"};
+  if (image.contains("apache/")) return {"/tmp/kafka-logs"};
   return {};
 }
 
 /// The anonymous volume that an image declares. It hides a volume that is mounted on a folder above it.
 std::string declared_volume_of(const std::string& image) {
   if (RE2::PartialMatch(image, "confluentinc/cp-|(?:^|/)apache/kafka(?:[:@]|$)")) return "/var/lib/kafka/data";
-  return has_substring(image, "wurstmeister/") ? "/kafka" : "";
+  return image.contains("wurstmeister/") ? "/kafka" : "";
 }
 
 /// The deepest mount above a directory holds it. An empty `dir` is the unknown one of another image.
@@ -396,7 +395,7 @@ void Unused::report(const Line& line, Found& found) const {
 std::string command_line_of(const Service& service) { return fmt::format("{}", fmt::join(service.command(), " ")); }
 
 bool may_be_wurstmeister(const Service& service) {
-  return !is_known_image(service.text("image")) || has_substring(service.text("image"), "wurstmeister/");
+  return !is_known_image(service.text("image")) || service.text("image").contains("wurstmeister/");
 }
 
 bool is_kafka_service(const Service& service) {

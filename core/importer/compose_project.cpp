@@ -190,7 +190,7 @@ class Loader {
     if (!api::is_compose_path(given) || found_.included_files.contains(given)) return false;
     const std::optional<Document> other = open_file(main, given);
     const YAML::Node services = other ? child_of(other->root, {"services"}) : YAML::Node();
-    if (services.IsMap() && has_substring(fs::path(given).filename().string(), "override")) return true;
+    if (services.IsMap() && fs::path(given).filename().string().contains("override")) return true;
     return any_of(members_of(services), [this](const auto& entry) {
       const Service* known = service_named(entry.first);
       const auto has = [&entry](const char* key) { return !child_of(entry.second, {key}).IsNull(); };

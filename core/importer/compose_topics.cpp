@@ -136,7 +136,7 @@ class ScriptSearch {
         continue;
       }
       const std::string program = expanded(words[i]);
-      const std::string tool = has_substring(program, "kafka-") ? scenario::tool_name(program) : "";
+      const std::string tool = program.contains("kafka-") ? scenario::tool_name(program) : "";
       if (tool == "topics") return take_call({words.begin() + static_cast<std::ptrdiff_t>(i) + 1, words.end()});
       if (RE2::FullMatch(tool, kChanges) && !is_among(found.skipped_tools, "kafka-" + tool))
         found.skipped_tools.push_back("kafka-" + tool);

@@ -127,8 +127,8 @@ class NodeJoin {
     if (!RE2::FullMatch(roles->second, R"((broker|controller)(\s*,\s*(broker|controller))?)")) {
       return damage(account.line, hw::Text::of("import.invalid_value"_msg, roles->first, roles->second), account.id);
     }
-    out.is_broker = has_substring(roles->second, "broker");
-    out.is_controller = has_substring(roles->second, "controller");
+    out.is_broker = roles->second.contains("broker");
+    out.is_controller = roles->second.contains("controller");
     out.line = account.line;
   }
 
@@ -260,7 +260,7 @@ class NodeJoin {
       const std::string& rack = one.broker.rack;
       if (rack.empty() || !seen.insert(rack).second) continue;
       std::string plain = to_lower(rack);
-      std::erase_if(plain, [](char c) { return has_substring(" \t-_.'\"", {&c, 1}); });
+      std::erase_if(plain, [](char c) { return std::string_view(" \t-_.'\"").contains({&c, 1}); });
       const auto [first, is_new] = first_spelling.try_emplace(plain, rack);
       if (is_new) continue;
       layout_.warn(hw::Text::of("import.racks_look_alike"_msg, first->second, rack), place_of(id));

@@ -6,7 +6,6 @@
 #include <climits>
 #include <utility>
 
-#include "core/base/strings.h"
 #include "core/base/text_lines.h"
 
 namespace hw::importer {
@@ -90,7 +89,7 @@ Status LargeInput::take_block(std::string decoded) {
     skipping_ = !needed;
     if (!needed) continue;
     // Only a log message may lose characters. Elsewhere, two names could become one.
-    if (!in_log_ && (line.contains('\0') || has_substring(line, "\uFFFD"))) return invalid_text_at(line_);
+    if (!in_log_ && (line.contains('\0') || line.contains("\uFFFD"))) return invalid_text_at(line_);
     if (text_.size() + line.size() + ++lines_kept_ * kBytesPerKeptLine > kKeptBytesMax) return kept_too_much();
     text_ += line;
   }

@@ -11,7 +11,6 @@
 #include <vector>
 
 #include "core/base/search.h"
-#include "core/base/strings.h"
 #include "core/cluster/settings/config.h"
 #include "core/cluster/settings/tool_versions.h"
 #include "core/importer/compose_node.h"
@@ -143,8 +142,8 @@ class ProjectReader {
     cmd::Settings settings = broker_settings_of(service, unused, found_);
     cmd::Service container = container_of(service, &settings, found_);
     found_.remarks.erase(found_.remarks.begin() + remarks, found_.remarks.end());
-    if (has_substring(settings["process.roles"], "controller")) absent_controllers_.push_back(id_of(settings));
-    if (is_enabled(service) || id_of(settings) == kNoBroker || has_substring(settings["process.roles"], "controller"))
+    if (settings["process.roles"].contains("controller")) absent_controllers_.push_back(id_of(settings));
+    if (is_enabled(service) || id_of(settings) == kNoBroker || settings["process.roles"].contains("controller"))
       return add_container({.name = service.name, .kind = cmd::Service::Kind::other, .aliases = aliases_of(service)});
     for (const Value& profile : service.items("profiles"))
       if (is_container_name(profile.text)) container.profiles.push_back(profile.text);
@@ -246,7 +245,7 @@ class ProjectReader {
       if (is_topic_script(in_folder + alone)) return true;
     return any_of(service.items("volumes"), [&](const Value& volume) {
       const auto [source, target] = mount_of(volume);
-      const bool is_run = has_substring(line, target) || target.starts_with("/docker-entrypoint-initdb.d");
+      const bool is_run = line.contains(target) || target.starts_with("/docker-entrypoint-initdb.d");
       return is_run && is_topic_script(source.substr(source.rfind('/') + 1));
     });
   }
@@ -256,7 +255,7 @@ class ProjectReader {
     const std::string image = service.text("image");
     if (names_topic_setup(service.name) || names_topic_setup(image)) return true;
     const std::string line = command_line_of(service);
-    if (has_substring(line, "kafka-topics")) return false;
+    if (line.contains("kafka-topics")) return false;
     if (RE2::PartialMatch(image, R"((?:^|/)(?:cp-)?(?:kafka|server)(?:[:@]|$))"))
       return RE2::PartialMatch(line, R"((?:init|setup|topic|create|entry|bootstrap|provision)[\w.-]*\.sh)");
     const auto is_needed_node = [&service](const Service& other) {
@@ -297,7 +296,7 @@ class ProjectReader {
 
   std::int64_t broker_default(const char* key) const {
     const auto is_controller = [](const BrokerAccount& node) {
-      return node.settings.contains("process.roles") && has_substring(node.settings.at("process.roles"), "controller");
+      return node.settings.contains("process.roles") && node.settings.at("process.roles").contains("controller");
     };
     // With KRaft, the active controller fills in what a request to create a topic leaves out.
     const bool has_controller = any_of(account_.brokers, is_controller);
@@ -314,7 +313,7 @@ class ProjectReader {
     std::set<BrokerId> brokers;
     for (const BrokerAccount& node : account_.brokers) {
       const auto roles = node.settings.find("process.roles");
-      if (roles == node.settings.end() || has_substring(roles->second, "broker")) brokers.insert(node.id);
+      if (roles == node.settings.end() || roles->second.contains("broker")) brokers.insert(node.id);
     }
     const auto exist = [&brokers](const auto& replicas) {
       return all_of(replicas, [&](BrokerId id) { return brokers.contains(id); });

@@ -5,7 +5,6 @@
 
 #include <re2/re2.h>
 
-#include "core/base/strings.h"
 #include "core/cluster/settings/tool_versions.h"
 #include "core/importer/describe_fields.h"
 #include "core/importer/pieces.h"
@@ -79,9 +78,9 @@ class Describe {
     if (line.find("kafka-topics") == std::string_view::npos || line.find("--describe") == std::string_view::npos) return false;
     static const RE2 kFilter(R"(--(?:under-replicated|unavailable|under-min-isr|at-min-isr)-partitions)");
     filtered_ = RE2::PartialMatch(text_.lines[i], kFilter);
-    uses_zookeeper_ = has_substring(line, "--zookeeper");
+    uses_zookeeper_ = line.contains("--zookeeper");
     // With several filters, a row need match only one.
-    only_unavailable_ = has_substring(line, "--unavailable-partitions") && !has_substring(line, "-replicated-") && !has_substring(line, "-min-isr-");
+    only_unavailable_ = line.contains("--unavailable-partitions") && !line.contains("-replicated-") && !line.contains("-min-isr-");
     last_ = Last::other;
     return true;
   }

@@ -7,7 +7,6 @@
 #include "core/base/java_properties.h"
 #include "core/base/search.h"
 #include "core/base/secrets.h"
-#include "core/base/strings.h"
 #include "core/cluster/settings/tool_versions.h"
 #include "core/importer/pieces.h"
 #include "core/importer/yaml_nodes.h"
@@ -116,11 +115,11 @@ class ChartReader {
     bool is_understood = !node.IsSequence();
     for (const JavaProperty& property : parse_java_properties(text_of(node))) {
       given[property.key] = property.value;
-      is_understood = is_understood && property.has_separator && !has_substring(property.key, "{{");
+      is_understood = is_understood && property.has_separator && !property.key.contains("{{");
     }
     for (const auto& [key, value] : given) {
       const bool names_node = key == "node.id" || key == "broker.id" || key == "process.roles";
-      if (names_node || (decides_verdict(key) && has_substring(value, "{{"))) {
+      if (names_node || (decides_verdict(key) && value.contains("{{"))) {
         is_understood = false;
       } else {
         settings[key] = value;
@@ -173,7 +172,7 @@ class ChartReader {
     };
     for (const YAML::Node& entry : topics) {
       const std::string name = text_of(child_of(entry, {"name"}));
-      if (name.empty() || has_substring(name, "{{")) return refuse("provisioning.topics");
+      if (name.empty() || name.contains("{{")) return refuse("provisioning.topics");
       TopicAccount& topic = add_topic(account_, name, line_);
       topic.placement = "any";
       topic.partition_count = count(entry, "partitions", "numPartitions");

@@ -3,7 +3,6 @@
 
 #include "core/base/search.h"
 #include "core/base/secrets.h"
-#include "core/base/strings.h"
 #include "core/cluster/settings/tool_versions.h"
 #include "core/importer/pieces.h"
 #include "core/importer/yaml_nodes.h"
@@ -21,7 +20,7 @@ std::string pinned_zone(const YAML::Node& pool) {
   for (const YAML::Node& expression : child_of(terms[0], {"matchExpressions"})) {
     const YAML::Node values = child_of(expression, {"values"});
     const bool names_zone =
-        has_substring(text_of(child_of(expression, {"key"})), "zone") && text_of(child_of(expression, {"operator"})) == "In";
+        text_of(child_of(expression, {"key"})).contains("zone") && text_of(child_of(expression, {"operator"})) == "In";
     if (names_zone && values.IsSequence() && values.size() == 1) return text_of(values[0]);
   }
   return {};

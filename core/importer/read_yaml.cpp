@@ -37,7 +37,7 @@ bool take(const YAML::Node& doc, const Line& line, Found& found, bool inner = fa
   const std::string kind = text_of(doc["kind"]), api = text_of(doc["apiVersion"]);
   const bool describes_kafka = kind == "Kafka" || kind == "KafkaNodePool" || kind == "KafkaTopic";
   // Other operators use the same kinds with other fields.
-  if (describes_kafka && !api.empty() && !has_substring(api, "strimzi")) return false;
+  if (describes_kafka && !api.empty() && !api.contains("strimzi")) return false;
   if (kind == "Kafka" || kind == "KafkaNodePool") return read_strimzi_cluster(doc, line, found);
   const YAML::Node spec = child_of(doc, {"spec"});
   const bool strimzi = kind == "KafkaTopic", topicctl = doc["meta"] && spec.IsMap() && spec["placement"];

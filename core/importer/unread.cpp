@@ -4,7 +4,6 @@
 
 #include "core/base/search.h"
 #include "core/base/secrets.h"
-#include "core/base/strings.h"
 #include "core/importer/pieces.h"
 
 namespace hw::importer {
@@ -20,8 +19,8 @@ bool is_decoration(std::string_view line) {
 
 /// A tool that failed also says what is wrong with the cluster.
 TextId tool_failure(std::string_view line) {
-  if (has_substring(line, "larger than available brokers: 0")) return "import.tool_failed.no_brokers"_msg;
-  if (has_substring(line, "larger than available brokers")) return "import.tool_failed.replication_factor"_msg;
+  if (line.contains("larger than available brokers: 0")) return "import.tool_failed.no_brokers"_msg;
+  if (line.contains("larger than available brokers")) return "import.tool_failed.replication_factor"_msg;
   if (line.starts_with("Error while executing") || line.starts_with("% ERROR: Failed to acquire metadata"))
     return "import.tool_failed.other"_msg;
   return {};
@@ -94,7 +93,7 @@ void report_pipes(const Text& text, Found& found) {
   static const RE2 kListing(R"((?:kafka-topics|kafka-metadata-quorum|\brpk )(.*))");
   static const RE2 kWhole(R"(--describe|--replication\b|topic describe|cluster (?:info|metadata))");
   const auto names_tool = [](const std::string& line) {
-    return (has_substring(line, "kafka-") || has_substring(line, "rpk ")) && RE2::PartialMatch(line, kListing);
+    return (line.contains("kafka-") || line.contains("rpk ")) && RE2::PartialMatch(line, kListing);
   };
   for (std::size_t i = 0; i < text.lines.size(); ++i) {
     // A row of a Markdown table has bars too.

@@ -8,7 +8,6 @@
 
 #include "core/api/settings.h"
 #include "core/base/search.h"
-#include "core/base/strings.h"
 #include "core/cluster/settings/config_catalog.h"
 
 namespace hw::lab {
@@ -46,7 +45,7 @@ Error setting_refused(Text why) { return {ErrorCode::INVALID_CONFIG, std::move(w
 /// passes ${...} to a config provider, which can read files and the environment.
 Status check_literal_value(const std::string& name, std::string_view value) {
   const auto is_special = [](char c) { return static_cast<unsigned char>(c) < ' ' || c == '\x7f' || c == '\\'; };
-  if (none_of(value, is_special) && !has_substring(value, "${")) return Done{};
+  if (none_of(value, is_special) && !value.contains("${")) return Done{};
   return setting_refused(Text::of("lab.error.setting_value_not_literal"_msg, name));
 }
 

@@ -12,7 +12,6 @@
 
 #include "core/attach/tool.h"
 #include "core/base/search.h"
-#include "core/base/strings.h"
 #include "core/base/words.h"
 #include "core/cluster/model/metadata.h"
 #include "core/cluster/settings/rules.h"
@@ -42,7 +41,7 @@ Status check_scenario_settings(const scenario::Scenario& scenario) {
   for (const scenario::ScenarioStep& step : scenario.steps)
     for (const Command& command : step.commands) {
       const Status allowed = check_allowed_settings(command);
-      if (allowed || (step.expected && has_substring(*step.expected, allowed.error().text.english()))) continue;
+      if (allowed || (step.expected && step.expected->contains(allowed.error().text.english()))) continue;
       return Error{allowed.error().code, fmt::format("{}:{}: {}", scenario.name, step.line, allowed.error().text)};
     }
   return Done{};

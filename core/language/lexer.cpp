@@ -153,7 +153,7 @@ std::vector<std::string> Word::list() const {
 Result<std::vector<Word>> split_words(std::string_view line) { return Lexer(line).run(); }
 
 std::string in_quotes(std::string_view text, const std::vector<std::string_view>& keywords) {
-  const bool odd = needs_quotes(text) || text.front() == '#' || text.starts_with("--") || has_substring(text, "=") ||
+  const bool odd = needs_quotes(text) || text.front() == '#' || text.starts_with("--") || text.contains('=') ||
                    any_of(keywords, [&](std::string_view keyword) { return keyword == to_lower(text); });
   return odd ? '"' + escaped_for_quotes(text) + '"' : std::string(text);
 }
@@ -165,7 +165,7 @@ std::string quoted_setting(std::string_view key, std::string_view value) {
 }
 
 std::string quoted_list(std::string_view key, const std::vector<std::string>& items) {
-  if (none_of(items, [](const std::string& item) { return has_substring(item, ","); }))
+  if (none_of(items, [](const std::string& item) { return item.contains(','); }))
     return quoted_setting(key, fmt::format("{}", fmt::join(items, ",")));
   std::string out = in_quotes(key) + "=\"";
   for (const std::string& item : items) out += escaped_for_quotes(item, true) + ',';

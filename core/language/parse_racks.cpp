@@ -34,7 +34,7 @@ bool is_rack_end(std::string_view text) { return to_lower(text.substr(0, kRackPr
 
 void read_rack_link(Reader& reader, Commands& out, cmd::RackLink::Change change) {
   const std::string text = reader.name("a link");
-  const bool both = has_substring(text, "<->");
+  const bool both = text.contains("<->");
   const std::string_view arrow = both ? "<->" : "->";
   const std::size_t at = text.find(arrow);
   if (at == std::string::npos)

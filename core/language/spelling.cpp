@@ -27,14 +27,14 @@ const ConfigDef* find_any_config(std::string_view key) {
 
 bool is_command_option(const std::string& key) {
   return any_of(all_syntax(), [&](const Syntax& syntax) {
-    return has_substring(syntax.usage, ' ' + key + '=') || has_substring(syntax.usage, '[' + key + '=');
+    return syntax.usage.contains(' ' + key + '=') || syntax.usage.contains('[' + key + '=');
   });
 }
 
 bool is_size_key(std::string_view key) {
   static constexpr std::array<std::string_view, 8> kEndings = {".bytes",       "buffer.size",   "batch.size",     "record.size",
                                                                "request.size", "buffer.memory", "throttled.rate", "throttle"};
-  return has_substring(key, ".bytes.") || any_of(kEndings, [&](std::string_view ending) { return key.ends_with(ending); });
+  return key.contains(".bytes.") || any_of(kEndings, [&](std::string_view ending) { return key.ends_with(ending); });
 }
 
 /// Every unit is a power of 1024, as in the defaults of Kafka's settings. `unit` is in lowercase.

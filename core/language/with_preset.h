@@ -15,7 +15,7 @@ inline std::string format_with_preset(const Command& command) {
   if (cluster == nullptr) return format_command(command);
   const std::string text = format_command(command);
   const std::string named = " preset=" + cluster->preset;
-  return has_substring(text, named) ? text : text + named;
+  return text.contains(named) ? text : text + named;
 }
 
 /// The same for a scenario file, which has no header that names the release: the `cluster` command names its rules.

@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "core/base/search.h"
-#include "core/base/strings.h"
 #include "core/protocol/struct_view.h"
 
 namespace hw::protocol {
@@ -60,7 +59,7 @@ void collect_topic(const StructView& item, RequestSubject& subject) {
   if (!read_topic_of(item, at)) return;
   subject.partitions.push_back(at);
   for (const ViewList& list : item.lists) {
-    for (std::size_t i = 0; i < list.size && has_substring(list.spec.name, "Partition"); ++i) {
+    for (std::size_t i = 0; i < list.size && std::string_view(list.spec.name).contains("Partition"); ++i) {
       const StructView partition = list.at(i);
       if (const ViewScalar* index = first_where(partition.scalars, is_partition_field))
         subject.partitions.push_back({at.topic, at.topic_id, *index->int32});
@@ -80,7 +79,7 @@ void collect_subject(const StructView& view, bool is_group_item, RequestSubject&
     if (name.starts_with("Forgotten")) continue;
     const bool of_groups = name.starts_with("Group") || name == "CoordinatorKeys";
     for (std::size_t i = 0; i < list.size; ++i) {
-      if (has_substring(name, "Topic"))
+      if (name.contains("Topic"))
         collect_topic(list.at(i), subject);
       else if (of_groups)
         collect_subject(list.at(i), true, subject);

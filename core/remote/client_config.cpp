@@ -46,7 +46,7 @@ Result<ClientConfig> ClientConfig::from(const std::map<std::string, std::string>
     if (!has_any_prefix(key, {"bootstrap.", "security.", "ssl.", "sasl.", "enable.ssl.", "https."})) continue;
     if (!is_new && entry->second != trim(value))
       return invalid_config(Text::of("attach.config.set_twice"_msg, first_word_only(key)));
-    if (has_providers && has_substring(value, "${"))
+    if (has_providers && value.contains("${"))
       return invalid_config(Text::of("attach.config.provider_unsupported"_msg, first_word_only(key)));
   }
   for (const auto& [key, alias] : kSettingAliases) {

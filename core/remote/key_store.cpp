@@ -21,7 +21,7 @@ constexpr std::string_view kPemDashes = "-----";
 /// Breaks base64 into the lines that OpenSSL expects.
 std::string wrap_pem_body(std::string_view body) {
   // A key in OpenSSL's traditional encrypted format has header lines, which must stay as they are.
-  if (has_substring(body, "Proc-Type:")) return std::string(trim(body)) + '\n';
+  if (body.contains("Proc-Type:")) return std::string(trim(body)) + '\n';
   std::string out;
   std::size_t column = 0;
   for (const char c : body) {
@@ -132,7 +132,7 @@ Result<KeyStore> load_key_store(const ClientSetting& location, const std::string
     return invalid_config(Text::of("attach.config.jks_unsupported"_msg, location.key));
   // The blocks of PEM are ASCII, and any bytes may surround them (RFC 7468, section 2).
   const std::string text = decode_text(bytes, TextFormat::log).value();
-  if (has_substring(text, kPemBegin)) return read_pem({location.key, text});
+  if (text.contains(kPemBegin)) return read_pem({location.key, text});
   Result<KeyStore> store = read_pkcs12(location.key, bytes, password);
   if (!store.ok()) {
     const LegacyAlgorithms legacy;

@@ -16,7 +16,7 @@ namespace {
 
 /// Kafka defaults to PLAINTEXT. The user is told if the file shows that its author expects a secure connection.
 Status check_plaintext_default(ClientConfig& config, const std::string& bootstrap) {
-  if (has_substring(to_lower(bootstrap), "ssl://") || has_substring(to_lower(bootstrap), "sasl_plaintext://"))
+  if (to_lower(bootstrap).contains("ssl://") || to_lower(bootstrap).contains("sasl_plaintext://"))
     return invalid_config(Text::of("attach.config.no_security_protocol"_msg, "bootstrap.servers"));
   for (const std::string& key : config.unread()) {
     // Frameworks and containers write the setting as spring.kafka.security.protocol or KAFKA_SECURITY_PROTOCOL.

@@ -39,7 +39,7 @@ Status check_sasl_plugins(ClientConfig& config, Login::By mechanism, bool has_to
                           "sasl.oauthbearer.jwt.retriever.class"}) {
     const ClientSetting plugin = config.take({key});
     if (!plugin || has_token_command) continue;
-    if (has_substring(plugin.value, ".msk.auth.iam.")) return invalid_config(Text::of("attach.config.msk_iam"_msg, key));
+    if (plugin.value.contains(".msk.auth.iam.")) return invalid_config(Text::of("attach.config.msk_iam"_msg, key));
     if (is_java_class(plugin.value, {"OAuthBearerLoginCallbackHandler", "OAuthBearerSaslClientCallbackHandler",
                                      "SaslClientCallbackHandler", "DefaultLogin", "OAuthBearerRefreshingLogin",
                                      "DefaultJwtRetriever", "ClientCredentialsJwtRetriever", "FileJwtRetriever"}))

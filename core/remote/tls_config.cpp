@@ -116,7 +116,7 @@ Status read_cipher_settings(ClientConfig& config, Tls& tls) {
   for (const std::string& iana_name : split_setting_list(suites.value)) {
     const std::string name = OPENSSL_cipher_name(iana_name.c_str());
     if (name == "(NONE)") continue;
-    std::string& list = has_substring(iana_name, "_WITH_") ? tls.tls12_ciphers : tls.tls13_ciphers;
+    std::string& list = iana_name.contains("_WITH_") ? tls.tls12_ciphers : tls.tls13_ciphers;
     if (!list.empty()) list += ':';
     list += name;
   }

@@ -30,7 +30,7 @@ std::string form_encode(std::string_view text, std::string_view keep = {}) {
   std::string out;
   for (const char c : text) {
     const bool plain = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
-                       has_substring("-._*", {&c, 1}) || has_substring(keep, {&c, 1});
+                       std::string_view("-._*").contains({&c, 1}) || keep.contains({&c, 1});
     out += plain ? std::string(1, c) : fmt::format("%{:02X}", static_cast<unsigned char>(c));
   }
   return out;
@@ -191,9 +191,9 @@ Result<TokenEndpoint> parse_token_endpoint_url(const std::string& url) {
   const std::string rest = url.substr(0, url.find('#')).substr(url.find("//") + 2);
   const std::size_t path = std::min(rest.find_first_of("/?"), rest.size());
   std::string authority = rest.substr(0, path);
-  if (!has_substring(authority, ":") || authority.ends_with(']')) authority += secure ? ":443" : ":80";
+  if (!authority.contains(':') || authority.ends_with(']')) authority += secure ? ":443" : ":80";
   const Result<Address> address = read_address(authority);
-  if (!address.ok() || has_substring(authority, "@")) return invalid;
+  if (!address.ok() || authority.contains('@')) return invalid;
   TokenEndpoint endpoint;
   endpoint.address = address.value();
   endpoint.target = rest.substr(path);

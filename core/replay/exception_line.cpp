@@ -11,7 +11,7 @@
 namespace hw::replay {
 
 std::optional<ExceptionLine> find_exception(std::string_view line) {
-  if (!has_substring(line, "Exception") && !has_substring(line, "Error")) return std::nullopt;
+  if (!line.contains("Exception") && !line.contains("Error")) return std::nullopt;
   static const RE2 kClassName(R"((?:^|\s)((?:[a-z]\w*\.)+[A-Z][\w$]*(?:Exception|Error))(?::|\s*$|\s+\([\w.$]+\)$))", RE2::Latin1);
   re2::StringPiece name;
   if (!RE2::PartialMatch(re2::StringPiece(line.data(), line.size()), kClassName, &name)) return std::nullopt;

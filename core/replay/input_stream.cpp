@@ -7,7 +7,6 @@
 #include <memory>
 #include <utility>
 
-#include "core/base/strings.h"
 #include "core/replay/text_scan.h"
 
 namespace hw::replay {
@@ -26,7 +25,7 @@ std::string_view plain_text(std::string_view line, std::string& scratch) {
   constexpr std::string_view kNoBreakSpace = "\xC2\xA0";
   // Syslog writes control characters in octal.
   const auto has = [line](char c) { return line.contains(c); };
-  if (!has('\x1b') && !has('\0') && !has_substring(line, kNoBreakSpace) && !has_substring(line, "#0")) return line;
+  if (!has('\x1b') && !has('\0') && !line.contains(kNoBreakSpace) && !line.contains("#0")) return line;
   scratch.clear();
   while (!line.empty()) {
     if (skip_prefix(line, "\x1b[") || skip_prefix(line, "#033[")) {
@@ -93,7 +92,7 @@ void InputStream::begin_text() {
   const std::string bytes = std::exchange(buffer_, {});
   decoder_.emplace(TextFormat::log).decode(std::string_view(bytes).substr(std::exchange(consumed_, 0)), !reader_, buffer_);
   const std::string_view head = peek(kPieceBytes);
-  if (!has_substring(head, "\n") && has_substring(head, "\r")) line_end_ = '\r';
+  if (!head.contains('\n') && head.contains('\r')) line_end_ = '\r';
 }
 
 std::optional<std::string_view> InputStream::next_line() {

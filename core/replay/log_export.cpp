@@ -98,7 +98,7 @@ bool LogExport::join_parts(std::string& text, bool is_part) {
 bool LogExport::join_runtime_parts(std::string_view& line) {
   // The log files of containerd and CRI-O have a time, the stream, and P for a part or F for the last one.
   // The first search starts with a rare letter, so it is many times faster than the second.
-  if (parts_.empty() && !has_substring(line, "P ")) return true;
+  if (parts_.empty() && !line.contains("P ")) return true;
   const std::size_t at = line.substr(0, kJsonPrefixMax).find(" std");
   const std::string_view tag = at == std::string_view::npos ? "" : line.substr(at, std::string_view(" stdout P ").size());
   const bool is_part = tag == " stdout P " || tag == " stderr P ";
@@ -176,7 +176,7 @@ bool LogExport::take_indented_json(std::string_view line) {
   flatten(member, {}, 0, open_event_, none);
   if (!open_object_.empty() && !member.is_discarded()) flatten(member, open_object_, 0, open_event_, none);
   if (!had_message) message_line_ = in_.line_number();
-  if (member.is_discarded() && !line.ends_with('{') && !line.ends_with('[') && has_substring(line, "\":"))
+  if (member.is_discarded() && !line.ends_with('{') && !line.ends_with('[') && line.contains("\":"))
     report_damage_(in_.line_number(), kBadLine);
   return true;
 }

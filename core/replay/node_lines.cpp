@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "core/base/strings.h"
 #include "core/replay/partition_lines.h"
 #include "core/replay/text_scan.h"
 
@@ -31,7 +30,7 @@ std::string_view leading_id(std::string_view text) {
 std::int32_t caps_min_isr(std::string_view version) {
   const std::pair release(leading_int(version).value_or(-1), int_after(version, ".").value_or(-1));
   if (release.first < 0 || release.second < 0) return -1;
-  const bool is_confluent = has_substring(version, "-c");
+  const bool is_confluent = version.contains("-c");
   return release >= std::pair(is_confluent ? 7 : 3, 7) ? 1 : 0;
 }
 
@@ -56,13 +55,13 @@ class NodeLineReader {
         line_.tag.starts_with("Kafka Server "))
       return read_lifecycle();
     if (component == "ReplicaManager" && (message_.starts_with("Stopping serving replicas in dir ") ||
-                                          has_substring(message_, " because they are in the failed log directory ")))
+                                          message_.contains(" because they are in the failed log directory ")))
       add_change(line_.writer, BrokerStatus::unknown, BrokerHappening::log_dir_failure);
     if (std::string_view rest = message_; component.ends_with("Publisher")) {
       if (skip_prefix(rest, "Updating topic ")) add_settings(SettingObservation::Scope::topic, leading_name(rest));
       if (rest.starts_with("Updating cluster configuration")) add_settings(SettingObservation::Scope::cluster, {});
     }
-    if (line_.tag.starts_with("Topic Deletion Manager") && has_substring(message_, " successfully completed"))
+    if (line_.tag.starts_with("Topic Deletion Manager") && message_.contains(" successfully completed"))
       add_deletion(leading_name(text_after(message_, "Deletion of topic ")), {});
   }
 
@@ -74,7 +73,7 @@ class NodeLineReader {
     // A voter logs only the requests of its own cluster. Candidates log none, so these lines cannot date successive clusters.
     if (std::string_view rest = message_; skip_prefix(rest, "Vote request VoteRequestData(clusterId='"))
       collected_.file(line_.file).cluster_id = leading_id(rest);
-    if (has_substring(message_, " due to fetch timeout") || message_.starts_with("Did not receive fetch request from the majority"))
+    if (message_.contains(" due to fetch timeout") || message_.starts_with("Did not receive fetch request from the majority"))
       add_mark(LogMark::Kind::no_quorum_leader).source = line_.quote(collected_, false);
   }
 
@@ -87,7 +86,7 @@ class NodeLineReader {
   void add_if(std::string_view prefix, std::string_view part, BrokerStatus status,
               BrokerHappening happening = BrokerHappening::status_change) {
     std::string_view rest = message_;
-    if (!skip_prefix(rest, prefix) || leading_int(rest).value_or(-1) < 0 || !has_substring(rest, part)) return;
+    if (!skip_prefix(rest, prefix) || leading_int(rest).value_or(-1) < 0 || !rest.contains(part)) return;
     add_change(*leading_int(rest), status, happening);
     add_mark(LogMark::Kind::became_active);
   }
@@ -124,7 +123,7 @@ class NodeLineReader {
     add_if("Registering a new incarnation of broker ", "", BrokerStatus::starting);
     add_if("Shutting down broker ", "", BrokerStatus::shutting_down);
     read_live_brokers();
-    const bool elected_in_zookeeper = leading_int(message_) && has_substring(message_, " successfully elected as the controller");
+    const bool elected_in_zookeeper = leading_int(message_) && message_.contains(" successfully elected as the controller");
     if (elected_in_zookeeper || message_.starts_with("Becoming the active controller")) {
       add_change(line_.writer, BrokerStatus::unknown, BrokerHappening::became_controller);
       add_mark(LogMark::Kind::became_active);
@@ -175,7 +174,7 @@ class NodeLineReader {
   void read_topic_ids(std::string_view rest) {
     while (!(rest = text_after(rest, "TopicIdReplicaAssignment(")).empty()) {
       const std::string_view topic = leading_name(rest);
-      if (std::string_view id = rest.substr(topic.size()); skip_prefix(id, ",Some(") && has_substring(id, ")"))
+      if (std::string_view id = rest.substr(topic.size()); skip_prefix(id, ",Some(") && id.contains(')'))
         collected_.file(line_.file).topic_ids.emplace(collected_.names.add(topic), collected_.names.add(leading_name(id)));
     }
   }
@@ -197,7 +196,7 @@ class NodeLineReader {
 
   void read_untagged() {
     std::string_view rest = message_;
-    if (skip_prefix(rest, "Created log for partition ") && has_substring(rest, " with properties {")) {
+    if (skip_prefix(rest, "Created log for partition ") && rest.contains(" with properties {")) {
       const std::string_view partition = leading_name(rest);
       return add_settings(SettingObservation::Scope::topic, partition.substr(0, partition.rfind('-')));
     }
@@ -205,7 +204,7 @@ class NodeLineReader {
       return add_settings(SettingObservation::Scope::topic, leading_name(rest));
     if (rest.starts_with("Processing override for entityPath: brokers/<default>"))
       return add_settings(SettingObservation::Scope::cluster, {});
-    if (skip_prefix(rest, "Registered broker ") && has_substring(rest, " at path /brokers/ids/") && leading_int(rest) >= 0) {
+    if (skip_prefix(rest, "Registered broker ") && rest.contains(" at path /brokers/ids/") && leading_int(rest) >= 0) {
       add_change(*leading_int(rest), BrokerStatus::running).is_own_registration = true;
       return;
     }
@@ -222,11 +221,11 @@ class NodeLineReader {
 
   void read_start_or_halt() {
     const bool recovers = message_.starts_with("Attempting recovery for all logs") || message_.starts_with("Recovering ");
-    if (recovers && has_substring(message_, "no clean shutdown file"))
+    if (recovers && message_.contains("no clean shutdown file"))
       add_change(line_.writer, BrokerStatus::starting, BrokerHappening::unclean_restart).has_logs =
           int_after(message_, "Recovering ") > 0;
     if (message_.starts_with("Loaded 0 logs") ||
-        (message_.starts_with("Log directory ") && has_substring(message_, " not found, creating")))
+        (message_.starts_with("Log directory ") && message_.contains(" not found, creating")))
       add_mark(LogMark::Kind::empty_log_dir);
     if (message_.starts_with("Shutdown broker because ")) add_change(line_.writer, BrokerStatus::stopped, BrokerHappening::halted);
   }
@@ -249,7 +248,7 @@ class NodeLineReader {
 std::optional<LogMark::Kind> start_in(const PlacedLine& line) {
   const std::string_view message = line.message;
   if (line.component.empty()) {
-    if (message.starts_with("Registered ") && has_substring(message, "Log4jController")) return LogMark::Kind::process_start;
+    if (message.starts_with("Registered ") && message.contains("Log4jController")) return LogMark::Kind::process_start;
     // Before Kafka 1.0, this is the first line after the settings.
     if (message.starts_with("starting") && line.logger == "kafka.server.KafkaServer") return LogMark::Kind::server_start;
   }
@@ -263,9 +262,8 @@ std::optional<LogMark::Kind> fatal_error_in(const PlacedLine& line) {
   const std::string_view message = line.message;
   // Every line comes here, and few get past their first letter.
   if (!message.starts_with('F') && !message.starts_with('E')) return std::nullopt;
-  if (message.starts_with("Fatal error during ") && has_substring(message, " startup")) {
-    const bool of_broker =
-        line.component == "KafkaServer" || line.component == "BrokerServer" || has_substring(message, "KafkaServer ");
+  if (message.starts_with("Fatal error during ") && message.contains(" startup")) {
+    const bool of_broker = line.component == "KafkaServer" || line.component == "BrokerServer" || message.contains("KafkaServer ");
     return of_broker ? LogMark::Kind::start_error : LogMark::Kind::exit_error;
   }
   if (message.starts_with("Exiting Kafka due to fatal exception")) return LogMark::Kind::exit_error;
@@ -289,8 +287,7 @@ ExitCause exit_cause_in(std::string_view exception) {
        {"ZooKeeperClientTimeoutException", no_zookeeper},
        {"waiting for the controller to acknowledge that we are caught up", no_controller},
        {"config.ConfigException", invalid_config}});
-  const auto* const found =
-      std::ranges::find_if(kSigns, [exception](const auto& sign) { return has_substring(exception, sign.first); });
+  const auto* const found = std::ranges::find_if(kSigns, [exception](const auto& sign) { return exception.contains(sign.first); });
   return found == kSigns.end() ? unknown : found->second;
 }
 

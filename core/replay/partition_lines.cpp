@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "core/base/strings.h"
 #include "core/replay/text_scan.h"
 
 namespace hw::replay {
@@ -20,7 +19,7 @@ class LineFields {
     line.observation.kind = kind;
   }
 
-  bool has(std::string_view marker) const { return has_substring(text_, marker); }
+  bool has(std::string_view marker) const { return text_.contains(marker); }
   /// Later values are looked for only after the marker.
   void go_to(std::string_view marker) { text_ = text_after(text_, marker); }
 
@@ -158,16 +157,16 @@ PartitionLine read_replica_removal(std::string_view rest, BrokerLists& lists) {
 }
 
 std::optional<PartitionLine> read_broker_line(std::string_view rest, BrokerLists& lists) {
-  if (has_substring(rest, " starts at ")) {
+  if (rest.contains(" starts at ")) {
     if (skip_prefix(rest, "Leader ")) return read_epoch_start(rest, LineKind::leader_start, lists);
     if (skip_prefix(rest, "Follower ")) return read_epoch_start(rest, LineKind::follower_start, lists);
   }
   if (skip_prefix(rest, "Skipped the become-leader state change for ") ||
       skip_prefix(rest, "Skipped the become-follower state change for ")) {
-    if (has_substring(rest, " due to a storage error")) return LineFields(rest, rest, LineKind::replica_offline, lists).line;
+    if (rest.contains(" due to a storage error")) return LineFields(rest, rest, LineKind::replica_offline, lists).line;
     return read_registration(rest, lists);
   }
-  if (skip_prefix(rest, "The topic partition ") && has_substring(rest, " was marked as RECOVERING"))
+  if (skip_prefix(rest, "The topic partition ") && rest.contains(" was marked as RECOVERING"))
     return LineFields(rest, rest, LineKind::recovering, lists).line;
   return std::nullopt;
 }
@@ -180,13 +179,11 @@ std::optional<PartitionLine> read_controller_line(std::string_view rest, BrokerL
     return line;
   }
   // Kafka 4 repeats this line for every change while the leader is recovering.
-  if (skip_prefix(rest, "UNCLEAN partition change for ") && has_substring(rest, " leader: "))
-    return read_unclean_change(rest, lists);
-  if (skip_prefix(rest, "Partition ") && has_substring(rest, " state changed to (Leader:"))
-    return read_replica_removal(rest, lists);
+  if (skip_prefix(rest, "UNCLEAN partition change for ") && rest.contains(" leader: ")) return read_unclean_change(rest, lists);
+  if (skip_prefix(rest, "Partition ") && rest.contains(" state changed to (Leader:")) return read_replica_removal(rest, lists);
   if (!skip_prefix(rest, "Changed partition ")) return std::nullopt;
-  if (has_substring(rest, " with state LeaderAndIsr(")) return read_leader_and_isr(rest, lists);
-  if (!has_substring(rest, " with assigned replicas ")) return std::nullopt;
+  if (rest.contains(" with state LeaderAndIsr(")) return read_leader_and_isr(rest, lists);
+  if (!rest.contains(" with assigned replicas ")) return std::nullopt;
   LineFields fields(rest, rest, LineKind::assignment, lists);
   fields.line.observation.state.replicas = fields.list(" with assigned replicas ");
   return fields.line;
@@ -230,11 +227,11 @@ std::optional<PartitionLine> read_truncation_line(const LogLine& line, BrokerLis
     fields.line.observation.log_end = fields.offset("offset=");
     return fields.line;
   }
-  if (skip_prefix(rest, "Partition ") && has_substring(rest, " marked as failed"))
+  if (skip_prefix(rest, "Partition ") && rest.contains(" marked as failed"))
     return LineFields(rest, rest, LineKind::fetcher_failed, lists).line;
-  if (has_substring(rest, " has an older epoch (")) return LineFields(rest, rest, LineKind::awaits_epoch, lists).line;
+  if (rest.contains(" has an older epoch (")) return LineFields(rest, rest, LineKind::awaits_epoch, lists).line;
   if (!skip_prefix(rest, "Truncating ")) return std::nullopt;
-  if (has_substring(rest, " with TruncationState(") && skip_prefix(rest, "partition ")) {
+  if (rest.contains(" with TruncationState(") && skip_prefix(rest, "partition ")) {
     LineFields fields(rest, rest, LineKind::fetcher_truncation, lists);
     fields.line.observation.log_end = fields.offset("(offset=");
     return fields.line;
@@ -244,7 +241,7 @@ std::optional<PartitionLine> read_truncation_line(const LogLine& line, BrokerLis
     fields.line.observation.log_end = fields.offset("to offset ");
     return fields.line;
   }
-  if (!has_substring(rest, " below high watermark ") || rest.starts_with("future ")) return std::nullopt;
+  if (!rest.contains(" below high watermark ") || rest.starts_with("future ")) return std::nullopt;
   LineFields fields(rest, rest, LineKind::below_high_watermark, lists);
   fields.line.observation.log_end = fields.offset(" to offset ");
   fields.line.observation.high_watermark = fields.offset(" below high watermark ");
@@ -257,7 +254,7 @@ std::optional<PartitionLine> read_partition_line(std::string_view component, con
   if (component == "Controller" || component == "QuorumController") return read_controller_line(line.message, lists);
   if (component.ends_with("Log") || component == "ReplicaFetcher") return read_truncation_line(line, lists);
   std::string_view rest = line.message;
-  if (component.empty() && skip_prefix(rest, "Log for partition ") && has_substring(rest, "scheduled for deletion"))
+  if (component.empty() && skip_prefix(rest, "Log for partition ") && rest.contains("scheduled for deletion"))
     return LineFields(rest, rest, LineKind::log_deleted, lists).line;
   return std::nullopt;
 }
@@ -281,15 +278,15 @@ std::optional<BrokerList> leading_brokers(std::string_view text) {
 
 void read_partition_lines(std::string_view component, const LogLine& line, BrokerLists& lists, std::vector<PartitionLine>& found) {
   if (const std::optional<PartitionLine> one = read_partition_line(component, line, lists)) found.push_back(*one);
-  if (component != "ReplicaManager" || !has_substring(line.message, " in the failed log directory ")) return;
+  if (component != "ReplicaManager" || !line.message.contains(" in the failed log directory ")) return;
   std::string_view names = text_after(line.message, "stopped fetcher for partitions ");
   for (names = names.substr(0, names.find(' ')); !names.empty(); names = text_after(names, ","))
     found.push_back(LineFields(names, names, LineKind::replica_offline, lists).line);
 }
 
 std::optional<PartitionLine> read_rejection(std::string_view text, BrokerLists& lists) {
-  const bool is_old = has_substring(text, "Number of insync replicas for partition ");
-  if (!is_old && !has_substring(text, " is insufficient to satisfy the min.isr ")) return std::nullopt;
+  const bool is_old = text.contains("Number of insync replicas for partition ");
+  if (!is_old && !text.contains(" is insufficient to satisfy the min.isr ")) return std::nullopt;
   LineFields fields(text, text_after(text, " for partition "), LineKind::rejected_write, lists);
   fields.line.observation.log_end = fields.number(is_old ? "required minimum [" : "requirement of ");
   // Newer versions print the size of the ISR first, and its members at the end.

@@ -38,10 +38,10 @@ std::int32_t node_in_tag(std::string_view component, std::string_view tag) {
 LogKind log_kind_of(const PlacedLine& line) {
   if (line.component == "Broker") return LogKind::state_change_log;
   // The controller's connections log to server.log.
-  const bool of_controller = line.component == "Controller" && !has_substring(line.tag, "targetBrokerId");
+  const bool of_controller = line.component == "Controller" && !line.tag.contains("targetBrokerId");
   if (of_controller || line.component == "QuorumController") return LogKind::active_controller;
-  const bool is_other_log = has_substring(line.logger, "controller.") || line.logger.starts_with("state.change") ||
-                            has_substring(line.logger, "LogCleaner");
+  const bool is_other_log =
+      line.logger.contains("controller.") || line.logger.starts_with("state.change") || line.logger.contains("LogCleaner");
   return is_other_log ? LogKind::any_level : LogKind::server_log;
 }
 
@@ -63,7 +63,7 @@ class BrokerLogReader {
         read_timed(*line, *text);
         if (line->is_warning) count_jvm_error(text->text, text->number);
       } else {
-        is_cut = is_cut && !has_substring(text->text, "Exception") && !trim(text->text).starts_with("at ");
+        is_cut = is_cut && !text->text.contains("Exception") && !trim(text->text).starts_with("at ");
         read_untimed(*text);
         count_jvm_error(text->text, text->number);
       }
@@ -125,7 +125,7 @@ class BrokerLogReader {
   void count_jvm_error(std::string_view text, std::int64_t number) {
     static const RE2 kError(R"(java\.lang\.(?:OutOfMemory|StackOverflow|Internal)Error\b)", RE2::Latin1);
     re2::StringPiece name;
-    if (!has_substring(text, "java.lang.") || !kError.Match({text.data(), text.size()}, 0, text.size(), RE2::UNANCHORED, &name, 1))
+    if (!text.contains("java.lang.") || !kError.Match({text.data(), text.size()}, 0, text.size(), RE2::UNANCHORED, &name, 1))
       return;
     JvmError& error = jvm_errors_.try_emplace(std::string(name), JvmError{number}).first->second;
     ++error.lines;
@@ -149,7 +149,7 @@ class BrokerLogReader {
   void read_timed(const LogLine& read, const ExportedLine& text) {
     collected_.file(file_).has_log_lines = true;
     // In the quick start, ZooKeeper writes into the broker's server.log.
-    if (read.logger.starts_with("org.apache.zookeeper.") && !has_substring(read.logger, "Client")) return;
+    if (read.logger.starts_with("org.apache.zookeeper.") && !read.logger.contains("Client")) return;
     if (read.text.starts_with("preRegister called.")) return;
     PlacedLine line{read, leading_name(read.tag), file_, text.number};
     if (line.tag.empty() && has_kafka_tag(line.text)) return count_unread(text.number);
@@ -157,7 +157,7 @@ class BrokerLogReader {
     const std::optional<LogMark::Kind> start = start_in(line);
     const std::int32_t node = line.tag.empty() ? -1 : node_in_tag(line.component, line.tag);
     understood_lines_ += node >= 0 ? 1 : 0;
-    if (line.component == "Controller" && has_substring(line.tag, " epoch=")) collected_.file(file_).has_zookeeper = true;
+    if (line.component == "Controller" && line.tag.contains(" epoch=")) collected_.file(file_).has_zookeeper = true;
     const bool is_starting = std::abs(line.ms - log.start_ms) < kStartupMs;
     const bool starts_process = start && (node >= 0 || *start == LogMark::Kind::process_start || !is_starting);
     line.writer = tracker_.take({line.ms, line.number, node, log_kind_of(line), line.is_warning, starts_process});
@@ -216,7 +216,7 @@ class BrokerLogReader {
   }
 
   void add_fetcher_cause(const FetcherError& error, std::string_view partition, const Header& header) {
-    if (std::abs(header.ms - error.ms) < kFetcherErrorMs && has_substring(error.message, " " + std::string(partition) + " "))
+    if (std::abs(header.ms - error.ms) < kFetcherErrorMs && error.message.contains(" " + std::string(partition) + " "))
       set_cause(error.cause, header);
   }
 
@@ -284,7 +284,7 @@ class BrokerLogReader {
     for (HeldLine& line : log.held) {
       if (line.rank >= 0) continue;
       const Header header = header_of(Header::Kind::append_error);
-      if (has_substring(line.text, " = "))
+      if (line.text.contains(" = "))
         settings.push_back(std::move(line));
       else if (header.ms >= 0)
         add_rejection(line.text, line.number, header);

@@ -6,7 +6,6 @@
 #include "core/base/embedded.h"
 #include "core/base/printable.h"
 #include "core/base/search.h"
-#include "core/base/strings.h"
 #include "core/cluster/settings/rules.h"
 #include "core/replay/bundle.h"
 #include "core/replay/joining.h"
@@ -194,12 +193,12 @@ class IncidentReader {
       saved_ = read_replay_file(in, collected_.file_name(file));
       return true;
     }
-    if (has_substring(head, "baseOffset: ") || has_substring(head, "payload: {\"type\":")) {
+    if (head.contains("baseOffset: ") || head.contains("payload: {\"type\":")) {
       set_kind(InputKind::metadata_dump);
       read_metadata_dump(in, file, collected_);
       return true;
     }
-    if (has_substring(head, "Replicas:") && has_substring(head, "Topic:") && !has_log_line(head)) {
+    if (head.contains("Replicas:") && head.contains("Topic:") && !has_log_line(head)) {
       set_kind(InputKind::describe);
       described_.emplace_back(file, in.peek(kDescribeBytesMax));
       return true;

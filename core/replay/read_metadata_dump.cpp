@@ -99,10 +99,10 @@ class DumpReader {
   void read_line(std::string_view line) {
     // A prompt or a container's name can precede the text.
     const std::string_view head = line.substr(0, 120);
-    if (has_substring(head, "| offset: ") || has_substring(head, "| payload: ")) return read_record(line);
-    if (has_substring(head, "baseOffset: ")) return begin_batch(line);
-    const bool is_snapshot = has_substring(head, "Snapshot end offset: ") || has_substring(head, "KRaft bootstrap snapshot");
-    if (!is_snapshot && !has_substring(head, "Dumping ")) return;
+    if (head.contains("| offset: ") || head.contains("| payload: ")) return read_record(line);
+    if (head.contains("baseOffset: ")) return begin_batch(line);
+    const bool is_snapshot = head.contains("Snapshot end offset: ") || head.contains("KRaft bootstrap snapshot");
+    if (!is_snapshot && !head.contains("Dumping ")) return;
     end_batch();
     sink_.begin_part(is_snapshot ? std::optional(long_after(head, "end offset: ").value_or(0)) : std::nullopt);
   }
@@ -115,17 +115,16 @@ class DumpReader {
     const std::optional<UnixMs> ms = long_after(line, "Time: ");
     Batch& batch = batch_.emplace(Batch{});
     batch.line = in_.line_number();
-    batch.failed =
-        !first || !last || !count || !ms || *first < 0 || *first > INT64_MAX / 2 || !has_substring(line, "isvalid: true");
+    batch.failed = !first || !last || !count || !ms || *first < 0 || *first > INT64_MAX / 2 || !line.contains("isvalid: true");
     if (batch.failed)
-      return report(has_substring(line, "isvalid: false") ? "replay.input.dump_bad_checksum"_msg : "replay.input.bad_line"_msg,
+      return report(line.contains("isvalid: false") ? "replay.input.dump_bad_checksum"_msg : "replay.input.bad_line"_msg,
                     batch.line);
     batch.first_offset = *first;
     batch.last_offset = *last;
     batch.count = *count;
     batch.ms = *ms;
     batch.bytes = long_after(line, " size: ").value_or(0);
-    batch.is_control = has_substring(line, "isControl: true");
+    batch.is_control = line.contains("isControl: true");
     sink_.begin_batch(int_after(line, "partitionLeaderEpoch: ").value_or(-1));
   }
 
@@ -145,14 +144,13 @@ class DumpReader {
     batch_->value_sizes.push_back(int_after(head, " valueSize: ").value_or(0));
     sink_.begin_record(offset, long_after(head, "Time: ").value_or(batch_->ms), in_.line_number());
     if (batch_->is_control) {
-      if (has_substring(head, "LeaderChange")) sink_.add_leader_change(int_after(line, "\"leaderId\":").value_or(-1));
+      if (head.contains("LeaderChange")) sink_.add_leader_change(int_after(line, "\"leaderId\":").value_or(-1));
       if (const auto ms = long_after(line, "\"lastContainedLogTimestamp\":")) sink_.add_snapshot_header(*ms);
       return;
     }
     if (read_payload(trim(line.substr(head.size())))) return;
     batch_->failed = true;
-    report(has_substring(line, "{\"type\":") ? "replay.input.bad_line"_msg : "replay.input.dump_not_decoded"_msg,
-           in_.line_number());
+    report(line.contains("{\"type\":") ? "replay.input.bad_line"_msg : "replay.input.dump_not_decoded"_msg, in_.line_number());
   }
 
   bool read_payload(std::string_view payload) {

@@ -345,9 +345,7 @@ class ReplayFileReader {
 
 }  // namespace
 
-bool is_replay_file(std::string_view head) {
-  return has_substring(head.substr(0, 80), kFormatName) && has_substring(head.substr(0, 8), "{");
-}
+bool is_replay_file(std::string_view head) { return head.substr(0, 80).contains(kFormatName) && head.substr(0, 8).contains('{'); }
 
 Incident read_replay_file(InputStream& in, const std::string& name) {
   ReplayFileReader reader;

@@ -70,7 +70,7 @@ Result<std::string> topic_command(const std::string& topic) {
   for (const std::string& piece : scenario::split_list(redact_secrets(rest))) {
     const std::string item = clean_option_value(piece);
     if (item == "if-not-exists") line += ' ' + item;
-    else if (settings.empty() || item.empty() || has_substring(item, "=")) settings.push_back(item);
+    else if (settings.empty() || item.empty() || item.contains('=')) settings.push_back(item);
     else settings.back() += ',' + item;
   }
   for (const std::string& setting : settings) {

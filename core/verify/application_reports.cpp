@@ -43,8 +43,7 @@ void ApplicationReports::read_line(std::string_view line, OutputStream stream) {
     ++processed_total;
   }
   const bool reads_events = stream == OutputStream::standard && !patterns.confirmed && !patterns.processed;
-  if (reads_events && line.starts_with('{') &&
-      (has_substring(line, "producer_send_success") || has_substring(line, "records_consumed"))) {
+  if (reads_events && line.starts_with('{') && (line.contains("producer_send_success") || line.contains("records_consumed"))) {
     try {
       read_verifiable_event(parse_json_or_throw(line), *this);
     } catch (const nlohmann::json::exception&) {

@@ -90,7 +90,7 @@ constexpr auto kClientLibraries = std::to_array<ClientLibrary>({
 std::optional<ClientLibrary> library_of(const std::string& software, const std::string& client_id) {
   for (const std::string& name : {to_lower(software), to_lower(client_id)}) {
     for (const ClientLibrary& library : kClientLibraries) {
-      if (has_substring(name, library.signs[0]) || has_substring(name, library.signs[1])) return library;
+      if (name.contains(library.signs[0]) || name.contains(library.signs[1])) return library;
     }
   }
   return std::nullopt;
@@ -175,7 +175,7 @@ bool names_a_setting(Cause cause) {
 }  // namespace
 
 std::string fix_for(Cause cause, const std::string& software, const std::string& client_id) {
-  if (const std::optional<std::string> fix = streams_fix(cause); fix && has_substring(client_id, "-StreamThread-")) return *fix;
+  if (const std::optional<std::string> fix = streams_fix(cause); fix && client_id.contains("-StreamThread-")) return *fix;
   // A client without an id is named after its address.
   if (software.empty() && !client_id.empty() && client_id.find_first_not_of("0123456789.:[]") == std::string::npos &&
       cause != Cause::unknown)

@@ -168,10 +168,10 @@ Result<RunPlan> plan_of(const ToolOptions& options) {
 std::string shell_line_of(const std::vector<std::string>& words) {
   std::string line;
   for (std::size_t i = 0; i < words.size(); ++i) {
-    const std::string option = i > 0 && words[i - 1].starts_with('-') && !has_substring(words[i - 1], "=") ? words[i - 1] : "";
+    const std::string option = i > 0 && words[i - 1].starts_with('-') && !words[i - 1].contains('=') ? words[i - 1] : "";
     // A word is whole here, so all of it is hidden even if it has blanks.
     const bool is_secret = (is_secret_key(option) && !words[i].starts_with("--")) ||
-                           ((option == "-u" || option == "--user") && has_substring(words[i], ":"));
+                           ((option == "-u" || option == "--user") && words[i].contains(':'));
     line += (i == 0 ? "" : " ") + os::pasted_word(is_secret ? std::string(kHiddenValue) : redact_script(words[i]));
   }
   return line;

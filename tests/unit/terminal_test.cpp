@@ -178,7 +178,7 @@ TEST_F(TerminalLines, RandomLabsReplayFromTheirJournal) {
 }
 
 const char* sample_value(const std::string& name, const std::string& option) {
-  return name == option ? "" : name.ends_with("config") ? "file" : has_substring(name, "prop") ? "request.timeout.ms=7777" : "1";
+  return name == option ? "" : name.ends_with("config") ? "file" : name.contains("prop") ? "request.timeout.ms=7777" : "1";
 }
 
 TEST_F(TerminalLines, NoOptionIsAcceptedAndIgnored) {
@@ -211,9 +211,8 @@ TEST_F(TerminalLines, NoOptionIsAcceptedAndIgnored) {
       ASSERT_FALSE(plain.starts_with("error")) << line << plain;
       for (const std::string& option : split_list(trim(fmt::format("{} {}", tool.common, tool.simulated)), ' ')) {
         const std::string name = option.substr(0, option.find('='));
-        const bool connects =
-            name.starts_with("bootstrap-") || (name == "command-config" && !has_substring(tool.simulated, "topic="));
-        if (connects || has_substring(use + ' ', name + ' ') || implied.contains(fmt::format("{} --{}", use, name))) continue;
+        const bool connects = name.starts_with("bootstrap-") || (name == "command-config" && !tool.simulated.contains("topic="));
+        if (connects || (use + ' ').contains(name + ' ') || implied.contains(fmt::format("{} --{}", use, name))) continue;
         const char* value = sample_value(name, option);
         EXPECT_NE(effect_of(fmt::format("{} --{} {}", line, name, value)), plain) << line << " --" << name;
       }

@@ -8,7 +8,6 @@
 #include <re2/re2.h>
 
 #include "core/base/check.h"
-#include "core/base/strings.h"
 #include "core/cluster/settings/config_catalog.h"
 #include "core/cluster/settings/tool_versions.h"
 
@@ -131,7 +130,7 @@ std::vector<VersionedOption> versioned_options(const Preset& preset, std::string
   std::vector<VersionedOption> options;
   for (const OptionVersions& row : kOptionVersions) {
     const bool exists = row.since <= version && version < row.until;
-    if (has_substring(row.tools, tool))
+    if (row.tools.contains(tool))
       options.push_back({row.option, row.preset, row.instead, exists, exists && row.since == kRenamedOptions});
   }
   return options;
@@ -191,9 +190,9 @@ std::string release_of_image(const std::string& image) {
   std::string patch;
   if (!RE2::PartialMatch(image, kMaker) || !RE2::FullMatch(image, kTag, &version.major, &minor, &patch)) return {};
   // Bitnami's tags "2" and "3" stand for the last release of that line.
-  if (minor.empty()) return has_substring(image, "bitnami") && version.major < 4 ? (version.major == 3 ? "3.9" : "2.8") : "";
+  if (minor.empty()) return image.contains("bitnami") && version.major < 4 ? (version.major == 3 ? "3.9" : "2.8") : "";
   version.minor = std::stoi(minor);
-  if (has_substring(image, "confluentinc/")) {
+  if (image.contains("confluentinc/")) {
     version = kafka_of_confluent(version);
     patch.clear();
   }

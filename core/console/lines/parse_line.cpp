@@ -38,7 +38,7 @@ Result<std::vector<Command>> parse_exact_line(std::string_view line, PastedOptio
       std::string text = fmt::format("unknown command '{}'", first.text.substr(0, 80));
       if (first.text == "----")
         text += wording_of("console.error.expected_output_pasted"_msg);
-      else if (has_substring(line, " kafka-") || has_substring(line, "/kafka-"))
+      else if (line.contains(" kafka-") || line.contains("/kafka-"))
         text += wording_of("console.error.text_before_tool"_msg);
       else
         text += suggestion(to_lower(first.text), command_words(), " (`help` lists the commands)");
@@ -67,7 +67,7 @@ Result<ToolCall> parse_tool_call(std::string_view line) {
   Result<Commands> commands = parse_clean_line(command, options);
   // The error for `docker exec` says how to run the tool itself.
   if (commands.ok() ? holds_alternative<cmd::Terminal>(commands.value().front())
-                    : is_shell_line(command) && !has_substring(command, " exec "))
+                    : is_shell_line(command) && !command.contains(" exec "))
     return Error{ErrorCode::INVALID_REQUEST, english("console.error.shell_needs_simulation"_msg)};
   if (!commands.ok()) return commands.error();
   return ToolCall{std::move(commands.value()), std::move(options)};

@@ -89,8 +89,7 @@ bool tool_line_needs_shell(const std::string& line) {
   static const RE2 kSyntax(R"re([|;&>]|%[A-Za-z_]\w*%)re");
   static const RE2 kQuotedVariable(R"re("%[A-Za-z_]\w*%")re");
   const std::string command(without_comment(line));
-  if (!has_substring(command.substr(0, command.find(' ')), "kafka-") || is_continued(line) || line.size() > kLineBytesMax)
-    return false;
+  if (!command.substr(0, command.find(' ')).contains("kafka-") || is_continued(line) || line.size() > kLineBytesMax) return false;
   if (RE2::PartialMatch(command, kQuotedVariable)) return true;
   std::string bare;
   for (std::size_t at = 0, end = 0; at < command.size(); at = end) {

@@ -115,7 +115,7 @@ class CommandNormalizer {
     rest_.remove_prefix(quoted.size());
     // In the Windows path of a tool or of its properties file, a backslash starts no escape.
     const std::string_view before = std::string_view(out_).substr(0, out_.find_last_not_of(" \t") + 1);
-    const bool is_tool_path = has_substring(quoted, "\\kafka-") && quoted.ends_with(".bat\"") && before.empty();
+    const bool is_tool_path = quoted.contains("\\kafka-") && quoted.ends_with(".bat\"") && before.empty();
     if (is_tool_path || before.ends_with("--command-config") || before.ends_with("--command-config=")) {
       std::replace(quoted.begin(), quoted.end(), '\\', '/');
     }
@@ -184,7 +184,7 @@ std::string_view without_line_prefixes(std::string_view line) {
 
 bool starts_like_kafka_tool(std::string_view command) {
   const std::string first = to_lower(command.substr(0, command.find(command.starts_with('"') ? '"' : ' ', 1)));
-  return first == "kt" || has_substring(first, "kafka-") || first.ends_with(".sh") ||
+  return first == "kt" || first.contains("kafka-") || first.ends_with(".sh") ||
          without_outer_blanks(command.substr(first.size())).starts_with("--");
 }
 
@@ -244,7 +244,7 @@ std::string_view without_second_prompt(std::string_view line) {
 }  // namespace
 
 std::string_view without_comment(std::string_view command) {
-  if (!has_substring(command, "#")) return command;
+  if (!command.contains('#')) return command;
   for (std::size_t at = 0; at < command.size(); at = end_of_quotes(command, at))
     if (command[at] == '#' && (at == 0 || command[at - 1] == ' ' || command[at - 1] == '\t')) return command.substr(0, at);
   return command;
@@ -268,7 +268,7 @@ std::string clean_option_value(std::string_view value) {
 
 bool has_here_document(const std::string& command) {
   static const RE2 kStart(R"(^(?:[^"'#\n]|"[^"\n]*"|'[^'\n]*')*\s<<-? *['"\\]?[A-Za-z_])");
-  return has_substring(command, "<<") && RE2::PartialMatch(command, kStart);
+  return command.contains("<<") && RE2::PartialMatch(command, kStart);
 }
 
 bool is_continued(std::string_view command) { return ends_with_continuation(command, starts_like_kafka_tool(command)); }
@@ -314,7 +314,7 @@ std::optional<std::string> CommandJoiner::add(std::string_view line, bool is_com
     }
   }
   at_prompt_ = at_prompt_ || opens_producer_prompt(*command);
-  if (block_.is_open() && !command->empty() && !command->starts_with("terminal \"") && !has_substring(*command, "\n")) {
+  if (block_.is_open() && !command->empty() && !command->starts_with("terminal \"") && !command->contains('\n')) {
     const bool was_in_block = is_in_block_;
     follow_block(*command);
     if (was_in_block || is_in_block_) return "terminal " + double_quoted(*command);

@@ -82,7 +82,7 @@ void OpenSyntax::add_line(std::string_view line) {
     } else if (is_in_quotes()) {
       at += scan(line.substr(at));
     } else {
-      at += read_unquoted(line.substr(at), at == 0 || has_substring(" \t;|&()", line.substr(at - 1, 1)));
+      at += read_unquoted(line.substr(at), at == 0 || std::string_view(" \t;|&()").contains(line.substr(at - 1, 1)));
     }
   }
   is_in_document_ = !tags_.empty() && !ends_with_backslash_ && !is_in_quotes();

@@ -11,7 +11,6 @@
 
 #include "core/base/parse_double.h"
 #include "core/base/search.h"
-#include "core/base/strings.h"
 #include "core/console/shell/shell_limits.h"
 #include "core/console/shell/shell_text.h"
 
@@ -162,7 +161,7 @@ class Awk {
   Expression arithmetic(bool is_sum) {
     const auto operand = [this, is_sum] { return is_sum ? arithmetic(false) : primary(); };
     Expression left = operand();
-    while (token_.size() == 1 && has_substring(is_sum ? "+-" : "*/%", token_)) {
+    while (token_.size() == 1 && std::string_view(is_sum ? "+-" : "*/%").contains(token_)) {
       const char sign = token_[0];
       advance();
       left = [this, sign, left, right = operand()] {
@@ -218,7 +217,7 @@ class Awk {
       const AwkValue value = items[next++]();
       out += formatted_number_or_text(directive + kind, kind == "s" ? value.text : "", value.as_number());
     }
-    if (has_substring({rest.data(), rest.size()}, "%")) fail();
+    if (std::string_view(rest.data(), rest.size()).contains('%')) fail();
     return out + std::string(rest.data(), rest.size());
   }
 

@@ -11,7 +11,6 @@
 #include <utility>
 
 #include "core/base/search.h"
-#include "core/base/strings.h"
 #include "core/console/shell/shell_limits.h"
 #include "core/console/shell/shell_syntax.h"
 #include "core/console/shell/shell_text.h"
@@ -63,7 +62,7 @@ std::vector<Words> brace_groups(const std::string& word) {
     if (part == "{" || (part == "," && !open.empty())) {
       open.emplace_back();
     } else if (part == "}" && !open.empty()) {
-      is_odd = is_odd || (open.size() == 1 && has_substring(open.front(), "..") && has_substring(open.front(), ","));
+      is_odd = is_odd || (open.size() == 1 && open.front().contains("..") && open.front().contains(','));
       groups.push_back(alternatives_of(open));
       groups.push_back({""});
       open.clear();
@@ -231,7 +230,7 @@ class WordExpander {
   void read_part(const std::string& part, bool is_quoted) {
     const std::string inside = part.substr(1, part.size() - 2);
     if (part[0] == '\\') {
-      if (part[1] != '\n') append(is_quoted && !has_substring("\\\"$`", part.substr(1)) ? part : part.substr(1), true);
+      if (part[1] != '\n') append(is_quoted && !std::string_view("\\\"$`").contains(part.substr(1)) ? part : part.substr(1), true);
     } else if (part[0] == '\'') {
       append(inside, true);
     } else if (part[0] == '"') {
@@ -277,7 +276,7 @@ class WordExpander {
 }  // namespace
 
 Words expand_braces(const std::string& word) {
-  if (!has_substring(word, "{")) return {word};
+  if (!word.contains('{')) return {word};
   Words words{""};
   for (const Words& group : brace_groups(word)) {
     check_count(words.size() * group.size(), kWordsMax, "console.limit.words"_msg);
@@ -314,7 +313,7 @@ Words substitutions_in(const std::string& word) {
 std::string script_of(const std::string& substitution) {
   if (substitution[0] != '`') return substitution.substr(2, substitution.size() - 3);
   // Between backticks, a backslash has rules of its own.
-  if (has_substring(substitution, "\\")) refuse(english("console.shell.backticks"_msg));
+  if (substitution.contains('\\')) refuse(english("console.shell.backticks"_msg));
   return substitution.substr(1, substitution.size() - 2);
 }
 

@@ -99,7 +99,7 @@ class ScriptParser {
   void read_word() {
     while (at_ < text_.size()) {
       const std::string part = text_.substr(at_, end_of_part(text_, at_) - at_);
-      if (part.size() == 1 && has_substring(" \t\n|&;<>()", part)) break;
+      if (part.size() == 1 && std::string_view(" \t\n|&;<>()").contains(part)) break;
       if (part != "\\\n") token_ += part;
       at_ += part.size();
     }
@@ -235,7 +235,7 @@ std::size_t end_of_part(std::string_view text, std::size_t at, bool is_quoted) {
   while (scanner.depth() > 0) {
     check_count(scanner.depth() - 1, kNestingMax, "console.limit.nesting"_msg);
     if (at >= text.size()) refuse_unclosed(scanner.awaited());
-    if (scanner.awaited() == ")" && text[at] == '#' && has_substring(" \t\n(;|&", text.substr(at - 1, 1))) {
+    if (scanner.awaited() == ")" && text[at] == '#' && std::string_view(" \t\n(;|&").contains(text.substr(at - 1, 1))) {
       at = text.find('\n', at);
     } else if (text[at] == '(' && !scanner.is_in_quotes()) {
       scanner.open(")");

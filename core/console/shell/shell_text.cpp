@@ -8,7 +8,6 @@
 #include <string_view>
 
 #include "core/base/parse_double.h"
-#include "core/base/strings.h"
 #include "core/console/shell/shell_limits.h"
 
 namespace hw::scenario::shell {
@@ -52,13 +51,14 @@ bool has_one_meaning(const std::string& shape, const std::string& translated) {
   static const RE2 kUnsafeShape(R"(\(\)|\(\||\|\)|\|\||^\||\|$)");
   static const RE2 kBadCount(R"(\{(?:[^\d]|\d+[^\d,}]|\d+,\d*[^\d}]))");
   return RE2::FullMatch(shape, kSafeShape) && !RE2::PartialMatch(shape, kUnsafeShape) &&
-         (!has_substring(shape, "{") || !RE2::PartialMatch(translated, kBadCount));
+         (!shape.contains('{') || !RE2::PartialMatch(translated, kBadCount));
 }
 
 /// What a backslash makes of a character that is no operator.
 std::string escaped_character(const std::string& pattern, char c) {
   if (c == 'w' || c == 'W') return c == 'w' ? R"([\pL\pN_])" : R"([^\pL\pN_])";
-  if (!has_substring(R"(bsS.*[]^$\/-|+?(){})", std::string(1, c))) refuse(english("console.shell.pattern"_msg, pattern));
+  if (!std::string_view(R"(bsS.*[]^$\/-|+?(){})").contains(std::string(1, c)))
+    refuse(english("console.shell.pattern"_msg, pattern));
   return {'\\', c};
 }
 
@@ -71,7 +71,7 @@ std::string unescaped(const std::string& text, Escapes escapes) {
   std::string out;
   for (std::size_t i = 0; i < text.size(); ++i) {
     const bool is_escape = text[i] == '\\' && i + 1 < text.size();
-    if (is_escape && has_substring("01234567xuUcE", text.substr(i + 1, 1)))
+    if (is_escape && std::string_view("01234567xuUcE").contains(text.substr(i + 1, 1)))
       refuse(english("console.shell.escape"_msg, text.substr(i, 2)));
     const std::size_t found = is_escape ? known.find(text[i + 1]) : std::string_view::npos;
     out += found == std::string_view::npos ? text[i] : kMeanings[found];
@@ -108,8 +108,8 @@ std::string translated_pattern(const std::string& pattern, bool is_extended) {
     }
     at += is_escaped ? 2 : 1;
     // In a basic expression, these signs are operators only after a backslash.
-    const bool is_switched = has_substring("|+?(){}", sign);
-    const bool is_operator = is_switched ? is_escaped != is_extended : !is_escaped && has_substring("*^$\\\n", sign);
+    const bool is_switched = std::string_view("|+?(){}").contains(sign);
+    const bool is_operator = is_switched ? is_escaped != is_extended : !is_escaped && std::string_view("*^$\\\n").contains(sign);
     is_in_count = is_operator ? sign == "{" : is_in_count;
     shape += is_operator ? sign[0] : is_in_count ? 'n' : 'a';
     out += is_operator || (!is_escaped && !is_switched) ? sign : escaped_character(pattern, sign[0]);

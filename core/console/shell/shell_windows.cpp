@@ -61,11 +61,11 @@ std::string as_bash_string(const std::string& quoted) {
   for (std::size_t at = 0; at < quoted.size(); ++at) {
     const bool is_escape = quoted[at] == '`';
     const char c = is_escape ? quoted.at(++at) : quoted[at];
-    if (is_escape && has_substring("abefnrtv", {&c, 1})) {
+    if (is_escape && std::string_view("abefnrtv").contains({&c, 1})) {
       out += fmt::format(R"("$'\{}'")", c);
       continue;
     }
-    if (c == '\\' || (is_escape && has_substring("\"$`", {&c, 1}))) out += '\\';
+    if (c == '\\' || (is_escape && std::string_view("\"$`").contains({&c, 1}))) out += '\\';
     out += c;
   }
   return out;
@@ -113,7 +113,7 @@ std::string with_literal_echo(const std::string& line, bool is_cmd) {
   std::string rest;
   if (!RE2::FullMatch(line, kEcho, &text, &rest) || text.find_first_of("\"'") == std::string::npos) return line;
   const bool feeds_batch_file = RE2::PartialMatch(rest, R"((?i)\.bat\b)") && text.find_first_of("\"'") > 0;
-  return (is_cmd || feeds_batch_file) && !has_substring(text, "$") ? "echo " + shell_word(text, "") + ' ' + rest : line;
+  return (is_cmd || feeds_batch_file) && !text.contains('$') ? "echo " + shell_word(text, "") + ' ' + rest : line;
 }
 
 /// After a `set`, a line may still be one of bash. Its text then begins with a quote, and nothing in it belongs to cmd.exe.
@@ -210,7 +210,7 @@ std::string as_bash_line(std::string line, const std::map<std::string, std::stri
   if (re2::StringPiece rest(line); RE2::Consume(&rest, kRemark)) return "";
   const bool is_cmd = is_echo_of_cmd(line, names);
   if (line.starts_with('@')) line.erase(0, 1);
-  if (has_substring(line, "%")) line = with_percent_variables(line, variables, names);
+  if (line.contains('%')) line = with_percent_variables(line, variables, names);
   if (std::string name, value; read_set(line, name, value)) return name + '=' + shell_word(value, "");
   const bool is_started = RE2::Replace(&line, kStart, R"(\1)");
   RE2::Replace(&line, kInnerShell, R"(\1\2)");
@@ -225,7 +225,7 @@ std::string as_bash_line(std::string line, const std::map<std::string, std::stri
 
 std::string with_literal_backslashes(const std::string& word) {
   static const RE2 kPath(R"((?i)(?:[a-z]:|\.\.?)\\[^"']*|[^"']*\\[^"']*\.(?:bat|cmd|exe|ps1|properties|log|json|txt|ya?ml))");
-  if (!has_substring(word, "\\") || has_substring(word, "\\ ") || !RE2::FullMatch(word, kPath)) return word;
+  if (!word.contains('\\') || word.contains("\\ ") || !RE2::FullMatch(word, kPath)) return word;
   std::string out;
   for (const char c : word) out.append(c == '\\' ? 2 : 1, c);
   return out;

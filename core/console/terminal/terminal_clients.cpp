@@ -60,8 +60,7 @@ bool is_ignored_property(const World& world, std::string_view tool, const std::s
   const bool produces = tool == tools::kConsoleProducer;
   if (!is_among(tools::properties_of(tool), key))
     return is_among(tools::properties_of(produces ? tools::kConsoleConsumer : tools::kConsoleProducer), key);
-  return produces && (key == "null.marker" || has_substring(key, "headers")) &&
-         !tools_have(world.preset, ToolTrait::parses_headers);
+  return produces && (key == "null.marker" || key.contains("headers")) && !tools_have(world.preset, ToolTrait::parses_headers);
 }
 
 [[noreturn]] void refuse_property(const Preset& preset, std::string_view tool, const std::string& key, const std::string& value) {

@@ -11,7 +11,6 @@
 
 #include "core/base/java_properties.h"
 #include "core/base/search.h"
-#include "core/base/strings.h"
 #include "core/cluster/world/members.h"
 #include "core/console/terminal/terminal_nodes.h"
 #include "core/language/command_text.h"
@@ -91,7 +90,7 @@ Nodes node_of_number(const World& world, const std::string& name) {
       R"((?i)(?:^|.*?(kafka|broker|server|node|controller|logs?|id=)[-_.@]?)(\d{1,4})(?:[-_]1)?(?:$|[/\\'") ]|\.[a-z*]))");
   const bool is_path = RE2::PartialMatch(name, R"([/\\.])");
   // Where the services are known, a number in another name is no evidence.
-  if (!world.made_by->names.empty() && !is_path && !has_substring(name, "=")) return {};
+  if (!world.made_by->names.empty() && !is_path && !name.contains('=')) return {};
   BrokerId id = kNoBroker;
   std::string role;
   // The name of a properties file says more than its folder, as in kafka1/config/server-2.properties.
@@ -199,7 +198,7 @@ Command command_for(const World& world, const Node& node, Verb verb) {
 std::string action_text(const World& world, const Node& node, Verb verb) {
   const std::string name = name_of(world, node);
   const std::string command = format_command(command_for(world, node, verb));
-  return name.empty() || name == "zookeeper" || has_substring(command, "member=") ? command : command + " (" + name + ')';
+  return name.empty() || name == "zookeeper" || command.contains("member=") ? command : command + " (" + name + ')';
 }
 
 }  // namespace nodes

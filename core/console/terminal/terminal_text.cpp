@@ -10,7 +10,6 @@
 #include <utility>
 
 #include "core/base/parse_double.h"
-#include "core/base/strings.h"
 #include "core/console/lines/shell_programs.h"
 #include "core/console/shell/shell_awk.h"
 #include "core/console/shell/shell_limits.h"
@@ -34,12 +33,12 @@ Flags take_flags(const std::string& program, Arguments& arguments, std::string_v
     if (is_operand) rest.push_back(word);
     for (std::size_t at = 1; !is_operand && at < word.size(); ++at) {
       const bool is_last = at + 1 == word.size();
-      if (has_substring(valued, word.substr(at, 1)) && (!is_last || i + 1 < arguments.size())) {
+      if (valued.contains(word.substr(at, 1)) && (!is_last || i + 1 < arguments.size())) {
         flags[word[at]].push_back(is_last ? arguments[++i] : word.substr(at + 1));
         shell::require_known(flags[word[at]].back());
         break;
       }
-      if (!has_substring(plain, word.substr(at, 1))) shell::refuse_argument(program, word);
+      if (!plain.contains(word.substr(at, 1))) shell::refuse_argument(program, word);
       flags[word[at]];
     }
   }
@@ -82,7 +81,7 @@ void run_echo(Run& run, Arguments arguments) {
     shell::require_known(word);
     if (last != std::string::npos && flags[last] == 'e') word = shell::unescaped(word, shell::Escapes::echo);
   }
-  run.print(fmt::format("{}{}", fmt::join(arguments, " "), has_substring(flags, "n") ? "" : "\n"));
+  run.print(fmt::format("{}{}", fmt::join(arguments, " "), flags.contains('n') ? "" : "\n"));
 }
 
 /// The format is repeated until the values are used up.
@@ -146,7 +145,7 @@ std::shared_ptr<const RE2> grep_pattern(const Flags& flags, const Arguments& pat
   Arguments translated;
   for (const std::string& text : patterns) {
     shell::require_known(text);
-    if (has_substring(text, "\n")) shell::refuse(english("console.shell.pattern"_msg, text));
+    if (text.contains('\n')) shell::refuse(english("console.shell.pattern"_msg, text));
     translated.push_back(flags.contains('F') ? RE2::QuoteMeta(text) : shell::translated_pattern(text, flags.contains('E')));
     // Each must be valid by itself.
     shell::compiled_pattern(translated.back());

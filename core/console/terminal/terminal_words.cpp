@@ -6,7 +6,6 @@
 #include <utility>
 
 #include "core/base/search.h"
-#include "core/base/strings.h"
 #include "core/console/shell/shell_expansion.h"
 #include "core/console/shell/shell_limits.h"
 #include "core/console/shell/shell_windows.h"
@@ -24,7 +23,7 @@ void refuse_file_pattern(const TerminalState& state, const std::string& word, bo
   RE2::GlobalReplace(&pattern, R"(\\\?)", ".");
   const RE2 names(pattern, RE2::Quiet);
   const auto matches = [&names](const auto& file) { return RE2::FullMatch(file.first.substr(file.first.rfind('/') + 1), names); };
-  if ((is_text && has_substring(word, "*")) || any_of(state.files, matches))
+  if ((is_text && word.contains('*')) || any_of(state.files, matches))
     shell::refuse(english("console.shell.file_pattern"_msg, word));
 }
 

@@ -185,7 +185,7 @@ Commands reset_group_offsets(const ToolOptions& options) {
   options.exclude("execute", {"dry-run"});
   options.exclude("reset-offsets", {"all-groups"});
   const std::string group = options.required("group"), topic = options.required("topic");
-  if (has_substring(topic, ":")) throw ParseFault{english("console.error.reset_some_partitions"_msg, topic)};
+  if (topic.contains(':')) throw ParseFault{english("console.error.reset_some_partitions"_msg, topic)};
   const std::string option = options.action({"to-earliest", "to-latest", "to-offset", "to-datetime"},
                                             "--reset-offsets needs exactly one of --to-earliest, --to-latest, --to-offset and --to-datetime");
   const std::string to = option == "to-earliest" ? "earliest" : option == "to-latest" ? "latest" : options.required(option);
@@ -260,9 +260,9 @@ std::vector<cmd::Reassign> read_plan(const std::string& text, PastedOptions& cal
 bool is_tool_line(const std::vector<Word>& words) {
   if (words.empty()) return false;
   const std::string first = to_lower(words.front().text);
-  if (words.front().quoted) return has_substring(first, "/kafka-") || has_substring(first, "\\kafka-");
+  if (words.front().quoted) return first.contains("/kafka-") || first.contains("\\kafka-");
   if (first == "kt" || first.ends_with(".sh") || first.starts_with("kafka-")) return true;
-  if (first.find_first_of("/\\.") != std::string::npos) return has_substring(first, "kafka-");
+  if (first.find_first_of("/\\.") != std::string::npos) return first.contains("kafka-");
   return find_tool(tool_name(first)) != nullptr && std::any_of(words.begin() + 1, words.end(), [](const Word& word) { return word.is_option(); });
 }
 

@@ -233,7 +233,7 @@ std::vector<std::string> ToolOptions::unused() const {
 bool ToolOptions::has_variables() const {
   return any_of(values_, [](const auto& given) {
     return given.first != "bootstrap-server" &&
-           any_of(given.second, [](const std::string& text) { return has_substring(text.substr(0, text.size() - 1), "$"); });
+           any_of(given.second, [](const std::string& text) { return text.substr(0, text.size() - 1).contains('$'); });
   });
 }
 

@@ -218,7 +218,7 @@ class LessonWriter {
     put(indentation + piece.head);
     if (!piece.expected) return;
     const std::string& lines = *piece.expected;
-    const bool has_blank_line = has_substring('\n' + lines + '\n', "\n\n") && !lines.empty();
+    const bool has_blank_line = ('\n' + lines + '\n').contains("\n\n") && !lines.empty();
     put(has_blank_line ? fmt::format("----\n----\n{}\n----\n----", lines) : lines.empty() ? "----" : "----\n" + lines);
     needs_blank_ = true;
   }

@@ -6,7 +6,6 @@
 #include <QPushButton>
 #include <random>
 
-#include "core/base/strings.h"
 #include "core/scenario/saved/session_file.h"
 #include "painted_texts.h"
 #include "tests/seeds.h"
@@ -438,8 +437,8 @@ class TestDemos : public QObject, private HandWindow {
     const history::Timeline& timeline = *opened.value().timeline;
     const history::Place end = history::place_of(opened.value().session.cluster().world());
     const std::string saved = scenario::scenario_of(timeline, opened.value().session.made_by(), timeline.current(), end);
-    QVERIFY(has_substring(saved, "stop broker 2"));
-    QVERIFY(!has_substring(saved, "checkout"));
+    QVERIFY(saved.contains("stop broker 2"));
+    QVERIFY(!saved.contains("checkout"));
   }
 };
 
