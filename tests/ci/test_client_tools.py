@@ -1,4 +1,4 @@
-"""A client suite installs its language on a machine that lacks it."""
+"""The client suites do not depend on the machine: its installed languages, or the ports that a server gets."""
 
 import pathlib
 import sys
@@ -7,6 +7,7 @@ import unittest
 from unittest import mock
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "clients"))
+import answers
 import install
 
 
@@ -21,6 +22,12 @@ class MissingTools(unittest.TestCase):
             ):
                 self.assertRaises(install.Unreachable, prepare, pathlib.Path(folder))
                 self.assertIn(package, run.call_args.args[0][-1])
+
+
+class Ports(unittest.TestCase):
+    def test_a_number_that_equals_a_port_is_not_taken_for_one(self):
+        asker = answers.Asker(mock.Mock(ports={1: 20000}))
+        self.assertEqual(asker.normal("Value: 20000 Port=20000"), "Value: 20000 Port=<port of 1>")
 
 
 if __name__ == "__main__":

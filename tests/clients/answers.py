@@ -182,7 +182,7 @@ class Asker:
         for value, name in sorted(self.names.items(), key=lambda item: -len(item[0])):
             text = text.replace(value, name)
         for node, port in self.server.ports.items():
-            text = re.sub(rf"\b{port}\b", f"<port of {node}>", text)
+            text = re.sub(rf"\bPort={port}\b", f"Port=<port of {node}>", text)
         return NOW.sub("<time>", SHORT_ID.sub("<id>", UUID.sub("<uuid>", text)))
 
     def short(self, values, field=""):
