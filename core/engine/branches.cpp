@@ -86,16 +86,17 @@ void Travel::go_on_from(Cluster cluster) {
 void Travel::go_on_here() {
   if (!past_ || clients_) return;
   if (past_is_over()) return leave_past();
-  const Cluster moment = past_->replay.cluster();
+  Cluster moment = past_->replay.cluster();
   undo_.undone.clear();
-  return_to(moment, timeline_->rewind(moment));
+  const bool is_cut_back = timeline_->rewind(moment);
+  return_to(std::move(moment), is_cut_back);
 }
 
-void Travel::return_to(const Cluster& moment, bool is_cut_back) {
+void Travel::return_to(Cluster&& moment, bool is_cut_back) {
   if (!is_cut_back) timeline_->fork(timeline_->current(), moment, session_.cluster());
   const EventSeq next{moment.world().first_event + static_cast<std::int64_t>(moment.world().events.size())};
   turned("timeline.cancelled.rewound"_msg, next, true);
-  go_on_from(moment);
+  go_on_from(std::move(moment));
 }
 
 void Travel::switch_branch(BranchId branch) {

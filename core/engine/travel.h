@@ -174,7 +174,7 @@ class Travel {
   void turned(Text because, EventSeq events_from = EventSeq{INT64_MAX}, bool forgotten = false);
   void go_on_from(Cluster cluster);
   /// Continues from an earlier moment. Unless the branch has been cut back to it, a new one starts there.
-  void return_to(const Cluster& moment, bool is_cut_back);
+  void return_to(Cluster&& moment, bool is_cut_back);
   void forget_undo();
   /// The cluster that goes on has run, or has taken an input.
   void record_story();

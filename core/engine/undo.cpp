@@ -37,8 +37,9 @@ bool Travel::undo() {
   UndoneAction& undone = undo_.undone.emplace_back(UndoneAction{before.at});
   for (const history::Entry* entry : action) undone.commands.push_back(get<Command>(entry->input));
   const bool is_last = timeline_->command_from(timeline_->current(), history::place_after(*action.back())) == nullptr;
-  const Cluster moment = timeline_->cluster_at(timeline_->current(), before);
-  return_to(moment, is_last && before >= undo_.scripted_until && timeline_->truncate(moment));
+  Cluster moment = timeline_->cluster_at(timeline_->current(), before);
+  const bool is_cut_back = is_last && before >= undo_.scripted_until && timeline_->truncate(moment);
+  return_to(std::move(moment), is_cut_back);
   count_act();
   return true;
 }
@@ -49,7 +50,7 @@ void Travel::redo(const UndoneAction& action) {
   run_live(action.at, Clock::time_point::max());
   history::Replay replay = timeline_->replay(timeline_->current(), action.at);
   replay.run_to(action.at, INT64_MAX);
-  return_to(replay.cluster(), timeline_->truncate(replay.cluster()));
+  return_to(Cluster(replay.cluster()), timeline_->truncate(replay.cluster()));
   // A single command may be a `produce`, which must not wait for its records.
   std::optional<ProducerIndex> waiting;
   if (action.commands.size() == 1) {

@@ -36,7 +36,7 @@ std::string RecordRecipe::key_shown(std::int64_t n) const {
     case Key::fixed:
       return key_text;
     default:
-      return serializer == Serializer::integer ? fmt::format("{}", key_number(*this, n)) : fmt::format("k{}", key_number(*this, n));
+      return (serializer == Serializer::integer ? "" : "k") + fmt::to_string(key_number(*this, n));
   }
 }
 

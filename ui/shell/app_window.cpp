@@ -82,7 +82,7 @@ Selection selectionOf(const std::string& words, const api::Snapshot& s) {
 
 /// All that is found out on copies of the cluster is there: the future and what would help come first, then the price of each death, then what the run
 /// was like.
-bool foundOut(const api::Snapshot& s) {
+bool foundOut(const api::Snapshot& s, bool shows_what_if) {
   if (api::has(s, api::Capability::incident)) return !s.source->replay->progress;
   if (s.brokers.empty()) return true;
   // A run that has not begun has nothing to measure.
@@ -91,7 +91,8 @@ bool foundOut(const api::Snapshot& s) {
   if (s.time.story && s.time.story->incomplete) return false;
   const auto due = [](const api::IfDiedRow& row) { return row.alive && !row.known; };
   if (s.what_if && s.what_if->failed) return true;
-  return s.what_if && !s.what_if->rows.empty() && none_of(s.what_if->rows, due);
+  // The core begins this table when the forecast has ended, so its first row stands for that.
+  return s.what_if && !s.what_if->rows.empty() && (!shows_what_if || none_of(s.what_if->rows, due));
 }
 
 }  // namespace
@@ -191,15 +192,18 @@ int runShot(api::Host& host, int& argc, char** argv, const ShotOptions& options,
   window.bridge().poll();
   QApplication::processEvents();
   // Only the map and the inspector show remedies, whose trials take longest.
-  if (options.select.empty() && window.views().shown() != Views::View::map) host.tell(&api::Forecasts::limit_analyses, api::Analyses::forecasts);
+  const bool shows_remedies = !options.select.empty() || window.views().shown() == Views::View::map;
+  if (!shows_remedies) host.tell(&api::Forecasts::limit_analyses, api::Analyses::forecasts);
   // The panels ask the core for texts (describe); its answers come from another thread.
   QElapsedTimer waited;
   waited.start();
+  const bool shows_what_if = shows_remedies || window.views().shown() == Views::View::tables;
+  const auto is_ready = [&] { return foundOut(*window.bridge().current(), shows_what_if) && !window.bridge().awaitsAnswers(); };
   do {
     QApplication::processEvents(QEventLoop::AllEvents, 20);
     window.bridge().poll();
     QThread::msleep(5);  // who finds things out is polite, and would get nothing beside a loop that never rests
-  } while (waited.elapsed() < 600 || (!host.failure() && (!foundOut(*window.bridge().current()) || window.bridge().awaitsAnswers())));
+  } while (waited.elapsed() < 600 || (!host.failure() && !is_ready()));
   QString sentence;
   if (saveShot(window, QString::fromStdString(options.path), QSize(options.width, options.height), &sentence)) return 0;
   if (error) *error = sentence.toStdString();
