@@ -7,7 +7,6 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
-import org.junit.jupiter.api.extension.ExtensionContext.Store;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.platform.commons.support.AnnotationSupport;
@@ -21,14 +20,6 @@ final class HighwaterExtension implements ParameterResolver, AfterEachCallback {
   /** The key in the store. It has the place, so that a test with its own annotation never gets the cluster of its class. */
   private record Wanted(String place, Highwater options) {}
 
-  /** JUnit closes the first interface up to 5.12, and the second from then on. */
-  private record Running(Server server) implements Store.CloseableResource, AutoCloseable {
-    @Override
-    public void close() {
-      server.close();
-    }
-  }
-
   @Override
   public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
     return parameter.getParameter().getType() == Cluster.class;
@@ -36,8 +27,8 @@ final class HighwaterExtension implements ParameterResolver, AfterEachCallback {
 
   @Override
   public Cluster resolveParameter(ParameterContext parameter, ExtensionContext context) {
-    Running running = context.getStore(NAMESPACE).getOrComputeIfAbsent(wanted(context), key -> start(key.options()), Running.class);
-    return new Cluster(running.server());
+    // The store closes the server when its test or class ends.
+    return new Cluster(context.getStore(NAMESPACE).computeIfAbsent(wanted(context), key -> start(key.options()), Server.class));
   }
 
   @Override
@@ -45,8 +36,8 @@ final class HighwaterExtension implements ParameterResolver, AfterEachCallback {
     if (context.getExecutionException().isEmpty()) return;
     String heading = "Highwater events of " + context.getDisplayName() + ":\n";
     try {
-      Running running = context.getStore(NAMESPACE).get(wanted(context), Running.class);
-      if (running != null) System.err.println(heading + running.server().ask("events"));
+      Server server = context.getStore(NAMESPACE).get(wanted(context), Server.class);
+      if (server != null) System.err.println(heading + server.ask("events"));
     } catch (HighwaterException error) {
       System.err.println(heading + error.getMessage());
     }
@@ -58,7 +49,7 @@ final class HighwaterExtension implements ParameterResolver, AfterEachCallback {
         .orElseGet(() -> wanted(context.getParent().orElseThrow()));
   }
 
-  private static Running start(Highwater options) {
+  private static Server start(Highwater options) {
     List<String> args = new ArrayList<>(List.of("--brokers", String.valueOf(options.brokers())));
     for (String topic : options.topics()) args.addAll(List.of("--topic", topic));
     Map<String, String> byKey = new TreeMap<>(); // the program refuses a key that is given twice
@@ -66,6 +57,6 @@ final class HighwaterExtension implements ParameterResolver, AfterEachCallback {
     for (String setting : options.settings()) byKey.put(setting.split("=", 2)[0], setting);
     for (String setting : byKey.values()) args.addAll(List.of("--set", setting));
     args.addAll(List.of(options.args()));
-    return new Running(new Server(Server.findProgram(System.getenv()), args, options.timeoutSeconds()));
+    return new Server(Server.findProgram(System.getenv()), args, options.timeoutSeconds());
   }
 }
