@@ -200,13 +200,10 @@ use_environment() {
 # build may still work. `quiet` leaves the names out, for a tree that has been built here before.
 need_packages() {
   in_environment && return 0
-  if ! cmake_is_recent; then
+  if ! cmake_is_recent || ! apt_can_supply; then
     [ "$(uname -s)" = Linux ] && use_environment && return 0
-    fail 'Highwater needs CMake 4.4 or newer. Install it. On Linux, you can install micromamba, mamba or conda instead, and run' \
-      'this again: it then installs everything without root.'
-  fi
-  if ! apt_can_supply; then
-    [ "$(uname -s)" = Linux ] && use_environment && return 0
+    cmake_is_recent || fail 'Highwater needs CMake 4.4 or newer. Install it. On Linux, you can install micromamba, mamba or conda' \
+      'instead, and run this again: it then installs everything without root.'
     if [ "${2-}" != quiet ]; then
       say "This system has no apt, or its packages are too old. On Linux, install micromamba, mamba or conda and run this again:" \
         "it then installs everything without root. Otherwise install these (Debian's names first):"
