@@ -27,7 +27,8 @@ class MissingTools(unittest.TestCase):
 class Ports(unittest.TestCase):
     def test_a_number_that_equals_a_port_is_not_taken_for_one(self):
         asker = answers.Asker(mock.Mock(ports={1: 20000}))
-        self.assertEqual(asker.normal("Value: 20000 Port=20000"), "Value: 20000 Port=<port of 1>")
+        self.assertEqual(asker.render("", {"Value": 20000, "Port": 20000}, list), ["  Value=20000 Port=<port of 1>"])
+        self.assertEqual(asker.normal("{Value: 20000}"), "{Value: 20000}")
 
 
 if __name__ == "__main__":

@@ -181,8 +181,6 @@ class Asker:
     def normal(self, text):
         for value, name in sorted(self.names.items(), key=lambda item: -len(item[0])):
             text = text.replace(value, name)
-        for node, port in self.server.ports.items():
-            text = re.sub(rf"\bPort={port}\b", f"Port=<port of {node}>", text)
         return NOW.sub("<time>", SHORT_ID.sub("<id>", UUID.sub("<uuid>", text)))
 
     def short(self, values, field=""):
@@ -199,6 +197,8 @@ class Asker:
     def scalar(self, name, value):
         if not isinstance(value, list) and (name, value) in self.numbers:
             return f"{name}={self.numbers[name, value]}"
+        if name == "Port":
+            value = next((f"<port of {node}>" for node, port in self.server.ports.items() if port == value), value)
         if name == "Records" and value:
             value = batches(value)
         if isinstance(value, bytes):

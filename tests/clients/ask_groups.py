@@ -50,7 +50,7 @@ def coordinators(do):
     do.coordinator("anything", 1)
     for node, port in do.server.ports.items():  # which broker it is depends on where the partitions were placed
         do.numbers["NodeId", node] = "<a broker>"
-        do.know(port, "a port")
+        do.numbers["Port", port] = "<a port>"
     for version in range(7):
         if version < 4:
             do(1, "FindCoordinator", version, only="ErrorCode", Key="anything")
