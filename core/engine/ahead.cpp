@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "core/base/check.h"
+#include "core/system/memory_guard.h"
 
 namespace hw::engine {
 
@@ -28,9 +29,11 @@ void Ahead::take_job() {
     again_ = kNever;
   }
   if (way) {
+    os::require_room_for(history::bytes_to_copy(*way->from));
     Cluster start = *way->from;
     const history::Place there = history::follow(start, *way, [this] { return !is_current(); });
     HW_CHECK(there == way->to || !is_current(), "a copy follows to the very state");
+    os::require_room_for(history::bytes_to_copy(start));
     if (there == way->to) foresight_.emplace(start);
   }
   if (foresight_) foresight_->reached(now);

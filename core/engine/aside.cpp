@@ -67,6 +67,16 @@ void Aside::limit(api::Analyses wanted) {
   surveyor_.drop();
 }
 
+void Aside::release_copies() {
+  ahead_.drop();
+  remedier_.drop();
+  deaths_.forget();
+  ahead_of_.reset();
+  remedies_of_.reset();
+  deaths_at_.reset();
+  background_.wake();
+}
+
 bool Aside::survey(Travel& travel) {
   if (!options_.future || !travel.timeline()) return false;
   const bool found = travel.gauges().put(surveyor_.take());

@@ -35,6 +35,8 @@ class Aside {
   bool survey(Travel& travel);
   void look_first(BrokerId broker, std::string rack);
   void limit(api::Analyses wanted);
+  /// Frees the copies of the cluster that follow() has asked for. Its next call begins again.
+  void release_copies();
   /// Null: nobody looks, or it is not found out yet.
   history::FutureRef future() const { return options_.future ? ahead_.told() : nullptr; }
   /// The same, where it is surely that of what is shown: nobody was told of the newest command yet.

@@ -48,7 +48,8 @@ std::optional<Clock::time_point> Background::turn() {
     std::optional<Clock::time_point> own;
     try {
       own = errand->work();
-      if (own == Clock::time_point::min()) os::require_memory();
+      // One that rests between its slices holds its copies too.
+      if (own) os::require_memory();
     } catch (const std::exception& e) {
       if (!os::is_out_of_memory(e)) std::fprintf(stderr, "highwater: internal error in a background simulation: %s\n", e.what());
       errand->fail(os::fault_text(e));

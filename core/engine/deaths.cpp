@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "core/base/check.h"
+#include "core/system/memory_guard.h"
 
 namespace hw::engine {
 namespace {
@@ -56,6 +57,7 @@ std::optional<history::Way> Deaths::take_way() {
 void Deaths::bring_up(const history::Way& way) {
   if (way.from) {
     base_.reset();  // not two of them at once
+    os::require_room_for(history::bytes_to_copy(*way.from));
     base_.emplace(history::unwatched(*way.from));
   }
   HW_CHECK(base_.has_value(), "the first way begins with a state");
@@ -68,6 +70,8 @@ std::optional<Clock::time_point> Deaths::work() {
   if (begun < rested_ && is_current()) return rested_;
   if (const std::optional<history::Way> way = take_way()) bring_up(*way);
   if (!base_ || search_.up_to_date(*base_)) return std::nullopt;
+  // A row copies only the replicas that it needs, but the whole backlog, and up to three times.
+  if (search_.between_rows()) os::require_room_for(3 * history::backlog_bytes(*base_));
   if (search_.work(*base_, kEventsBetweenLooks)) tell(search_.table());
   const Clock::time_point end = Clock::now();
   return rested_ = end + (end - begun) / kWorked;

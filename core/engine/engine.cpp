@@ -390,7 +390,9 @@ void Engine::guard_memory() {
   const bool grows = travel_.in_past() ? travel_.clients() && !travel_.live_paused() : !pace_.paused() || jobs_.any();
   if (!travel_.has_cluster() || !grows) return;
   if (!has_window_ || !records()) return os::require_memory();
-  if (!memory_.is_short(travel_.timeline()->bytes_to_save(travel_.live()))) return;
+  paused_for_memory_ = memory_.is_short(travel_.timeline()->bytes_to_save(travel_.live()));
+  if (!paused_for_memory_) return;
+  aside_.release_copies();
   const Text because = "memory.paused"_msg;
   go_live();
   answer(jobs_.end(because));
@@ -447,7 +449,7 @@ std::optional<Clock::time_point> Engine::work() {
     publisher_.collect_events(*cluster_world());
   }
   std::optional<Clock::time_point> next = next_turn(now);
-  if (!travel_.seeking()) aside_.follow(travel_, pace_.paused(), now);
+  if (!travel_.seeking() && !paused_for_memory_) aside_.follow(travel_, pace_.paused(), now);
   if (aside_.survey(travel_)) publisher_.touch();
   if (aside_.work_here([&] { return wall() < now + kSlice; }) || (rerun_ && !aside_.has_thread())) next = now;
   publisher_.look_aside();

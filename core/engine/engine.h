@@ -217,6 +217,7 @@ class Engine {
   Publisher publisher_;
   RequestHold hold_;
   os::MemoryGuard memory_;
+  bool paused_for_memory_ = false;  // What is left is then for the window and for a save, so no analysis copies the cluster.
   std::optional<api::CommandId> rerun_, comparison_;  // who waits for one
   bool rerun_plays_ = false;  // That rerun is a cell of the grid.
   /// A line of a scenario that waits while time passes by the clock.

@@ -337,9 +337,11 @@ void Timeline::raise_journal_limit() {
   limits_.journal_bytes = std::max(limits_.journal_bytes, journal_bytes_ + kRoomBytes);
 }
 
+std::int64_t bytes_to_copy(const Cluster& cluster) { return replicas_of(cluster) * kCopyBytesPerReplica + backlog_bytes(cluster); }
+
 std::int64_t Timeline::bytes_to_save(const Cluster& tip) const {
   // A save copies the cluster, but shares the checkpoints and the journals.
-  return 2 * (replicas_of(tip) * kCopyBytesPerReplica + backlog_bytes(tip));
+  return 2 * bytes_to_copy(tip);
 }
 
 std::size_t Timeline::checkpoint_count() const {

@@ -233,5 +233,7 @@ class Replay {
 
 /// What a copy of the producers' queued batches takes. It is derived from their counters, because a backlog can be long.
 std::int64_t backlog_bytes(const Cluster& cluster);
+/// About how much memory a copy takes. It shares the logs and the ledger.
+std::int64_t bytes_to_copy(const Cluster& cluster);
 
 }  // namespace hw::history

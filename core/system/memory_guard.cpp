@@ -45,6 +45,10 @@ void require_memory() {
   if (guard.is_exhausted()) throw std::bad_alloc();
 }
 
+void require_room_for(std::int64_t bytes) {
+  if (bytes > kGrowthBytesPerMs && MemoryGuard().is_short(bytes)) throw std::bad_alloc();
+}
+
 bool is_out_of_memory(const std::exception& fault) {
   // A thread whose stack cannot be mapped fails with EAGAIN. Asio has an exception of its own for that.
   if (const auto* error = dynamic_cast<const std::system_error*>(&fault))

@@ -25,6 +25,9 @@ class MemoryGuard {
 
 /// Throws std::bad_alloc if memory is exhausted. Most limits never make an allocation fail: the system kills the process instead.
 void require_memory();
+/// Throws std::bad_alloc unless the whole reserve is left after that much more. Call it before a large copy on a background thread:
+/// the allocation that fails may be that of another thread.
+void require_room_for(std::int64_t bytes);
 
 bool is_out_of_memory(const std::exception& fault);
 /// The exception's own words, or a message that says what to do about a lack of memory.

@@ -20,6 +20,7 @@
 #include "core/log/packed_rows.h"
 #include "core/log/partition_log.h"
 #include "core/scenario/saved/session_file.h"
+#include "core/system/memory_guard.h"
 #include "core/system/system.h"
 #include "core_by_hand.h"
 #include "heap.h"
@@ -222,6 +223,30 @@ TEST(LongRun, PausesBeforeMemoryRunsOutAndCanBeSavedAndContinued) {
   ASSERT_TRUE(opened.ok());
   EXPECT_EQ(opened.value().warning, nullptr);
   EXPECT_EQ(history::state_hash(opened.value().session.cluster().world()), saved);
+}
+
+TEST(LongRun, NoForecastTakesTheMemoryThatIsLeftAfterThePause) {
+  scenario::Session session = scenario::Session::article();
+  tests::run(session, "advance 1s");
+  tests::CoreByHand core(std::move(session), {.paused = true, .foresight = true});
+  const auto has_forecast = [&core] { return core.latest()->future != nullptr; };
+  ASSERT_TRUE(core.pass_until(has_forecast, std::chrono::seconds(10)));
+
+  std::optional<DataLimit> limit(1 << 20);
+  core.resume();
+  ASSERT_TRUE(core.pass_until([&core] { return core.latest()->paused; }, std::chrono::seconds(60)));
+  limit.reset();
+  core.pass(std::chrono::seconds(1));
+  EXPECT_FALSE(has_forecast());
+
+  core.resume();
+  EXPECT_TRUE(core.pass_until(has_forecast, std::chrono::seconds(10)));
+}
+
+TEST(LongRun, ALargeCopyIsRefusedBeforeItTakesTheReserve) {
+  const DataLimit limit(200 << 20);
+  EXPECT_NO_THROW(os::require_room_for(2 << 20));
+  EXPECT_THROW(os::require_room_for(std::int64_t{1} << 30), std::bad_alloc);
 }
 
 TEST(LongRun, IsSavedWithoutMemoryForACopyOfAProducersBacklog) {
