@@ -71,7 +71,8 @@ def kafka(folder, version="4.1.2"):
               "the Maven repository", 90)
         shutil.copy(POM, folder / "pom.xml")
         fetch(["mvn", "-q", "-B", "dependency:copy-dependencies", "-DoutputDirectory=libs", f"-Dkafka.version={version}"], folder)
-        subprocess.run(["java", "-XX:ArchiveClassesAtExit=tools.jsa", "-XX:+UseSerialGC", "-cp", f"{folder}/libs/*",
+        subprocess.run(["java", "-XX:ArchiveClassesAtExit=tools.jsa", "-XX:+UseSerialGC", "--enable-native-access=ALL-UNNAMED",
+                        "-cp", f"{folder}/libs/*",
                         "org.apache.kafka.tools.TopicCommand", "--bootstrap-server", "127.0.0.1:1", "--command-config", "/dev/null", "--version"],
                        cwd=folder, capture_output=True, stdin=subprocess.DEVNULL, timeout=120, check=False)
 

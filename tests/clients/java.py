@@ -45,7 +45,8 @@ class Tools:
             self.logging.write_text(LOGGING)
 
     def words(self, name, *arguments):
-        words = ["java", "-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xshare:auto"]
+        words = ["java", "-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xshare:auto",
+                 "--enable-native-access=ALL-UNNAMED"]  # Java 25 otherwise warns when a codec loads its library.
         archive = pathlib.Path(self.libs).parent / "tools.jsa"
         if archive.exists():
             # A JVM that cannot use the archive, after an update or a move of the folder, would say so in the tool's output.
