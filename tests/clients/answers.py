@@ -88,6 +88,7 @@ class Asker:
         self.server, self.lines, self.connections = server, [], {}
         self.age = age
         self.names, self.numbers = {}, {}  # what differs from run to run, and what it is called instead
+        self.numbers.update({("Port", port): f"<port of {node}>" for node, port in server.ports.items()})
 
     def connection(self, node):
         if node not in self.connections:
@@ -197,8 +198,6 @@ class Asker:
     def scalar(self, name, value):
         if not isinstance(value, list) and (name, value) in self.numbers:
             return f"{name}={self.numbers[name, value]}"
-        if name == "Port":
-            value = next((f"<port of {node}>" for node, port in self.server.ports.items() if port == value), value)
         if name == "Records" and value:
             value = batches(value)
         if isinstance(value, bytes):
