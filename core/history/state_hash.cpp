@@ -188,8 +188,8 @@ class Hash : public ValueHash<Hash> {
             told_failed, failures, wake, tool)
   HW_FIELDS(ProducerBatch, id, numbers, size_bytes, memory, created, first_send, later_sends, closed, settings, sealed, sequence_reset, attempts, not_before,
             tried_epoch, tried, last_error, last_text, draining)
-  HW_FIELDS(ProducerPartition, waiting, flying, producer_id, producer_epoch, next_sequence, last_acked, unresolved, reported,
-            reported_failure, reported_at, parked_at)
+  HW_FIELDS(ProducerPartition, waiting, flying, records, producer_id, producer_epoch, next_sequence, last_acked, unresolved,
+            reported, reported_failure, reported_at, parked_at)
   HW_FIELDS(ProducerSettings, acks, batch_size, buffer_memory, max_request_size, linger, retries, retry_backoff, retry_backoff_max, request_timeout,
             delivery_timeout, max_block, metadata_max_age, idempotence, max_in_flight, round_robin, transactional_id, transaction_timeout, rack, rate,
             partition, key_mode, tombstones, serializer, record_size, count, commit_every, recipe, value_text)

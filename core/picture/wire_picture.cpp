@@ -19,12 +19,10 @@ std::vector<WireView> wires_of_real_client(const World& world, ClientIndex clien
 }
 
 void add_waiting_records(WireView& wire, const ProducerPartition& queue) {
-  for (const auto* batches : {&queue.flying, &queue.waiting}) {
-    for (const ProducerBatch& batch : *batches) {
-      wire.since = wire.waiting == 0 ? batch.first_send : std::min(wire.since, batch.first_send);
-      wire.waiting += batch.records();
-    }
-  }
+  if (queue.records == 0) return;
+  wire.waiting = queue.records;
+  wire.since = kNever;
+  queue.for_each_oldest([&wire](const ProducerBatch& batch) { wire.since = std::min(wire.since, batch.first_send); });
 }
 
 TopicPartition earlier_partition(const World& world, const Producer& producer, const WireView& wire) {

@@ -213,6 +213,7 @@ void acknowledge(World& world, Producer& p, std::int32_t partition, const Produc
   if (batch.has_sequence() && batch.sealed->producer_epoch == q.producer_epoch)
     q.last_acked = std::max(q.last_acked, batch.sealed->base_sequence + batch.sealed->count - 1);
   q.reported = ErrorCode::NONE;
+  q.records -= batch.sealed->count;
   p.told_acked += batch.sealed->count;
   if (p.tool) tools::on_acknowledged(world, p, batch);
   client_records::acknowledged(world, p, partition, batch);
@@ -225,6 +226,7 @@ void fail(World& world, Producer& p, std::int32_t partition, const ProducerBatch
   world.ledger.failed(batch.id);
   p.transaction.broken = p.transaction.broken || p.transaction.open;
   const std::int64_t n = batch.sealed->count;
+  p.partitions.at(partition).records -= n;
   p.told_failed += n;
   if (p.tool) tools::on_failure(world, p, *batch.sealed->recipe, batch.sealed->numbers, {error, text});
   client_records::failed(world, p, tp_of(p, partition), batch.first_send, n);

@@ -76,6 +76,7 @@ void append(World& world, Producer& p, std::int32_t partition) {
     p.buffered += batch.memory;
     q.waiting.push_back(std::move(batch));
   }
+  ++q.records;
   ProducerBatch& batch = q.waiting.back();
   const std::int64_t bytes = record_bytes(*p.settings, p.next_number, batch.numbers.size());
   batch.numbers.push_back(p.next_number);

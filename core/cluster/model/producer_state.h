@@ -49,6 +49,7 @@ struct ProducerBatch {
 struct ProducerPartition {
   std::list<ProducerBatch> waiting;     // oldest first
   std::list<ProducerBatch> flying;      // carried by a request that has not been answered
+  std::int64_t records = 0;             // Those of both lists. Counting them for each snapshot would visit the whole backlog.
   // idempotence (TransactionManager.TxnPartitionEntry)
   std::int64_t producer_id = -1;
   std::int16_t producer_epoch = -1;
@@ -60,6 +61,16 @@ struct ProducerPartition {
   bool reported_failure = false;
   Time reported_at;
   std::optional<BrokerId> parked_at;    // Its key in Producer::parked.
+
+  /// Visits the batches that have been sent, and the first other one. All that follow it are newer.
+  template <class Visit>
+  void for_each_oldest(const Visit& visit) const {
+    for (const ProducerBatch& batch : flying) visit(batch);
+    for (const ProducerBatch& batch : waiting) {
+      visit(batch);
+      if (!batch.was_sent()) return;
+    }
+  }
 };
 
 /// Of a producer with a transactional.id.

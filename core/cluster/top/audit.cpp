@@ -20,13 +20,24 @@ struct Record {
   bool late = false;
 };
 
-std::int64_t sealed_records(const Producer& p) {
-  std::int64_t n = 0;
-  for (const auto& [number, q] : p.partitions)
+struct QueuedRecords {
+  std::int64_t sealed = 0;
+  std::int64_t in_batches = 0;
+  /// The sum of ProducerPartition::records.
+  std::int64_t noted = 0;
+};
+
+QueuedRecords queued_records(const Producer& p) {
+  QueuedRecords queued;
+  for (const auto& [number, q] : p.partitions) {
+    queued.noted += q.records;
     for (const auto* list : {&q.flying, &q.waiting})
-      for (const ProducerBatch& b : *list)
-        if (b.sealed) n += b.sealed->count;
-  return n;
+      for (const ProducerBatch& b : *list) {
+        queued.in_batches += b.records();
+        if (b.sealed) queued.sealed += b.sealed->count;
+      }
+  }
+  return queued;
 }
 
 // Records of acks=0 may be on their way, or the sign that they never arrived.
@@ -174,12 +185,14 @@ std::optional<std::string> Audit::compare(const World& world) const {
     if (p.real) continue;
     const LedgerSums& s = counted[static_cast<std::size_t>(p.index.v)];
     const LedgerSums l = world.ledger.sums(p.index);
-    const std::int64_t in_flight = sealed_records(p);
+    const QueuedRecords queued = queued_records(p);
+    const std::int64_t in_flight = queued.sealed;
     struct Line {
       const char* what;
       std::int64_t ledger, counted;
     };
     for (const Line& line : {Line{"in flight", l.in_flight, in_flight}, Line{"acknowledged", l.acked, s.acked}, Line{"failed", l.failed, s.failed},
+                             Line{"queued", queued.noted, queued.in_batches},
                              Line{"sent", l.sent, in_flight + s.acked + s.unconfirmed + s.failed},
                              Line{"acknowledged and then lost", l.acked_then_lost, s.acked_then_lost}, Line{"kept though failed", l.kept_unacked, s.kept_unacked},
                              Line{"duplicated", l.duplicated, s.duplicated}, Line{"out of order", l.out_of_order, s.out_of_order},

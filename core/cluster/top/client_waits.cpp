@@ -430,7 +430,6 @@ Backlog backlog_of(const World& world, const Producer& producer) {
   const ClientRecord& record = client_records::of(world, producer.index);
   Backlog backlog{.longest_wait = std::max(record.latency.longest(), record.longest_failed_wait)};
   const auto add = [&](std::int64_t records, Time offered, bool draining) {
-    backlog.records += records;
     backlog.longest_wait = std::max(backlog.longest_wait, world.now() - offered);
     if (draining) {
       backlog.draining += records;
@@ -440,11 +439,12 @@ Backlog backlog_of(const World& world, const Producer& producer) {
   };
   for (const std::int32_t partition : producer.active) {
     const ProducerPartition& queue = producer.partitions.at(partition);
-    for (const auto* batches : {&queue.flying, &queue.waiting})
-      for (const ProducerBatch& batch : *batches) add(batch.records(), batch.first_send, batch.draining);
+    backlog.records += queue.records;
+    queue.for_each_oldest([&add](const ProducerBatch& batch) { add(batch.records(), batch.first_send, batch.draining); });
   }
   if (producer.blocked_since != kNever) {
     backlog.blocked = !producer.is_paced() ? producer.settings->count.value_or(0) - producer.made : 1;
+    backlog.records += backlog.blocked;
     add(backlog.blocked, producer.blocked_since, false);
   }
   return backlog;
