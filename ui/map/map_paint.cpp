@@ -7,6 +7,7 @@
 #include <cmath>
 #include <numbers>
 
+#include "core/base/search.h"
 #include "ui/canvas/layout/cell_layout.h"
 #include "ui/canvas/layout/layout.h"
 #include "ui/canvas/paint/icons.h"
@@ -29,7 +30,6 @@ namespace {
 
 constexpr double kLeastAlarm = 9;  // the one offline partition is seen at every zoom
 constexpr double kHeadIconGap = 5;  // between an icon and its word
-constexpr std::size_t kMostAlarms = 200;
 /// Smaller marks are only a texture, which would compete with the faults.
 constexpr double kLeastRoleMark = 7;
 
@@ -234,14 +234,22 @@ void MapPicture::paintMarks(QPainter& p, const TileBox& t) {
   const std::vector<Mark>& marks = census_.tiles[static_cast<std::size_t>(t.broker)];
   const api::BrokerView& b = *snapshot_->brokers[static_cast<std::size_t>(t.broker)];
   const QColor fill = tileFill(tileGround(census_, t), b);
-  for (std::size_t i = 0; i < marks.size(); ++i) {
+  // On a flat tile, the healthy replicas close their gaps and form one area. They come last.
+  const auto is_drawn_alone = [&](const Mark& mark) {
+    return t.look >= MarkLook::chips || !isFlat(t) || only_ != Only::all || mark.trouble > explain::PartitionStatus::not_preferred;
+  };
+  const auto alone = static_cast<std::size_t>(std::ranges::partition_point(marks, is_drawn_alone) - marks.begin());
+  const auto columns = static_cast<std::size_t>(t.columns);
+  for (std::size_t first = alone, end = 0; first < marks.size(); first = end) {
+    end = std::min(marks.size(), (first / columns + 1) * columns);
+    const QSizeF row(t.mark.width() * static_cast<double>(end - first), t.mark.height());
+    p.fillRect(QRectF(t.markRect(first).topLeft(), row), colourOf(marks[first], t));
+  }
+  for (std::size_t i = 0; i < alone; ++i) {
     const QRectF rect = t.markRect(i);
     if (rect.bottom() < 0 || rect.top() > height()) continue;
     if (t.look == MarkLook::cells) paintReplica(p, rect, marks[i], t);
     else if (t.look == MarkLook::chips) paintChip(p, rect, marks[i], t);
-    // On a flat tile, the healthy replicas close their gaps and form one area.
-    else if (isFlat(t) && only_ == Only::all && marks[i].trouble <= explain::PartitionStatus::not_preferred)
-      p.fillRect(QRectF(rect.topLeft(), t.mark), colourOf(marks[i], t));
     else map::paintSquare(p, rect, marks[i].trouble, colourOf(marks[i], t), fill);
   }
   if (!changes_ || changes_->leaders.empty() || isFlat(t)) return;
@@ -267,17 +275,20 @@ void MapPicture::paintTile(QPainter& p, const TileBox& t) {
 /// Above all else, and on no name.
 void MapPicture::paintAlarms(QPainter& p) {
   p.setRenderHint(QPainter::Antialiasing);
-  std::size_t painted = 0;
   for (const TileBox& t : places().tiles) {
     if (t.look >= MarkLook::chips) continue;
     const std::vector<Mark>& marks = census_.tiles[static_cast<std::size_t>(t.broker)];
-    for (std::size_t i = 0; i < marks.size() && isAlarm(marks[i].trouble) && painted < kMostAlarms; ++i, ++painted) {
+    // Signs do not cover each other, so a tile has few, however many of its partitions are offline.
+    std::vector<QRectF> painted;
+    for (std::size_t i = 0; i < marks.size() && isAlarm(marks[i].trouble); ++i) {
       const QRectF mark = t.markRect(i);
       if (mark.width() >= kLeastAlarm && mark.height() >= kLeastAlarm) continue;
       const double side = kLeastAlarm + 2;
       QRectF box(mark.center().x() - side / 2, mark.center().y() - side / 2, side, side);
       box.moveLeft(std::clamp(box.left(), t.body.left(), std::max(t.body.left(), t.body.right() - side)));
       box.moveTop(std::max(box.top(), t.body.top()));
+      if (any_of(painted, [&box](const QRectF& other) { return other.intersects(box); })) continue;
+      painted.push_back(box);
       p.setPen(Qt::NoPen);
       p.setBrush(toneColor(Tone::panel));
       p.drawEllipse(box.adjusted(-1, -1, 1, 1));

@@ -68,6 +68,26 @@ class TestMap : public QObject, private HandWindow {
              qPrintable(texts.join('|')));
   }
 
+  void everyTileWithAnOfflinePartitionHasItsSign() {
+    const auto s = after({"cluster brokers=100", "topic create t partitions=10000 replication=3"},
+                         {"advance 1s", "kill broker 0"});
+    const QImage image = picture().grab().toImage();
+    const map::Census census = map::census(*s);
+    int signs = 0;
+    for (std::size_t i = 1; i < census.tiles.size(); ++i) {
+      const map::Mark& worst = census.tiles[i].front();
+      if (worst.trouble != explain::PartitionStatus::unreachable_leader) continue;
+      const QPoint corner = picture().markOf(worst.partition->id, s->brokers[i]->id).topLeft().toPoint();
+      // The sign reaches below the row of marks in which the offline replicas are.
+      bool has_red = false;
+      for (int x = 0; x < 11; ++x)
+        for (int y = 7; y < 11; ++y) has_red = has_red || qGreen(image.pixel(corner + QPoint(x, y))) < 120;
+      QVERIFY2(has_red, qPrintable(QStringLiteral("broker %1").arg(s->brokers[i]->id.v)));
+      ++signs;
+    }
+    QVERIFY(signs > 50);
+  }
+
   void racksAreDealtInTurn() {
     const auto s = after({"cluster brokers=5 racks=a,b"}, {});
     QStringList racks;
