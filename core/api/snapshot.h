@@ -214,12 +214,6 @@ struct PartitionView {
   std::vector<ReplicaView> replicas;  // in the order of Replicas; [0] is preferred
   WhyNot can_elect_preferred{}, can_elect_unclean{}, can_kill_leader{}, can_drop_below_min_isr{};
   std::uint64_t version = 0;          // grows with each change of this partition's picture
-  // If this leader died now: as the newest row of Snapshot::what_if about it says, as of that row's moment. heir_known is false where
-  // that row is about another leader or epoch, or not found out yet, and of internal topics; the others say nothing then.
-  bool heir_known = false;
-  BrokerId heir{-1};                  // who would lead; -1: nobody
-  bool heir_unclean = false;          // elected without being known to have everything
-  std::int64_t would_lose = 0;        // acknowledged records that it would not have
   std::int64_t acked_on_leader_only = 0;  // Acknowledged records that no other replica has. Only a simulation counts them.
   std::vector<ToldOtherwise> told_otherwise;  // by broker
   Offset last_stable{-1};             // read_committed ends there while a transaction is open; -1: none is

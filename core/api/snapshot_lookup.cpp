@@ -43,4 +43,12 @@ const ConsumerView* consumer_in(const Snapshot& snapshot, ConsumerIndex index) {
   return first_where(snapshot.consumers, [index](const ConsumerView& consumer) { return consumer.index == index; });
 }
 
+const history::Heir* heir_in(const WhatIfTable* what_if, const PartitionView& partition) {
+  if (what_if == nullptr || partition.leader == kNoBroker) return nullptr;
+  const IfDiedRow* row = first_where(what_if->rows, [&](const IfDiedRow& each) { return each.broker == partition.leader; });
+  if (row == nullptr) return nullptr;
+  const history::Heir* heir = std::ranges::lower_bound(row->heirs, partition.id, {}, &history::Heir::partition);
+  return heir != row->heirs.end() && heir->partition == partition.id && heir->epoch == partition.leader_epoch ? heir : nullptr;
+}
+
 }  // namespace hw::api

@@ -58,8 +58,7 @@ void fill_controls(PartitionView& view, const std::vector<BrokerId>& alive, bool
 }
 
 std::shared_ptr<const PartitionView> partition_picture(const remote::SeenTopic& t, TopicIndex topic, std::size_t number, const PartitionNumbers* numbers,
-                                                       const std::vector<BrokerId>& alive, bool unlocked, std::uint64_t version,
-                                                       const api::WhatIfTable* what_if) {
+                                                       const std::vector<BrokerId>& alive, bool unlocked, std::uint64_t version) {
   const remote::SeenPartition& p = t.partitions[number];
   auto view = std::make_shared<PartitionView>();
   view->id = {topic, PartitionIndex{static_cast<std::int32_t>(number)}};
@@ -79,7 +78,6 @@ std::shared_ptr<const PartitionView> partition_picture(const remote::SeenTopic& 
   view->min_isr = min_isr_of(t);
   api::fill_trouble(*view, std::min(view->min_isr, std::max(static_cast<std::int32_t>(p.replicas.size() - p.adding.size()), 1)));
   fill_controls(*view, alive, unlocked);
-  api::fill_heir(what_if, *view);
   return view;
 }
 
@@ -118,8 +116,7 @@ std::vector<std::shared_ptr<const api::BrokerView>> broker_pictures(const remote
 std::shared_ptr<api::Snapshot> Pictures::paint(const remote::Seen& seen, const IndexOf& index_of, const Numbers* numbers, bool unlocked,
                                                std::shared_ptr<const api::WhatIfTable> what_if) {
   std::vector<BrokerId> alive = live_brokers(seen);
-  if (alive != alive_ || unlocked != unlocked_ || what_if != what_if_) topics_.clear();
-  what_if_ = std::move(what_if);
+  if (alive != alive_ || unlocked != unlocked_) topics_.clear();
   alive_ = std::move(alive);
   unlocked_ = unlocked;
   auto out = std::make_shared<api::Snapshot>();
@@ -142,7 +139,7 @@ std::shared_ptr<api::Snapshot> Pictures::paint(const remote::Seen& seen, const I
         const PartitionNumbers* own = nullptr;
         if (known)
           if (const auto found = known->find(static_cast<std::int32_t>(i)); found != known->end()) own = &found->second;
-        view->partitions.push_back(partition_picture(*t, view->index, i, own, alive_, unlocked, version_, what_if_.get()));
+        view->partitions.push_back(partition_picture(*t, view->index, i, own, alive_, unlocked, version_));
       }
       painted = {t, known, std::move(view)};
     }
@@ -150,8 +147,8 @@ std::shared_ptr<api::Snapshot> Pictures::paint(const remote::Seen& seen, const I
   }
   std::erase_if(topics_, [&](const auto& t) { return !seen.topics.contains(t.first); });
   stable_sort(out->topics, [](const auto& a, const auto& b) { return a->index < b->index; });
-  out->brokers = broker_pictures(seen, out->topics, what_if_.get());
-  out->what_if = what_if_;
+  out->brokers = broker_pictures(seen, out->topics, what_if.get());
+  out->what_if = std::move(what_if);
   if (numbers != nullptr) {
     out->groups = numbers->groups;
     out->consumers = numbers->consumers;

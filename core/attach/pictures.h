@@ -55,7 +55,6 @@ class Pictures {
   std::map<std::string, Painted> topics_;
   std::vector<BrokerId> alive_;
   bool unlocked_ = false;
-  std::shared_ptr<const api::WhatIfTable> what_if_;
   std::uint64_t version_ = 0;
 };
 

@@ -80,6 +80,13 @@ void Publisher::look_at(const Travel& travel) {
   dirty_ = true;
 }
 
+void Publisher::return_from(std::uint64_t view, const Travel& travel) {
+  if (view_ != view) return;
+  view_ = travel.view_number();
+  builder_->return_to(travel.shown().world());
+  dirty_ = true;
+}
+
 void Publisher::look_aside() {
   if (aside_.deaths() != deaths_ || aside_.future() != future_ || aside_.remedies() != remedies_ || aside_.comparison().grid != compared_) dirty_ = true;
 }
@@ -87,7 +94,8 @@ void Publisher::look_aside() {
 std::optional<Clock::time_point> Publisher::publish_when_due(Travel& travel, const Pace& pace, Clock::time_point now) {
   look_at(travel);
   if (!dirty_ || !mailbox_.wants_snapshot()) return std::nullopt;
-  if (now - last_built_ >= frame_) publish(travel, pace, now);
+  // A click does not wait for the next frame.
+  if (now - last_built_ >= frame_ || travel.acts() != acts_) publish(travel, pace, now);
   return dirty_ ? std::optional(last_built_ + frame_) : std::nullopt;
 }
 
@@ -95,6 +103,7 @@ void Publisher::publish(Travel& travel, const Pace& pace, Clock::time_point now)
   look_at(travel);
   dirty_ = false;
   last_built_ = now;
+  acts_ = travel.acts();
   api::Pace told{pace.speed(), pace.achieved(), pace.paused(), travel.cluster_number(), listeners_, nullptr, travel.fast_until()};
   if (!travel.has_cluster()) {
     auto empty = std::make_shared<api::Snapshot>();

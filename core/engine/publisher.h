@@ -18,7 +18,7 @@ namespace hw::engine {
 
 class Publisher {
  public:
-  /// Pictures are made no more often than each `frame`. The others outlive this.
+  /// Pictures are made no more often than each `frame`, except after an action. The others outlive this.
   Publisher(Mailbox& mailbox, const Aside& aside, const Guide& guide, std::chrono::milliseconds frame);
 
   /// Another cluster is shown.
@@ -30,6 +30,8 @@ class Publisher {
   void set_listeners(std::vector<api::ListenerView> listeners);
   /// Snapshots of that time have the caption, until another cluster is shown.
   void set_opening(Time at, std::optional<api::OpeningCaption> caption) { opening_ = {at, std::move(caption)}; }
+  /// An earlier state of the course that `view` showed is shown now.
+  void return_from(std::uint64_t view, const Travel& travel);
   /// Events that were handed out, and marks that were made, are other ones now.
   void follow(const Travel::Turn& turn, BranchId current);
 
@@ -58,6 +60,7 @@ class Publisher {
   std::chrono::milliseconds frame_;
   std::unique_ptr<api::SnapshotBuilder> builder_ = std::make_unique<api::SnapshotBuilder>();
   std::uint64_t view_ = 0;                 // of the last picture
+  std::int64_t acts_ = 0;                  // The user's actions up to it.
   api::Detail detail_;
   std::vector<api::ListenerView> listeners_;
   std::pair<Time, std::optional<api::OpeningCaption>> opening_;

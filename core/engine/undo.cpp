@@ -37,9 +37,11 @@ bool Travel::undo() {
   UndoneAction& undone = undo_.undone.emplace_back(UndoneAction{before.at});
   for (const history::Entry* entry : action) undone.commands.push_back(get<Command>(entry->input));
   const bool is_last = timeline_->command_from(timeline_->current(), history::place_after(*action.back())) == nullptr;
-  Cluster moment = timeline_->cluster_at(timeline_->current(), before);
-  const bool is_cut_back = is_last && before >= undo_.scripted_until && timeline_->truncate(moment);
-  return_to(std::move(moment), is_cut_back);
+  const bool is_cut_back = is_last && before >= undo_.scripted_until && timeline_->truncate(before);
+  // Unless a branch keeps the present state, nothing needs it any more.
+  return_to(is_cut_back ? timeline_->cluster_at(timeline_->current(), before, std::move(session_.cluster()))
+                        : timeline_->cluster_at(timeline_->current(), before),
+            is_cut_back);
   count_act();
   return true;
 }
@@ -50,7 +52,7 @@ void Travel::redo(const UndoneAction& action) {
   run_live(action.at, Clock::time_point::max());
   history::Replay replay = timeline_->replay(timeline_->current(), action.at);
   replay.run_to(action.at, INT64_MAX);
-  return_to(Cluster(replay.cluster()), timeline_->truncate(replay.cluster()));
+  return_to(Cluster(replay.cluster()), timeline_->truncate(replay.place()));
   // A single command may be a `produce`, which must not wait for its records.
   std::optional<ProducerIndex> waiting;
   if (action.commands.size() == 1) {
@@ -67,7 +69,10 @@ void Engine::undo() {
   arrive();
   stop_following();
   if (travel_.clients()) return;
-  if (travel_.undo()) return follow_turn();
+  if (const std::uint64_t view = travel_.view_number(); travel_.undo()) {
+    publisher_.return_from(view, travel_);
+    return follow_turn();
+  }
   if (travel_.undo_state().replaced_runs.empty()) return;
   // Redo could not restore the other branches of this run.
   if (const auto& timeline = travel_.timeline(); timeline && timeline->branches().size() > 1) return;

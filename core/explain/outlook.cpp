@@ -98,16 +98,6 @@ void remove_forecasts(api::Snapshot& snapshot) {
     copy->if_died.settled = false;
     broker = std::move(copy);
   }
-  for (auto& topic : snapshot.topics) {
-    auto topic_copy = std::make_shared<api::TopicView>(*topic);
-    for (auto& partition : topic_copy->partitions) {
-      if (!partition->heir_known) continue;
-      auto copy = std::make_shared<api::PartitionView>(*partition);
-      copy->heir_known = false;
-      partition = std::move(copy);
-    }
-    topic = std::move(topic_copy);
-  }
 }
 
 void limit_forecast(api::Snapshot& snapshot, Time until) {

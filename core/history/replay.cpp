@@ -6,8 +6,8 @@
 
 namespace hw::history {
 
-Replay::Replay(const Timeline& timeline, BranchId branch, const Cluster& from)
-    : branch_(branch), cluster_(from), line_(timeline.line_of(branch)) {
+Replay::Replay(const Timeline& timeline, BranchId branch, Cluster from)
+    : branch_(branch), cluster_(std::move(from)), line_(timeline.line_of(branch)) {
   // The first entry that this state has not taken yet.
   const Place here = place();
   while (stretch_ + 1 < line_.size() && here >= line_[stretch_].upto) ++stretch_;

@@ -204,12 +204,11 @@ bool Timeline::rewind(const Cluster& at) {
     return outside != nullptr && holds_alternative<external::Ports>(*outside);
   };
   const auto first = std::partition_point(b.journal.begin(), b.journal.end(), [&](const Entry& e) { return e.before < place; });
-  return std::all_of(first, b.journal.end(), is_ports) && truncate(at);
+  return std::all_of(first, b.journal.end(), is_ports) && truncate(place);
 }
 
-bool Timeline::truncate(const Cluster& at) {
+bool Timeline::truncate(Place place) {
   Branch& b = branches_.at(current_);
-  const Place place = place_of(at.world());
   if (place < b.checkpoints.front().place) return false;
   for (const auto& [id, other] : branches_)
     if (other.parent == current_ && other.fork > place) return false;
@@ -286,6 +285,13 @@ Replay Timeline::replay(BranchId id, Time when) const { return replay(id, end_of
 
 Cluster Timeline::cluster_at(BranchId id, Place place) const {
   Replay on = replay(id, place);
+  on.run_to(place, INT64_MAX);
+  return std::move(on.cluster_);
+}
+
+Cluster Timeline::cluster_at(BranchId id, Place place, Cluster storage) const {
+  storage = *best(id, place).cluster;
+  Replay on(*this, id, std::move(storage));
   on.run_to(place, INT64_MAX);
   return std::move(on.cluster_);
 }

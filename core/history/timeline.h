@@ -123,7 +123,7 @@ class Timeline {
   /// and nothing done, where an input or another branch's beginning would be lost.
   bool rewind(const Cluster& at);
   /// The same, but it also forgets the commands since. False, and nothing done, where a real client's request would be lost.
-  bool truncate(const Cluster& at);
+  bool truncate(Place place);
   /// Makes `to` the current one; the answer is the state it goes on from. `tip`: the state of the branch left.
   Cluster switch_to(BranchId to, const Cluster& tip);
   void rename(BranchId id, std::string name) { branches_.at(id).name = std::move(name); }
@@ -141,6 +141,8 @@ class Timeline {
   Place nearest(BranchId id, Place target) const { return best(id, target).place; }
   /// Replays `id` up to `place`.
   Cluster cluster_at(BranchId id, Place place) const;
+  /// The same in the memory of a similar cluster, which is faster than allocating that of each replica again.
+  Cluster cluster_at(BranchId id, Place place, Cluster storage) const;
   /// The way to `to`, on the line of `id` and not past its end. `after`: a state on the same line that the asker has already; it is where
   /// the way begins unless a copied checkpoint is much nearer. Nothing where the past of `to` is forgotten.
   std::optional<Way> way(BranchId id, Place to, std::optional<Place> after) const;
@@ -221,7 +223,7 @@ class Replay {
 
  private:
   friend class Timeline;
-  Replay(const Timeline& timeline, BranchId branch, const Cluster& from);
+  Replay(const Timeline& timeline, BranchId branch, Cluster from);
   const Entry* next_entry() const;
 
   BranchId branch_;

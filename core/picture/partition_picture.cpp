@@ -236,19 +236,6 @@ ReplicaView replica_picture(const World& world, const std::vector<Standing>& sta
 
 }  // namespace
 
-void fill_heir(const WhatIfTable* what_if, PartitionView& view) {
-  if (what_if == nullptr || view.leader.v < 0) return;
-  const auto row = std::find_if(what_if->rows.begin(), what_if->rows.end(), [&](const IfDiedRow& r) { return r.broker == view.leader; });
-  if (row == what_if->rows.end() || row->heirs.empty()) return;
-  const auto& heirs = row->heirs;
-  const auto found = std::lower_bound(heirs.begin(), heirs.end(), view.id, [](const history::Heir& h, TopicPartition tp) { return h.partition < tp; });
-  if (found == heirs.end() || found->partition != view.id || found->epoch != view.leader_epoch) return;
-  view.heir_known = true;
-  view.heir = found->heir;
-  view.heir_unclean = found->unclean;
-  view.would_lose = found->lost;
-}
-
 IfDiedNow died_of(const WhatIfTable* table, BrokerId broker) {
   IfDiedNow unknown;
   unknown.settled = false;
@@ -283,8 +270,7 @@ std::vector<Standing> standings_of(const World& world) {
   return out;
 }
 
-PartitionPicture picture_of(const World& world, const std::vector<Standing>& standings, Slot slot, bool detail,
-                            const WhatIfTable* what_if) {
+PartitionPicture picture_of(const World& world, const std::vector<Standing>& standings, Slot slot, bool detail) {
   const Partition& p = world.meta.partition(slot);
   const PartitionState& s = p.now();
   const Topic& topic = world.meta.topic(p.tp.topic);
@@ -327,7 +313,6 @@ PartitionPicture picture_of(const World& world, const std::vector<Standing>& sta
   }
   const std::int32_t effective = effective_min_isr(world, topic, s.replicas.size());
   fill_trouble(view, effective);
-  fill_heir(what_if, view);
   fill_controls(world, standings, view, effective);
   return out;
 }

@@ -32,12 +32,10 @@ void add_cells(const LogEntry& entry, Offset from, const std::optional<BatchFate
 /// What ails it, from its leader, replicas and ISR. `effective_min_isr`: what acks=all needs, at most as many as there are replicas.
 void fill_trouble(PartitionView& view, std::int32_t effective_min_isr);
 
-/// What the table says of the leader's death; nothing where it says nothing.
-void fill_heir(const WhatIfTable* what_if, PartitionView& view);
 /// What the table says of a broker's death, without its partitions; not settled where it says nothing.
 IfDiedNow died_of(const WhatIfTable* what_if, BrokerId broker);
 
-/// `detail`: with the last records of each replica. `what_if` may be null. `version` of the view is left 0.
-PartitionPicture picture_of(const World& world, const std::vector<Standing>& standings, Slot slot, bool detail, const WhatIfTable* what_if);
+/// `detail`: with the last records of each replica. `version` of the view is left 0.
+PartitionPicture picture_of(const World& world, const std::vector<Standing>& standings, Slot slot, bool detail);
 
 }  // namespace hw::api

@@ -1,6 +1,7 @@
 #include "core/picture/pending_records.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "core/api/client_views.h"
 #include "core/base/search.h"
@@ -146,6 +147,12 @@ void PendingRecords::update(const World& world, Slot slot) {
   };
   begin_at(exposed.uncommitted, committed);
   begin_at(exposed.on_one_broker, replicated);
+}
+
+std::vector<Slot> PendingRecords::forget() {
+  std::vector<Slot> slots;
+  for (const auto& [slot, exposed] : std::exchange(partitions_, {})) slots.push_back(slot);
+  return slots;
 }
 
 bool PendingRecords::show(const World& world, Slot slot, PartitionView& view) {

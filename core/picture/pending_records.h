@@ -55,6 +55,8 @@ class PendingRecords {
   bool show(const World& world, Slot slot, PartitionView& view);
   /// Fills ProducerView::pending.
   void show(const World& world, std::vector<ProducerView>& producers);
+  /// Returns the partitions that need update() again.
+  std::vector<Slot> forget();
 
  private:
   struct Range {

@@ -234,22 +234,6 @@ void SnapshotBuilder::read_detail(const World& world, const Detail& detail) {
   for (TopicPartition tp : differing) mark(world.meta.slot_of(tp));
 }
 
-/// Looks anew at the partitions of whose heirs the table says something else now.
-void SnapshotBuilder::read_what_if(const World& world, const std::shared_ptr<const WhatIfTable>& what_if) {
-  if (what_if == what_if_) return;
-  const std::shared_ptr<const WhatIfTable> before = std::exchange(what_if_, what_if);
-  const auto heirs_in = [](const WhatIfTable* table, std::size_t i) {
-    return table == nullptr || i >= table->rows.size() ? history::SharedList<history::Heir>() : table->rows[i].heirs;
-  };
-  const std::size_t rows = std::max(before ? before->rows.size() : 0, what_if_ ? what_if_->rows.size() : 0);
-  for (std::size_t i = 0; i < rows; ++i) {
-    const auto a = heirs_in(before.get(), i), b = heirs_in(what_if_.get(), i);
-    if (a == b) continue;
-    for (const auto& heirs : {a, b})
-      for (const history::Heir& h : heirs) mark(world.meta.slot_of(h.partition));
-  }
-}
-
 void SnapshotBuilder::count(const World& world, const Kept& kept, std::int32_t sign) {
   const PartitionView& v = *kept.view;
   replicas_ += sign * static_cast<std::int32_t>(v.replicas.size());
@@ -276,15 +260,16 @@ void SnapshotBuilder::refresh_partition(const World& world, Slot slot) {
   const Partition& p = world.meta.partition(slot);
   Kept& kept = partitions_[at(slot)];
   kept.dirty = false;
+  kept.refreshed_at = built_at_;
   pending_.update(world, slot);
   if (p.deleted) {
     if (kept.view != nullptr) count(world, kept, -1);
-    kept = Kept{};
+    kept = Kept{.refreshed_at = built_at_};
     return;
   }
   kept.internal = world.meta.topic(p.tp.topic).internal;
   kept.detail = all_detail_ || std::binary_search(detail_.begin(), detail_.end(), p.tp);
-  PartitionPicture picture = picture_of(world, standings_, slot, kept.detail, what_if_.get());
+  PartitionPicture picture = picture_of(world, standings_, slot, kept.detail);
   if (pending_.show(world, slot, *picture.view) || picture.undecided) undecided_.push_back(slot);
   picture.view->version = kept.view == nullptr ? 0 : kept.view->version;
   if (kept.view != nullptr && *kept.view == *picture.view) return;
@@ -339,7 +324,7 @@ void SnapshotBuilder::refresh_topics(const World& world) {
     if (view != nullptr) topic_list_.push_back(view);
 }
 
-void SnapshotBuilder::refresh_brokers(const World& world) {
+void SnapshotBuilder::refresh_brokers(const World& world, const WhatIfTable* what_if) {
   brokers_.resize(world.brokers.size());
   for (std::size_t i = 0; i < world.brokers.size(); ++i) {
     const Broker& b = world.brokers[i];
@@ -369,7 +354,7 @@ void SnapshotBuilder::refresh_brokers(const World& world) {
     view.replicas = c.replicas;
     view.out_of_sync = c.out_of_sync;
     if (const auto failed = world.failed_produce.find(b.id); failed != world.failed_produce.end()) view.failed_produce = failed->second;
-    view.if_died = died_of(what_if_.get(), b.id);
+    view.if_died = died_of(what_if, b.id);
     fill_controls(view);
     if (auto own = world.meta.dynamic_brokers.find(b.id); own != world.meta.dynamic_brokers.end())
       view.settings.assign(own->second.begin(), own->second.end());
@@ -405,17 +390,32 @@ void SnapshotBuilder::forget() {
   *this = std::move(fresh);
 }
 
+void SnapshotBuilder::return_to(const World& earlier) {
+  const history::Place place = history::place_of(earlier);
+  const bool has_same_parts = partitions_.size() == earlier.meta.partitions().size() &&
+                              topics_.size() == earlier.meta.topics().size() && standings_.size() == earlier.brokers.size();
+  if (built_at_ <= place || !has_same_parts) return forget();
+  // Every change since that place has led to a refresh, so the other views were already true then.
+  for (std::size_t i = 0; i < partitions_.size(); ++i)
+    if (partitions_[i].refreshed_at > place) mark(Slot{static_cast<std::int32_t>(i)});
+  for (const Slot slot : pending_.forget()) mark(slot);
+  for (const Topic& topic : earlier.meta.topics()) mark_topic(topic.index);
+  read_upto_ = earlier.meta.offset();
+  built_at_ = place;
+  last_arrival_ = nullptr;
+}
+
 std::shared_ptr<Snapshot> SnapshotBuilder::build(World& world, const Detail& detail, const Pace& pace) {
+  built_at_ = history::place_of(world);
   read_standings(world);
   read_links(world);
   read_metadata_log(world);
   for (TopicPartition tp : world.touched) mark(world.meta.slot_of(tp));
   world.touched.clear();
   read_detail(world, detail);
-  read_what_if(world, pace.what_if);
   refresh_partitions(world);
   refresh_topics(world);
-  refresh_brokers(world);
+  refresh_brokers(world, pace.what_if.get());
 
   auto out = std::make_shared<Snapshot>();
   out->number = ++number_;

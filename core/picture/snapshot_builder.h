@@ -9,6 +9,7 @@
 #include "core/api/records.h"
 #include "core/api/snapshot.h"
 #include "core/cluster/world/world.h"
+#include "core/history/timeline.h"
 #include "core/picture/partition_picture.h"
 #include "core/picture/pending_records.h"
 
@@ -42,12 +43,15 @@ class SnapshotBuilder {
   /// The next picture is of another state (another moment, another branch): everything is looked at anew. Numbers and versions
   /// go on rising.
   void forget();
+  /// As forget(), for an earlier state of the same course of events. It keeps the partitions that have not changed since then.
+  void return_to(const World& earlier);
 
  private:
   struct Kept {
     std::shared_ptr<const PartitionView> view;
     bool detail = false, internal = false, dirty = false;
     unsigned troubles = 0;  // troubles_of() its view
+    history::Place refreshed_at;
   };
   /// Sums over the partitions of topics that are not internal, for one broker.
   struct Counts {
@@ -61,16 +65,16 @@ class SnapshotBuilder {
   void read_standings(const World& world);
   void read_links(const World& world);
   void read_detail(const World& world, const Detail& detail);
-  void read_what_if(const World& world, const std::shared_ptr<const WhatIfTable>& what_if);
   void refresh_partitions(const World& world);
   void refresh_partition(const World& world, Slot slot);
   void count(const World& world, const Kept& kept, std::int32_t sign);
   void refresh_topics(const World& world);
-  void refresh_brokers(const World& world);
+  void refresh_brokers(const World& world, const WhatIfTable* what_if);
   WhyNot can_bring_back(const World& world) const;
   std::size_t first_new_arrival(const World& world);
 
   std::uint64_t number_ = 0, version_ = 0;
+  history::Place built_at_;
   MetadataOffset read_upto_{0};
   std::vector<Standing> standings_;
   std::vector<LinkView> links_;
@@ -82,7 +86,6 @@ class SnapshotBuilder {
   std::int64_t faulty_replicas_ = 0;   // frozen or slowed
   bool all_detail_ = true;
   std::vector<TopicPartition> detail_;  // rising
-  std::shared_ptr<const WhatIfTable> what_if_;
   std::vector<std::shared_ptr<const TopicView>> topics_;   // by index; null: deleted
   std::set<TopicIndex> dirty_topics_;
   PendingRecords pending_;

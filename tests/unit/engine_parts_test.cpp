@@ -107,6 +107,21 @@ TEST(EngineParts, ActingInThePastTurnsTheCourse) {
   EXPECT_THAT(p.travel.take_turn()->because.english(), HasSubstr("a command at an earlier time started a new branch"));
 }
 
+TEST(EngineParts, OnlyAnActionIsShownBeforeTheNextFrame) {
+  Parts p;
+  Publisher publisher{p.mailbox, p.aside, p.guide, 50ms};
+  publisher.publish(p.travel, p.pace, p.now);
+  bool poke = false;
+  const auto first = p.mailbox.latest(&poke);
+  publisher.touch();
+  EXPECT_EQ(publisher.publish_when_due(p.travel, p.pace, p.now + 1ms), p.now + 50ms);
+  EXPECT_EQ(p.mailbox.latest(&poke), first);
+  ASSERT_TRUE(p.act("kill broker 1").ok);
+  p.travel.count_act();
+  publisher.publish_when_due(p.travel, p.pace, p.now + 2ms);
+  EXPECT_EQ(p.mailbox.latest(&poke)->brokers[1]->state, api::BrokerState::killed);
+}
+
 TEST(EngineParts, JobsAnswerInTheirOrder) {
   Parts p;
   p.jobs.add(1, "advance 2s", cmd::Advance{secs(2)});

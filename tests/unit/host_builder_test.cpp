@@ -4,6 +4,8 @@
 
 #include <fmt/format.h>
 
+#include "core/api/client_views.h"
+#include "core/api/snapshot_lookup.h"
 #include "core/cluster/top/cluster.h"
 #include "core/cluster/top/settled.h"
 #include "core/analysis/what_if.h"
@@ -87,6 +89,11 @@ const ReplicaView& replica_of(const PartitionView& p, int broker) {
   throw std::runtime_error("no replica on " + std::to_string(broker));
 }
 
+std::optional<history::Heir> heir_of(const Snapshot& s, int partition) {
+  const history::Heir* heir = heir_in(s.what_if.get(), partition_of(s, partition));
+  return heir == nullptr ? std::nullopt : std::optional(*heir);
+}
+
 TEST(HostBuilder, HealthyClusterIsQuiet) {
   Scene scene;
   auto s = scene.build_if();
@@ -126,10 +133,10 @@ TEST(HostBuilder, HealthyClusterIsQuiet) {
   EXPECT_EQ(p.min_isr, 1);
   EXPECT_EQ(p.trouble, PartitionTrouble::none);
   EXPECT_FALSE(p.under_replicated || p.at_min_isr || p.under_min_isr || p.recovering);
-  EXPECT_TRUE(p.heir_known);
-  EXPECT_EQ(p.heir.v, 2) << "the next of Replicas that is in sync";
-  EXPECT_FALSE(p.heir_unclean);
-  EXPECT_EQ(p.would_lose, 0);
+  const history::Heir heir = heir_of(*s, 1).value();
+  EXPECT_EQ(heir.heir.v, 2) << "the next of Replicas that is in sync";
+  EXPECT_FALSE(heir.unclean);
+  EXPECT_EQ(heir.lost, 0);
   EXPECT_EQ(p.can_elect_preferred, WhyNot::is_preferred);
   EXPECT_EQ(p.can_elect_unclean, WhyNot::has_leader);
   EXPECT_EQ(p.can_kill_leader, WhyNot::possible);
@@ -196,7 +203,7 @@ TEST(HostBuilder, KilledLeaderStaysWrittenDownUntilItIsFenced) {
   EXPECT_EQ(s->brokers[0]->registration, Registration::fenced);
   EXPECT_EQ(partition_of(*s, 0).leader.v, 1);
   EXPECT_EQ(partition_of(*s, 0).isr, ids({1, 2}));
-  EXPECT_EQ(partition_of(*s, 0).heir.v, 2);
+  EXPECT_EQ(heir_of(*s, 0).value().heir.v, 2);
   EXPECT_TRUE(replica_of(partition_of(*s, 0), 1).leader);
 }
 
@@ -211,7 +218,7 @@ TEST(HostBuilder, PausedBroker) {
   EXPECT_EQ(s->brokers[1]->can_resume, WhyNot::possible);
   EXPECT_EQ(s->brokers[1]->can_start, WhyNot::already_running);
   EXPECT_EQ(s->can_bring_back, WhyNot::possible);
-  EXPECT_EQ(partition_of(*s, 0).heir.v, 2) << "a hung process will not be elected";
+  EXPECT_EQ(heir_of(*s, 0).value().heir.v, 2) << "a hung process will not be elected";
 }
 
 TEST(HostBuilder, MinIsr) {
@@ -247,7 +254,7 @@ TEST(HostBuilder, MinIsr) {
   const PartitionView& p = partition_of(*s, 0);
   EXPECT_EQ(p.trouble, PartitionTrouble::offline);
   EXPECT_EQ(p.leader, kNoBroker);
-  EXPECT_FALSE(p.heir_known) << "nobody leads who could die";
+  EXPECT_FALSE(heir_of(*s, 0)) << "nobody leads who could die";
   EXPECT_EQ(p.can_kill_leader, WhyNot::no_leader);
   EXPECT_EQ(p.can_elect_unclean, WhyNot::no_live_replica);
   EXPECT_EQ(p.can_elect_preferred, WhyNot::preferred_offline);
@@ -264,7 +271,7 @@ TEST(HostBuilder, AckedRecordsThatOnlyTheLeaderHas) {
   scene.produce(0, 10, "1");
   s = scene.build_if();
   const PartitionView& p = partition_of(*s, 0);
-  EXPECT_EQ(p.would_lose, 10);
+  EXPECT_EQ(heir_of(*s, 0).value().lost, 10);
   EXPECT_EQ(replica_of(p, 1).behind, 10);
   EXPECT_EQ(replica_of(p, 0).behind, 0);
   EXPECT_EQ(replica_of(p, 1).divergent_from, kNoOffset) << "behind is not divergent";
@@ -311,19 +318,18 @@ TEST(HostBuilder, AckedRecordsThatOnlyTheLeaderHas) {
 TEST(HostBuilder, WhoWouldLeadIsSaidOfTheLeaderItWasFoundFor) {
   Scene scene;
   auto s = scene.build();
-  EXPECT_FALSE(partition_of(*s, 0).heir_known) << "nobody found it out";
+  EXPECT_FALSE(heir_of(*s, 0)) << "nobody found it out";
   s = scene.build_if();
   const Pace old{.what_if = s->what_if};
-  ASSERT_TRUE(partition_of(*s, 0).heir_known);
+  ASSERT_TRUE(heir_of(*s, 0));
   scene.act(cmd::BrokerVerb::kill, 0);
   scene.settle();
   s = scene.builder.build(scene.cluster.world(), scene.detail, old);
   EXPECT_EQ(partition_of(*s, 0).leader.v, 1);
-  EXPECT_FALSE(partition_of(*s, 0).heir_known) << "the table tells of the leader before";
-  EXPECT_EQ(partition_of(*s, 0).would_lose, 0);
-  EXPECT_TRUE(partition_of(*s, 1).heir_known) << "still led by broker 1 in the same epoch";
+  EXPECT_FALSE(heir_of(*s, 0)) << "the table tells of the leader before";
+  EXPECT_TRUE(heir_of(*s, 1)) << "still led by broker 1 in the same epoch";
   s = scene.build_if();
-  EXPECT_EQ(partition_of(*s, 0).heir.v, 2);
+  EXPECT_EQ(heir_of(*s, 0).value().heir.v, 2);
   const auto before = topic_of(*s).partitions[0];
   s = scene.build_if();
   EXPECT_EQ(topic_of(*s).partitions[0], before) << "a table that says the same changes no picture";
@@ -337,18 +343,18 @@ TEST(HostBuilder, UncleanHeir) {
   scene.settle();
   scene.produce(0, 5, "1");
   auto s = scene.build_if();
-  EXPECT_TRUE(partition_of(*s, 0).heir_known);
-  EXPECT_EQ(partition_of(*s, 0).heir, kNoBroker);
+  EXPECT_TRUE(heir_of(*s, 0));
+  EXPECT_EQ(heir_of(*s, 0).value().heir, kNoBroker);
   EXPECT_EQ(s->brokers[0]->if_died.partitions_offline, 6);
-  EXPECT_EQ(partition_of(*s, 0).would_lose, 0) << "nobody would be elected";
+  EXPECT_EQ(heir_of(*s, 0).value().lost, 0) << "nobody would be elected";
   scene.run(cmd::ReplicaFreeze{{"test_repli", 0}, BrokerId{1}, true});
   scene.act(cmd::BrokerVerb::start, 1);
   scene.advance(secs(12));
   s = scene.build_if();
   EXPECT_TRUE(topic_of(*s).unclean_enabled);
-  EXPECT_EQ(partition_of(*s, 0).heir.v, 1);
-  EXPECT_TRUE(partition_of(*s, 0).heir_unclean);
-  EXPECT_EQ(partition_of(*s, 0).would_lose, 5);
+  EXPECT_EQ(heir_of(*s, 0).value().heir.v, 1);
+  EXPECT_TRUE(heir_of(*s, 0).value().unclean);
+  EXPECT_EQ(heir_of(*s, 0).value().lost, 5);
   EXPECT_EQ(s->brokers[0]->if_died.acked_records_lost, 5);
   EXPECT_EQ(s->brokers[0]->if_died.partitions_offline, 0) << "broker 1 would lead, uncleanly";
   EXPECT_EQ(s->what_if->rows[0].clean.partitions_offline, 1) << "with unclean elections off; the others have broker 1 in sync again";
@@ -482,9 +488,9 @@ TEST(HostBuilder, ConsumersAndGroups) {
 
 std::string text_of(const PartitionView& v) {
   auto why = [](WhyNot w) { return static_cast<int>(w); };
-  std::string out = fmt::format("{} leader {} epoch {} pe {} isr {} elr {} min {} heir {}{} lose {} trouble {} why {},{},{},{}",
+  std::string out = fmt::format("{} leader {} epoch {} pe {} isr {} elr {} min {} trouble {} why {},{},{},{}",
                                 v.name, v.leader.v, v.leader_epoch.v, v.partition_epoch.v, join(v.isr), join(v.elr), v.min_isr,
-                                v.heir.v, v.heir_unclean ? "?" : "", v.would_lose, static_cast<int>(v.trouble),
+                                static_cast<int>(v.trouble),
                                 why(v.can_elect_preferred), why(v.can_elect_unclean), why(v.can_kill_leader),
                                 why(v.can_drop_below_min_isr));
   for (const ReplicaView& r : v.replicas) {
@@ -517,6 +523,12 @@ void expect_same(const Snapshot& a, const Snapshot& b) {
   for (std::size_t i = 0; i < a.brokers.size(); ++i)
     EXPECT_TRUE(*a.brokers[i] == *b.brokers[i]) << "broker " << i << " at " << a.now.seconds() << " s";
   EXPECT_EQ(a.can_bring_back, b.can_bring_back);
+  ASSERT_EQ(a.producers.size(), b.producers.size());
+  const auto pending_of = [](const ProducerView& producer) {
+    const PendingRecordsView view = producer.pending ? *producer.pending : PendingRecordsView{};
+    return std::tuple(view.acked_uncommitted, view.acked_on_one_broker, view.acked_at_risk, view.in_log);
+  };
+  for (std::size_t i = 0; i < a.producers.size(); ++i) EXPECT_EQ(pending_of(a.producers[i]), pending_of(b.producers[i]));
 }
 
 void compare(Scene& scene) {
@@ -527,11 +539,11 @@ void compare(Scene& scene) {
 
 class HostBuilderRandom : public testing::TestWithParam<int> {};
 
-TEST_P(HostBuilderRandom, StepByStepEqualsFromNothing) {
+void compare_random_run(int seed, bool with_undo) {
   cmd::CreateCluster how;
   how.ids = ids({1, 2, 3, 4});
-  how.seed = static_cast<std::uint64_t>(GetParam());
-  how.preset = GetParam() % 2 == 0 ? "0.11" : "4.1";
+  how.seed = static_cast<std::uint64_t>(seed);
+  how.preset = seed % 2 == 0 ? "0.11" : "4.1";
   Scene scene(how, false);
   Random random{how.seed};
   cmd::TopicCreate create;
@@ -568,13 +580,57 @@ TEST_P(HostBuilderRandom, StepByStepEqualsFromNothing) {
       case 10: command = cmd::ReplicaSlow{p, b, millis(static_cast<std::int64_t>(random.below(2)) * 300)}; break;
       default: command = cmd::BringBack{}; break;
     }
+    // The state to return to may lie between two snapshots.
+    if (with_undo) scene.advance(millis(static_cast<std::int64_t>(random.below(2) * random.below(300))));
+    const Cluster before = scene.cluster;
     (void)scene.cluster.execute(command).ok();  // what does not apply now is refused
     compare(scene);
-    for (int look = 0; look < 3; ++look) {
+    for (std::uint64_t looks = with_undo ? random.below(4) : 3; looks > 0; --looks) {
       scene.advance(millis(static_cast<std::int64_t>(random.below(1500))));
       compare(scene);
     }
-    if (testing::Test::HasFailure()) FAIL() << "round " << round << " of seed " << GetParam();
+    if (with_undo && random.chance(0.5)) {
+      scene.cluster = before;
+      // As in a checkpoint, nothing says what has changed.
+      scene.cluster.world().touched.clear();
+      scene.builder.return_to(scene.cluster.world());
+      compare(scene);
+    }
+    if (testing::Test::HasFailure()) FAIL() << "round " << round << " of seed " << seed;
+  }
+}
+
+TEST_P(HostBuilderRandom, StepByStepEqualsFromNothing) { compare_random_run(GetParam(), false); }
+
+TEST_P(HostBuilderRandom, AnEarlierStateEqualsFromNothing) { compare_random_run(GetParam(), true); }
+
+TEST(HostBuilder, AnEarlierStateKeepsThePartitionsThatHaveNotChanged) {
+  Scene scene;
+  const auto first = scene.build();
+  const Cluster before = scene.cluster;
+  scene.produce(0, 5, "all");
+  EXPECT_EQ(replica_of(partition_of(*scene.build(), 0), 0).leo.v, 5);
+  scene.cluster = before;
+  scene.builder.return_to(scene.cluster.world());
+  const auto undone = scene.build();
+  EXPECT_EQ(replica_of(partition_of(*undone, 0), 0).leo.v, 0);
+  EXPECT_EQ(&partition_of(*undone, 1), &partition_of(*first, 1));
+}
+
+TEST(HostBuilder, AnEarlierStateHasItsOwnTopics) {
+  Scene scene;
+  scene.build();
+  const Cluster before = scene.cluster;
+  cmd::TopicCreate create;
+  create.name = "later";
+  for (const Command& command :
+       std::vector<Command>{create, cmd::TopicDelete{"test_repli"}, cmd::SetTopic{"test_repli", "retention.ms", "1000"}}) {
+    scene.run(command);
+    scene.advance(secs(1));
+    scene.build();
+    scene.cluster = before;
+    scene.builder.return_to(scene.cluster.world());
+    compare(scene);
   }
 }
 

@@ -7,6 +7,7 @@
 #include <map>
 #include <thread>
 
+#include "core/api/snapshot_lookup.h"
 #include "core/server/core_thread.h"
 #include "core_by_hand.h"
 #include "tests/scripts.h"
@@ -116,8 +117,9 @@ TEST(HostTime, WhatIfIsAboutWhatIsShown) {
   EXPECT_EQ(killed->now, Time{2000000}) << "found out while time stands still";
   for (const auto& topic : killed->topics)
     if (topic->name == "pair") {
-      EXPECT_TRUE(topic->partitions[0]->heir_known);
-      EXPECT_EQ(topic->partitions[0]->heir, kNoBroker);
+      const history::Heir* heir = api::heir_in(killed->what_if.get(), *topic->partitions[0]);
+      ASSERT_NE(heir, nullptr);
+      EXPECT_EQ(heir->heir, kNoBroker);
     }
   desk.run("advance 20s");
   desk.run("kill broker 0");

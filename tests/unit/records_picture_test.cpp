@@ -54,7 +54,7 @@ TEST(RecordsPicture, WhatAnOfflinePartitionsLastLeaderLostIsNotDivergentElsewher
                                               "produce orders-0 count=7", "produce orders-0 count=3", "stop broker 1", "advance 5s",
                                               "kill broker 0 lose=3", "advance 12s", "start broker 0", "advance 3s"});
   const World& world = session.cluster().world();
-  const auto view = picture_of(world, standings_of(world), Slot{0}, false, nullptr).view;
+  const auto view = picture_of(world, standings_of(world), Slot{0}, false).view;
   ASSERT_EQ(view->leader, kNoBroker);
   ASSERT_GT(view->replicas[1].leo, view->replicas[0].leo);
   EXPECT_EQ(view->replicas[1].divergent_from, kNoOffset);

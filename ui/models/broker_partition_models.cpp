@@ -1,3 +1,4 @@
+#include "core/api/snapshot_lookup.h"
 #include "core/base/search.h"
 #include "core/explain/log_landmarks.h"
 #include "ui/models/cluster_models.h"
@@ -11,6 +12,11 @@ using text::qs;
 
 namespace {
 QVariant plainNumber(int role, std::int64_t n) { return role == Qt::DisplayRole ? QVariant(text::knownNumber(n)) : countCell(role, n); }
+
+/// A zero is known only when the failure has been simulated to its end.
+QVariant simulatedCount(int role, const api::IfDiedNow& died, std::int64_t count, Tone loud) {
+  return count == 0 && !died.settled ? plainNumber(role, -1) : countCell(role, count, loud);
+}
 
 }  // namespace
 
@@ -61,11 +67,11 @@ QVariant BrokerModel::cell(int at, int column, int role) const {
       if (role == DimRole) return d.us == 0;
       return role == ToneRole && d.us > 0 ? tone(Tone::notice) : QVariant();
     }
-    case offline_if: return countCell(role, b.if_died.partitions_offline, Tone::trouble);
+    case offline_if: return simulatedCount(role, b.if_died, b.if_died.partitions_offline, Tone::trouble);
     case lost_if:
       if (b.if_died.acked_at_risk > 0 && role == Qt::DisplayRole) return lossRangeText(b.if_died);
       if (role == Qt::ToolTipRole) return recordsAtRiskText(b.if_died.acked_only_there, b.if_died.acked_at_risk);
-      return countCell(role, b.if_died.acked_records_lost + b.if_died.acked_at_risk, Tone::loss);
+      return simulatedCount(role, b.if_died, b.if_died.acked_records_lost + b.if_died.acked_at_risk, Tone::loss);
     default: return {};
   }
 }
@@ -100,7 +106,9 @@ void PartitionModel::apply(const api::Snapshot& snapshot) {
     if (showInternal_ || !t->internal)
       std::copy_if(t->partitions.begin(), t->partitions.end(), std::back_inserter(next),
                    [this](const auto& p) { return only_ == kNoBroker || findReplica(*p, only_); });
+  const bool has_other_heirs = std::exchange(what_if_, snapshot.what_if) != snapshot.what_if;
   setRows(std::move(next));
+  if (has_other_heirs && rowCount() > 0) emit dataChanged(index(0, would_lose), index(rowCount() - 1, would_lose));
 }
 
 qint64 PartitionModel::keyOf(const std::shared_ptr<const api::PartitionView>& p) const { return partitionKey(p->id); }
@@ -132,10 +140,13 @@ QVariant PartitionModel::cell(int at, int column, int role) const {
     case min_isr: return plainNumber(role, p.min_isr);
     case leo: return plainNumber(role, lead ? lead->leo.v : -1);
     case hw: return plainNumber(role, lead ? api::landmarks_of(p).high_watermark : -1);
-    case would_lose:
+    case would_lose: {
+      const history::Heir* heir = api::heir_in(what_if_.get(), p);
+      if (heir == nullptr) return plainNumber(role, -1);
       // Without a new leader, the loss depends on which replica returns first.
-      if (p.heir_known && p.heir == kNoBroker && p.would_lose == 0 && role == Qt::DisplayRole) return tr("goes offline");
-      return p.heir_known ? countCell(role, p.would_lose, Tone::loss) : plainNumber(role, -1);
+      if (heir->heir == kNoBroker && heir->lost == 0 && role == Qt::DisplayRole) return tr("goes offline");
+      return countCell(role, heir->lost, Tone::loss);
+    }
     default: return {};
   }
 }

@@ -42,6 +42,7 @@ class PartitionModel : public KeyedModel<qint64, std::shared_ptr<const api::Part
  private:
   bool showInternal_ = false;
   BrokerId only_{-1};
+  std::shared_ptr<const api::WhatIfTable> what_if_;
 };
 
 qint64 partitionKey(TopicPartition id);

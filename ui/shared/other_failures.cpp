@@ -1,5 +1,6 @@
 #include "ui/shared/other_failures.h"
 
+#include "core/api/snapshot_lookup.h"
 #include "ui/shared/words.h"
 
 namespace hw::ui {
@@ -19,7 +20,7 @@ QString recordsAtRiskText(std::int64_t only_there, std::int64_t at_risk) {
 }
 
 QString recordsAtRiskText(const api::Snapshot& snapshot, const api::PartitionView& partition) {
-  if (!snapshot.what_if || !partition.heir_known) return {};
+  if (api::heir_in(snapshot.what_if.get(), partition) == nullptr) return {};
   for (const api::IfDiedRow& row : snapshot.what_if->rows) {
     if (row.broker != partition.leader) continue;
     for (const api::IfDiedPartition& affected : row.as_set.partitions)

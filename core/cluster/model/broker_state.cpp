@@ -7,7 +7,7 @@ namespace hw {
 Broker::Broker() = default;
 Broker::Broker(const Broker&) = default;
 Broker::Broker(Broker&&) noexcept = default;
-Broker& Broker::operator=(const Broker& other) { return *this = Broker(other); }
+Broker& Broker::operator=(const Broker&) = default;
 Broker& Broker::operator=(Broker&&) noexcept = default;
 Broker::~Broker() = default;
 

@@ -169,7 +169,7 @@ bool hand_over(World& world, msg::Message& m, MessagePlace place) {
 Cluster::Cluster() = default;
 Cluster::Cluster(const Cluster&) = default;
 Cluster::Cluster(Cluster&&) noexcept = default;
-Cluster& Cluster::operator=(const Cluster& other) { return *this = Cluster(other); }
+Cluster& Cluster::operator=(const Cluster&) = default;
 Cluster& Cluster::operator=(Cluster&&) noexcept = default;
 Cluster::~Cluster() = default;
 

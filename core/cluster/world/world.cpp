@@ -16,14 +16,14 @@ namespace hw {
 State::State() = default;
 State::State(const State&) = default;
 State::State(State&&) noexcept = default;
-State& State::operator=(const State& other) { return *this = State(other); }
+State& State::operator=(const State&) = default;
 State& State::operator=(State&&) noexcept = default;
 State::~State() = default;
 
 World::World() = default;
 World::World(const World&) = default;
 World::World(World&&) noexcept = default;
-World& World::operator=(const World& other) { return *this = World(other); }
+World& World::operator=(const World&) = default;
 World& World::operator=(World&&) noexcept = default;
 World::~World() = default;
 

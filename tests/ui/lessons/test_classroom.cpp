@@ -5,6 +5,7 @@
 #include <QMenu>
 #include <QMessageBox>
 
+#include "core/api/snapshot_lookup.h"
 #include "tests/ui/window_program.h"
 #include "tests/where.h"
 #include "ui/shell/stage.h"
@@ -72,11 +73,11 @@ class TestClassroom : public LessonWindow {
     start(scenario::Session::article(), {.what_if = true}, {1280, 720});
     openShort(0);
     QVERIFY(idle());
-    QTRY_VERIFY((pass(20), first(shown()).heir_known));
+    QTRY_VERIFY((pass(20), api::heir_in(shown().what_if.get(), first(shown())) != nullptr));
     player().forward();
     QVERIFY(isAsked());
     settle();
-    QVERIFY(!shown().what_if && !shown().brokers[0]->if_died.settled && !first(shown()).heir_known);
+    QVERIFY(!shown().what_if && !shown().brokers[0]->if_died.settled);
     player().answer(1);
     settle();
     QVERIFY(shown().what_if);

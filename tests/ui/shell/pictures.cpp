@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <map>
 #include <utility>
 
 namespace hw::test {
@@ -169,6 +170,7 @@ api::Snapshot troubledSnapshot() {
   busy->if_died = {.partitions_offline = 2, .partitions_under_min_isr = 4, .acked_records_lost = 9};
   busy->leads = 3;
   s.brokers[0] = busy;
+  std::map<BrokerId, std::vector<history::Heir>> heirs;
   auto t = std::make_shared<api::TopicView>(*s.topics[0]);
   for (int i = 0; i < 6; ++i) {
     auto p = std::make_shared<api::PartitionView>(*t->partitions[static_cast<std::size_t>(i)]);
@@ -199,13 +201,16 @@ api::Snapshot troubledSnapshot() {
     p->at_min_isr = !below;
     p->trouble = below ? api::PartitionTrouble::under_min_isr : api::PartitionTrouble::under_replicated;
     if (below) p->can_drop_below_min_isr = api::WhyNot::already_below;
-    p->heir_known = true;
-    p->would_lose = below ? 9 : 0;
+    std::vector<history::Heir>& led = heirs[p->leader];
+    led.push_back({p->id, p->leader_epoch, kNoBroker, false, below ? 9 : 0});
     p->elr = below ? std::vector{BrokerId{1}} : std::vector<BrokerId>{};
     p->version = 2;
     t->partitions[static_cast<std::size_t>(i)] = p;
   }
   s.topics[0] = t;
+  auto what_if = std::make_shared<api::WhatIfTable>();
+  for (auto& [leader, led] : heirs) what_if->rows.push_back({.broker = leader, .heirs = std::move(led)});
+  s.what_if = std::move(what_if);
   s.producers[0].ledger = {1204, 0, 1198, 6, 14, 2, 1};
   s.producers[0].last_error = "NOT_LEADER_OR_FOLLOWER";
   s.producers[1].ledger = {1190, 0, 1151, 39, 0, 0, 0};

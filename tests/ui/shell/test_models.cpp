@@ -176,6 +176,33 @@ class TestModels : public QObject {
     QCOMPARE(model.find(2), 1);
   }
 
+  void aFailureThatWasNotSimulatedIsNoZero() {
+    auto s = test::articleSnapshot();
+    auto waiting = std::make_shared<api::BrokerView>(*s.brokers[0]);
+    waiting->if_died.settled = false;
+    s.brokers[0] = waiting;
+    BrokerModel model;
+    model.apply(s);
+    for (const int column : {BrokerModel::offline_if, BrokerModel::lost_if}) {
+      QCOMPARE(cellText(model, 0, column), QStringLiteral("\u2013"));
+      QCOMPARE(cellText(model, 1, column), QStringLiteral("0"));
+    }
+  }
+
+  void aNewWhatIfRowChangesOnlyItsColumn() {
+    PartitionModel model;
+    auto s = test::troubledSnapshot();
+    const auto what_if = std::exchange(s.what_if, nullptr);
+    model.apply(s);
+    QCOMPARE(cellText(model, 2, PartitionModel::would_lose), QStringLiteral("\u2013"));
+    QSignalSpy changed(&model, &QAbstractItemModel::dataChanged);
+    s.what_if = what_if;
+    model.apply(s);
+    QCOMPARE(changed.count(), 1);
+    QCOMPARE(changed[0][0].toModelIndex().column(), static_cast<int>(PartitionModel::would_lose));
+    QCOMPARE(cellText(model, 2, PartitionModel::would_lose), QString("9"));
+  }
+
   void partitions() {
     PartitionModel model;
     QAbstractItemModelTester tester(&model, kStrict);

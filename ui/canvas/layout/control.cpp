@@ -53,8 +53,8 @@ Html cellTip(const api::Snapshot& s, const Control& c) {
     + CanvasText::tr("The replica fetcher waits %1 before each fetch.").arg(durationText(r->slow));
   if (knowsItsHighWatermarkLate(*r)) out += lineBreak()
     + CanvasText::tr("This new leader still has the high watermark that it received as a follower. The high watermark advances after the followers fetch.");
-  if (r->leader && p->would_lose > 0) out += lineBreak()
-    + CanvasText::tr("If this leader died now, %n record(s) would be lost.", nullptr, pluralOf(p->would_lose));
+  if (const history::Heir* heir = api::heir_in(s.what_if.get(), *p); r->leader && heir != nullptr && heir->lost > 0)
+    out += lineBreak() + CanvasText::tr("If this leader died now, %n record(s) would be lost.", nullptr, pluralOf(heir->lost));
   if (const QString at_risk = r->leader ? recordsAtRiskText(s, *p) : QString(); !at_risk.isEmpty())
     out += lineBreak() + CanvasText::tr("If this leader died now, the partition would go offline: %1.").arg(at_risk);
   return out + lineBreak() + CanvasText::tr("Click to see the records. Drag to another broker to reassign this replica.");

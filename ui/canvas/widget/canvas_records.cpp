@@ -24,6 +24,7 @@ void ClusterCanvas::showRecord(TopicPartition partition, Offset offset) {
 }
 
 TopicPartition ClusterCanvas::recordsShown() const {
+  if (d_->view.records.topic.v < 0) return {};
   d_->ensure();
   return d_->scene.records ? d_->view.records : TopicPartition{};
 }

@@ -7,6 +7,7 @@
 #include <map>
 #include <utility>
 
+#include "core/api/snapshot_lookup.h"
 #include "core/base/search.h"
 #include "core/explain/log_landmarks.h"
 #include "core/api/settings.h"
@@ -199,8 +200,10 @@ class PartitionPage : public InspectorPage {
       otherwise << tr("broker %1 reports: led by %2, ISR: %3").arg(o.by.v).arg(text::broker(o.leader), o.isr.empty() ? tr("empty") : brokersPhrase(o.isr));
     form_->setOrHide(tr("other views"), otherwise.join(QLatin1Char('\n')), Tone::notice);
     form_->setOrHide(tr("recovery"), p->recovering ? tr("unclean election") : QString(), Tone::loss);
-    form_->setOrHide(tr("lost if the leader fails now"), p->would_lose > 0 ? tr("%1 record(s)", nullptr, text::plural(p->would_lose)).arg(text::number(p->would_lose)) : QString(),
-                     Tone::loss);
+    const history::Heir* heir = api::heir_in(s.what_if.get(), *p);
+    const std::int64_t lost = heir == nullptr ? 0 : heir->lost;
+    form_->setOrHide(tr("lost if the leader fails now"),
+                     lost > 0 ? tr("%1 record(s)", nullptr, text::plural(lost)).arg(text::number(lost)) : QString(), Tone::loss);
     form_->setOrHide(tr("if the leader fails now"), recordsAtRiskText(s, *p), Tone::loss);
     preferred_->setWhy(p->can_elect_preferred);
     unclean_->setWhy(p->can_elect_unclean);
