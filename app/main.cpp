@@ -58,10 +58,10 @@ struct ReportArguments {
   hw::ui::ReportRunOptions options;
 };
 
-/// An export waits for several snapshots in each frame, so they come quickly.
-const hw::server::CoreThread::Options kExportHost{.paused = true, .frame = std::chrono::milliseconds(1)};
+/// An export waits for several snapshots in each frame, so they come quickly. It chooses its own analyses, as a screenshot does.
+const hw::server::CoreThread::Options kExportHost{.paused = true, .frame = std::chrono::milliseconds(1), .analyses = {}};
 /// A screenshot shows only the last snapshot, and each step of an analysis would make one.
-const hw::server::CoreThread::Options kShotHost{.paused = true, .frame = std::chrono::milliseconds(150)};
+const hw::server::CoreThread::Options kShotHost{.paused = true, .frame = std::chrono::milliseconds(150), .analyses = {}};
 
 hw::ui::WindowTheme theme_of(const std::string& word) {
   return word == "dark" ? hw::ui::WindowTheme::dark : word == "light" ? hw::ui::WindowTheme::light : hw::ui::WindowTheme::desktop;

@@ -110,7 +110,7 @@ class CoreByHand final : public api::SimulationHost {
   void set_detail(std::vector<TopicPartition> partitions) override;
   void look_at_records(const api::RecordsWanted& wanted) override { act(&engine::Engine::look_at_records, wanted); }
   void look_first(BrokerId broker, std::string rack) override;
-  void limit_analyses(api::Analyses wanted) override { act(&engine::Engine::limit_analyses, wanted); }
+  void choose_analyses(api::Analyses wanted) override { act(&engine::Engine::choose_analyses, wanted); }
 
  private:
   template <class F, class... Args>

@@ -15,9 +15,16 @@ constexpr std::int64_t kEnoughToTell = 20000;
 
 }  // namespace
 
-Foresight::Foresight(const Cluster& start)
-    : course_(unwatched(start), {}, start.now()), digest_(start.world()), notes_(start.now() - kAhead), begin_(start.now()), now_(begin_), until_(begin_), next_(begin_) {
-  lanes_.look(start.world());
+Foresight::Foresight(Cluster start, Duration horizon)
+    : course_(unwatched(std::move(start)), {}, Time{}),
+      digest_(course_.cluster().world()),
+      notes_(course_.cluster().now() - kAhead),
+      horizon_(horizon),
+      begin_(course_.cluster().now()),
+      now_(begin_),
+      until_(begin_),
+      next_(begin_) {
+  lanes_.look(course_.cluster().world());
 }
 
 Future Foresight::known() {
@@ -35,7 +42,7 @@ void Foresight::reached(Time now) {
 Time Foresight::goal() const {
   if (digest_.found().size() >= kMost) return until_;
   const Duration run = until_ - begin_;
-  Duration most = kFarthest;
+  Duration most = horizon_;
   if (ran_ >= kEnoughToTell && run.us > 0)
     most = std::min(most, micros(static_cast<std::int64_t>(static_cast<double>(run.us) * static_cast<double>(kEventsMax) / static_cast<double>(ran_))));
   return now_ + (digest_.found().empty() ? most : std::min(most, kAhead));

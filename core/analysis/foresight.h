@@ -13,7 +13,7 @@ namespace hw::history {
 class Foresight {
  public:
   /// So far ahead it looks; further where nothing happens.
-  static constexpr Duration kAhead = secs(60), kFarthest = secs(300);
+  static constexpr Duration kAhead = secs(60);
   /// Large clusters are looked at less far: for about so many events.
   static constexpr std::int64_t kEventsMax = 600000;
   /// While time passes the copy runs on now and then: when it was known further by so much.
@@ -21,7 +21,7 @@ class Foresight {
   /// More cannot be read.
   static constexpr std::size_t kMost = 200;
 
-  explicit Foresight(const Cluster& start);
+  explicit Foresight(Cluster start, Duration horizon = kFarthestForecast);
 
   /// What is shown has come to that moment; so it is known further again.
   void reached(Time now);
@@ -40,6 +40,7 @@ class Foresight {
   LaneRecorder lanes_;
   NoteRecorder notes_;
   std::shared_ptr<const Story> story_;  // the same until something changes, so that the timeline need not paint it again
+  Duration horizon_;
   Time begin_, now_, until_;
   Time next_;                 // until_ comes there next
   std::int64_t ran_ = 0;      // events

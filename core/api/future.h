@@ -41,11 +41,15 @@ struct Coming {
   bool operator==(const Coming&) const = default;
 };
 
+inline constexpr Duration kFarthestForecast = secs(300);
+
 struct Future {
   Time until;                    // nothing else comes up to and including this moment
   std::vector<Coming> coming;    // rising; what has come meanwhile may still be in it
   TextId unknown;                // why nobody knows what comes, as a sentence; empty: it is known
   std::shared_ptr<const Story> story{};  // The timeline's lanes up to `until`. It may be null.
+  Time complete_before{};        // The core has looked as far as it wants to, until the cluster's time reaches this.
+  bool is_complete_at(Time now) const { return !unknown.empty() || now < complete_before; }
   bool operator==(const Future&) const = default;
 };
 using FutureRef = std::shared_ptr<const Future>;

@@ -32,12 +32,17 @@ class Playback {
   virtual void set_speed(double factor) = 0;
 };
 
-/// What the core finds out on copies of the cluster. Each value includes those before it.
-enum class Analyses : std::uint8_t {
-  none,
-  forecasts,  // Snapshot::future, Snapshot::what_if, and the timeline of a run that nobody watched.
-  remedies,
+/// What the core finds out on copies of the cluster. A picture that does not show a result need not pay for it.
+struct Analyses {
+  /// Snapshot::future reaches at most this far. With 0, there is none.
+  Duration forecast;
+  /// The timeline's lanes and the metrics of a run that nobody watched.
+  bool past = false;
+  bool what_if = false;
+  bool remedies = false;
+  bool operator==(const Analyses&) const = default;
 };
+inline constexpr Analyses kAllAnalyses{.forecast = history::kFarthestForecast, .past = true, .what_if = true, .remedies = true};
 
 /// The forecast, and the pacing that depends on it. None of it applies while real clients are connected.
 class Forecasts {
@@ -59,8 +64,8 @@ class Forecasts {
   virtual void set_beats(bool on) = 0;
   /// Calculates this broker's row of Snapshot::what_if first, or the rack's if the broker is -1.
   virtual void look_first(BrokerId broker, std::string rack) = 0;
-  /// Ends the other analyses for good. A picture that does not show them need not wait for them.
-  virtual void limit_analyses(Analyses wanted) = 0;
+  /// If the choice changes, the analyses begin again.
+  virtual void choose_analyses(Analyses wanted) = 0;
 };
 
 /// An action in the past creates a branch, and the former course of events stays. While real clients are connected, the past is

@@ -7,10 +7,10 @@
 
 namespace hw::engine {
 
-void Ahead::begin(history::Way way, Before known) {
+void Ahead::begin(ForecastJob job, Before known) {
   // The moment comes first, so that a new way never meets that of an older one.
-  reached(way.to.at);
-  Desk::begin(std::move(way), known);
+  reached(job.way.to.at);
+  Desk::begin(std::move(job), known);
 }
 
 bool Ahead::reached(Time now) {
@@ -19,43 +19,52 @@ bool Ahead::reached(Time now) {
   return now >= again_;
 }
 
-void Ahead::take_job() {
-  std::optional<history::Way> way;
-  if (next(way)) foresight_.reset();
+Time Ahead::take_job() {
+  std::optional<ForecastJob> job;
+  if (next(job)) foresight_.reset();
   Time now;
   {
     const std::lock_guard lock(mutex_);
     now = now_;
     again_ = kNever;
   }
-  if (way) {
-    os::require_room_for(history::bytes_to_copy(*way->from));
-    Cluster start = *way->from;
-    const history::Place there = history::follow(start, *way, [this] { return !is_current(); });
-    HW_CHECK(there == way->to || !is_current(), "a copy follows to the very state");
-    os::require_room_for(history::bytes_to_copy(start));
-    if (there == way->to) foresight_.emplace(start);
+  if (job) {
+    os::require_room_for(history::bytes_to_copy(*job->way.from));
+    Cluster start = *job->way.from;
+    const history::Place there = history::follow(start, job->way, [this] { return !is_current(); });
+    HW_CHECK(there == job->way.to || !is_current(), "a copy follows to the very state");
+    if (there == job->way.to) foresight_.emplace(std::move(start), job->horizon);
   }
   if (foresight_) foresight_->reached(now);
+  return now;
+}
+
+void Ahead::fail(const Text&) {
+  foresight_.reset();
+  tell(std::make_shared<const history::Future>(history::Future{{}, {}, "forecast.unavailable.failed"_msg}));
 }
 
 std::optional<Clock::time_point> Ahead::work() {
-  take_job();
+  const Time now = take_job();
   if (!is_current()) return Clock::time_point::min();
   if (!foresight_) return std::nullopt;
-  if (!foresight_->wants_more()) {
-    const std::lock_guard lock(mutex_);
-    again_ = now_ + history::Foresight::kSlack;
-    return std::nullopt;
-  }
   const Time before = foresight_->until();
-  foresight_->work(kSlice);
-  if (foresight_->until() > before) {
-    auto known = std::make_shared<const history::Future>(foresight_->known());
-    // A fresh copy may not be as far as the last one yet.
-    if (const history::FutureRef last = told(); !last || known->until >= last->until) tell(std::move(known));
+  if (foresight_->wants_more()) foresight_->work(kSlice);
+  const bool has_ended = !foresight_->wants_more();
+  const history::FutureRef last = told();
+  // A fresh copy may not be as far as the last one yet.
+  const bool has_news = !last || (foresight_->until() > before && foresight_->until() >= last->until);
+  Time complete_before = last ? last->complete_before : Time{};
+  if (has_news ? has_ended || foresight_->until() > before : has_ended && complete_before <= now) {
+    auto known = std::make_shared<history::Future>(has_news ? foresight_->known() : *last);
+    known->complete_before = complete_before = has_ended ? now + history::Foresight::kSlack : Time{};
+    tell(std::move(known));
   }
-  return Clock::time_point::min();
+  if (!has_ended) return Clock::time_point::min();
+  const std::lock_guard lock(mutex_);
+  again_ = complete_before;
+  // Time may have passed that moment meanwhile, without a call to wake this thread.
+  return now_ >= again_ ? std::optional(Clock::time_point::min()) : std::nullopt;
 }
 
 }  // namespace hw::engine

@@ -56,15 +56,8 @@ void Aside::look_first(BrokerId broker, std::string rack) {
   background_.wake();
 }
 
-void Aside::limit(api::Analyses wanted) {
-  if (wanted == api::Analyses::remedies) return;
-  options_.remedies = false;
-  remedier_.drop();
-  if (wanted == api::Analyses::forecasts) return;
-  options_.future = options_.deaths = false;
-  ahead_.drop();
-  deaths_.forget();
-  surveyor_.drop();
+void Aside::choose(api::Analyses wanted) {
+  if (std::exchange(options_.wanted, wanted) != wanted) release_copies();
 }
 
 void Aside::release_copies() {
@@ -80,6 +73,7 @@ void Aside::release_copies() {
 bool Aside::survey(Travel& travel) {
   if (!options_.future || !travel.timeline()) return false;
   const bool found = travel.gauges().put(surveyor_.take());
+  if (!options_.wanted.past) return found;
   if (std::optional<SurveyJob> job = travel.gauges().unseen(*travel.timeline())) {
     surveyor_.begin(std::move(*job));
     background_.wake();
@@ -96,9 +90,9 @@ void Aside::follow(const Travel& travel, bool stands, Clock::time_point now) {
   if (!travel.has_cluster()) return;
   const api::Moment moment = travel.moment();
   const Course course{moment.cluster, moment.branch, moment.inputs, travel.course_number()};
-  if (options_.future) follow_future(travel, course);
-  if (options_.remedies) follow_remedies(travel, course, now);
-  if (options_.deaths && travel.timeline()) follow_deaths(travel, course, stands, now);
+  if (looks_ahead()) follow_future(travel, course);
+  if (options_.future && options_.wanted.remedies) follow_remedies(travel, course, now);
+  if (tries_deaths() && travel.timeline()) follow_deaths(travel, course, stands, now);
 }
 
 void Aside::follow_future(const Travel& travel, const Course& course) {
@@ -115,7 +109,7 @@ void Aside::follow_future(const Travel& travel, const Course& course) {
   ahead_from_ = now;
   if (copies) {
     ahead_copied_ = now;
-    ahead_.begin(way_to(travel), same ? Ahead::Before::stands : Ahead::Before::is_void);
+    ahead_.begin({way_to(travel), options_.wanted.forecast}, same ? Ahead::Before::stands : Ahead::Before::is_void);
   }
   if (copies || ahead_.reached(now)) background_.wake();
 }

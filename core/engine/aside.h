@@ -23,7 +23,8 @@ class Aside {
  public:
   struct Options {
     bool future = false, deaths = false;
-    bool remedies = future;
+    /// Of the analyses that the two above make possible.
+    api::Analyses wanted = api::kAllAnalyses;
     /// Any thread: there is something new. Without it there is no thread, and work_here() does it all.
     std::function<void()> poke = {};
   };
@@ -34,18 +35,18 @@ class Aside {
   /// Has measured what ran before anybody looked; whether there is something new.
   bool survey(Travel& travel);
   void look_first(BrokerId broker, std::string rack);
-  void limit(api::Analyses wanted);
+  void choose(api::Analyses wanted);
   /// Frees the copies of the cluster that follow() has asked for. Its next call begins again.
   void release_copies();
   /// Null: nobody looks, or it is not found out yet.
-  history::FutureRef future() const { return options_.future ? ahead_.told() : nullptr; }
+  history::FutureRef future() const { return looks_ahead() ? ahead_.told() : nullptr; }
   /// The same, where it is surely that of what is shown: nobody was told of the newest command yet.
   history::FutureRef future_of(const Travel& travel) const;
-  bool looks_ahead() const { return options_.future; }
-  history::WhatIfTableRef deaths() const { return options_.deaths ? deaths_.told() : nullptr; }
+  bool looks_ahead() const { return options_.future && options_.wanted.forecast > Duration{}; }
+  history::WhatIfTableRef deaths() const { return tries_deaths() ? deaths_.told() : nullptr; }
 
   /// Null: nothing is wrong, nobody looks, or it is not found out yet.
-  history::RemediesRef remedies() const { return options_.remedies ? remedier_.told() : nullptr; }
+  history::RemediesRef remedies() const { return remedier_.told(); }
 
   void compare(ComparisonJob asked);
   void cancel_comparison() { comparing_.drop(); }
@@ -74,6 +75,7 @@ class Aside {
     std::uint64_t number = 0;  // After an Undo, another action has the same count of inputs.
     bool operator==(const Course&) const = default;
   };
+  bool tries_deaths() const { return options_.deaths && options_.wanted.what_if; }
   void follow_future(const Travel& travel, const Course& course);
   void follow_remedies(const Travel& travel, const Course& course, Clock::time_point now);
   void follow_deaths(const Travel& travel, const Course& course, bool stands, Clock::time_point now);

@@ -29,6 +29,7 @@ Engine::Engine(scenario::Session session, Mailbox& mailbox, Options options)
       travel_(session_, pace_, {options.packets, options.record, std::move(options.clock)}),
       aside_({.future = options.packets && options.record && (options.poke || options.foresight),
               .deaths = options.packets && options.record && options.poke,
+              .wanted = options.analyses,
               .poke = options.packets && options.record ? options.poke : nullptr}),
       publisher_(mailbox, aside_, guide_, options.frame),
       has_window_(options.packets),

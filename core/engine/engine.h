@@ -41,6 +41,7 @@ class Engine {
     /// What the wall clock says. Tests turn one of their own, and need no thread.
     std::function<Clock::time_point()> clock = &Clock::now;
     std::chrono::milliseconds frame = kFrame;  // pictures are made no more often
+    api::Analyses analyses = api::kAllAnalyses;
     bool foresight = false;   // what comes if nobody acts is found out also without `poke`: within work()
   };
   Engine(scenario::Session session, Mailbox& mailbox, Options options);
@@ -71,7 +72,7 @@ class Engine {
   void set_beats(bool on) { beats_ = on; }
   void set_pacing(api::Pacing pacing) { guide_.set_pacing(pacing); }
   void set_detail(std::vector<TopicPartition> partitions) { publisher_.set_detail(std::move(partitions)); }
-  void limit_analyses(api::Analyses wanted) { aside_.limit(wanted); }
+  void choose_analyses(api::Analyses wanted) { aside_.choose(wanted); }
   void look_first(BrokerId broker, std::string rack) { aside_.look_first(broker, std::move(rack)); }
   void look_at_records(const api::RecordsWanted& wanted) { publisher_.look_at_records(wanted); }
 

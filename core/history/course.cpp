@@ -4,11 +4,10 @@
 
 namespace hw::history {
 
-Cluster unwatched(const Cluster& cluster) {
-  Cluster out = cluster;
-  out.check_after_every_event(false);
-  out.world().trace_packets = false;
-  return out;
+Cluster unwatched(Cluster cluster) {
+  cluster.check_after_every_event(false);
+  cluster.world().trace_packets = false;
+  return cluster;
 }
 
 Course::Course(Cluster start, std::vector<Entry> inputs, Time until) : cluster_(std::move(start)), inputs_(std::move(inputs)), until_(until) {}

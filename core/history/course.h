@@ -13,7 +13,7 @@
 namespace hw::history {
 
 /// A copy that nobody looks at: nothing is checked after each event, and no packets are kept for pictures.
-Cluster unwatched(const Cluster& cluster);
+Cluster unwatched(Cluster cluster);
 
 class Course {
  public:

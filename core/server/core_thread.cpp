@@ -57,9 +57,11 @@ struct CoreThread::Impl {
   std::deque<std::function<void()>> waiting;
   std::thread thread;  // last: it uses all of the above
 
-  Impl(scenario::Session session, Options options) : engine(std::move(session), mailbox, {options.paused, options.speed, options.packets, options.record, [this] {
-                                                                                       asio::post(io, [this] { request_work(); });
-                                                                                     }, [this] { return io.stopped(); }, &Clock::now, options.frame}) {
+  Impl(scenario::Session session, Options options)
+      : engine(std::move(session), mailbox,
+               {options.paused, options.speed, options.packets, options.record,
+                [this] { asio::post(io, [this] { request_work(); }); }, [this] { return io.stopped(); }, &Clock::now, options.frame,
+                options.analyses}) {
     engine.set_listen([this](std::int32_t port) {
       ListenOptions how;
       how.port = port;
@@ -447,7 +449,7 @@ void CoreThread::set_detail(std::vector<TopicPartition> partitions) { impl_->pos
 
 void CoreThread::look_at_records(const api::RecordsWanted& wanted) { impl_->post(&Engine::look_at_records, wanted); }
 
-void CoreThread::limit_analyses(api::Analyses wanted) { impl_->post(&Engine::limit_analyses, wanted); }
+void CoreThread::choose_analyses(api::Analyses wanted) { impl_->post(&Engine::choose_analyses, wanted); }
 
 void CoreThread::look_first(BrokerId broker, std::string rack) { impl_->post(&Engine::look_first, broker, std::move(rack)); }
 

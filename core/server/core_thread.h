@@ -29,6 +29,7 @@ class CoreThread final : public api::SimulationHost {
     bool packets = true;  // pictures show what has just arrived
     bool record = true;   // the past can be shown and acted on; costs memory for what real clients send
     std::chrono::milliseconds frame{50};  // pictures are made no more often
+    api::Analyses analyses = api::kAllAnalyses;
   };
   /// Takes the session over and starts the thread. A session without a cluster is fine: the picture is empty until CreateCluster.
   explicit CoreThread(scenario::Session session);
@@ -92,7 +93,7 @@ class CoreThread final : public api::SimulationHost {
   void set_detail(std::vector<TopicPartition> partitions) override;
   void look_at_records(const api::RecordsWanted& wanted) override;
   void look_first(BrokerId broker, std::string rack) override;
-  void limit_analyses(api::Analyses wanted) override;
+  void choose_analyses(api::Analyses wanted) override;
 
  private:
   struct Impl;

@@ -35,6 +35,19 @@ class Sessions(unittest.TestCase):
         self.assertEqual(done.returncode, 2)
         self.assertIn("bad.hwreplay", done.stderr)
 
+    def test_a_shot_simulates_every_failure_of_a_very_large_cluster_only_with_details(self):
+        scenario, picture = self.folder / "large.hw", self.folder / "shot.svg"
+        for brokers, options, has_card in (20, [], True), (100, [], False), (100, ["--details"], True):
+            scenario.write_text(
+                f"cluster brokers={brokers}\ntopic create t partitions=1100 replication=3\nadvance 1s\nkill broker 0\n"
+            )
+            done = run("shot", scenario, "--language", "en", "--out", picture, *options)
+            self.assertEqual(done.returncode, 0, done.stderr)
+            text = picture.read_text(encoding="utf-8")
+            self.assertEqual("Worst next failure" in text, has_card, brokers)
+            self.assertNotIn("not simulated yet", text)
+            self.assertIn("Election in", text)
+
     def test_at_ends_a_wait_of_a_scenario(self):
         scenario = self.folder / "waits.hw"
         start = "cluster brokers=3\ntopic create t assignment=0:1:2\nadvance 1s\nkill broker 0\n"

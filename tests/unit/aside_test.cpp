@@ -112,6 +112,42 @@ TEST(Aside, EachCommandHasAnotherFuture) {
   EXPECT_EQ(core.latest()->brokers[2]->registration, api::Registration::fenced);
 }
 
+TEST(Aside, OnlyTheChosenAnalysesRun) {
+  CoreByHand core(small(), {.paused = true, .foresight = true});
+  core.choose_analyses({});
+  core.submit_line("kill broker 2");
+  EXPECT_EQ(core.latest()->future, nullptr);
+  core.choose_analyses({.forecast = secs(12)});
+  ASSERT_NE(core.latest()->future, nullptr);
+  EXPECT_THAT(core.latest()->future->coming, SizeIs(1));
+  EXPECT_EQ(core.latest()->future->until, core.latest()->now + secs(12));
+  EXPECT_EQ(core.latest()->remedies, nullptr);
+}
+
+TEST(Aside, AForecastIsCompleteAgainAtEachMoment) {
+  CoreByHand core(small(), {.paused = true, .foresight = true});
+  core.choose_analyses({.forecast = secs(12)});
+  for (int i = 0; i < 20; ++i) {
+    core.submit_line("advance 1700ms");
+    const auto shown = core.latest();
+    EXPECT_TRUE(shown->future->is_complete_at(shown->now)) << i;
+    EXPECT_GT(shown->future->until, shown->now) << i;
+  }
+}
+
+TEST(Aside, AFailedForecastIsUnknown) {
+  const ChecksThrow throwing;
+  Ahead ahead([] {});
+  const auto start = std::make_shared<const Cluster>(small().cluster());
+  history::Place unreachable = history::place_of(start->world());
+  ++unreachable.inputs;
+  ahead.begin({{start, {}, unreachable}, secs(60)}, Ahead::Before::is_void);
+  Background({&ahead}, Background::On::callers_thread).work_here(kAlways);
+  ASSERT_NE(ahead.told(), nullptr);
+  EXPECT_FALSE(ahead.told()->unknown.empty());
+  EXPECT_TRUE(ahead.told()->is_complete_at(start->now())) << "a screenshot would wait for ever";
+}
+
 TEST(Aside, GoesToJustBeforeWhatComes) {
   CoreByHand core(small(), {.foresight = true});
   core.submit_line("kill broker 2");

@@ -31,7 +31,7 @@ TEST(Foresight, LooksFurtherWhereNothingHappens) {
   const scenario::Session session = tests::session({"cluster brokers=3", "topic create t partitions=2", "advance 5s"});
   const Future future = future_of(session.cluster(), {});
   EXPECT_THAT(future.coming, IsEmpty());
-  EXPECT_EQ(future.until, session.cluster().now() + Foresight::kFarthest);
+  EXPECT_EQ(future.until, session.cluster().now() + kFarthestForecast);
   EXPECT_EQ(future_of(session.cluster(), {secs(7)}).until, session.cluster().now() + secs(7));
 }
 

@@ -72,7 +72,8 @@ void ExportedFile::add(const FilmFrame& frame, FilmScene& scene) {
     buffer_.write(svgPicture(size_, title_, paint).toUtf8());
     return;
   }
-  QImage image(size_, QImage::Format_RGB32);
+  QImage& image = images_[frames_++ % images_.size()];
+  if (image.isNull()) image = QImage(size_, QImage::Format_RGB32);
   QPainter painter(&image);
   paint(painter);
   painter.end();

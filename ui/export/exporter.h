@@ -2,6 +2,7 @@
 #pragma once
 
 #include <QBuffer>
+#include <array>
 #include <future>
 
 #include "ui/export/film_page.h"
@@ -42,6 +43,9 @@ class ExportedFile {
   /// The last frame stays this much longer if the next one has another caption.
   int hundredths_owed_ = 0;
   QImage last_image_;
+  /// They are painted in turn, because the encoder still reads the two before, and new memory is slow to fill.
+  std::array<QImage, 3> images_;
+  std::size_t frames_ = 0;
   bool is_whole_ = true;
   /// It comes last, so that its thread ends before the writer does.
   std::future<bool> encoding_;

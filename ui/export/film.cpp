@@ -14,6 +14,7 @@
 #include "core/explain/outlook.h"
 #include "core/explain/situation.h"
 #include "ui/caption/narration.h"
+#include "ui/export/picture_analyses.h"
 #include "ui/export/run_export.h"
 #include "ui/export/without_window.h"
 #include "ui/lessons/lesson_words.h"
@@ -35,23 +36,14 @@ std::int64_t framesFor(Duration span, std::optional<double> speed = std::nullopt
 /// A film counts down to the events within this time. How much further the core has looked depends on the machine's load.
 constexpr Duration kFilmForecast = secs(30);
 
-/// The forecast of a large or busy cluster would take many times as long as the rest of the export.
-bool affordsForecast(const api::Snapshot& end) {
-  constexpr double kEventsPerSecondMax = 5000;
-  // A producer makes many records in one event, and those that wait cost as much as events do.
-  std::int64_t events = end.steps;
-  for (const api::ProducerView& producer : end.producers) events += producer.unanswered;
-  return !isDense(end) && static_cast<double>(events) <= kEventsPerSecondMax * std::max((end.now - Time{}).seconds(), 1.0);
-}
+/// An event at the limit can be merged with those just after it.
+constexpr Duration kForecastNeeded = kFilmForecast + secs(5);
+/// The core looks further than a frame needs, so that the next frames need not wait.
+constexpr Duration kForecastWanted = kForecastNeeded + secs(10);
 
 bool hasFilmForecast(const api::Snapshot& shown) {
-  // An event at the limit can be merged with those just after it.
-  constexpr Duration kMargin = secs(5);
-  if (!shown.future) return false;
-  if (!shown.future->unknown.empty() || shown.future->until >= shown.now + kFilmForecast + kMargin) return true;
-  // The forecast of a cluster with much traffic ends sooner. The core begins the what-if table only when it has ended.
-  const auto is_current = [&shown](const api::IfDiedRow& row) { return row.known && row.as_of == shown.now; };
-  return shown.what_if && (shown.what_if->failed || any_of(shown.what_if->rows, is_current));
+  // The forecast of a cluster with much traffic ends sooner.
+  return shown.future && (shown.future->until >= shown.now + kForecastNeeded || shown.future->is_complete_at(shown.now));
 }
 
 /// Removes the results of background work that a film does not wait for.
@@ -130,7 +122,7 @@ bool FilmRecorder::goesOn() {
   return false;
 }
 
-bool FilmRecorder::takeNarrated(bool rests) {
+bool FilmRecorder::takeNarrated(bool rests, std::optional<Time> next) {
   if (!showSnapshot()) return false;
   const std::shared_ptr<const api::Snapshot> shown = shown_;
   if (!records_.empty() && scene_.canvas().recordsShown().topic.v < 0 && shown->now == shown->time.end) {
@@ -139,12 +131,14 @@ bool FilmRecorder::takeNarrated(bool rests) {
   }
   const explain::RecentEvents recent = explain::recent_events_of(events_.log(), *shown);
   const CaptionText caption = narrate(*shown, recent);
+  // The core goes on while this frame is painted.
+  if (next) bridge_.host().seek(*next);
   return take({shown->now, caption.headline.value(0), caption.explanation.value(0), rests, std::nullopt});
 }
 
 void FilmRecorder::chooseAnalyses(const api::Snapshot& end) {
   has_forecast_ = affordsForecast(end);
-  bridge_.host().tell(&api::Forecasts::limit_analyses, has_forecast_ ? api::Analyses::forecasts : api::Analyses::none);
+  bridge_.host().tell(&api::Forecasts::choose_analyses, api::Analyses{.forecast = has_forecast_ ? kForecastWanted : Duration{}});
 }
 
 QString FilmRecorder::recordMoment() {
@@ -152,7 +146,7 @@ QString FilmRecorder::recordMoment() {
   return takeNarrated(true) ? QString() : failure_;
 }
 
-QString FilmRecorder::recordRun(Time from, std::size_t most_frames) {
+QString FilmRecorder::recordRun(Time from, std::size_t most_frames, Frames kind) {
   constexpr std::size_t kDenseFramesMax = 40;
   const std::shared_ptr<const api::Snapshot> last = bridge_.current();
   if (!waitForCore(bridge_, [&] { return events_.log().has_events_of(*last); })) return failure_;
@@ -169,17 +163,23 @@ QString FilmRecorder::recordRun(Time from, std::size_t most_frames) {
   }
   for (const explain::KeyMoment& moment : explain::key_moments_of(log, *last)) stops[moment.at] = true;
   stops[last->now] = true;
-  const auto frames_per_stop = static_cast<std::int64_t>(std::max<std::size_t>(1, most_frames / stops.size()));
-  if (from < last->now && !(seekAndWait(bridge_, from) && takeNarrated(false))) return failure_;
+  const auto frames_per_stop =
+      kind == Frames::key_moments ? 1 : static_cast<std::int64_t>(std::max<std::size_t>(1, most_frames / stops.size()));
+  std::vector<std::pair<Time, bool>> moments;
+  if (from < last->now) moments.emplace_back(from, false);
   for (const auto& [to, rests] : stops) {
     if (to > last->now || (to <= from && to != last->now)) continue;
     const std::int64_t frames = std::min(framesFor(to - from), frames_per_stop);
-    for (std::int64_t i = 1; i <= frames; ++i) {
-      const Time at = from + micros((to - from).us * i / frames);
-      done_ = last->now > begin ? (at - begin).seconds() / (last->now - begin).seconds() : 1;
-      if (!seekAndWait(bridge_, at) || !takeNarrated(rests && i == frames)) return failure_;
-    }
+    for (std::int64_t i = 1; i <= frames; ++i)
+      moments.emplace_back(from + micros((to - from).us * i / frames), rests && i == frames);
     from = to;
+  }
+  bridge_.host().seek(moments.front().first);
+  for (std::size_t i = 0; i < moments.size(); ++i) {
+    const auto [at, rests] = moments[i];
+    done_ = last->now > begin ? (at - begin).seconds() / (last->now - begin).seconds() : 1;
+    const std::optional<Time> next = i + 1 < moments.size() ? std::optional(moments[i + 1].first) : std::nullopt;
+    if (!waitForMoment(bridge_, at) || !takeNarrated(rests, next)) return failure_;
   }
   return {};
 }

@@ -45,8 +45,9 @@ class FilmRecorder {
 
   /// Each returns why it failed, or an empty string.
   QString recordMoment();
+  enum class Frames : std::uint8_t { continuous, key_moments };
   /// Records from that time to the moment shown, and returns to it.
-  QString recordRun(Time from, std::size_t most_frames);
+  QString recordRun(Time from, std::size_t most_frames, Frames kind = Frames::continuous);
   QString recordLesson(const api::LessonFile& file);
   /// The partition to show record by record, unless a lesson's step names one.
   void showRecords(std::string partition) { records_ = std::move(partition); }
@@ -61,7 +62,7 @@ class FilmRecorder {
   bool take(const FilmFrame& frame);
   /// Reports the progress. Returns false if the export was cancelled.
   bool goesOn();
-  bool takeNarrated(bool rests);
+  bool takeNarrated(bool rests, std::optional<Time> next = std::nullopt);
   bool takeText(const api::LessonText& text, bool rests);
   bool takeLessonFrame(const LessonPlayer& player);
 

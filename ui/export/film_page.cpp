@@ -5,7 +5,9 @@
 #include <QJsonObject>
 #include <QPainter>
 #include <QRegularExpression>
+#include <utility>
 
+#include "ui/export/html.h"
 #include "ui/export/svg_picture.h"
 #include "ui/shared/text.h"
 
@@ -19,15 +21,25 @@ Html playerResource(const QString& name) {
 
 }  // namespace
 
+int FilmPage::numberOf(const QString& piece) {
+  if (const auto known = piece_numbers_.constFind(piece); known != piece_numbers_.cend()) return *known;
+  pieces_.append(piece);
+  return piece_numbers_[piece] = static_cast<int>(pieces_.size()) - 1;
+}
+
+int FilmPage::bitmapOf(FilmScene& scene) {
+  QImage image(scene.size(), QImage::Format_RGB32);
+  QPainter painter(&image);
+  scene.paint(painter, image.rect());
+  painter.end();
+  if (std::exchange(bitmap_, image) == image) return bitmap_number_;
+  const QString piece = QStringLiteral(R"(<image width="%1" height="%2" href="%3"/>)").arg(image.width()).arg(image.height());
+  return bitmap_number_ = numberOf(piece.arg(html::dataUrl(image)));
+}
+
 QJsonArray FilmPage::piecesOf(FilmScene& scene) {
-  const QRectF whole(QPointF(), scene.size());
-  QString svg = svgPicture(scene.size(), {}, [&](QPainter& painter) {
-    if (!scene.isDense()) return scene.paint(painter, whole);
-    QImage image(scene.size(), QImage::Format_RGB32);
-    QPainter raster(&image);
-    scene.paint(raster, whole);
-    painter.drawImage(whole, image);
-  });
+  if (scene.isDense()) return {bitmapOf(scene)};
+  QString svg = svgPicture(scene.size(), {}, [&](QPainter& painter) { scene.paint(painter, QRectF(QPointF(), scene.size())); });
   svg.truncate(svg.lastIndexOf(QLatin1String("</svg>")));
   svg.remove(0, svg.indexOf(QLatin1String("<defs")));
   // The generator begins a group for each change of its state, whether or not it draws anything in it.
@@ -36,12 +48,7 @@ QJsonArray FilmPage::piecesOf(FilmScene& scene) {
   QJsonArray numbers;
   for (qsizetype begin = 0, end = 0; begin >= 0; begin = end) {
     end = svg.indexOf(QLatin1String("<g "), begin + 1);
-    const QString piece = svg.mid(begin, end < 0 ? -1 : end - begin);
-    if (!piece_numbers_.contains(piece)) {
-      piece_numbers_.insert(piece, static_cast<int>(pieces_.size()));
-      pieces_.append(piece);
-    }
-    numbers.append(piece_numbers_.value(piece));
+    numbers.append(numberOf(svg.mid(begin, end < 0 ? -1 : end - begin)));
   }
   return numbers;
 }
@@ -73,7 +80,7 @@ Html FilmPage::player() const {
                           {"again", tr("Play again")}, {"right", tr("right")}, {"wrong", tr("wrong")}};
   const QJsonObject film{{"pieces", pieces_}, {"frames", frames_}, {"words", words}, {"framesPerSecond", kFilmFramesPerSecond}};
   // qCompress puts the length before the zlib stream.
-  const QByteArray data = qCompress(QJsonDocument(film).toJson(QJsonDocument::Compact), 9).mid(4).toBase64();
+  const QByteArray data = qCompress(QJsonDocument(film).toJson(QJsonDocument::Compact)).mid(4).toBase64();
   const auto part = [](const char* name, const char* id, const Html& inner, Attributes more = {}) {
     more.emplace_back("id", QStringLiteral("player-") + QLatin1String(id));
     return tag(name, more, inner);

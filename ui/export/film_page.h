@@ -2,6 +2,7 @@
 #pragma once
 
 #include <QHash>
+#include <QImage>
 #include <QJsonArray>
 
 #include "ui/export/film.h"
@@ -19,11 +20,17 @@ class FilmPage {
 
  private:
   QJsonArray piecesOf(FilmScene& scene);
+  /// Each returns the number of a piece.
+  int numberOf(const QString& piece);
+  int bitmapOf(FilmScene& scene);
 
   QSize size_;
   /// Most of a picture is the same as in the frame before, so each distinct piece of SVG is stored once.
   QJsonArray pieces_;
   QHash<QString, int> piece_numbers_;
+  /// The newest bitmap. Encoding one takes far longer than noticing that it has not changed.
+  QImage bitmap_;
+  int bitmap_number_ = -1;
   QJsonArray frames_;
 };
 

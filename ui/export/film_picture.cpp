@@ -44,7 +44,7 @@ void paintFilmFrame(QPainter& painter, QSize picture, const FilmFrame& frame, Fi
   const int band = captionHeight(picture);
   const double line = band / 4.0;
   const double pad = band / 12.0;
-  painter.fillRect(QRect(QPoint(), picture), Theme::instance().color(Tone::panel));
+  painter.fillRect(QRect(0, 0, picture.width(), band), Theme::instance().color(Tone::panel));
   painter.setPen(Theme::instance().color(Tone::text));
   QFont font = scene.canvas().font();
   const QRectF words(2 * pad, pad / 2, picture.width() - 4 * pad, band - pad);

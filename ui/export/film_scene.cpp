@@ -6,6 +6,7 @@
 #include <QResizeEvent>
 #include <utility>
 
+#include "ui/export/picture_analyses.h"
 #include "ui/map/cluster_map.h"
 
 namespace hw::ui {
@@ -93,7 +94,8 @@ void FilmScene::showMap(const std::shared_ptr<const api::Snapshot>& snapshot) {
     map_->show();
   }
   map_->apply(snapshot);
-  map_->refreshNow();
+  // The map delays only the snapshots of a running cluster.
+  if (!snapshot->paused) map_->refreshNow();
   QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
   // The counts are buttons too, but they carry facts.
   for (QPushButton* button : map_->findChildren<QPushButton*>()) {
@@ -110,15 +112,6 @@ void FilmScene::paint(QPainter& painter, const QRectF& target) {
   painter.scale(target.width() / map_->width(), target.height() / map_->height());
   map_->render(&painter);
   painter.restore();
-}
-
-bool isDense(const api::Snapshot& snapshot) {
-  constexpr std::size_t kDrawnReplicasMax = 2000;
-  std::size_t replicas = 0;
-  for (const auto& topic : snapshot.topics) {
-    for (const auto& partition : topic->partitions) replicas += partition->replicas.size();
-  }
-  return replicas > kDrawnReplicasMax;
 }
 
 }  // namespace hw::ui

@@ -59,7 +59,4 @@ class FilmScene {
   QStringList client_ids_;
 };
 
-/// Whether a drawing of its replicas is larger than a bitmap of them.
-bool isDense(const api::Snapshot& snapshot);
-
 }  // namespace hw::ui

@@ -1,5 +1,6 @@
 #include "ui/export/html.h"
 
+#include <QBuffer>
 #include <algorithm>
 #include <array>
 #include <numeric>
@@ -114,5 +115,13 @@ Html wideTable(const std::vector<Column>& columns, const Html& rows) {
 }
 
 Html wideTable(const Html& rows) { return Html::made(QString::fromStdString(html_table({}, rows.toString().toStdString()))); }
+
+QString dataUrl(const QImage& image) {
+  // Qt derives zlib's level from the quality. The default level takes far longer, and saves little on a drawing.
+  constexpr int kQuality = 70;
+  QBuffer png;
+  image.save(&png, "PNG", kQuality);
+  return QStringLiteral("data:image/png;base64,") + QString::fromLatin1(png.data().toBase64());
+}
 
 }  // namespace hw::ui::html

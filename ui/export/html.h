@@ -1,6 +1,7 @@
 // What the report's pages look like: signs and tables. core/base/html_writer.h has the page and its style. They refer to nothing outside the file. GUI thread.
 #pragma once
 
+#include <QImage>
 #include <QString>
 #include <functional>
 
@@ -16,6 +17,9 @@ QString toneClass(Tone tone);
 /// The sign of an event, as the window draws it; it refers to a symbol that page() defines.
 Html glyph(EventKind kind, EventTone tone);
 QString symbolOf(EventKind kind, EventTone tone);
+
+/// The image as a PNG within the page.
+QString dataUrl(const QImage& image);
 
 struct TableOptions {
   std::function<QString(int row)> link;  // the href of a row's first cell; empty: none

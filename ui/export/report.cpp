@@ -16,6 +16,7 @@
 #include "ui/docks/why_panel.h"
 #include "ui/export/film_page.h"
 #include "ui/export/html.h"
+#include "ui/export/picture_analyses.h"
 #include "ui/export/without_window.h"
 #include "ui/language/core_text.h"
 #include "ui/language/language.h"
@@ -331,7 +332,9 @@ QString writeReport(HostBridge& bridge, const EventModel& events, const ReportOp
   FilmScene scene({1240, 640}, view);
   const auto add = [&](const FilmFrame& frame) { page.add(frame, scene); };
   FilmRecorder recorder(bridge, events, scene, add, progress);
-  if (QString failure = recorder.recordRun({}, kReportFramesMax); !failure.isEmpty()) return failure;
+  // Each frame of a dense cluster is a large bitmap, in which little changes between the key moments.
+  const auto frames = isDense(*snapshot) ? FilmRecorder::Frames::key_moments : FilmRecorder::Frames::continuous;
+  if (QString failure = recorder.recordRun({}, kReportFramesMax, frames); !failure.isEmpty()) return failure;
   return writeOutput(path, Report(recorder.shown(), events, scenario, options, details).html(page.player()).toUtf8());
 }
 

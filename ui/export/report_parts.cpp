@@ -1,5 +1,4 @@
 // The report's timeline, picture and tables.
-#include <QBuffer>
 #include <QImage>
 #include <QPainter>
 #include <QRegularExpression>
@@ -11,6 +10,7 @@
 #include "ui/export/film_scene.h"
 #include "ui/export/html.h"
 #include "ui/export/report.h"
+#include "ui/export/picture_analyses.h"
 #include "ui/export/svg_picture.h"
 #include "ui/map/census.h"
 #include "ui/map/map_legend.h"
@@ -164,13 +164,9 @@ Html Report::mapPng(bool dark) const {
 }
 
 Html Report::imageOf(const QImage& image, bool dark) const {
-  QByteArray bytes;
-  QBuffer buffer(&bytes);
-  buffer.open(QIODevice::WriteOnly);
-  image.save(&buffer, "PNG");
   return tag("img", {{"class", dark ? QStringLiteral("dark") : QStringLiteral("light")}, {"style", QStringLiteral("width:100%")},
                      {"alt", tr("The cluster at %1").arg(text::clock(s_->now))},
-                     {"src", QStringLiteral("data:image/png;base64,") + QString::fromLatin1(bytes.toBase64())}});
+                     {"src", html::dataUrl(image)}});
 }
 
 Html Report::pictureSvg(ClusterCanvas& canvas, bool dark) const {

@@ -38,8 +38,12 @@ class ClippingEngine : public QPaintEngine {
   }
 
   void drawTextItem(const QPointF& baseline, const QTextItem& item) override {
-    const QRectF ink = QFontMetricsF(item.font()).tightBoundingRect(item.text()).translated(baseline);
-    if (const std::optional<QPainterPath> clip = clipThatCuts(ink)) {
+    // Measuring the ink shapes the text again, which only a text at the clip's edge needs.
+    const double height = item.ascent() + item.descent();
+    std::optional<QPainterPath> clip =
+        clipThatCuts(QRectF(baseline, QSizeF(item.width(), 0)).adjusted(-height / 2, -item.ascent(), height / 2, item.descent()));
+    if (clip) clip = clipThatCuts(QFontMetricsF(item.font()).tightBoundingRect(item.text()).translated(baseline));
+    if (clip) {
       QPainterPath letters;
       letters.addText(baseline, item.font(), item.text());
       fill(letters.intersected(*clip), state->pen().brush());

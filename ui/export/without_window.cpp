@@ -67,6 +67,10 @@ std::optional<api::CommandResult> openSessionAndWait(HostBridge& bridge, const Q
 
 bool seekAndWait(HostBridge& bridge, Time at) {
   bridge.host().seek(at);
+  return waitForMoment(bridge, at);
+}
+
+bool waitForMoment(HostBridge& bridge, Time at) {
   return waitForCore(bridge, [&] {
     const api::Snapshot& shown = *bridge.current();
     return shown.now == std::clamp(at, shown.time.begin, std::max(shown.time.begin, shown.time.end)) && !shown.time.seeking;

@@ -24,6 +24,8 @@ std::optional<api::CommandResult> openSessionAndWait(HostBridge& bridge, const Q
                                                      const std::function<bool()>& is_cancelled = {});
 /// Shows that time of the recorded history, or the nearest one.
 bool seekAndWait(HostBridge& bridge, Time at);
+/// The same, after a call of Host::seek.
+bool waitForMoment(HostBridge& bridge, Time at);
 /// Opens the session at `at`, or where the window would. Returns why it cannot be shown, or an empty string.
 std::string showSession(HostBridge& bridge, const QString& path, std::optional<Time> at,
                         const std::function<bool()>& is_cancelled = {});

@@ -1,23 +1,19 @@
 #include "ui/shell/app_window.h"
 
 #include <QApplication>
-#include <QElapsedTimer>
 #include <QPainter>
 #include <QSettings>
 #include <QStandardPaths>
 #include <QSvgRenderer>
-#include <QThread>
 #include <QTimer>
 #include <algorithm>
 #include <iostream>
 
-#include "core/api/replay.h"
 #include "core/api/snapshot_lookup.h"
 #include "core/api/source.h"
-#include "core/api/story.h"
 #include "core/base/printable.h"
-#include "core/base/search.h"
 #include "core/system/system.h"
+#include "ui/export/picture_analyses.h"
 #include "ui/export/shot.h"
 #include "ui/export/without_window.h"
 #include "ui/language/language.h"
@@ -78,21 +74,6 @@ Selection selectionOf(const std::string& words, const api::Snapshot& s) {
   for (const auto& c : s.consumers)
     if (c.name == words) return Selection::ofConsumer(c.index);
   return {};
-}
-
-/// All that is found out on copies of the cluster is there: the future and what would help come first, then the price of each death, then what the run
-/// was like.
-bool foundOut(const api::Snapshot& s, bool shows_what_if) {
-  if (api::has(s, api::Capability::incident)) return !s.source->replay->progress;
-  if (s.brokers.empty()) return true;
-  // A run that has not begun has nothing to measure.
-  for (const api::BranchView& b : s.time.branches)
-    if (b.id == s.time.branch && b.metrics->empty() && s.now > Time{}) return false;
-  if (s.time.story && s.time.story->incomplete) return false;
-  const auto due = [](const api::IfDiedRow& row) { return row.alive && !row.known; };
-  if (s.what_if && s.what_if->failed) return true;
-  // The core begins this table when the forecast has ended, so its first row stands for that.
-  return s.what_if && !s.what_if->rows.empty() && (!shows_what_if || none_of(s.what_if->rows, due));
 }
 
 }  // namespace
@@ -191,19 +172,18 @@ int runShot(api::Host& host, int& argc, char** argv, const ShotOptions& options,
                                                           : selectionOf(options.partition, *window.bridge().current()).partition);
   window.bridge().poll();
   QApplication::processEvents();
-  // Only the map and the inspector show remedies, whose trials take longest.
-  const bool shows_remedies = !options.select.empty() || window.views().shown() == Views::View::map;
-  if (!shows_remedies) host.tell(&api::Forecasts::limit_analyses, api::Analyses::forecasts);
+  const api::Analyses analyses =
+      analysesOfShot(*window.bridge().current(), {.map = window.views().shown() == Views::View::map,
+                                                  .tables = window.views().shown() == Views::View::tables,
+                                                  .inspector = !options.select.empty(),
+                                                  .details = options.details,
+                                                  .charts = options.curves});
+  host.tell(&api::Forecasts::choose_analyses, analyses);
   // The panels ask the core for texts (describe); its answers come from another thread.
-  QElapsedTimer waited;
-  waited.start();
-  const bool shows_what_if = shows_remedies || window.views().shown() == Views::View::tables;
-  const auto is_ready = [&] { return foundOut(*window.bridge().current(), shows_what_if) && !window.bridge().awaitsAnswers(); };
-  do {
-    QApplication::processEvents(QEventLoop::AllEvents, 20);
-    window.bridge().poll();
-    QThread::msleep(5);  // who finds things out is polite, and would get nothing beside a loop that never rests
-  } while (waited.elapsed() < 600 || (!host.failure() && !is_ready()));
+  const auto is_ready = [&] { return hasResults(*window.bridge().current(), analyses) && !window.bridge().awaitsAnswers(); };
+  while (!waitForCore(window.bridge(), [&] { return host.failure() || is_ready(); })) {
+    // The analyses of a very large cluster can outlast one wait.
+  }
   QString sentence;
   if (saveShot(window, QString::fromStdString(options.path), QSize(options.width, options.height), &sentence)) return 0;
   if (error) *error = sentence.toStdString();
