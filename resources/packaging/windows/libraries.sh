@@ -31,7 +31,9 @@ unpack() {
 with_cmake() {
   folder=$1
   shift
+  # libarchive and yaml-cpp name a version of CMake that CMake 4 no longer imitates.
   cmake -S "$folder" -B "$build" -G Ninja --toolchain "$here/toolchain.cmake" -DCMAKE_STAGING_PREFIX="$prefix" \
+    -DCMAKE_POLICY_VERSION_MINIMUM=3.5 \
     -DCMAKE_INSTALL_PREFIX="$prefix" -DCMAKE_BUILD_TYPE=Release -DCMAKE_CXX_FLAGS_RELEASE='-O1 -DNDEBUG' -DCMAKE_CXX_STANDARD=17 \
     -DCMAKE_C_FLAGS_RELEASE='-O2 -DNDEBUG' -DBUILD_SHARED_LIBS=OFF -DBUILD_TESTING=OFF "$@"
   cmake --build "$build" -j "$jobs" --target install
