@@ -46,7 +46,8 @@ void add_verify_options(CLI::App& command, verify::ToolOptions& options) {
       ->check(CLI::Range(1, 3600))
       ->capture_default_str();
   command
-      .add_option("--outage", options.outage_s, "Seconds that long-outage lasts. Set it above the application's longest timeout")
+      .add_option("--outage", options.outage_s,
+                  "Seconds that long-outage lasts at most. Set it above the application's longest timeout")
       ->check(CLI::Range(1, 3600))
       ->capture_default_str();
   command.add_option("--out", options.folder, "Directory for the HTML report, the sessions and the application's output")

@@ -166,6 +166,7 @@ bool FaultRun::wait_out(engine::Engine& engine, bool application_ended) {
   if (!outage_began_) outage_began_ = now;
   // A command that has ended has no timeout left to reach.
   if (!application_ended && now - *outage_began_ < outage_) return false;
+  outage_ended_early_ = now - *outage_began_ < outage_;
   outage_began_.reset();
   return true;
 }

@@ -36,6 +36,8 @@ class FaultRun {
   std::optional<Time> began() const { return began_; }
   /// Set if the fault does not concern the partition that the application uses.
   std::optional<Need> unmet_need() const { return unmet_need_; }
+  /// Whether the command ended before an `@outage` had lasted its time.
+  bool outage_ended_early() const { return outage_ended_early_; }
   /// Why the fault did not hit the application, or nothing if it did.
   std::optional<std::string> why_missed(const Traffic& now) const;
   /// Set if the cluster rejected a command of the fault, or did not recover.
@@ -81,6 +83,7 @@ class FaultRun {
   std::optional<Time> began_, outage_began_;
   Traffic at_begin_;
   std::optional<Need> unmet_need_;
+  bool outage_ended_early_ = false;
   std::string missed_, error_;
 };
 

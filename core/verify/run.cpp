@@ -356,6 +356,9 @@ class Run {
     behaviour.weakest_acks = weakest_acks(world, {});
     behaviour.warnings = traffic_warnings(world, {});
     if (fault_.began()) result.outage_seconds = status_.outages.longest().seconds();
+    if (fault_.outage_ended_early())
+      result.notes.push_back(
+          fmt::format("The outage lasted only {:.1f} s, because the command ended during it.", result.outage_seconds));
     choose_verdict();
     if (result.findings.empty() || is_second_baseline_) return;
     contents->caption = opening_caption(result, plan_.guarantee);

@@ -90,6 +90,7 @@ class Command(VerifyTest):
         words = [PROGRAM, "verify", *options.split(), "--", "sh", "-c", f"echo a | {PRODUCE} -X acks=1"]
         done = subprocess.run(words, cwd=self.folder, capture_output=True, text=True, timeout=120, check=False)
         self.assertEqual(json.loads(done.stdout)["runs"][-1]["result"], "passed")
+        self.assertRegex(json.loads(done.stdout)["runs"][-1]["notes"][0], r"The outage lasted only [\d.]+ s")
         self.assertLess(done.stderr.index("running long-outage"), done.stderr.index("running lost-response"))
 
     def test_an_id_beyond_the_searched_bytes_is_not_called_dropped(self):
