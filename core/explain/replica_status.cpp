@@ -59,4 +59,9 @@ PartitionStatus status_of(const api::PartitionView& partition) {
   return moved ? PartitionStatus::not_preferred : PartitionStatus::none;
 }
 
+bool hides_dead_follower(const api::PartitionView& partition) {
+  const auto is_dead = [](const api::ReplicaView& replica) { return replica.status() == api::ReplicaStatus::offline_in_isr; };
+  return status_of(partition) <= PartitionStatus::not_preferred && any_of(partition.replicas, is_dead);
+}
+
 }  // namespace hw::explain

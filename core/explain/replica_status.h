@@ -63,5 +63,7 @@ enum class PartitionStatus : std::uint8_t {
 };
 
 PartitionStatus status_of(const api::PartitionView& partition);
+/// Whether the status is healthy only because a dead follower stays in the ISR until its session times out.
+bool hides_dead_follower(const api::PartitionView& partition);
 
 }  // namespace hw::explain

@@ -2788,10 +2788,6 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>加入中</translation>
     </message>
     <message>
-        <source>an ISR member is offline</source>
-        <translation>有 ISR 成员离线</translation>
-    </message>
-    <message>
         <source>broker %1 reports: led by %2, ISR: %3</source>
         <translation>broker %1 报告：Leader 为 %2，ISR：%3</translation>
     </message>
@@ -3649,6 +3645,10 @@ Type its name to continue: %1</source>
     <message>
         <source>%1 (only on the former coordinator)</source>
         <translation>%1（仅发生在前任协调器上）</translation>
+    </message>
+    <message>
+        <source>an ISR member is offline</source>
+        <translation>有 ISR 成员离线</translation>
     </message>
     <message>
         <source>fenced</source>
@@ -8872,6 +8872,10 @@ Type its name to continue: %1</source>
         <translation>%1 个离线</translation>
     </message>
     <message>
+        <source>%1 offline, %2 unreachable</source>
+        <translation>%1 个离线，%2 个无法连接</translation>
+    </message>
+    <message>
         <source>%1 unclean</source>
         <translation>%1 个经过 Unclean 选举</translation>
     </message>
@@ -8882,6 +8886,10 @@ Type its name to continue: %1</source>
     <message>
         <source>%1 under-replicated</source>
         <translation>%1 个分区副本不足</translation>
+    </message>
+    <message>
+        <source>%1 unreachable</source>
+        <translation>%1 个无法连接</translation>
     </message>
     <message numerus="yes">
         <source>%n broker(s) fenced</source>
@@ -9294,8 +9302,8 @@ Type its name to continue: %1</source>
         <translation>上一次：%1</translation>
     </message>
     <message>
-        <source>Shown below: %1</source>
-        <translation>下方画面：%1</translation>
+        <source>Now: %1</source>
+        <translation>这一次：%1</translation>
     </message>
 </context>
 <context>
@@ -11050,8 +11058,8 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>新 Leader</translation>
     </message>
     <message>
-        <source>offline</source>
-        <translation>离线</translation>
+        <source>offline or unreachable</source>
+        <translation>离线或无法连接</translation>
     </message>
     <message>
         <source>under min ISR</source>
@@ -11757,6 +11765,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>滞后</translation>
     </message>
     <message>
+        <source>Latest problem of %1</source>
+        <translation>%1 最近的问题</translation>
+    </message>
+    <message>
         <source>Leader epochs</source>
         <translation>Leader epoch</translation>
     </message>
@@ -11787,6 +11799,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>Playback</source>
         <translation>播放</translation>
+    </message>
+    <message>
+        <source>Reads</source>
+        <translation>读取</translation>
     </message>
     <message>
         <source>Replicas</source>
@@ -11821,6 +11837,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>Showing the latest %1 events (%2 omitted).</source>
         <translation>显示最新的 %1 个事件（省略 %2 个）。</translation>
+    </message>
+    <message>
+        <source>Stalls</source>
+        <translation>停滞</translation>
     </message>
     <message>
         <source>State</source>
@@ -11867,6 +11887,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>Topics</source>
         <translation>主题</translation>
+    </message>
+    <message>
+        <source>Writes</source>
+        <translation>写入</translation>
     </message>
     <message>
         <source>acked but lost</source>
@@ -11927,6 +11951,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>under-replicated</source>
         <translation>副本不足</translation>
+    </message>
+    <message>
+        <source>waiting</source>
+        <translation>等待中</translation>
     </message>
 </context>
 <context>
@@ -12883,7 +12911,7 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>在新分支中略过这个操作重新运行，并排显示</translation>
     </message>
     <message>
-        <source>To see a chain of causes here, click an event, a range of lost records in the Ledger panel, or &quot;Why?&quot; next to a client&apos;s error.</source>
+        <source>To see a chain of causes here, click an event, a range of lost records in the Ledger table, or &quot;Why?&quot; next to a client&apos;s error.</source>
         <translation>单击事件、发送报告中的一段丢失消息，或客户端错误旁的“为什么？”，即可在此查看因果链。</translation>
     </message>
     <message>

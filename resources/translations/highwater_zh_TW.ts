@@ -2788,10 +2788,6 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>加入中</translation>
     </message>
     <message>
-        <source>an ISR member is offline</source>
-        <translation>有 ISR 成員離線</translation>
-    </message>
-    <message>
         <source>broker %1 reports: led by %2, ISR: %3</source>
         <translation>broker %1 回報：Leader 為 %2，ISR：%3</translation>
     </message>
@@ -3649,6 +3645,10 @@ Type its name to continue: %1</source>
     <message>
         <source>%1 (only on the former coordinator)</source>
         <translation>%1（僅發生在前任協調器上）</translation>
+    </message>
+    <message>
+        <source>an ISR member is offline</source>
+        <translation>有 ISR 成員離線</translation>
     </message>
     <message>
         <source>fenced</source>
@@ -8872,6 +8872,10 @@ Type its name to continue: %1</source>
         <translation>%1 個離線</translation>
     </message>
     <message>
+        <source>%1 offline, %2 unreachable</source>
+        <translation>%1 個離線，%2 個無法連線</translation>
+    </message>
+    <message>
         <source>%1 unclean</source>
         <translation>%1 個經過 Unclean 選舉</translation>
     </message>
@@ -8882,6 +8886,10 @@ Type its name to continue: %1</source>
     <message>
         <source>%1 under-replicated</source>
         <translation>%1 個分割區副本不足</translation>
+    </message>
+    <message>
+        <source>%1 unreachable</source>
+        <translation>%1 個無法連線</translation>
     </message>
     <message numerus="yes">
         <source>%n broker(s) fenced</source>
@@ -9294,8 +9302,8 @@ Type its name to continue: %1</source>
         <translation>上一次：%1</translation>
     </message>
     <message>
-        <source>Shown below: %1</source>
-        <translation>下方畫面：%1</translation>
+        <source>Now: %1</source>
+        <translation>這一次：%1</translation>
     </message>
 </context>
 <context>
@@ -11050,8 +11058,8 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>新 Leader</translation>
     </message>
     <message>
-        <source>offline</source>
-        <translation>離線</translation>
+        <source>offline or unreachable</source>
+        <translation>離線或無法連線</translation>
     </message>
     <message>
         <source>under min ISR</source>
@@ -11757,6 +11765,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>落後</translation>
     </message>
     <message>
+        <source>Latest problem of %1</source>
+        <translation>%1 最近的問題</translation>
+    </message>
+    <message>
         <source>Leader epochs</source>
         <translation>Leader epoch</translation>
     </message>
@@ -11787,6 +11799,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>Playback</source>
         <translation>播放</translation>
+    </message>
+    <message>
+        <source>Reads</source>
+        <translation>讀取</translation>
     </message>
     <message>
         <source>Replicas</source>
@@ -11821,6 +11837,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>Showing the latest %1 events (%2 omitted).</source>
         <translation>顯示最新的 %1 個事件（省略 %2 個）。</translation>
+    </message>
+    <message>
+        <source>Stalls</source>
+        <translation>停滯</translation>
     </message>
     <message>
         <source>State</source>
@@ -11867,6 +11887,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>Topics</source>
         <translation>主題</translation>
+    </message>
+    <message>
+        <source>Writes</source>
+        <translation>寫入</translation>
     </message>
     <message>
         <source>acked but lost</source>
@@ -11927,6 +11951,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>under-replicated</source>
         <translation>副本不足</translation>
+    </message>
+    <message>
+        <source>waiting</source>
+        <translation>等待中</translation>
     </message>
 </context>
 <context>
@@ -12883,7 +12911,7 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>在新分支中略過這個動作重新執行，並排顯示</translation>
     </message>
     <message>
-        <source>To see a chain of causes here, click an event, a range of lost records in the Ledger panel, or &quot;Why?&quot; next to a client&apos;s error.</source>
+        <source>To see a chain of causes here, click an event, a range of lost records in the Ledger table, or &quot;Why?&quot; next to a client&apos;s error.</source>
         <translation>點選事件、傳送報告中的一段遺失訊息，或用戶端錯誤旁的「為什麼？」，即可在這裡查看因果鏈。</translation>
     </message>
     <message>

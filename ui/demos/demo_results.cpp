@@ -33,7 +33,7 @@ DemoResults::DemoResults(const Demos& demos, QWidget* parent) : QWidget(parent),
 void DemoResults::refresh() {
   const std::vector<Demos::RunResult> results = demos_.results();
   for (std::size_t i = 0; i < results.size(); ++i) {
-    settings_.at(i)->setText((results[i].is_shown ? tr("Shown below: %1") : tr("Before: %1")).arg(results[i].setting));
+    settings_.at(i)->setText((results[i].is_shown ? tr("Now: %1") : tr("Before: %1")).arg(results[i].setting));
     sentences_.at(i)->setText(results[i].sentence);
   }
   setVisible(!results.empty());

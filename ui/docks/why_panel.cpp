@@ -146,7 +146,8 @@ void WhyPanel::build() {
   auto* body = new QWidget;
   auto* list = paddedColumn(body, {10, 8, 10, 8}, 0);
   if (steps_.empty()) {
-    auto* hint = wrappingLabel(tr("To see a chain of causes here, click an event, a range of lost records in the Ledger panel, or \"Why?\" next to a client's error."),
+    auto* hint = wrappingLabel(tr("To see a chain of causes here, click an event, a range of lost records in the Ledger table, "
+                                  "or \"Why?\" next to a client's error."),
                            "dim", body);
     list->addWidget(hint);
   }

@@ -20,6 +20,7 @@
 #include "ui/export/without_window.h"
 #include "ui/language/core_text.h"
 #include "ui/language/language.h"
+#include "ui/shared/cost_words.h"
 #include "ui/shared/temporary_folder.h"
 #include "ui/shared/text.h"
 #include "ui/shared/words.h"
@@ -151,6 +152,9 @@ Html Report::tiles() const {
     tile(tr("failed"), records.failed, Tone::trouble);
   tile(tr("acknowledged"), records.acked, Tone::text);
   tile(tr("sent"), records.sent, Tone::text);
+  std::int64_t waiting = 0;
+  for (const api::ProducerView& producer : s_->producers) waiting += producer.unanswered;
+  if (waiting > 0) tile(tr("waiting"), waiting, Tone::notice);
   tile(tr("partitions"), all, Tone::text);
   tile(tr("offline"), offline, Tone::loss);
   if (no_answer > 0) tile(tr("leader unreachable"), no_answer, Tone::loss);
@@ -235,12 +239,14 @@ std::vector<std::pair<QString, cmd::Why>> Report::questions(const api::Snapshot&
       const cmd::Why why{.about = cmd::Why::About::lost, .partition = {topic->name, l.partition.partition.v}, .offset = l.first};
       out.emplace_back(tr("%1: %n record(s) in %2, starting at offset %3", nullptr, text::plural(l.count)).arg(qs(p.name), qs(l.partition_name), text::number(l.first.v)), why);
     }
-  const auto error = [&out](const std::string& client, const std::string& name) {
-    if (name.empty() || out.size() >= 2 * kDetailsMax) return;
-    out.emplace_back(qs(client) + QStringLiteral(": ") + qs(name), cmd::Why{.about = cmd::Why::About::error, .client = client});
+  const auto error = [&out](const auto& client) {
+    if (client.last_error.empty() || out.size() >= 2 * kDetailsMax) return;
+    // The client may have got over that error, and the answer is then about its present wait.
+    out.emplace_back(tr("Latest problem of %1").arg(qs(client.name)),
+                     cmd::Why{.about = cmd::Why::About::error, .client = client.name});
   };
-  for (const auto& p : s.producers) error(p.name, p.last_error);
-  for (const auto& c : s.consumers) error(c.name, c.last_error);
+  for (const auto& p : s.producers) error(p);
+  for (const auto& c : s.consumers) error(c);
   return out;
 }
 
@@ -259,14 +265,29 @@ Html Report::detailHtml(const ReportWhy& detail) const {
   return element("h3", detail.heading) + element("ol", out, QStringLiteral("steps"));
 }
 
+Html Report::stalls() const {
+  Html rows;
+  const auto add = [&rows](const QString& flow, const api::RecordFlow& records) {
+    for (const api::StallPeriod& stall : records.stalls)
+      rows += element("tr", element("td", text::clock(stall.start), QStringLiteral("time")) + element("td", flow) +
+                                element("td", CostWords::stallLabels(stall).front()));
+  };
+  if (s_->experience) {
+    add(tr("Writes"), s_->experience->writes);
+    add(tr("Reads"), s_->experience->reads);
+  }
+  return rows.isEmpty() ? Html() : element("h3", tr("Stalls")) + html::wideTable(element("tbody", rows));
+}
+
 Html Report::losses() const {
   const std::vector<Story> all = stories();
-  if (all.empty()) return paragraph(tr("No acknowledged records were lost, no partitions went offline, and no writes were rejected."));
+  if (all.empty())
+    return stalls() + paragraph(tr("No acknowledged records were lost, no partitions went offline, and no writes were rejected."));
   Html out = paragraph(tr("Each entry starts with an incident, followed by its chain of causes."), kDim);
   for (std::size_t i = 0; i < std::min<std::size_t>(all.size(), kChainsMax); ++i) out += storyHtml(all[i]);
   for (const ReportWhy& detail : details_) out += detailHtml(detail);
   if (all.size() > kChainsMax) out += paragraph(tr("%n more incident(s) omitted.", nullptr, static_cast<int>(all.size()) - kChainsMax), kDim);
-  return out;
+  return out + stalls();
 }
 
 Html Report::eventTable() const {

@@ -69,6 +69,7 @@ class Report {
   Html imageOf(const QImage& image, bool dark) const;
   Html tables() const;
   Html replicas() const;
+  Html stalls() const;
   Html losses() const;
   std::vector<Story> stories() const;
   Html storyHtml(const Story& story) const;

@@ -206,7 +206,11 @@ void ClusterMap::showCounts(const map::Census& c) {
   const QString once = tr("Each partition is counted once, in its worst state. Kafka's metrics count it in every state that applies.");
   const QString also = tr("This count also includes partitions in other states.");
   const QString pick = tr("Click to select the first one.");
-  setCount(offline, out, tr("%1 offline").arg(out),
+  const int unreachable = c.of(explain::PartitionStatus::unreachable_leader);
+  setCount(offline, out,
+           unreachable == 0     ? tr("%1 offline").arg(out)
+           : unreachable == out ? tr("%1 unreachable").arg(out)
+                                : tr("%1 offline, %2 unreachable").arg(out - unreachable).arg(unreachable),
            joinedSentences({tr("Clients cannot reach a leader for these partitions."), once}));
   setCount(refusing, refuse, (out > 0 ? tr("%1 more under min ISR") : tr("%1 under min ISR")).arg(refuse),
            joinedSentences({tr("The ISR is smaller than min.insync.replicas."), once}));

@@ -27,7 +27,8 @@ void MapLegend::paintEvent(QPaintEvent*) {
     QString words;
     QColor colour;
     explain::PartitionStatus trouble = explain::PartitionStatus::none;
-  } all[] = {{tr("offline"), toneColor(Tone::loss), explain::PartitionStatus::offline}, {tr("under min ISR"), toneColor(Tone::loss), explain::PartitionStatus::under_min_isr},
+  } all[] = {{tr("offline or unreachable"), toneColor(Tone::loss), explain::PartitionStatus::offline},
+             {tr("under min ISR"), toneColor(Tone::loss), explain::PartitionStatus::under_min_isr},
              {tr("under-replicated"), toneColor(Tone::slow), explain::PartitionStatus::under_replicated},
              {tr("leader"), canvas::mix(toneColor(Tone::healthy_fill), toneColor(Tone::healthy_mark), 0.5)},
              {tr("in sync"), toneColor(Tone::healthy_fill)}, {tr("broker down"), toneColor(Tone::slab)}, {tr("new leader"), {}}};

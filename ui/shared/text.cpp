@@ -53,11 +53,13 @@ QString registration(api::Registration value) {
 
 QString trouble(const api::PartitionView& p) {
   const auto worst = explain::status_of(p);
+  if (explain::hides_dead_follower(p)) return Text::tr("an ISR member is offline");
   return worst == explain::PartitionStatus::none ? Text::tr("in sync") : rowTroubleWord(worst);
 }
 
 Tone troubleTone(const api::PartitionView& p) {
   const auto worst = explain::status_of(p);
+  if (explain::hides_dead_follower(p)) return Tone::trouble;
   return worst == explain::PartitionStatus::none ? Tone::good : rowTroubleTone(worst);
 }
 

@@ -247,6 +247,7 @@ void MainWindow::connectAll() {
   });
   const auto followComparisons = [this] { panels_->setComparing(beside_->bothShown() || reruns_->showsView()); };
   connect(beside_, &SideBySide::sidesChanged, panels_, followComparisons);
+  connect(reruns_, &Reruns::changed, panels_, [this] { if (reruns_->showsView()) panels_->closeWhy(); });  // Cells are other runs.
   connect(reruns_, &Reruns::changed, panels_, followComparisons);
   connect(plots_, &Plots::turned, panels_, makeRoom);
 }

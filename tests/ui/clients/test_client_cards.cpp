@@ -116,6 +116,22 @@ class TestClientCards : public QObject, private HandWindow {
     QVERIFY2(!card.contains("failed", Qt::CaseInsensitive), qPrintable(card));
   }
 
+  void aWaitDoesNotHideRecordsAtRisk() {
+    const auto snapshot = snapshotAfter(
+        "topic create t assignment=0:1:2;producer start p topic=t rate=10/s acks=1;advance 5s;lag broker 1 5s;lag broker 2 5s;"
+        "advance 2s;kill broker 0;advance 2s");
+    const QString card = Cards(snapshot, {}).words("producer/p");
+    QVERIFY(snapshot->producers[0].wait != nullptr);
+    HW_CARD_SAYS(card, "acked records at risk");
+  }
+
+  void aPartitionWithADeadFollowerIsNotCalledInSync() {
+    PartitionModel partitions;
+    partitions.apply(*snapshotAfter("topic create t assignment=0:1,0:2;advance 1s;kill broker 1;advance 1s"));
+    QCOMPARE(partitions.index(0, PartitionModel::state).data().toString(), "an ISR member is offline");
+    QCOMPARE(partitions.index(1, PartitionModel::state).data().toString(), "in sync");
+  }
+
   void theWhatIfCardCountsRecordsThatExistOnlyOnThatBroker() {
     const auto snapshot = snapshotAfter(kOnlyTheLeaderRuns, true);
     const QString card = Cards(snapshot, {.pointed = BrokerId{0}}).words("died");

@@ -18,8 +18,10 @@
 #include "tests/ui/window_program.h"
 #include "ui/caption/caption_strip.h"
 #include "ui/dialogs/dialogs.h"
+#include "ui/docks/why_panel.h"
 #include "ui/export/grid_export.h"
 #include "ui/language/language.h"
+#include "ui/shell/focus.h"
 #include "ui/shell/reruns.h"
 
 namespace test_comparison {
@@ -138,6 +140,15 @@ class TestComparison : public QObject, private HandWindow {
         QCOMPARE(table().horizontalScrollBar()->maximum() + table().verticalScrollBar()->maximum(), 0);
       }
     }
+  }
+
+  void whyDoesNotExplainTheUsersRunBesideACell() {
+    play("kill broker 1;advance 20s");
+    window_->focus().askWhy({.about = cmd::Why::About::leader, .partition = {"test_repli", 1}});
+    QVERIFY(until([this] { return window_->why().isVisible() && window_->why().shown() > 0; }));
+    compare();
+    watch(1, lagging_followers);
+    QVERIFY(!window_->why().isVisible());
   }
 
   void aCellPlaysItsRunAndTheBarReturns() {

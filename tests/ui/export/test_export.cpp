@@ -511,6 +511,25 @@ class TestExport : public QObject {
     QCOMPARE(explain::delivery_totals_of(*bridge_->current()).failed, 7);
   }
 
+  void aReportListsAStallThatLostNothing() {
+    open(scenario::Session::article());
+    for (const char* line : {"advance 5s", "pause broker 2", "advance 4s"}) run(line);
+    QVERIFY(becomes([this](const Snapshot& s) { return s.now >= Time{} + secs(9) && events_->rowCount() == s.events; }));
+    const QString html = report();
+    QVERIFY(html.contains(QRegularExpression(QStringLiteral(">Writes</td>\\s*<td>[^<]*so far: [^<]*[Bb]roker 2"))));
+    QVERIFY(html.contains(QRegularExpression(QStringLiteral(">\\d+</b>waiting"))));
+  }
+
+  void aReportDoesNotNameAnOldErrorAboveAWait() {
+    const scenario::Session session =
+        tests::session({"cluster brokers=3", "topic create t partitions=3 replication=3",
+                        "producer start p topic=t rate=10/s acks=1", "consumer start c group=g topic=t", "advance 5s",
+                        "lag broker 1 5s", "lag broker 2 5s", "advance 2s", "kill broker 0", "advance 15s"});
+    open(session);
+    QVERIFY(becomes([](const Snapshot& s) { return !s.consumers.empty() && !s.consumers[0].last_error.empty(); }));
+    QVERIFY(report().contains(QStringLiteral("<h3>Latest problem of c</h3>")));
+  }
+
   void aReportIsWholeInItself() {
     openLoss();
     const QString html = report();

@@ -88,6 +88,15 @@ class TestMap : public QObject, private HandWindow {
     QVERIFY(signs > 50);
   }
 
+  void anUnreachableLeaderIsNotCountedAsOffline() {
+    after({"cluster brokers=13", "topic create t assignment=0,1,1", "advance 1s", "kill broker 0", "advance 12s"},
+          {"kill broker 1"});
+    QStringList counts;
+    for (const auto* button : window_->map().findChildren<QPushButton*>())
+      if (button->isVisible()) counts << button->text();
+    QVERIFY2(counts.contains("1 offline, 2 unreachable"), qPrintable(counts.join('|')));
+  }
+
   void racksAreDealtInTurn() {
     const auto s = after({"cluster brokers=5 racks=a,b"}, {});
     QStringList racks;

@@ -97,6 +97,11 @@ void addCounters(Picture& picture, const std::vector<Counter>& counters, const Q
   }
 }
 
+/// Acknowledged records are on one broker only, which a wait must not hide.
+bool hasSoleCopies(const api::ProducerView& producer) {
+  return producer.acks == api::Acks::leader && producer.pending && producer.pending->acked_on_one_broker > 0;
+}
+
 /// Harm comes first, because a line that has no room is left out.
 std::vector<StatusLine> producerStatus(const api::Snapshot& snapshot, const api::ProducerView& producer, bool details) {
   const api::LedgerView& ledger = producer.ledger;
@@ -121,6 +126,10 @@ std::vector<StatusLine> producerStatus(const api::Snapshot& snapshot, const api:
   }
   if (verdict.tone == Tone::notice && !verdict.brief.isEmpty() && producer.unanswered > 0 && !details)
     verdict.words.prepend(CanvasText::tr("%n record(s) wait", nullptr, pluralOf(producer.unanswered)));
+  if (lines.empty() && verdict.icon == Icon::hourglass && hasSoleCopies(producer)) {
+    const Verdict risk = atRiskVerdict(producer);
+    lines.push_back({risk.words, risk.tone, risk.icon});
+  }
   if (!verdict.words.isEmpty() && (lines.empty() || verdict.icon != Icon::warning || verdict.tone != Tone::loss))
     lines.push_back({verdict.words, verdict.tone, verdict.icon});
   return lines;

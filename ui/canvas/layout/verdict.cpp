@@ -62,6 +62,13 @@ QString waitReason(const api::Obstacle& obstacle) {
   return is_for_brokers ? CanvasText::tr("for %1").arg(brokersPhrase(obstacle.brokers)) : coming::begun(CostWords::reason(obstacle));
 }
 
+Verdict atRiskVerdict(const api::ProducerView& p) {
+  const std::int64_t at_risk = p.pending->acked_at_risk;
+  const QString words = p.ledger.unconfirmed > 0 ? CanvasText::tr("%1 record(s) at risk", nullptr, pluralOf(at_risk))
+                                                 : CanvasText::tr("%1 acked record(s) at risk", nullptr, pluralOf(at_risk));
+  return {{words.arg(countText(at_risk))}, Icon::warning, Tone::notice, true};
+}
+
 Verdict verdictOf(const api::Snapshot& s, const api::ProducerView& p) {
   // Who was told yes since then has got over it.
   const bool open = !p.last_error.empty() && (!p.acked_at || *p.acked_at <= p.last_error_at);
@@ -93,9 +100,7 @@ Verdict verdictOf(const api::Snapshot& s, const api::ProducerView& p) {
   if (quiet > api::kUsualWait * 2)
     return {{CanvasText::tr("Last ack %1 s ago").arg(quiet.ms() / 1000)}, Icon::ring, Tone::text_dim};
   if (p.ledger.acked == 0) return {{CanvasText::tr("No ack yet")}, Icon::ring, Tone::text_dim};
-  if (const std::int64_t at_risk = p.pending ? p.pending->acked_at_risk : 0; at_risk > 0)
-    return {{(p.ledger.unconfirmed > 0 ? CanvasText::tr("%1 record(s) at risk", nullptr, pluralOf(at_risk))
-                                       : CanvasText::tr("%1 acked record(s) at risk", nullptr, pluralOf(at_risk))).arg(countText(at_risk))}, Icon::warning, Tone::notice, true};
+  if (p.pending && p.pending->acked_at_risk > 0) return atRiskVerdict(p);
   // Written, and worth nothing yet to who reads committed records.
   if (p.transaction_since && s.now - *p.transaction_since > kLongTransaction)
     return {{CanvasText::tr("Acked, not committed"), CanvasText::tr("Not committed")}, Icon::hourglass, Tone::notice};

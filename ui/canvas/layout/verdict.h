@@ -27,5 +27,7 @@ bool waitsTooLong(const api::Snapshot& s, const api::ProducerView& p);
 QString waitReason(const api::Obstacle& obstacle);
 
 Verdict verdictOf(const api::Snapshot& s, const api::ProducerView& p);
+/// The producer must have `pending`.
+Verdict atRiskVerdict(const api::ProducerView& producer);
 
 }  // namespace hw::ui::canvas

@@ -173,8 +173,7 @@ class PartitionPage : public InspectorPage {
     std::vector<BrokerId> down;
     for (const api::ReplicaView& r : p->replicas)
       if (canvas::replicaState(r) == canvas::ReplicaState::offline) down.push_back(r.broker);
-    if (!down.empty() && explain::status_of(*p) == explain::PartitionStatus::none) form_->set(tr("state"), tr("an ISR member is offline"), Tone::trouble);
-    else form_->set(tr("state"), text::trouble(*p), text::troubleTone(*p));
+    form_->set(tr("state"), text::trouble(*p), text::troubleTone(*p));
     form_->set(tr("leader"), text::broker(p->leader), p->leader == kNoBroker || is_among(down, p->leader) ? Tone::loss : Tone::leader);
     form_->set(tr("preferred"), text::broker(p->preferred), p->leader == p->preferred ? Tone::text : Tone::notice);
     form_->set(tr("leader epoch"), text::knownNumber(p->leader_epoch.v));
