@@ -6,6 +6,7 @@
 #include <QHash>
 #include <QIODevice>
 #include <algorithm>
+#include <cstring>
 #include <vector>
 
 namespace hw::ui {
@@ -30,6 +31,15 @@ QImage viewOf(const QImage& image, const QRect& part) {
 int distance(QRgb a, QRgb b) {
   const int r = qRed(a) - qRed(b), g = qGreen(a) - qGreen(b), u = qBlue(a) - qBlue(b);
   return 2 * r * r + 4 * g * g + 3 * u * u;  // an eye sees green best
+}
+
+/// Few pixels change between two frames, so equal ones are skipped in blocks.
+int nextChange(const QRgb* now, const QRgb* before, int x, int width) {
+  constexpr int kBlock = 32;
+  if (before == nullptr) return x;
+  while (x + kBlock <= width && std::memcmp(now + x, before + x, kBlock * sizeof(QRgb)) == 0) x += kBlock;
+  while (x < width && now[x] == before[x]) ++x;
+  return x;
 }
 
 /// The smallest rectangle around all that differs; all of it where there is nothing to compare with.
@@ -58,11 +68,11 @@ QList<QRgb> paletteOf(const QImage& picture, const QImage& before) {
   for (int y = 0; y < picture.height(); ++y) {
     const QRgb *a = lineOf(picture, y), *b = before.isNull() ? nullptr : lineOf(before, y);
     // Neighbours mostly have one colour, so they share a lookup.
-    for (int x = 0, width = picture.width(); x < width;) {
+    for (int width = picture.width(), x = nextChange(a, b, 0, width); x < width; x = nextChange(a, b, x, width)) {
       const QRgb rgb = a[x];
       int run = 0;
-      for (; x < width && a[x] == rgb; ++x) run += !b || b[x] != rgb ? 1 : 0;
-      if (run > 0) count[rgb] += run;
+      for (; x < width && a[x] == rgb && (!b || b[x] != rgb); ++x) ++run;
+      count[rgb] += run;
     }
   }
   struct Colour {
@@ -127,10 +137,10 @@ bool GifWriter::add(const QImage& frame, int hundredths) {
   for (int y = 0, width = part.width(); y < part.height(); ++y) {
     const QRgb *a = lineOf(part, y), *b = old.isNull() ? nullptr : lineOf(old, y);
     uchar* line = indexed.scanLine(y);
-    for (int x = 0; x < width; ++x) {
-      if (b != nullptr && a[x] == b[x]) line[x] = kColours;
-      else line[x] = x > 0 && a[x] == a[x - 1] && line[x - 1] != kColours ? line[x - 1] : indexOf(a[x]);
-    }
+    std::memset(line, kColours, static_cast<std::size_t>(width));
+    for (int x = nextChange(a, b, 0, width); x < width; x = nextChange(a, b, x, width))
+      for (const int first = x; x < width && (b == nullptr || a[x] != b[x]); ++x)
+        line[x] = x > first && a[x] == a[x - 1] ? line[x - 1] : indexOf(a[x]);
   }
   before_ = now;
   return put(indexed, where.topLeft(), palette, hundredths);
