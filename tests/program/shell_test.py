@@ -145,6 +145,10 @@ class Values(Played):
             "90 2026-01-01 00:01:30", self.output("s=$(date +%s); sleep 90; echo $(($(date +%s) - s)) $(date '+%F %T')")
         )
 
+    def test_a_folder_is_not_read_as_the_file_of_its_name(self):
+        for name in ("f/", "'f\\'"):
+            self.assertIn("files on disk are not read", self.refusal(f"echo a > f; cat {name}"))
+
     def test_files_of_one_name_in_two_folders_stay_apart(self):
         self.assertEqual("1\n2\n1", self.output("echo 1 > a/f; echo 2 > b/f; docker cp a/f broker-1:/tmp; cat a/f b/f /tmp/f"))
 

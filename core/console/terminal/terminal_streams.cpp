@@ -140,6 +140,8 @@ Arguments Run::files_at(const std::string& path) const {
 const std::string& Run::file(const std::string& path) const {
   static const std::string kEmpty;
   if (is_null_device(path)) return kEmpty;
+  // Such a path names a folder, although the search below would find a file of that name.
+  if (path.ends_with('/') || path.ends_with('\\')) throw NotSimulated{{english("console.shell.no_file"_msg, path)}};
   Arguments keys = files_at(full_path(path));
   if (keys.empty()) {
     // Tutorials mount their folders into containers, so a name is enough unless different files have it.
