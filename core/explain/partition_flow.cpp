@@ -128,6 +128,14 @@ Gate gate_of(const api::Snapshot& snapshot, const api::PartitionView& partition,
     };
     if (wire != nullptr && !gate.is_closed && none_of(partition.replicas, is_obstacle) && wire->behind != partition.id)
       gate.behind = wire->behind;
+    // The request ahead on the connection can wait for more followers than this partition does.
+    if (gate.obstacle.detail == api::StallReason::follower && gate.obstacle.partition != partition.id &&
+        any_of(partition.replicas, is_obstacle)) {
+      std::erase_if(gate.obstacle.brokers, [&partition](BrokerId broker) {
+        const api::ReplicaView* replica = api::replica_in(partition, broker);
+        return replica == nullptr || !is_awaited(*replica);
+      });
+    }
     gate.is_closed = true;
   }
   // A real cluster does not report a producer's waits, so nothing shows that its gate is open.

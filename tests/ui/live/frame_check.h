@@ -5,6 +5,7 @@
 #include "core/cluster/clients/client_network.h"
 #include "core/cluster/world/broker_settings.h"
 #include "core/cluster/world/coordinator_topics.h"
+#include "core/cluster/world/topic_rules.h"
 #include "core/cluster/world/world.h"
 
 #include <QRegularExpression>
@@ -26,9 +27,9 @@ struct Frame {
   Scene matrix;
   Scene close_up;
   std::vector<TrafficMark> marks;
-  /// For each partition with unread records: the first of them, the leader, the broker that the owner asks, and whether the leader
-  /// works, with the time since which all these have been so.
-  std::map<TopicPartition, std::pair<std::tuple<Offset, BrokerId, BrokerId, bool>, Time>> unread_since;
+  /// For each partition with unread records: the first of them, the leader, the broker that the owner asks, whether the leader
+  /// works, and the owner's generation, with the time since which all these have been so.
+  std::map<TopicPartition, std::pair<std::tuple<Offset, BrokerId, BrokerId, bool, std::int32_t>, Time>> unread_since;
 };
 
 inline std::vector<TopicPartition> partitionsOf(const World& world) {
@@ -62,7 +63,11 @@ struct Truth {
   bool isDark(BrokerId broker) const {
     return !world.broker(broker)->process_alive() || world.broker(broker)->state == ProcessState::paused;
   }
-  std::int64_t minIsr() const { return broker_settings::min_isr(world, *world.broker(state.leader), *source); }
+  /// A leader that has not heard of its election knows no followers yet, so only the controller's value applies.
+  std::int64_t minIsr() const {
+    return source->role == Replica::Role::leader ? broker_settings::min_isr(world, *world.broker(state.leader), *source)
+                                                 : effective_min_isr(world, world.meta.topic(id.topic), state.replicas.size());
+  }
   bool isUnderMinIsr() const { return state.leader.v >= 0 && std::ssize(state.isr) < minIsr(); }
   BrokerId leaderKnownTo(const ClientNetwork& client) const {
     const auto* known = client::part(client, id);
@@ -404,7 +409,7 @@ class FrameCheck {
   }
 
   void checkBanner(const Truth& truth) {
-    static const QRegularExpression kQueue("^(\\d+) record\\S* waits?:");
+    static const QRegularExpression kQueue("^(\\d+) record\\S* waits?(:|$)");
     const QString text = textsAmong(find(Kind::text, {Term::gate})).join(' ');
     // A loss or a risk is the more important message.
     const bool has_other = scene_->find("records/gone") != nullptr || text.contains("only on broker");
@@ -428,8 +433,10 @@ class FrameCheck {
                                                                                       : std::vector<BrokerId>();
     };
     expect("producer's wrong leader", written == wrong(truth.producer.net), !written.empty());
-    const std::vector<BrokerId> of_owner = truth.position.v >= 0 ? wrong(truth.owner->net) : std::vector<BrokerId>();
-    if (!read.empty() || (hasLongUnread(truth) && !of_owner.empty())) expect("consumer's wrong leader", read == of_owner);
+    const std::vector<BrokerId> of_owner = truth.owner != nullptr ? wrong(truth.owner->net) : std::vector<BrokerId>();
+    // An owner that has no position yet already asks that broker for one.
+    if (!read.empty() || (truth.position.v >= 0 && hasLongUnread(truth) && !of_owner.empty()))
+      expect("consumer's wrong leader", read == of_owner);
   }
 
   /// The picture leaves out the records of a fetch that is under way.

@@ -50,7 +50,8 @@ struct Film : Frame {
     for (const TopicPartition id : partitionsOf(world())) {
       const Truth truth(world(), id);
       const BrokerId asked = truth.owner != nullptr ? truth.leaderKnownTo(truth.owner->net) : kNoBroker;
-      const std::tuple state(truth.next, truth.state.leader, asked, truth.leaderWorks());
+      const std::tuple state(truth.next, truth.state.leader, asked, truth.leaderWorks(),
+                             truth.owner != nullptr ? truth.owner->generation : -1);
       if (truth.next.v < 0 || truth.next.v >= truth.highWatermark())
         unread_since.erase(truth.id);
       else if (!unread_since.contains(truth.id) || unread_since.at(truth.id).first != state)
@@ -174,7 +175,10 @@ class TestMotion : public QObject, private HandWindow {
     std::set<QString> seen;
     std::map<QString, QString> faults;
     int frames = 0;
-    for (int seed = 0; seed < tests::seeds(24, 1000); ++seed) {
+    // These have a request that waits behind another partition's, or a state that lasts for milliseconds.
+    std::set<int> seeds{42, 378, 486, 684, 726, 936};
+    for (int seed = 0; seed < tests::seeds(24, 1000); ++seed) seeds.insert(seed);
+    for (const int seed : seeds) {
       std::mt19937 random(static_cast<unsigned>(seed));
       Film film(cluster(std::array{"all", "1", "0"}.at(static_cast<std::size_t>(seed % 3)), seed),
                 {kPartition.topic, PartitionIndex{seed / 3 % 6}});
