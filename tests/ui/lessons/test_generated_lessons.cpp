@@ -100,7 +100,7 @@ class Replay {
         {ClaimKind::truncated, R"(Brokers? (?<b>[\d, ]+) truncated (up to )?(?<n>\d+) records?( each)?)"},
         {ClaimKind::failed, R"((?<n>\d+) records? failed( \((?<t>\d+) in total\))?)"},
         {ClaimKind::old_leader, R"((It still uses|Requests still go to) brokers? (?<b>[\d, ]+))"},
-        {ClaimKind::error, R"((Writes get|Producer \w+ gets|Producer .* stalled.*:) [A-Z_]+)"},
+        {ClaimKind::error, R"((Writes get|Producer \w+ gets|(Producer .*|\w+) stalled.*:) [A-Z_]+)"},
         {ClaimKind::slow_writes, R"(Producer \w+ waits .* s for acks.*|(Writes|Requests queue up, so writes) wait .* s)"},
         {ClaimKind::higher_latency, R"(Producer \w+ waits .* ms for acks|Writes wait .* ms)"},
         {ClaimKind::late_reads, R"(Consumer \w+ is up to .* behind the leader|Reads trail the leader by .*)"},
@@ -157,7 +157,7 @@ class Replay {
                                                                          {"started", {running}},
                                                                          {"resumed", {running}},
                                                                          {"restarted", {starting, running}}};
-    const QRegularExpressionMatch match = whole(R"(Brokers? ([\d, ]+) (\D.*))", sentence);
+    const QRegularExpressionMatch match = whole(R"((?:Brokers? ([\d, ]+)|\d+ brokers) (\D.*))", sentence);
     const QString said = match.captured(2);
     const auto holds = [&](const QString& id) {
       const api::BrokerView& broker = *now_->brokers.at(id.toUInt());
@@ -168,7 +168,10 @@ class Replay {
       if (said.endsWith(" earlier")) return commands_.join('\n').contains(QRegularExpression(said.left(5) + "e? broker " + id));
       return states.contains(said) && std::ranges::count(states.at(said), broker.state) == 1;
     };
-    return match.hasMatch() && std::ranges::all_of(match.captured(1).split(", "), holds);
+    if (!match.hasMatch()) return false;
+    if (match.captured(1).isEmpty())
+      return std::ranges::count_if(QStringList{"0", "1", "2"}, holds) == sentence.section(' ', 0, 0).toInt();
+    return std::ranges::all_of(match.captured(1).split(", "), holds);
   }
 
   /// Whether the sentence names a cause whose command has run.
