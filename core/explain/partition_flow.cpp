@@ -38,6 +38,15 @@ const api::WaitView* lasting_wait(const api::ClientRecordView* record, TopicPart
   });
 }
 
+/// The request ahead on the connection can wait for more followers than this partition does.
+void keep_own_followers(api::Obstacle& obstacle, const api::PartitionView& partition) {
+  if (obstacle.detail != api::StallReason::follower || obstacle.partition == partition.id) return;
+  std::erase_if(obstacle.brokers, [&partition](BrokerId broker) {
+    const api::ReplicaView* replica = api::replica_in(partition, broker);
+    return replica == nullptr || !is_awaited(*replica);
+  });
+}
+
 /// A real cluster reports no waits, so only the offsets can show that a member reads.
 bool can_read(const api::PartitionView* partition, const api::ConsumerView& member, const api::AssignedPartition& assigned) {
   if (partition == nullptr) return false;
@@ -128,14 +137,7 @@ Gate gate_of(const api::Snapshot& snapshot, const api::PartitionView& partition,
     };
     if (wire != nullptr && !gate.is_closed && none_of(partition.replicas, is_obstacle) && wire->behind != partition.id)
       gate.behind = wire->behind;
-    // The request ahead on the connection can wait for more followers than this partition does.
-    if (gate.obstacle.detail == api::StallReason::follower && gate.obstacle.partition != partition.id &&
-        any_of(partition.replicas, is_obstacle)) {
-      std::erase_if(gate.obstacle.brokers, [&partition](BrokerId broker) {
-        const api::ReplicaView* replica = api::replica_in(partition, broker);
-        return replica == nullptr || !is_awaited(*replica);
-      });
-    }
+    if (any_of(partition.replicas, is_obstacle)) keep_own_followers(gate.obstacle, partition);
     gate.is_closed = true;
   }
   // A real cluster does not report a producer's waits, so nothing shows that its gate is open.

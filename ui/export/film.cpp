@@ -55,6 +55,32 @@ std::shared_ptr<const api::Snapshot> repeatablePart(const api::Snapshot& shown, 
   return part;
 }
 
+/// The time of each frame, and whether the film rests there.
+std::vector<std::pair<Time, bool>> momentsOf(const explain::EventLog& log, const api::Snapshot& last, Time from,
+                                             std::size_t most_frames, FilmRecorder::Frames kind) {
+  // Each action gets a frame, and the film rests at each key moment.
+  std::map<Time, bool> stops;
+  for (std::size_t i = 0; i < log.size && stops.size() < most_frames / 2; ++i) {
+    const Event& event = log.at(i);
+    if (event.outside && event.kind != EventKind::connection && event.time > from) stops.emplace(event.time, false);
+  }
+  for (const explain::KeyMoment& moment : explain::key_moments_of(log, last)) stops[moment.at] = true;
+  stops[last.now] = true;
+  const auto frames_per_stop = kind == FilmRecorder::Frames::key_moments
+                                   ? 1
+                                   : static_cast<std::int64_t>(std::max<std::size_t>(1, most_frames / stops.size()));
+  std::vector<std::pair<Time, bool>> moments;
+  if (from < last.now) moments.emplace_back(from, false);
+  for (const auto& [to, rests] : stops) {
+    if (to > last.now || (to <= from && to != last.now)) continue;
+    const std::int64_t frames = std::min(framesFor(to - from), frames_per_stop);
+    for (std::int64_t i = 1; i <= frames; ++i)
+      moments.emplace_back(from + micros((to - from).us * i / frames), rests && i == frames);
+    from = to;
+  }
+  return moments;
+}
+
 }  // namespace
 
 FilmRecorder::FilmRecorder(HostBridge& bridge, const EventModel& events, FilmScene& scene, Sink sink, ExportProgress progress)
@@ -152,28 +178,8 @@ QString FilmRecorder::recordRun(Time from, std::size_t most_frames, Frames kind)
   if (!waitForCore(bridge_, [&] { return events_.log().has_events_of(*last); })) return failure_;
   chooseAnalyses(*last);
   if (isDense(*last)) most_frames = std::min(most_frames, kDenseFramesMax);
-  from = std::max(from, last->time.begin);
-  const Time begin = from;
-  // Each action gets a frame, and the film rests at each key moment.
-  std::map<Time, bool> stops;
-  const explain::EventLog log = events_.log();
-  for (std::size_t i = 0; i < log.size && stops.size() < most_frames / 2; ++i) {
-    const Event& event = log.at(i);
-    if (event.outside && event.kind != EventKind::connection && event.time > from) stops.emplace(event.time, false);
-  }
-  for (const explain::KeyMoment& moment : explain::key_moments_of(log, *last)) stops[moment.at] = true;
-  stops[last->now] = true;
-  const auto frames_per_stop =
-      kind == Frames::key_moments ? 1 : static_cast<std::int64_t>(std::max<std::size_t>(1, most_frames / stops.size()));
-  std::vector<std::pair<Time, bool>> moments;
-  if (from < last->now) moments.emplace_back(from, false);
-  for (const auto& [to, rests] : stops) {
-    if (to > last->now || (to <= from && to != last->now)) continue;
-    const std::int64_t frames = std::min(framesFor(to - from), frames_per_stop);
-    for (std::int64_t i = 1; i <= frames; ++i)
-      moments.emplace_back(from + micros((to - from).us * i / frames), rests && i == frames);
-    from = to;
-  }
+  const Time begin = std::max(from, last->time.begin);
+  const std::vector<std::pair<Time, bool>> moments = momentsOf(events_.log(), *last, begin, most_frames, kind);
   bridge_.host().seek(moments.front().first);
   for (std::size_t i = 0; i < moments.size(); ++i) {
     const auto [at, rests] = moments[i];
