@@ -97,14 +97,7 @@ FilmRecorder::FilmRecorder(HostBridge& bridge, const EventModel& events, FilmSce
 }
 
 bool FilmRecorder::awaitNewSnapshot() {
-  if (!resultOf(bridge_, bridge_.request(&api::Scenarios::run, std::vector<Command>(), false))) return false;
-  // A snapshot that was made before the response may still be on its way. Pausing makes another.
-  for (int snapshots = 0; snapshots < 2; ++snapshots) {
-    const std::shared_ptr<const api::Snapshot> before = bridge_.current();
-    bridge_.setPaused(true);
-    if (!waitForCore(bridge_, [&] { return bridge_.current() != before; })) return false;
-  }
-  return true;
+  return resultOf(bridge_, bridge_.request(&api::Scenarios::run, std::vector<Command>(), false)) && waitForNewSnapshot(bridge_);
 }
 
 bool FilmRecorder::awaitForecast() {

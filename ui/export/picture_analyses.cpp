@@ -4,6 +4,7 @@
 
 #include "core/api/replay.h"
 #include "core/api/source.h"
+#include "core/api/story.h"
 #include "core/base/search.h"
 
 namespace hw::ui {

@@ -42,6 +42,16 @@ bool waitForCore(HostBridge& bridge, const std::function<bool()>& holds) {
   return true;
 }
 
+bool waitForNewSnapshot(HostBridge& bridge) {
+  // An older snapshot may still be on its way. Pausing makes another.
+  for (int snapshots = 0; snapshots < 2; ++snapshots) {
+    const std::shared_ptr<const api::Snapshot> before = bridge.current();
+    bridge.setPaused(true);
+    if (!waitForCore(bridge, [&] { return bridge.current() != before; })) return false;
+  }
+  return true;
+}
+
 std::optional<api::CommandResult> resultOf(HostBridge& bridge, api::CommandId id) {
   std::optional<api::CommandResult> result;
   QObject context;

@@ -17,6 +17,8 @@ std::unique_ptr<QApplication> startWithoutWindow(int& argc, char** argv, bool da
 
 /// Returns false if it does not hold within two minutes.
 bool waitForCore(HostBridge& bridge, const std::function<bool()>& holds);
+/// Pauses a simulation, and waits for a snapshot that is made after this call.
+bool waitForNewSnapshot(HostBridge& bridge);
 /// Waits for a command that was just handed to the host. Nothing if the core does not respond in time.
 std::optional<api::CommandResult> resultOf(HostBridge& bridge, api::CommandId id);
 /// Nothing if the core does not respond in time.

@@ -8,6 +8,7 @@
 #include <QTimer>
 #include <algorithm>
 #include <iostream>
+#include <utility>
 
 #include "core/api/snapshot_lookup.h"
 #include "core/api/source.h"
@@ -183,6 +184,15 @@ int runShot(api::Host& host, int& argc, char** argv, const ShotOptions& options,
   const auto is_ready = [&] { return hasResults(*window.bridge().current(), analyses) && !window.bridge().awaitsAnswers(); };
   while (!waitForCore(window.bridge(), [&] { return host.failure() || is_ready(); })) {
     // The analyses of a very large cluster can outlast one wait.
+  }
+  // The close-up knows which records it needs only when it has been laid out with the others.
+  bool wants_records =
+      window.canvas().recordsShown().topic.v >= 0 && api::has(*window.bridge().current(), api::Capability::internals);
+  const QObject context;
+  QObject::connect(&window.canvas(), &ClusterCanvas::recordsWanted, &context, [&wants_records] { wants_records = true; });
+  for (int round = 0; round < 3 && std::exchange(wants_records, false) && !host.failure(); ++round) {
+    waitForNewSnapshot(window.bridge());
+    QApplication::processEvents();
   }
   QString sentence;
   if (saveShot(window, QString::fromStdString(options.path), QSize(options.width, options.height), &sentence)) return 0;

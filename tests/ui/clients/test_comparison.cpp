@@ -144,7 +144,7 @@ class TestComparison : public QObject, private HandWindow {
 
   void whyDoesNotExplainTheUsersRunBesideACell() {
     play("kill broker 1;advance 20s");
-    window_->focus().askWhy({.about = cmd::Why::About::leader, .partition = {"test_repli", 1}});
+    window_->focus().askWhy({.about = cmd::Why::About::leader, .partition = {"test_repli", 2}, .broker = BrokerId{1}});
     QVERIFY(until([this] { return window_->why().isVisible() && window_->why().shown() > 0; }));
     compare();
     watch(1, lagging_followers);
