@@ -183,6 +183,7 @@ Result<WhySteps> why_event(const World& world, EventSeq event) {
   told.error = refusal->error;
   told.text = refusal->text;
   told.at = e->time;
+  told.event = event;
   told.partition = e->partition;
   told.broker = e->broker;
   told.producer = &p;

@@ -57,6 +57,7 @@ struct ToldError {
   ErrorCode error = ErrorCode::NONE;
   std::string text;              // what came with it
   Time at;
+  EventSeq event{0};             // It need not be the producer's newest error.
   TopicPartition partition;
   BrokerId broker{-1};           // who said it
   const Producer* producer = nullptr;

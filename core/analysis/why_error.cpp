@@ -82,9 +82,13 @@ bool fails_during_failover(const World& world, const ToldError& told) {
   const ProducerSettings* settings = settings_of(told);
   const PartitionState* state = state_of(world, told);
   if (state == nullptr || !quorum::can_elect(world) || !world.rack_links.isolations().empty() || (settings != nullptr && settings->delivery_timeout > world.config.session_timeout)) return false;
-  const WhySteps chain = chain_of(world, told.producer->error_event);
+  const WhySteps chain = chain_of(world, told.event);
   const auto actions = std::ranges::count_if(chain, &WhyStep::is_action);
-  const auto is_crash = [&world](const WhyStep& step) { return step.is_action && world.event(step.event)->reason == EventReason::killed; };
+  // The last record to expire was made just before the election, and its producer needs a moment to find the new leader.
+  const Duration failover = world.config.session_timeout + (settings == nullptr ? Duration{} : settings->delivery_timeout) + secs(2);
+  const auto is_crash = [&](const WhyStep& step) {
+    return step.is_action && world.event(step.event)->reason == EventReason::killed && told.at - step.at <= failover;
+  };
   const std::vector<BrokerId> isr = isr_at(world, told.partition, told.at);
   return actions == 1 && any_of(chain, is_crash) && std::ssize(isr) > min_isr_at(world, world.meta.topic(told.partition.topic), told.at);
 }
@@ -93,7 +97,7 @@ bool timeout_covers_failover(const World& world, const ToldError& told) {
 }
 bool outlasts_failover(const World& world, const ToldError& told) {
   const auto is_failover = [](const WhyStep& step) { return step.kind == EventKind::broker_state || step.kind == EventKind::broker_fenced; };
-  return !fails_during_failover(world, told) && !timeout_covers_failover(world, told) && any_of(chain_of(world, told.producer->error_event), is_failover);
+  return !fails_during_failover(world, told) && !timeout_covers_failover(world, told) && any_of(chain_of(world, told.event), is_failover);
 }
 bool lacks_producer_id(const World& world, const ToldError& told) {
   const ProducerSettings* settings = settings_of(told);

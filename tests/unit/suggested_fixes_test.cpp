@@ -109,6 +109,36 @@ TEST(SuggestedFixes, ASpareBrokerIsPreferredToALowerMinIsr) {
   EXPECT_THAT(output, HasSubstr("set topic t min.insync.replicas=1"));
 }
 
+TEST(SuggestedFixes, AFixOfAWaitOutlastsAFaultThatHasNotShownYet) {
+  // With broker 0 back, one write gets through, and then the cut takes broker 2 out of the ISR.
+  const std::string output =
+      answer({"cluster brokers=3", "topic create t assignment=1:2:0 min.insync.replicas=3", "producer start p topic=t rate=2/s",
+              "advance 5s", "kill broker 0", "advance 15s", "cut 1<->2", "advance 1s", "why error p"});
+  EXPECT_THAT(output, testing::ContainsRegex("Run: start broker 0\n +fix +Then run: heal\n"));
+}
+
+TEST(SuggestedFixes, APartitionThatStopsIsNoFixOfADelay) {
+  const std::string output =
+      answer({"cluster brokers=3 racks=a,a,b preset=0.8 seed=4404 replica.lag.time.max.ms=10000 offsets.topic.num.partitions=1",
+              "topic create t partitions=2 replication=3 min.insync.replicas=2",
+              "producer start p topic=t acks=all rate=4/s key=sequence record.size=3000",
+              "producer start q topic=t acks=1 rate=4/s key=sequence record.size=3000",
+              "consumer start c group=g topic=t auto.offset.reset=earliest", "advance 37s", "bandwidth broker 2 16384",
+              "advance 25s", "fail-disk broker 1", "advance 12s", "why error p"});
+  EXPECT_THAT(output, HasSubstr("The delays add up in a queue"));
+  EXPECT_THAT(output, Not(HasSubstr("start broker 1 disk=empty")));
+}
+
+TEST(SuggestedFixes, OnlyAnExpiryDuringAFailoverIsBlamedOnIt) {
+  const std::string output =
+      answer({"cluster brokers=3 racks=a,a,b preset=2.8 seed=4852 replica.lag.time.max.ms=10000",
+              "topic create t assignment=0:1:2,1:2:0 min.insync.replicas=1",
+              "producer start p topic=t rate=2/s key=sequence acks=all delivery.timeout.ms=8000 request.timeout.ms=4000",
+              "advance 5s", "cut 1<->controller", "advance 25s", "cut 2<->controller", "advance 12s", "kill broker 0",
+              "advance 50s", "heal", "advance 1s", "why error p"});
+  EXPECT_THAT(output, HasSubstr("this outage can last longer than that"));
+}
+
 TEST(WhyCovers, ADeadCoordinatorAFollowerOutsideTheIsrAndAFlappingIsr) {
   EXPECT_THAT(answer({"cluster brokers=3 offsets.topic.num.partitions=1", "topic create t assignment=1:2",
                       "consumer start c group=g topic=t", "advance 10s", "kill broker 0", "consumer start d group=g topic=t",

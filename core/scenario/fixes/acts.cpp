@@ -103,6 +103,16 @@ Acts repairs_of(const World& world) {
   return acts;
 }
 
+bool has_live_fault(const World& world) {
+  Acts acts;
+  for (const Broker& broker : world.brokers) {
+    if (!belongs(world, broker) || !world.meta.active(broker.id)) continue;
+    add_process_repairs(broker, acts);
+    add_slowdown_repairs(world, broker, acts);
+  }
+  return !acts.empty() || causes::has_link_fault(world);
+}
+
 std::vector<Acts> options_of(const World& world, TopicPartition partition) {
   const bool is_of_one = partition.partition.v >= 0;
   std::vector<Acts> options;

@@ -27,6 +27,8 @@ Act act_of(std::string line, Text label = {}, Price price = Price::none);
 
 /// One act for each fault of the cluster.
 Acts repairs_of(const World& world);
+/// Whether a link, or a broker that the controller still counts on, has a fault. Its effects may be yet to come.
+bool has_live_fault(const World& world);
 /// Ways to live with the faults, for that partition or else for all of the user's: a throttle, another replica, or less durability.
 std::vector<Acts> options_of(const World& world, TopicPartition partition = {});
 

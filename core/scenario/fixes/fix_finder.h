@@ -23,11 +23,12 @@ struct TrialResult {
   std::int64_t under_replicated = 0;
   /// How long the trouble lasted, or how long the client waited for each record. It is not set if the trouble did not end.
   std::optional<Duration> wait;
+  /// The trouble ended, but another fault brought it back.
+  bool relapses = false;
 };
 
 struct FixGoal {
-  /// Makes the judge of one copy, which is asked a few times per second. It returns true once it has set TrialResult::wait for
-  /// good.
+  /// Makes the judge of one copy, which is asked a few times per second. It returns true once the result is final.
   std::function<std::function<bool(Cluster&, TrialResult&)>()> judge;
   std::function<bool(const TrialResult& one, const TrialResult& other)> is_better;
   Duration trial_time;

@@ -28,20 +28,31 @@ constexpr Duration kWhyTrialTime = secs(130);
 // The question runs on the thread of the cluster, so all its trials share a limit of events.
 constexpr std::int64_t kWhyEvents = 600'000;
 
-/// The trouble has ended once `holds` has been true for that long.
-FixGoal goal_until(const Cluster& start, std::function<bool(const World&)> holds, Duration steadily) {
-  const auto judge = [holds = std::move(holds), steadily, begun = start.now()] {
-    return [holds, steadily, begun, since = kNever](Cluster& copy, TrialResult& fared) mutable {
-      since = holds(copy.world()) ? std::min(since, copy.now()) : kNever;
-      if (since != kNever && copy.now() - since >= steadily) fared.wait = since - begun;
-      return fared.wait.has_value();
+using Condition = std::function<bool(const World&)>;
+
+/// The trouble has ended once `has_ended` has been true for that long. A fault can take a session or the lag limit to show, so the
+/// copy then runs on, and the trouble is back if `stays_away` is false.
+FixGoal goal_until(const Cluster& start, Condition has_ended, Duration steadily, Condition stays_away) {
+  const auto& config = start.world().config;
+  const Duration settling = std::max(config.session_timeout, config.lag_time_max * 3 / 2) + secs(2);
+  const auto judge = [=, begun = start.now()] {
+    return [=, since = kNever](Cluster& copy, TrialResult& fared) mutable {
+      if (!fared.wait) since = has_ended(copy.world()) ? std::min(since, copy.now()) : kNever;
+      if (since == kNever || copy.now() - since < steadily) return false;
+      fared.wait = since - begun;
+      fared.relapses = !stays_away(copy.world());
+      return !fared.relapses && (copy.now() - since >= settling || !has_live_fault(copy.world()));
     };
   };
   // Heartbeats and retries move the end by a second or two anyway.
   const auto is_sooner = [](const TrialResult& one, const TrialResult& other) {
-    return one.wait && (!other.wait || *one.wait + secs(3) < *other.wait);
+    return one.wait && !one.relapses && (!other.wait || other.relapses || *one.wait + secs(3) < *other.wait);
   };
   return {judge, is_sooner, kWhyTrialTime};
+}
+
+FixGoal goal_until(const Cluster& start, const Condition& holds, Duration steadily) {
+  return goal_until(start, holds, steadily, holds);
 }
 
 /// The leader, if it runs and knows that it leads.
@@ -70,19 +81,32 @@ bool has_wait_ended(const World& world, ClientIndex client, const api::ClientWai
   });
 }
 
-/// A fix must at least halve the client's mean latency, once the records that are already queued have got through.
+/// Whether the client's next record would be blocked. A producer's own metadata can be stale for a moment, so it does not count.
+bool is_blocked_again(const World& world, ClientIndex client, const api::ClientWait& wait, Time start) {
+  if (client.producer.v < 0) return !has_wait_ended(world, client, wait, start);
+  const Producer& producer = world.producers[static_cast<std::size_t>(client.producer.v)];
+  const Slot slot = world.meta.live_slot_of(wait.partition);
+  return slot.v >= 0 &&
+         obstacles::to_writes(world, obstacles::direct_route(world, slot, node(client)), producer.settings->acks == -1).blocks;
+}
+
+/// A fix must at least halve the client's mean latency, once the records that are already queued have got through. The mean also
+/// falls if a slow partition stops altogether, which is no fix.
 FixGoal goal_of_delay(const Cluster& start, ClientIndex client) {
   const Duration span = std::clamp(history::recent_wait(start.world(), client) * 3, secs(3), secs(40));
   const auto judge = [client, span, from = start.now() + span] {
     return [client, span, from](Cluster& copy, TrialResult& fared) {
       DurationHistogram& latency = client_records::edit(copy.world(), client).latency;
       if (copy.now() <= from) latency = {};
-      if (copy.now() >= from + span && latency.percentile(50)) fared.wait = latency.mean();
-      return copy.now() >= from + span;
+      if (copy.now() < from + span) return false;
+      if (latency.percentile(50)) fared.wait = latency.mean();
+      fared.relapses = any_of(client_waits::of(copy.world(), client),
+                              [from](const client_waits::PartitionWait& wait) { return wait.gap.start <= from; });
+      return true;
     };
   };
   const auto is_half = [](const TrialResult& one, const TrialResult& other) {
-    return one.wait && (!other.wait || *one.wait * 2 + millis(50) < *other.wait);
+    return one.wait && !one.relapses && (!other.wait || *one.wait * 2 + millis(50) < *other.wait);
   };
   return {judge, is_half, kWhyTrialTime};
 }
@@ -202,8 +226,11 @@ void add_client_fixes(const Cluster& cluster, WhySteps& steps) {
   const auto has_ended = [client, waits, start = cluster.now()](const World& copy) {
     return all_of(waits, [&](const api::ClientWait& each) { return has_wait_ended(copy, client, each, start); });
   };
+  const auto stays_away = [client, waits, start = cluster.now()](const World& copy) {
+    return none_of(waits, [&](const api::ClientWait& each) { return is_blocked_again(copy, client, each, start); });
+  };
   // A consumer may have nothing to read. Its wait has ended if no other obstacle follows for a while.
-  FixGoal goal = goal_until(cluster, has_ended, consumer != nullptr ? secs(5) : Duration{});
+  FixGoal goal = goal_until(cluster, has_ended, consumer != nullptr ? secs(5) : Duration{}, stays_away);
   if (history::has_finding(steps, Finding::fix)) goal.is_better = [](const TrialResult&, const TrialResult&) { return false; };
   add_outlook(cluster, add_fixes(cluster, std::move(goal), options_of_client(world, client, *wait), steps),
               wait->obstacle.blocks || wait->is_stall, steps);
