@@ -63,6 +63,26 @@ void add_records(const api::Snapshot& snapshot, const EventLog& log, std::vector
   add(Kind::reordered, [](const api::LedgerView& records) { return records.out_of_order; });
 }
 
+void add_processing(const api::Snapshot& snapshot, const EventLog& log, std::vector<Damage>& all) {
+  const auto add = [&](Kind kind, std::int64_t api::ProcessingView::*count, EventTone tone) {
+    Damage damage{kind};
+    for (const api::GroupView& group : snapshot.groups) {
+      if (!group.processing || *group.processing.*count == 0) continue;
+      damage.count += *group.processing.*count;
+      const auto member = std::ranges::find(snapshot.consumers, group.id, &api::ConsumerView::group);
+      if (member != snapshot.consumers.end()) damage.client = member->index;
+    }
+    if (damage.count == 0) return;
+    damage.event = newest_event(snapshot, log, [tone](const Event& event) {
+      return (event.kind == EventKind::processing && event.tone == tone) || event.kind == EventKind::out_of_range;
+    });
+    if (damage.event.v > 0) damage.client = {};
+    all.push_back(damage);
+  };
+  add(Kind::skipped, &api::ProcessingView::skipped, EventTone::loss);
+  add(Kind::processed_twice, &api::ProcessingView::processed_twice, EventTone::notice);
+}
+
 void add_unread(const api::Snapshot& snapshot, std::vector<Damage>& all) {
   Damage unread{Kind::unread};
   std::int64_t most = 0;
@@ -85,6 +105,7 @@ std::vector<Damage> damage_of(const api::Snapshot& snapshot, const EventLog& log
   add_brokers(snapshot, log, all);
   add_partitions(snapshot, log, claims, all);
   add_records(snapshot, log, all);
+  add_processing(snapshot, log, all);
   add_unread(snapshot, all);
   return all;
 }

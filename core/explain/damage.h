@@ -19,6 +19,8 @@ struct Damage {
     failed,
     duplicated,
     reordered,
+    skipped,
+    processed_twice,
     unread
   };
   Kind kind = Kind::brokers_down;

@@ -9265,8 +9265,16 @@ Type its name to continue: %1</source>
         <translation>%1 个离线</translation>
     </message>
     <message>
+        <source>%1 processed twice</source>
+        <translation>%1 条重复处理</translation>
+    </message>
+    <message>
         <source>%1 reordered</source>
         <translation>%1 条乱序</translation>
+    </message>
+    <message>
+        <source>%1 skipped</source>
+        <translation>%1 条已跳过</translation>
     </message>
     <message>
         <source>%1 under min ISR</source>
@@ -11731,6 +11739,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>Each entry starts with an incident, followed by its chain of causes.</source>
         <translation>每个条目先列出问题，再依次列出其因果链。</translation>
+    </message>
+    <message>
+        <source>Earlier stalls of at least %1 in total</source>
+        <translation>更早的停滞合计至少 %1</translation>
     </message>
     <message>
         <source>Event</source>

@@ -9265,8 +9265,16 @@ Type its name to continue: %1</source>
         <translation>%1 個離線</translation>
     </message>
     <message>
+        <source>%1 processed twice</source>
+        <translation>%1 則重複處理</translation>
+    </message>
+    <message>
         <source>%1 reordered</source>
         <translation>%1 則亂序</translation>
+    </message>
+    <message>
+        <source>%1 skipped</source>
+        <translation>%1 則已略過</translation>
     </message>
     <message>
         <source>%1 under min ISR</source>
@@ -11731,6 +11739,10 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
     <message>
         <source>Each entry starts with an incident, followed by its chain of causes.</source>
         <translation>每個項目先列出問題，再依序列出其因果鏈。</translation>
+    </message>
+    <message>
+        <source>Earlier stalls of at least %1 in total</source>
+        <translation>更早的停滯合計至少 %1</translation>
     </message>
     <message>
         <source>Event</source>

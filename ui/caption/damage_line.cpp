@@ -33,6 +33,10 @@ QString figureOf(const explain::Damage& damage) {
       return DamageLine::tr("%1 duplicated").arg(count);
     case DamageKind::reordered:
       return DamageLine::tr("%1 reordered").arg(count);
+    case DamageKind::skipped:
+      return DamageLine::tr("%1 skipped").arg(count);
+    case DamageKind::processed_twice:
+      return DamageLine::tr("%1 processed twice").arg(count);
     case DamageKind::unread:
       return DamageLine::tr("%1 unread").arg(count);
   }
@@ -70,7 +74,8 @@ void DamageLine::restyle() {
   Html links;
   for (qsizetype i = 0; i < all.size(); ++i) {
     const DamageKind kind = damage_[static_cast<std::size_t>(i)].kind;
-    const QColor color = Theme::instance().color(kind == DamageKind::lost || kind == DamageKind::offline ? Tone::loss : Tone::text);
+    const bool is_loss = kind == DamageKind::lost || kind == DamageKind::skipped || kind == DamageKind::offline;
+    const QColor color = Theme::instance().color(is_loss ? Tone::loss : Tone::text);
     if (i > 0) links += i == second_line ? lineBreak() : Html(QStringLiteral(" \u00b7 "));
     links += tag("a", {{"href", QString::number(i)}, {"style", "text-decoration:none;color:" + color.name()}}, all[i]);
   }

@@ -268,9 +268,13 @@ Html Report::detailHtml(const ReportWhy& detail) const {
 Html Report::stalls() const {
   Html rows;
   const auto add = [&rows](const QString& flow, const api::RecordFlow& records) {
-    for (const api::StallPeriod& stall : records.stalls)
-      rows += element("tr", element("td", text::clock(stall.start), QStringLiteral("time")) + element("td", flow) +
-                                element("td", CostWords::stallLabels(stall).front()));
+    const auto row = [&flow](const QString& time, const QString& label) {
+      return element("tr", element("td", time, QStringLiteral("time")) + element("td", flow) + element("td", label));
+    };
+    Duration unlisted = records.stalled_time;
+    for (const api::StallPeriod& stall : records.stalls) unlisted = unlisted - (stall.end - stall.start);
+    if (unlisted.us > 0) rows += row({}, tr("Earlier stalls of at least %1 in total").arg(CostWords::seconds(unlisted)));
+    for (const api::StallPeriod& stall : records.stalls) rows += row(text::clock(stall.start), CostWords::stallLabels(stall).front());
   };
   if (s_->experience) {
     add(tr("Writes"), s_->experience->writes);

@@ -347,6 +347,12 @@ class TestCaptions : public QObject, private HandWindow {
             (Counts{{brokers_down, 1}, {under_replicated, 6}}));
     QVERIFY(damage("advance 10s; consumer stop c1; advance 30s") == (Counts{{unread, 300}}));
     QVERIFY(damage("advance 10s; kill broker 0,1,2 lose=3; advance 12s; start all; advance 200s").contains(lost));
+    const QString crash =
+        "consumer start w group=g2 topic=test_repli work.ms=50; advance 12s; consumer kill w; "
+        "consumer start v group=g2 topic=test_repli work.ms=50; advance 60s";
+    QVERIFY(damage(crash).contains(processed_twice));
+    QVERIFY(damage("advance 5s; consumer start w group=g2 topic=test_repli poison=test_repli-0:20 on.poison=skip; advance 20s")
+                .contains(skipped));
   }
 
   void severalClientsGetNoShareThatTheGatesContradict() {

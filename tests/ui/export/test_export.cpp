@@ -520,6 +520,15 @@ class TestExport : public QObject {
     QVERIFY(html.contains(QRegularExpression(QStringLiteral(">\\d+</b>waiting"))));
   }
 
+  void aReportSaysThatOlderStallsAreNotListed() {
+    std::vector<std::string> lines{"cluster brokers=3", "topic create t assignment=0", "producer start p topic=t rate=2/s", "advance 2s"};
+    for (int stall = 0; stall < 70; ++stall)
+      lines.insert(lines.end(), {"pause broker 0", "advance 4s", "resume broker 0", "advance 4s"});
+    open(tests::session(lines));
+    QVERIFY(becomes([this](const Snapshot& s) { return s.now >= Time{} + secs(562) && events_->rowCount() == s.events; }));
+    QVERIFY(report().contains(QStringLiteral("Earlier stalls of at least")));
+  }
+
   void aReportDoesNotNameAnOldErrorAboveAWait() {
     const scenario::Session session =
         tests::session({"cluster brokers=3", "topic create t partitions=3 replication=3",

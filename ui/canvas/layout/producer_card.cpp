@@ -99,7 +99,7 @@ void addCounters(Picture& picture, const std::vector<Counter>& counters, const Q
 
 /// Acknowledged records are on one broker only, which a wait must not hide.
 bool hasSoleCopies(const api::ProducerView& producer) {
-  return producer.acks == api::Acks::leader && producer.pending && producer.pending->acked_on_one_broker > 0;
+  return producer.pending && producer.pending->acked_on_one_broker > 0 && producer.pending->acked_at_risk > 0;
 }
 
 /// Harm comes first, because a line that has no room is left out.
