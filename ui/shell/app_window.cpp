@@ -191,7 +191,10 @@ int runShot(api::Host& host, int& argc, char** argv, const ShotOptions& options,
   const QObject context;
   QObject::connect(&window.canvas(), &ClusterCanvas::recordsWanted, &context, [&wants_records] { wants_records = true; });
   for (int round = 0; round < 3 && std::exchange(wants_records, false) && !host.failure(); ++round) {
-    waitForNewSnapshot(window.bridge());
+    if (!waitForNewSnapshot(window.bridge()) && !host.failure()) {
+      if (error) *error = "The simulation did not respond in time.";
+      return 1;
+    }
     QApplication::processEvents();
   }
   QString sentence;
