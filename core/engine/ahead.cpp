@@ -53,9 +53,11 @@ std::optional<Clock::time_point> Ahead::work() {
   const bool has_ended = !foresight_->wants_more();
   const history::FutureRef last = told();
   // A fresh copy may not be as far as the last one yet.
-  const bool has_news = !last || (foresight_->until() > before && foresight_->until() >= last->until);
+  const bool has_advanced = foresight_->until() > before;
+  const bool has_news = last ? has_advanced && foresight_->until() >= last->until : has_advanced || has_ended;
   Time complete_before = last ? last->complete_before : Time{};
-  if (has_news ? has_ended || foresight_->until() > before : has_ended && complete_before <= now) {
+  const bool confirms_last = last && has_ended && complete_before <= now;
+  if (has_news || confirms_last) {
     auto known = std::make_shared<history::Future>(has_news ? foresight_->known() : *last);
     known->complete_before = complete_before = has_ended ? now + history::Foresight::kSlack : Time{};
     tell(std::move(known));
