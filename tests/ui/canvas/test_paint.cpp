@@ -76,6 +76,18 @@ std::shared_ptr<api::Snapshot> paused(std::shared_ptr<api::Snapshot> s) {
 class TestPaint : public QObject {
   Q_OBJECT
  private slots:
+  // With library assertions, this fails if the painter reads the colour of an edge that the box does not have.
+  void aBoxWithoutAnEdgePaintsNothingBesideItself() {
+    const Fonts fonts{QFont()};
+    Picture box(fonts);
+    box.box(QRectF(10, 10, 10, 10), 0, Tone::lost);
+    QImage image(30, 30, QImage::Format_RGB32);
+    image.fill(Qt::white);
+    QPainter painter(&image);
+    paintShapes(painter, fonts, box.shapes, QRectF(20, 10, 10, 10));
+    QCOMPARE(count(image, Qt::white), 900);
+  }
+
   void initTestCase() { applyStyle(*qApp, {}); }  // of scroll bars too
   void init() { Theme::instance().setMode(ThemeMode::light); }
   void aHugeClusterPaintsWhatIsInSight() {

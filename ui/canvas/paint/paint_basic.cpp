@@ -18,7 +18,7 @@ bool fillPlainPart(QPainter& p, const Shape& box, const QRectF& area) {
   if (!is_plain || !is_solid || !box.fill) return false;
   p.setRenderHint(QPainter::Antialiasing, p.deviceTransform().isScaling());
   const QRectF inside = shrunk(box.rect, box.edge ? box.line : 0);
-  if (!inside.contains(part)) p.fillRect(part, toneColor(*box.edge));
+  if (box.edge && !inside.contains(part)) p.fillRect(part, toneColor(*box.edge));
   p.fillRect(part & inside, toneColor(*box.fill));
   return true;
 }
