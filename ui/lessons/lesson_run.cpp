@@ -59,8 +59,10 @@ void LessonPlayer::runCommand(const Item& item) {
   } else {
     const bool no_input = fresh || isQuestion(command) || only<cmd::Settle>(command) || only<cmd::Step>(command);
     const std::size_t inputs = no_input ? 0 : command.commands.size();
-    submit(queues && follows_record_, [this, inputs, fresh](const api::CommandResult& result) {
-      if (fresh && !result.ok && real()) emit impossible();
+    // Without its cluster or a client, the lesson would describe what does not happen.
+    const bool is_needed = fresh || (!command.expected && (only<cmd::ProducerStart>(command) || only<cmd::ConsumerStart>(command)));
+    submit(queues && follows_record_, [this, inputs, is_needed](const api::CommandResult& result) {
+      if (is_needed && !result.ok && real()) emit impossible();
       else ended(result.moment, result.ok ? inputs : 0);
     });
   }

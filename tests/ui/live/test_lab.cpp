@@ -2,6 +2,7 @@
 // this is skipped.
 #include "tests/ui/hand_window.h"
 
+#include "core/api/snapshot_lookup.h"
 #include "core/attach/host.h"
 #include "core/lab/tool.h"
 
@@ -56,22 +57,32 @@ class TestLab : public QObject {
   }
 
   void aLessonRunsOnBrokersOfItsOwn() {
-    begin("12-around.hw");
-    QTRY_COMPARE_WITH_TIMEOUT((player().awaitsClick() && player().forward(), player().phase()), LessonPlayer::Phase::asking,
-                              kPatienceMs);
+    const auto phase_after_clicks = [this] { return player().awaitsClick() && player().forward(), player().phase(); };
+    begin("07-broker-2-stops.hw");
+    QTRY_COMPARE_WITH_TIMEOUT(phase_after_clicks(), LessonPlayer::Phase::asking, kPatienceMs);
     QCOMPARE(now().brokers.size(), std::size_t{3});
     QCOMPARE(now().source->kind, api::EngineKind::lab);
-    QCOMPARE(now().consumers.size(), std::size_t{3});
+    QCOMPARE(now().producers.size(), std::size_t{1});
     player().answer(1);
-    QTRY_COMPARE_WITH_TIMEOUT(player().phase(), LessonPlayer::Phase::turn, kPatienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(phase_after_clicks(), LessonPlayer::Phase::turn, kPatienceMs);
+    QVERIFY(!api::is_up(*now().brokers[2]));
     // By whatever way a person does it.
     window_->bridge().submitLine(player().turnLine());
     QTRY_COMPARE_WITH_TIMEOUT(player().phase(), LessonPlayer::Phase::done, kPatienceMs);
-    QCOMPARE(now().consumers.size(), std::size_t{4});
+    QTRY_VERIFY_WITH_TIMEOUT(api::is_up(*now().brokers[2]), kPatienceMs);
+    for (const char* line : {"topic create one partitions=1", "consumer start a group=g topic=one", "consumer start b group=g topic=one"})
+      window_->bridge().submitLine(line);
     // On a busy machine, the real group can still be rebalancing.
     QTRY_COMPARE_WITH_TIMEOUT(std::ranges::count(now().consumers, api::ConsumerState::idle, &api::ConsumerView::standing), 1, kPatienceMs);
     window_->lessons().leave();
     QTRY_VERIFY_WITH_TIMEOUT(!window_->lessons().away(), kPatienceMs);
+  }
+
+  void aLessonEndsIfTheLabRefusesItsClient() {
+    const QSignalSpy reasons(&window_->lessons(), &LessonsPanel::complained);
+    begin("12-around.hw");
+    QTRY_VERIFY_WITH_TIMEOUT(!window_->lessons().active() && !window_->lessons().away(), kPatienceMs);
+    QVERIFY(!reasons.isEmpty() && reasons.first().first().toString().contains("the lab's consumers do not support"));
   }
 
   void aLessonOfAnOlderKafkaIsRefusedWithItsReason() {
