@@ -184,7 +184,8 @@ void Captions::refresh() {
   if (moment != nullptr && moment->steps > 0 && !moment->is_scripted) return presentStep(*moment, *snapshot, buttons);
   if (std::optional<CaptionText> scripted = demos_.caption();
       scripted && !demos_.isCaptionOutdated() && (moment == nullptr || !moment->waits)) {
-    scripted->mood = std::max(scripted->mood, narration_.mood);
+    const bool has_loss = std::ranges::count(damage_, explain::Damage::Kind::lost, &explain::Damage::kind) > 0;
+    scripted->mood = has_loss ? CaptionText::Mood::alarm : std::max(scripted->mood, narration_.mood);
     return strip_.present(*scripted, false, buttons);
   }
 

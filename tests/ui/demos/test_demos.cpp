@@ -257,6 +257,7 @@ class TestDemos : public QObject, private HandWindow {
     playToTheEnd(1000);
     QVERIFY(shown().topics.front()->unclean_enabled);
     QCOMPARE(std::ranges::count(*shown().time.story->notes, EventKind::truncated, &history::Note::kind), 1);
+    QCOMPARE(strip().property("mood").toString(), "alarm");
   }
 
   void theFailoverStallsEveryPartition() {
