@@ -43,7 +43,12 @@ void add_partitions(const api::Snapshot& snapshot, const EventLog& log, const Cl
     const Kind kind = is_offline                               ? Kind::offline
                       : claim.kind == ClaimKind::under_min_isr ? Kind::under_min_isr
                                                                : Kind::under_replicated;
-    all.push_back({kind, std::ssize(claim.partitions), {}, event.v > 0 || claim.causes.empty() ? event : claim.causes.back()});
+    // An event has only the last of the failures that were needed. The answer about a producer has all, and the fixes.
+    const api::ProducerView* rejected = first_where(snapshot.producers, [&](const api::ProducerView& producer) {
+      return kind == Kind::under_min_isr && producer.wait && producer.wait->obstacle.detail == api::StallReason::min_isr;
+    });
+    all.push_back({kind, std::ssize(claim.partitions), rejected != nullptr ? rejected->index : ClientIndex(),
+                   event.v > 0 || claim.causes.empty() ? event : claim.causes.back()});
   }
 }
 

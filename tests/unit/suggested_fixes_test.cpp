@@ -117,6 +117,14 @@ TEST(SuggestedFixes, AFixOfAWaitOutlastsAFaultThatHasNotShownYet) {
   EXPECT_THAT(output, testing::ContainsRegex("Run: start broker 0\n +fix +Then run: heal\n"));
 }
 
+TEST(SuggestedFixes, OneAcknowledgementIsNotTheEndOfAQueue) {
+  const std::string output =
+      answer({"cluster brokers=3", "topic create t assignment=2:0:1,0:1:2,1:2:0,0:2:1,2:1:0,1:0:2 min.insync.replicas=2",
+              "producer start p topic=t rate=10/s key=sequence", "advance 10s", "lag broker 2 5s", "advance 15s", "why error p"});
+  EXPECT_THAT(output, HasSubstr("next makes progress"));
+  EXPECT_THAT(output, Not(HasSubstr("this wait ends")));
+}
+
 TEST(SuggestedFixes, APartitionThatStopsIsNoFixOfADelay) {
   const std::string output =
       answer({"cluster brokers=3 racks=a,a,b preset=0.8 seed=4404 replica.lag.time.max.ms=10000 offsets.topic.num.partitions=1",

@@ -173,10 +173,12 @@ void add_outlook(const Cluster& cluster, const std::optional<TrialResult>& unaid
   std::erase_if(steps, [end](const WhyStep& step) {
     return step.finding == Finding::coming_timeout ? end < step.at : step.finding == Finding::self_recovery && end == kNever;
   });
-  if (end != kNever)
-    history::add_step(steps, WhyRole::rule, end,
-                      is_blocked || *unaided->wait > secs(10) ? "why.wait.outlook.ends"_msg : "why.wait.outlook.slow"_msg)
-        .finding = Finding::end_of_wait;
+  if (end == kNever) return;
+  const bool goes_on = unaided->relapses || history::has_finding(steps, Finding::delay);
+  const TextId outlook = !is_blocked && *unaided->wait <= secs(10) ? "why.wait.outlook.slow"_msg
+                         : goes_on                                 ? "why.wait.outlook.progress"_msg
+                                                                   : "why.wait.outlook.ends"_msg;
+  history::add_step(steps, WhyRole::rule, end, outlook).finding = Finding::end_of_wait;
 }
 
 /// A broker's return can be enough for one partition under min ISR, and leave the client stalled on the others.

@@ -355,6 +355,16 @@ class TestCaptions : public QObject, private HandWindow {
                 .contains(skipped));
   }
 
+  void theFigureUnderMinIsrExplainsAProducerThatItBlocks() {
+    const NarratedRun run(
+        linesOf(kSixPartitions + QString("set topic test_repli min.insync.replicas=2; advance 10s; kill broker 1; "
+                                         "advance 15s; cut 0<->2; advance 50s")));
+    const auto damage = run.situation().damage;
+    const auto found = std::ranges::find(damage, explain::Damage::Kind::under_min_isr, &explain::Damage::kind);
+    QVERIFY(found != damage.end());
+    QCOMPARE(found->client.producer.v, 0);
+  }
+
   void severalClientsGetNoShareThatTheGatesContradict() {
     const NarratedRun run(
         linesOf(kSixPartitions + QString("advance 10s; isolate broker 1; advance 3s; lag broker 2 2s; advance 20s")));
