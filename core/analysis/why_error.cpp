@@ -87,7 +87,10 @@ bool fails_during_failover(const World& world, const ToldError& told) {
   // The last record to expire was made just before the election, and its producer needs a moment to find the new leader.
   const Duration failover = world.config.session_timeout + (settings == nullptr ? Duration{} : settings->delivery_timeout) + secs(2);
   const auto is_crash = [&](const WhyStep& step) {
-    return step.is_action && world.event(step.event)->reason == EventReason::killed && told.at - step.at <= failover;
+    // A faulty link can prolong the outage without being a cause of this expiry.
+    const auto was_faulty = [&step](const auto& link) { return !causes::held_since(link.second, step.at).all().empty(); };
+    return step.is_action && world.event(step.event)->reason == EventReason::killed && told.at - step.at <= failover &&
+           none_of(world.link_faults, was_faulty);
   };
   const std::vector<BrokerId> isr = isr_at(world, told.partition, told.at);
   return actions == 1 && any_of(chain, is_crash) && std::ssize(isr) > min_isr_at(world, world.meta.topic(told.partition.topic), told.at);
