@@ -15,8 +15,8 @@ import time
 import confluent_kafka as kafka
 
 PARTITIONS, TICK_S = 3, 0.25
-# However long the run is, it sends about three times what the history may hold (320 MiB).
-BYTES = 1 << 30
+# The window keeps the first and the last 320 MiB, and the logs 144 MiB. All three are full before half of this is sent.
+BYTES = 2 << 30
 RECORD_BYTES = 2000
 FAULTS = ("kill broker {0}", "stop broker {0}", "pause broker {0}", "lag broker {0} 2s", "cut {0}<->{1}", "slow-disk broker {0} 50ms")
 GROWTH_MAX = 0.05  # from the third quarter to the last
