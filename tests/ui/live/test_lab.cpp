@@ -57,7 +57,10 @@ class TestLab : public QObject {
   }
 
   void aLessonRunsOnBrokersOfItsOwn() {
-    const auto phase_after_clicks = [this] { return player().awaitsClick() && player().forward(), player().phase(); };
+    const auto phase_after_clicks = [this] {
+      if (player().awaitsClick() || player().phase() == LessonPlayer::Phase::done) player().forward();
+      return player().phase();
+    };
     begin("07-broker-2-stops.hw");
     QTRY_COMPARE_WITH_TIMEOUT(phase_after_clicks(), LessonPlayer::Phase::asking, kPatienceMs);
     QCOMPARE(now().brokers.size(), std::size_t{3});
@@ -70,7 +73,8 @@ class TestLab : public QObject {
     window_->bridge().submitLine(player().turnLine());
     QTRY_COMPARE_WITH_TIMEOUT(player().phase(), LessonPlayer::Phase::done, kPatienceMs);
     QTRY_VERIFY_WITH_TIMEOUT(api::is_up(*now().brokers[2]), kPatienceMs);
-    for (const char* line : {"topic create one partitions=1", "consumer start a group=g topic=one", "consumer start b group=g topic=one"})
+    for (const char* line : {"topic create one partitions=1", "consumer start a group=g topic=one",
+                             "consumer start b group=g topic=one"})
       window_->bridge().submitLine(line);
     // On a busy machine, the real group can still be rebalancing.
     QTRY_COMPARE_WITH_TIMEOUT(std::ranges::count(now().consumers, api::ConsumerState::idle, &api::ConsumerView::standing), 1, kPatienceMs);
