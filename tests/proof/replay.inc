@@ -3,6 +3,9 @@
 struct SeenBroker { int life, epoch, leads, leo, hw, newest, record[256]; };
 struct SeenView { int version, crashes, leader, isr, elr, last_leader, unfenced, acked; struct SeenBroker broker[3]; };
 
+/* SPIN defines it after this file. */
+void wrapup(void);
+
 static struct SeenView *views;
 static int view_count, furthest;
 
