@@ -145,10 +145,11 @@ TEST(SuggestedFixes, OnlyAnExpiryDuringAFailoverIsBlamedOnIt) {
               "advance 5s", "cut 1<->controller", "advance 25s", "cut 2<->controller", "advance 12s", "kill broker 0",
               "advance 50s", "heal", "advance 1s", "why error p"});
   EXPECT_THAT(output, HasSubstr("this outage can last longer than that"));
-  EXPECT_THAT(answer({"cluster brokers=3 preset=2.8 seed=2916 replica.lag.time.max.ms=10000", "topic create t assignment=0:1:2,1:2:0",
-                      "producer start p topic=t rate=2/s key=sequence acks=all delivery.timeout.ms=8000 request.timeout.ms=4000",
-                      "advance 34s", "cut 1<->controller", "advance 3s", "kill broker 2", "advance 25s", "why error p"}),
-              HasSubstr("this outage can last longer than that"));
+  EXPECT_THAT(
+      answer({"cluster brokers=3 preset=2.8 seed=2916 replica.lag.time.max.ms=10000", "topic create t assignment=0:1:2,1:2:0",
+              "producer start p topic=t rate=2/s key=sequence acks=all delivery.timeout.ms=8000 request.timeout.ms=4000",
+              "advance 34s", "cut 1<->controller", "advance 3s", "kill broker 2", "advance 25s", "why error p"}),
+      HasSubstr("this outage can last longer than that"));
 }
 
 TEST(WhyCovers, ADeadCoordinatorAFollowerOutsideTheIsrAndAFlappingIsr) {

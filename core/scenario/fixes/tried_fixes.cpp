@@ -30,11 +30,10 @@ constexpr std::int64_t kWhyEvents = 600'000;
 
 using Condition = std::function<bool(const World&)>;
 
-/// The trouble has ended once `has_ended` has been true for that long. A fault can take a session or the lag limit to show, so the
-/// copy then runs on, and the trouble is back if `stays_away` is false.
-FixGoal goal_until(const Cluster& start, Condition has_ended, Duration steadily, Condition stays_away) {
-  const auto& config = start.world().config;
-  const Duration settling = std::max(config.session_timeout, config.lag_time_max * 3 / 2) + secs(2);
+/// The trouble has ended once `has_ended` has been true for that long. A broker that has lost the controller shows it only
+/// after its session, so the copy then runs on, and the trouble is back if `stays_away` is false.
+FixGoal goal_until(const Cluster& start, const Condition& has_ended, Duration steadily, const Condition& stays_away) {
+  const Duration settling = start.world().config.session_timeout + secs(2);
   const auto judge = [=, begun = start.now()] {
     return [=, since = kNever](Cluster& copy, TrialResult& fared) mutable {
       if (!fared.wait) since = has_ended(copy.world()) ? std::min(since, copy.now()) : kNever;
