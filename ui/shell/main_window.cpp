@@ -27,6 +27,7 @@
 #include "ui/docks/describe_panel.h"
 #include "ui/docks/inspector/inspector_panel.h"
 #include "ui/docks/records_panel.h"
+#include "ui/docks/table_panel.h"
 #include "ui/docks/why_panel.h"
 #include "ui/language/core_text.h"
 #include "ui/language/language.h"
