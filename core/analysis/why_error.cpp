@@ -85,7 +85,8 @@ bool fails_during_failover(const World& world, const ToldError& told) {
   const WhySteps chain = chain_of(world, told.event);
   const auto actions = std::ranges::count_if(chain, &WhyStep::is_action);
   // The last record to expire was made just before the election, and its producer needs a moment to find the new leader.
-  const Duration failover = world.config.session_timeout + (settings == nullptr ? Duration{} : settings->delivery_timeout) + secs(2);
+  const Duration failover =
+      world.config.session_timeout + (settings == nullptr ? Duration{} : settings->delivery_timeout) + secs(2);
   const auto is_crash = [&](const WhyStep& step) {
     // A faulty link can prolong the outage without being a cause of this expiry.
     const auto was_faulty = [&step](const auto& link) { return !causes::held_since(link.second, step.at).all().empty(); };
@@ -100,7 +101,8 @@ bool timeout_covers_failover(const World& world, const ToldError& told) {
 }
 bool outlasts_failover(const World& world, const ToldError& told) {
   const auto is_failover = [](const WhyStep& step) { return step.kind == EventKind::broker_state || step.kind == EventKind::broker_fenced; };
-  return !fails_during_failover(world, told) && !timeout_covers_failover(world, told) && any_of(chain_of(world, told.event), is_failover);
+  return !fails_during_failover(world, told) && !timeout_covers_failover(world, told) &&
+         any_of(chain_of(world, told.event), is_failover);
 }
 bool lacks_producer_id(const World& world, const ToldError& told) {
   const ProducerSettings* settings = settings_of(told);

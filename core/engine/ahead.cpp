@@ -52,8 +52,8 @@ std::optional<Clock::time_point> Ahead::work() {
   if (foresight_->wants_more()) foresight_->work(kSlice);
   const bool has_ended = !foresight_->wants_more();
   const history::FutureRef last = told();
-  // A fresh copy may not be as far as the last one yet.
   const bool has_advanced = foresight_->until() > before;
+  // A fresh copy may not be as far as the last one yet.
   const bool has_news = last ? has_advanced && foresight_->until() >= last->until : has_advanced || has_ended;
   Time complete_before = last ? last->complete_before : Time{};
   const bool confirms_last = last && has_ended && complete_before <= now;

@@ -274,7 +274,8 @@ Html Report::stalls() const {
     Duration unlisted = records.stalled_time;
     for (const api::StallPeriod& stall : records.stalls) unlisted = unlisted - (stall.end - stall.start);
     if (unlisted.us > 0) rows += row({}, tr("Earlier stalls of at least %1 in total").arg(CostWords::seconds(unlisted)));
-    for (const api::StallPeriod& stall : records.stalls) rows += row(text::clock(stall.start), CostWords::stallLabels(stall).front());
+    for (const api::StallPeriod& stall : records.stalls)
+      rows += row(text::clock(stall.start), CostWords::stallLabels(stall).front());
   };
   if (s_->experience) {
     add(tr("Writes"), s_->experience->writes);
