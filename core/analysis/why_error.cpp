@@ -110,6 +110,12 @@ bool lacks_producer_id(const World& world, const ToldError& told) {
          !quorum::can_elect(world);
 }
 bool has_no_delivery_timeout(const World& world, const ToldError&) { return !world.preset.has(Rule::delivery_timeout); }
+/// REQUEST_TIMED_OUT reports both a request without a response and a batch that has run out of time.
+bool is_one_attempt(const World&, const ToldError& told) { return !fact::Refusal{told.error, told.text}.is_expiry(); }
+bool is_retried_attempt(const World& world, const ToldError& told) {
+  const Event* event = world.event(told.event);
+  return is_one_attempt(world, told) && event != nullptr && event->title == "producer.send_retrying"_msg;
+}
 /// With KIP-848, the broker sets the session timeout and the heartbeat interval.
 bool uses_consumer_protocol(const World&, const ToldError& told) { return told.consumer->settings.consumer_protocol; }
 
@@ -140,10 +146,12 @@ constexpr Explanation kProducer[] = {
      "why.producer.no_producer_id"_msg,
      {},
      lacks_producer_id},
+    {ErrorCode::REQUEST_TIMED_OUT, "why.producer.attempt_retried"_msg, {}, is_retried_attempt},
     {ErrorCode::REQUEST_TIMED_OUT,
      "why.producer.request_timeout"_msg,
      {Advice{"why.producer.fix.raise_request_timeout"_msg, nullptr, "", Finding::expiry}},
      has_no_delivery_timeout},
+    {ErrorCode::REQUEST_TIMED_OUT, "why.producer.attempt_timed_out"_msg, {kNeedsRetries}, is_one_attempt},
     {ErrorCode::REQUEST_TIMED_OUT,
      "why.producer.delivery_timeout"_msg,
      {Advice{"why.producer.fix.raise_delivery_timeout"_msg, fails_during_failover, "", Finding::expiry},
@@ -430,7 +438,8 @@ WhySteps explain(const World& world, const ToldError& told) {
   WhySteps out;
   const auto say = [&](const Explanation& row) {
     out.push_back(sentence(told, WhyRole::rule, row.rule, values));
-    if (row.error == ErrorCode::REQUEST_TIMED_OUT && row.applies != lacks_producer_id && &row != &kHeldUp) out.back().finding = Finding::expiry;
+    if (any_of(row.remedies, [](const Advice& remedy) { return remedy.finding == Finding::expiry; }))
+      out.back().finding = Finding::expiry;
     add_effective_min_isr(world, told, out);
     for (const Advice& remedy : row.remedies) {
       if (remedy.text.empty() || (remedy.possible != nullptr && !remedy.possible(world, told))) continue;

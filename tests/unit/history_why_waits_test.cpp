@@ -50,6 +50,24 @@ TEST(HistoryWhyWaits, ForAHighWatermarkBelowMinIsr) {
   EXPECT_THAT(said, HasSubstr("Run: thaw replica t-0 1"));
 }
 
+TEST(HistoryWhyWaits, AnAttemptThatTimedOutIsNoExpiry) {
+  const auto answer = [](const std::string& settings) {
+    Lab lab;
+    lab.say("topic create t assignment=0:1:2");
+    lab.say("producer start p topic=t rate=10/s acks=all request.timeout.ms=5000 " + settings);
+    for (const char* line : {"advance 2s", "cut 0<->2", "advance 8s", "heal", "advance 10s"}) lab.say(line);
+    return std::pair(lab.say("ledger"), lab.say("why error p"));
+  };
+  const auto [ledger, retried] = answer("");
+  EXPECT_THAT(ledger, HasSubstr("failed 0"));
+  EXPECT_THAT(retried, HasSubstr("This alone fails no record"));
+  EXPECT_THAT(retried, Not(HasSubstr("Set delivery.timeout.ms")));
+  const std::string failed = answer("retries=0").second;
+  EXPECT_THAT(failed, HasSubstr("retries"));
+  EXPECT_THAT(failed, Not(HasSubstr("This alone fails no record")));
+  EXPECT_THAT(failed, Not(HasSubstr("Set delivery.timeout.ms")));
+}
+
 TEST(HistoryWhyWaits, ForALeader) {
   Lab lab("cluster ids=0,1 seed=1");
   lab.say("topic create t assignment=1");
