@@ -34,6 +34,9 @@ void add_brokers(const api::Snapshot& snapshot, const EventLog& log, std::vector
 
 void add_partitions(const api::Snapshot& snapshot, const EventLog& log, const Claims& claims, std::vector<Damage>& all) {
   for (const Claim& claim : claims) {
+    if (claim.kind == ClaimKind::unreachable_leaders)
+      all.push_back(
+          {Kind::unreachable, std::ssize(claim.partitions), {}, claim.causes.empty() ? EventSeq{0} : claim.causes.back()});
     const bool is_offline = claim.kind == ClaimKind::offline;
     if (!is_offline && claim.kind != ClaimKind::under_min_isr && claim.kind != ClaimKind::under_replicated) continue;
     const EventSeq event = newest_event(snapshot, log, [&](const Event& each) {
@@ -69,23 +72,24 @@ void add_records(const api::Snapshot& snapshot, const EventLog& log, std::vector
 }
 
 void add_processing(const api::Snapshot& snapshot, const EventLog& log, std::vector<Damage>& all) {
-  const auto add = [&](Kind kind, std::int64_t api::ProcessingView::*count, EventTone tone) {
-    Damage damage{kind};
-    for (const api::GroupView& group : snapshot.groups) {
-      if (!group.processing || *group.processing.*count == 0) continue;
-      damage.count += *group.processing.*count;
-      const auto member = std::ranges::find(snapshot.consumers, group.id, &api::ConsumerView::group);
-      if (member != snapshot.consumers.end()) damage.client = member->index;
-    }
-    if (damage.count == 0) return;
-    damage.event = newest_event(snapshot, log, [tone](const Event& event) {
-      return (event.kind == EventKind::processing && event.tone == tone) || event.kind == EventKind::out_of_range;
+  const auto add = [&](Kind kind, std::int64_t records, std::int64_t api::ProcessingView::*count, EventTone tone) {
+    if (records == 0) return;
+    const auto is_affected = [&](const api::ConsumerView& member) {
+      return any_of(snapshot.groups, [&](const api::GroupView& group) {
+        return group.id == member.group && group.processing && *group.processing.*count > 0;
+      });
+    };
+    const EventSeq event = newest_event(snapshot, log, [&](const Event& each) {
+      if ((each.kind != EventKind::processing || each.tone != tone) && each.kind != EventKind::out_of_range) return false;
+      const api::ConsumerView* member = api::consumer_in(snapshot, each.client.consumer);
+      return member != nullptr && is_affected(*member);
     });
-    if (damage.event.v > 0) damage.client = {};
-    all.push_back(damage);
+    const api::ConsumerView* member = event.v > 0 ? nullptr : first_where(snapshot.consumers, is_affected);
+    all.push_back({kind, records, member != nullptr ? member->index : ClientIndex(), event});
   };
-  add(Kind::skipped, &api::ProcessingView::skipped, EventTone::loss);
-  add(Kind::processed_twice, &api::ProcessingView::processed_twice, EventTone::notice);
+  const DeliveryTotals totals = delivery_totals_of(snapshot);
+  add(Kind::skipped, totals.skipped, &api::ProcessingView::skipped, EventTone::loss);
+  add(Kind::processed_twice, totals.processed_twice, &api::ProcessingView::processed_twice, EventTone::notice);
 }
 
 void add_unread(const api::Snapshot& snapshot, std::vector<Damage>& all) {

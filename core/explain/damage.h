@@ -13,6 +13,7 @@ struct Damage {
   enum class Kind : std::uint8_t {
     brokers_down,
     offline,
+    unreachable,
     under_min_isr,
     under_replicated,
     lost,

@@ -132,6 +132,10 @@ bool is_old_news(const ClaimEvidence& evidence) {
 }
 
 Mood mood_of(const Claim& claim, const ClaimEvidence& evidence) {
+  // To an application, a wait of this length is an outage, although some records get through.
+  constexpr Duration kAlarmingWait = secs(10);
+  if (const auto* wait = std::get_if<claim::Latency>(&claim.facts); wait != nullptr && wait->duration >= kAlarmingWait)
+    return Mood::alarm;
   if (claim.kind != ClaimKind::incident) return row_of(claim.kind).mood;
   const Event& event = *evidence.find(claim.event);
   if (event.tone == EventTone::loss || (event.tone == EventTone::trouble && event.kind == EventKind::log_dir)) return Mood::alarm;

@@ -2121,6 +2121,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <translation>Broker %1 的抓取延遲 %2。</translation>
     </message>
     <message>
+        <source>Broker %1&apos;s lag set to %2.</source>
+        <translation>Broker %1 的抓取延遲已設為 %2。</translation>
+    </message>
+    <message>
         <source>Broker returns in %1</source>
         <translation>%1後 broker 恢復</translation>
     </message>
@@ -9283,6 +9287,10 @@ Type its name to continue: %1</source>
     <message>
         <source>%1 under-replicated</source>
         <translation>%1 個副本不足</translation>
+    </message>
+    <message>
+        <source>%1 unreachable</source>
+        <translation>%1 個無法連線</translation>
     </message>
     <message>
         <source>%1 unread</source>

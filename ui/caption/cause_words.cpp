@@ -83,6 +83,12 @@ QString changeSentence(const Event& change) {
 
 bool isPresentLag(const explain::NamedCause& cause) { return cause.is_current && cause.event->title == cmd::LagBroker::fault.set; }
 
+/// A broker that is down does not fetch, so its lag is only a setting.
+bool isFetching(BrokerId id, const api::Snapshot& snapshot) {
+  const api::BrokerView* broker = api::broker_in(snapshot, id);
+  return broker != nullptr && broker->state == BrokerState::running;
+}
+
 /// One command cuts both directions of a link, and reports each by itself.
 bool cutsBothDirections(const Event& event, const api::Snapshot& snapshot) {
   const auto* link = event.knows<fact::Link>();
@@ -119,7 +125,11 @@ QString cutOffSentence(BrokerId broker, const api::Snapshot& snapshot) {
 QString causeSentence(const explain::NamedCause& cause, const explain::RecentEvents& recent, const api::Snapshot& snapshot) {
   const Event& event = *cause.event;
   if (explain::changes_partition(event) || event.kind == EventKind::elr_changed) return changeSentence(event);
-  if (isPresentLag(cause)) return CaptionWords::tr("Broker %1 lags by %2.").arg(event.broker.v).arg(coreSaid(event.args.back()));
+  if (isPresentLag(cause)) {
+    const QString pattern = isFetching(event.broker, snapshot) ? CaptionWords::tr("Broker %1 lags by %2.")
+                                                               : CaptionWords::tr("Broker %1's lag set to %2.");
+    return pattern.arg(event.broker.v).arg(coreSaid(event.args.back()));
+  }
   if (cutsBothDirections(event, snapshot)) {
     // Both events then have the same sentence.
     const bool is_in_order = event.knows<fact::Link>()->from < event.knows<fact::Link>()->to;
@@ -156,7 +166,10 @@ QString startOfLine(const QString& phrase, const api::Snapshot& snapshot) {
 }
 
 QString titleSentence(const Event& event, const api::Snapshot& snapshot) {
-  return CaptionWords::tr("%1.").arg(startOfLine(text::title(event), snapshot));
+  // The event comes when the consumer resumes, which can be long before it processes those records.
+  const bool repeats = event.title == "consumer.repeats"_msg;
+  const QString title = repeats ? coreFilled("consumer.repeats.went_back"_msg, event.args) : text::title(event);
+  return CaptionWords::tr("%1.").arg(startOfLine(title, snapshot));
 }
 
 QStringList causeSentences(const std::vector<explain::NamedCause>& causes, const explain::RecentEvents& recent,
@@ -164,13 +177,16 @@ QStringList causeSentences(const std::vector<explain::NamedCause>& causes, const
   explain::CausalChain chain;
   for (const explain::NamedCause& cause : causes) chain.roots.push_back(cause.event);
   const explain::Reassignments moves = explain::reassignments_of(chain, recent, snapshot);
+  const auto is_lag = [&snapshot](const explain::NamedCause& cause) {
+    return isPresentLag(cause) && isFetching(cause.event->broker, snapshot);
+  };
   QStringList sentences;
   std::map<QString, std::vector<BrokerId>> brokers_of_pattern;
   const BrokerId cut_off = commonEndOfCuts(causes, snapshot);
   for (const explain::NamedCause& cause : causes) {
     if (is_among(moves.roots, cause.event)) continue;
     QString sentence = brokerPattern(*cause.event, snapshot);
-    if (isPresentLag(cause) && count_if(causes, isPresentLag) > 1) sentence = CaptionWords::tr("%1 lag.");
+    if (is_lag(cause) && count_if(causes, is_lag) > 1) sentence = CaptionWords::tr("%1 lag.");
     if (sentence.isEmpty()) {
       sentence = cut_off != kNoBroker && cutsBothDirections(*cause.event, snapshot) ? cutOffSentence(cut_off, snapshot)
                                                                                     : causeSentence(cause, recent, snapshot);

@@ -21,6 +21,8 @@ QString figureOf(const explain::Damage& damage) {
       return DamageLine::tr("%n broker(s) down", nullptr, canvas::pluralOf(damage.count));
     case DamageKind::offline:
       return DamageLine::tr("%1 offline").arg(count);
+    case DamageKind::unreachable:
+      return DamageLine::tr("%1 unreachable").arg(count);
     case DamageKind::under_min_isr:
       return DamageLine::tr("%1 under min ISR").arg(count);
     case DamageKind::under_replicated:
@@ -74,7 +76,8 @@ void DamageLine::restyle() {
   Html links;
   for (qsizetype i = 0; i < all.size(); ++i) {
     const DamageKind kind = damage_[static_cast<std::size_t>(i)].kind;
-    const bool is_loss = kind == DamageKind::lost || kind == DamageKind::skipped || kind == DamageKind::offline;
+    const bool is_loss =
+        kind == DamageKind::lost || kind == DamageKind::skipped || kind == DamageKind::offline || kind == DamageKind::unreachable;
     const QColor color = Theme::instance().color(is_loss ? Tone::loss : Tone::text);
     if (i > 0) links += i == second_line ? lineBreak() : Html(QStringLiteral(" \u00b7 "));
     links += tag("a", {{"href", QString::number(i)}, {"style", "text-decoration:none;color:" + color.name()}}, all[i]);

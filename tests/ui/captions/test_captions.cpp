@@ -365,6 +365,37 @@ class TestCaptions : public QObject, private HandWindow {
     QCOMPARE(found->client.producer.v, 0);
   }
 
+  void theDamageDoesNotShrinkWhenTheLastLeaderDies() {
+    const NarratedRun run(linesOf(kSixPartitions + QString("set topic test_repli min.insync.replicas=2; advance 10s; "
+                                                           "stop broker 1,2; advance 15s; kill broker 0; advance 3s")));
+    const auto damage = run.situation().damage;
+    const auto found = std::ranges::find(damage, explain::Damage::Kind::unreachable, &explain::Damage::kind);
+    QVERIFY(found != damage.end());
+    QCOMPARE(found->count, 6);
+    QVERIFY(found->event.v > 0);
+  }
+
+  void aLongWaitIsAnAlarm() {
+    const auto mood = [](const char* script) { return NarratedRun(linesOf(kSixPartitions + QString(script))).situation().mood; };
+    QVERIFY(mood("advance 10s; lag broker 2 300ms; advance 30s") == explain::Mood::notice);
+    const NarratedRun run(linesOf(kSixPartitions + QString("advance 10s; lag broker 2 5s; advance 120s")));
+    QVERIFY(run.situation().claims.front().kind == explain::ClaimKind::slow_writes);
+    QVERIFY(run.situation().mood == explain::Mood::alarm);
+  }
+
+  void aStoppedBrokerIsNotSaidToLag() {
+    const NarratedRun run(
+        linesOf(kSixPartitions + QString("advance 10s; stop broker 2; advance 10s; lag broker 2 5s; advance 2s")));
+    QCOMPARE(run.headline(), QString("Broker 2's lag set to 5 s."));
+  }
+
+  void recordsAreNotCalledRepeatedBeforeTheyAreProcessed() {
+    const NarratedRun run(
+        linesOf(kSixPartitions + QString("advance 10s; consumer set c1 work.ms=150; consumer start c2 group=g1 topic=test_repli "
+                                         "work.ms=150; advance 30s; consumer kill c2; advance 48s")));
+    QVERIFY2(run.headline().contains("Consumer c1 went back to offset "), qPrintable(run.headline()));
+  }
+
   void severalClientsGetNoShareThatTheGatesContradict() {
     const NarratedRun run(
         linesOf(kSixPartitions + QString("advance 10s; isolate broker 1; advance 3s; lag broker 2 2s; advance 20s")));
