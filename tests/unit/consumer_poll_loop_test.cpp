@@ -55,6 +55,37 @@ TEST(PollLoopSnapshot, RetentionOvertakesSoonAfterTheEstimate) {
   }
 }
 
+TEST(GroupProgress, RecordsAtReusedOffsetsCanBeSkipped) {
+  for (const std::string settings : {"", " work.ms=1"}) {
+    for (const int written : {8, 15}) {
+      Lab lab(kOneBroker);
+      lab.say("topic create t partitions=1 replication=1");
+      lab.say("consumer start c group=g topic=t auto.offset.reset=latest" + settings);
+      for (const char* line : {"advance 5s", "produce t-0 count=10", "advance 1s", "consumer stop c", "advance 1s",
+                               "kill broker 0 lose=100", "start all", "advance 20s"})
+        lab.say(line);
+      lab.say("produce t-0 count=" + std::to_string(written));
+      lab.say("consumer start d group=g topic=t auto.offset.reset=latest" + settings);
+      lab.say("advance 60s");
+      const std::string skipped = "processed twice 0, skipped " + std::to_string(written) + "\n";
+      EXPECT_THAT(lab.say("ledger g"), HasSubstr("processed once 10, " + skipped)) << settings;
+      EXPECT_THAT(lab.say("events"), Not(HasSubstr(" again;"))) << settings;
+      lab.say("produce t-0 count=1");
+      lab.say("advance 1s");
+      EXPECT_THAT(lab.say("ledger g"), HasSubstr("processed once 11, " + skipped)) << settings;
+    }
+  }
+}
+
+TEST(GroupProgress, AMemberThatDetectsATruncationSkipsNothing) {
+  Lab lab("cluster brokers=3");
+  for (const char* line : {"topic create t assignment=0:1 unclean.leader.election.enable=true", "consumer start c group=g topic=t",
+                           "advance 5s", "produce t-0 count=3", "stop broker 1", "advance 2s", "produce t-0 count=10", "advance 6s",
+                           "stop broker 0", "start broker 1", "advance 20s", "produce t-0 count=15", "advance 60s"})
+    lab.say(line);
+  EXPECT_THAT(lab.say("ledger g"), HasSubstr("processed once 28, processed twice 0, skipped 0"));
+}
+
 TEST(PollLoopSnapshot, ShowsTheOverrunAndThePoisonRecord) {
   Lab lab(kOneBroker);
   lab.say("topic create t partitions=1 replication=1");

@@ -151,6 +151,7 @@ void keep_for_poll(std::vector<RecordRun>& fetched, const RecordRun& run) {
 void read(World& world, Consumer& c, ConsumedPartition& p, const msg::FetchedPart& in) {
   if (in.entries.empty() || !p.fetched.empty() || p.blocked_by.v > 0) return;
   PartitionProgress& progress = group_progress(world, c).partitions[p.tp];
+  const PartitionLog* leader = world.leader_log(p.tp);
   Offset next = p.position;
   Aborted aborted(in);
   std::string printed;
@@ -168,7 +169,7 @@ void read(World& world, Consumer& c, ConsumedPartition& p, const msg::FetchedPar
     if (c.tool && visible) next = tools::format_records(world, c, p.tp, entry, from, printed);
     for_each_run(p.tp, entry, from, visible, [&](RecordRun run) {
       run.end = std::min(run.end, next);
-      if (run.first < run.end) progress.visit(run);
+      if (run.first < run.end) progress.visit(run, leader);
     });
     const auto records_from = [&entry](Offset at) { return entry.batch->records(static_cast<std::int32_t>(at - entry.base)); };
     if (visible) client_records::read(world, c, p.tp, entry, records_from(from) - records_from(next));

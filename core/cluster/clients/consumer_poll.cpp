@@ -97,7 +97,8 @@ bool process_batch(World& world, Consumer& c) {
       hit_poison(world, c);
     } else {
       const std::int64_t count = c.settings.work.us == 0 ? good : 1;
-      group_progress(world, c).partitions[run.tp].visit({run.tp, run.first, run.first + count, run.epoch});
+      group_progress(world, c).partitions[run.tp].visit({run.tp, run.first, run.first + count, run.epoch},
+                                                        world.leader_log(run.tp));
       client_records::read(world, c, run.tp, {run.first, run.first + count});
       run.first = run.first + count;
     }
@@ -172,7 +173,7 @@ void take_fetched(World& world, Consumer& c, ConsumedPartition& p) {
       c.loop.batch.push_back(taken);
       c.loop.draining = p.tp;
     } else {
-      group_progress(world, c).partitions[p.tp].visit(taken);
+      group_progress(world, c).partitions[p.tp].visit(taken, world.leader_log(p.tp));
     }
     p.position = run->first = taken.end;
     p.epoch = taken.epoch;

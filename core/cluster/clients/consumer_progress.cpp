@@ -17,7 +17,22 @@ OffsetRanges being_processed(const World& world, const std::string& group, Topic
   return out;
 }
 
-void report_resumed(World& world, const Consumer& c, TopicPartition tp, OffsetRange range, bool skips, EventSeq cause) {
+/// The offsets that the group has moved past and never visited.
+std::vector<OffsetRange> unvisited_ranges(const World& world, const std::string& group, TopicPartition tp,
+                                          const PartitionProgress& progress) {
+  std::vector<OffsetRange> out;
+  const std::vector<OffsetRange> holes = progress.visited.holes({progress.start, progress.frontier});
+  if (holes.empty()) return out;
+  const OffsetRanges pending = being_processed(world, group, tp);
+  for (const OffsetRange hole : holes)
+    for (const OffsetRange skipped : pending.holes(hole)) out.push_back(skipped);
+  return out;
+}
+
+enum class Resumption : std::uint8_t { repeats, skips, after_truncation };
+
+void report_resumed(World& world, const Consumer& c, TopicPartition tp, OffsetRange range, Resumption how, EventSeq cause) {
+  const bool skips = how == Resumption::skips;
   Event e;
   e.kind = EventKind::processing;
   e.tone = skips ? EventTone::loss : EventTone::notice;
@@ -27,6 +42,10 @@ void report_resumed(World& world, const Consumer& c, TopicPartition tp, OffsetRa
   e.cause = cause;
   e.title = skips ? "consumer.skips"_msg : "consumer.repeats"_msg;
   e.because = skips ? "consumer.skips.resumes_after"_msg : "consumer.repeats.not_committed"_msg;
+  if (how == Resumption::after_truncation) {
+    e.title = "consumer.resumes_after_truncation"_msg;
+    e.because = "consumer.resumes_after_truncation.records_gone"_msg;
+  }
   e.args = {c.name, world.meta.name_of(tp), std::to_string(range.first.v), std::to_string(range.end.v - 1),
             std::to_string(range.end.v)};
   report(world, std::move(e));
@@ -42,13 +61,10 @@ const GroupProgress* find_progress(const World& world, const std::string& group)
 
 std::vector<OffsetRange> skipped_ranges(const World& world, const std::string& group, TopicPartition tp,
                                         const PartitionProgress& progress) {
-  std::vector<OffsetRange> out;
-  const std::vector<OffsetRange> holes = progress.visited.holes({progress.start, progress.frontier});
-  if (holes.empty()) return out;
-  const OffsetRanges pending = being_processed(world, group, tp);
-  for (const OffsetRange hole : holes)
-    for (const OffsetRange skipped : pending.holes(hole)) out.push_back(skipped);
-  return out;
+  OffsetRanges skipped;
+  for (const OffsetRange range : unvisited_ranges(world, group, tp, progress)) skipped.add(range);
+  skipped.add(progress.passed_after_truncation);
+  return skipped.ranges();
 }
 
 api::ProcessingView processing_totals(const World& world, const std::string& group, const GroupProgress& progress) {
@@ -94,15 +110,23 @@ void note_resumed(World& world, const Consumer& c, const ConsumedPartition& p) {
   if (p.position.v < 0) return;
   PartitionProgress& progress = group_progress(world, c).partitions[p.tp];
   progress.reach(p.position);
+  const PartitionLog* leader = world.leader_log(p.tp);
+  const Offset truncated_from = progress.truncated_from(leader);
+  const bool follows_truncation = truncated_from < progress.visited.end() && truncated_from <= p.position;
+  // A position with an epoch is validated first, and one beyond the log is reset.
+  if (follows_truncation && p.epoch.v < 0 && p.position <= leader->end())
+    progress.passed_after_truncation = {truncated_from, p.position};
   const EventSeq interrupted_by = std::exchange(progress.interrupted_by, EventSeq{0});
   if (!c.loop.active) return;
   const EventSeq cause = interrupted_by.v > 0 ? interrupted_by : c.event;
   const Offset repeated_until = std::max(progress.visited.end(), being_processed(world, c.group, p.tp).end());
-  if (p.position < repeated_until) return report_resumed(world, c, p.tp, {p.position, repeated_until}, false, cause);
-  const std::vector<OffsetRange> skipped = skipped_ranges(world, c.group, p.tp, progress);
+  if (p.position < repeated_until)
+    return report_resumed(world, c, p.tp, {p.position, repeated_until},
+                          follows_truncation ? Resumption::after_truncation : Resumption::repeats, cause);
+  const std::vector<OffsetRange> skipped = unvisited_ranges(world, c.group, p.tp, progress);
   if (skipped.empty() || skipped.back().end != p.position || progress.skips_reported >= p.position) return;
   const Offset first = std::max(skipped.back().first, std::exchange(progress.skips_reported, p.position));
-  report_resumed(world, c, p.tp, {first, p.position}, true, cause);
+  report_resumed(world, c, p.tp, {first, p.position}, Resumption::skips, cause);
 }
 
 void note_interrupted(World& world, const Consumer& c, EventSeq event) {

@@ -46,15 +46,23 @@ std::vector<OffsetRange> OffsetRanges::holes(OffsetRange range) const {
   return out;
 }
 
-void PartitionProgress::visit(const RecordRun& run) {
+Offset PartitionProgress::truncated_from(const PartitionLog* leader) const {
+  const EpochEnd shared = leader == nullptr ? EpochEnd{} : leader->end_of_epoch(newest_epoch);
+  return shared.epoch.v < 0 ? visited.end() : std::min(shared.end, visited.end());
+}
+
+void PartitionProgress::visit(const RecordRun& run, const PartitionLog* leader) {
   const OffsetRange range{run.first, run.end};
   if (run.epoch > newest_epoch) {
     // Epochs never fall within a log. If later offsets were read in an older epoch, the log was truncated and these records are
-    // new.
+    // new. So are those between the truncation and this run, which the group has then skipped.
+    const Offset replaced = std::min(run.first, truncated_from(leader));
     newest_epoch = run.epoch;
+    passed_after_truncation = {};
     if (run.first < visited.end()) frontier = run.first;
-    visited.erase_from(run.first);
-    revisited.erase_from(run.first);
+    if (replaced < visited.end()) start = std::min(start, replaced);
+    visited.erase_from(replaced);
+    revisited.erase_from(replaced);
   }
   if (run.first < visited.end()) {
     for (const OffsetRange again : visited.within(range)) {

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "core/base/types.h"
+#include "core/log/partition_log.h"
 
 namespace hw {
 
@@ -52,12 +53,17 @@ struct PartitionProgress {
   /// The records among them.
   std::int64_t processed = 0, processed_twice = 0;
   LeaderEpoch newest_epoch{-1};
+  /// Visited offsets that hold other records since a truncation, and that a reset has passed. The next visit takes them out of
+  /// `visited`.
+  OffsetRange passed_after_truncation;
   /// An event has reported the skipped offsets below this one.
   Offset skips_reported{-1};
   /// The event that explains why the next member will not resume where the last one stopped, or 0.
   EventSeq interrupted_by{0};
 
-  void visit(const RecordRun& run);
+  /// The first visited offset whose record the leader no longer has, or the end of `visited`. `leader` is null if there is none.
+  Offset truncated_from(const PartitionLog* leader) const;
+  void visit(const RecordRun& run, const PartitionLog* leader);
   void reach(Offset position);
 };
 

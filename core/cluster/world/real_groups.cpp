@@ -27,14 +27,14 @@ GroupTraffic* edit_or_add_traffic(World& world, const std::string& group) {
   return edit_traffic(world, group);
 }
 
-void add_fetched(GroupTraffic& traffic, Offset position, const msg::FetchedPart& part) {
+void add_fetched(GroupTraffic& traffic, Offset position, const msg::FetchedPart& part, const PartitionLog* leader) {
   PartitionTraffic& partition = traffic.partitions[part.tp];
   if (std::exchange(partition.awaits_reset, false)) partition.reset_to = std::max(partition.reset_to, position);
   PartitionProgress& fetched = partition.fetched;
   fetched.reach(position);
   for (const LogEntry& entry : part.entries) {
     const bool has_records = !entry.batch->control && !entry.batch->hollow;
-    fetched.visit({part.tp, std::max(entry.base, position), entry.end(), entry.epoch, has_records});
+    fetched.visit({part.tp, std::max(entry.base, position), entry.end(), entry.epoch, has_records}, leader);
     traffic.fetched_since_rebalance = traffic.fetched_since_rebalance || has_records;
   }
 }
@@ -125,7 +125,7 @@ void note_fetch(World& world, const std::string& client, Offset position, const 
     if (!reads(entry)) continue;
     GroupTraffic& traffic = unshared(entry.second);
     traffic.ambiguous_fetches = traffic.ambiguous_fetches || ambiguous;
-    if (!ambiguous) add_fetched(traffic, position, part);
+    if (!ambiguous) add_fetched(traffic, position, part, world.leader_log(part.tp));
   }
 }
 

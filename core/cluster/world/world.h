@@ -152,6 +152,12 @@ struct World : State, Observers {
     const Broker* host = broker(id);
     return host == nullptr ? nullptr : host->replica(slot);
   }
+  /// Null if the partition has no leader.
+  const PartitionLog* leader_log(TopicPartition tp) const {
+    const Slot slot = meta.live_slot_of(tp);
+    const Replica* leader = slot.v < 0 ? nullptr : replica(meta.partition(slot).now().leader, slot);
+    return leader == nullptr ? nullptr : &leader->log;
+  }
   std::int32_t place_of(BrokerId id) const;  // -1: no such broker
   const Event* event(EventSeq seq) const;
 };
