@@ -280,6 +280,16 @@ std::vector<OddRun> odd_runs_of(const World& world, const Producer& producer, Od
   return runs;
 }
 
+/// Records that were never retried can only have been overtaken by those of the producer that replaced theirs.
+void add_handover(const World& world, const Producer& producer, WhySteps& steps) {
+  const auto handover = std::find_if(world.events.rbegin(), world.events.rend(), [&producer](const auto& event) {
+    return event->client.producer == producer.index && event->because == "producer.config_changed.handover"_msg;
+  });
+  if (handover == world.events.rend()) return;
+  add_causes(world, (*handover)->seq, steps);
+  add_step(steps, WhyRole::rule, (*handover)->time, "why.outcome.overtaken_by_new_producer"_msg);
+}
+
 void add_reordering(const World& world, const Producer& producer, WhySteps& steps) {
   const std::vector<OddRun> runs = odd_runs_of(world, producer, OddRun::Kind::late);
   if (runs.empty()) return;
@@ -289,6 +299,7 @@ void add_reordering(const World& world, const Producer& producer, WhySteps& step
   add_step(steps, WhyRole::told, at, "why.outcome.reordered"_msg,
            {producer.name, std::to_string(world.ledger.sums(producer.index).out_of_order), world.meta.name_of(run.tp),
             std::to_string(run.first.v), std::to_string(run.other.v)});
+  if (run.error == ErrorCode::NONE) return add_handover(world, producer, steps);
   if (producer.settings == nullptr || producer.settings->idempotence) return;
   add_step(steps, WhyRole::rule, at, "why.outcome.overtaken"_msg, {std::to_string(producer.settings->max_in_flight)});
   add_step(steps, WhyRole::remedy, at, "why.outcome.fix.order"_msg);
@@ -349,11 +360,9 @@ Duration recent_wait(const World& world, ClientIndex client) {
     return std::max(wait, world.now() - client_waits::backlog_of(world, *producer).since.value_or(world.now()));
   const Consumer& consumer = world.consumers[static_cast<std::size_t>(client.consumer.v)];
   for (const ConsumedPartition& partition : consumer.assigned) {
-    const Slot slot = world.meta.live_slot_of(partition.tp);
-    const Replica* leader = slot.v < 0 ? nullptr : world.replica(world.meta.partition(slot).now().leader, slot);
-    if (leader == nullptr || leader->log.high_watermark() >= leader->log.end()) continue;
-    if (const std::optional<LogEntry> held = leader->log.find(leader->log.high_watermark()))
-      wait = std::max(wait, world.now() - held->appended);
+    const PartitionLog* log = world.leader_log(partition.tp);
+    if (log == nullptr || log->high_watermark() >= log->end()) continue;
+    if (const std::optional<LogEntry> held = log->find(log->high_watermark())) wait = std::max(wait, world.now() - held->appended);
   }
   return consumer.running ? wait : Duration{};
 }

@@ -68,6 +68,18 @@ TEST(HistoryWhyWaits, AnAttemptThatTimedOutIsNoExpiry) {
   EXPECT_THAT(failed, Not(HasSubstr("Set delivery.timeout.ms")));
 }
 
+TEST(HistoryWhyWaits, AChangeOfAcksReordersWithoutARetry) {
+  Lab lab("cluster brokers=3");
+  for (const char* line : {"topic create t assignment=0:1:2", "producer start p topic=t", "advance 5s", "kill broker 1",
+                           "advance 2s", "producer set p acks=1", "advance 20s"})
+    lab.say(line);
+  ASSERT_THAT(lab.say("latency p"), HasSubstr("retried 0"));
+  const std::string said = lab.say("why error p");
+  EXPECT_THAT(said, HasSubstr("out of order"));
+  EXPECT_THAT(said, HasSubstr("Producer p: acks=1"));
+  EXPECT_THAT(said, Not(HasSubstr("one that is retried")));
+}
+
 TEST(HistoryWhyWaits, ForALeader) {
   Lab lab("cluster ids=0,1 seed=1");
   lab.say("topic create t assignment=1");
