@@ -15,6 +15,7 @@ namespace hw::explain {
 namespace {
 
 constexpr std::size_t kClaimsInLine = 2;
+constexpr std::array kReassuring{ClaimKind::uninterrupted, ClaimKind::totals};
 
 bool belong_together(const Claim& a, const Claim& b) {
   return overlap(a.causes, b.causes) && (a.partitions.empty() || b.partitions.empty() || overlap(a.partitions, b.partitions));
@@ -22,6 +23,12 @@ bool belong_together(const Claim& a, const Claim& b) {
 
 bool has_claim(const Claims& claims, std::initializer_list<ClaimKind> kinds) {
   return any_of(claims, [kinds](const Claim& claim) { return is_among(kinds, claim.kind); });
+}
+
+/// Whether the cluster is in a state that refuses writes, whatever the caption is about.
+bool has_outage(const Claims& claims) {
+  using enum ClaimKind;
+  return has_claim(claims, {offline, unreachable_leaders, under_min_isr});
 }
 
 class Selection {
@@ -51,7 +58,8 @@ class Selection {
     if (now_.headline && (now_.headline->kind == claim.kind || !overlap(now_.headline->causes, claim.causes))) return false;
     // A client's trouble would read as the effect of the partitions in the headline.
     if (now_.headline && !claim.clients.empty() && !belong_together(*now_.headline, claim)) return false;
-    // A calm claim must not play down a client's trouble.
+    // A calm claim must not play down an outage or a client's trouble.
+    if (is_among(kReassuring, claim.kind) && has_outage(now_.claims)) return false;
     if (row_of(claim.kind).mood == Mood::calm) return lead_.clients.empty() && lead_.kind != ClaimKind::unowned;
     // The headline's brokers are the ones that the commits wait for.
     if (claim.kind == ClaimKind::commits_wait && shown_first().kind == ClaimKind::unreachable_leaders &&
@@ -176,6 +184,7 @@ Situation situation_of(const api::Snapshot& snapshot, const RecentEvents& recent
   }
   if (now.headline) now.mood = mood_of(*now.headline, evidence);
   for (const Claim& claim : now.line) now.mood = std::max(now.mood, mood_of(claim, evidence));
+  if (has_outage(now.claims)) now.mood = Mood::alarm;
   choose_subject(now, evidence);
   return now;
 }

@@ -375,6 +375,17 @@ class TestCaptions : public QObject, private HandWindow {
     QVERIFY(found->event.v > 0);
   }
 
+  void aNewActionGivesNoAllClearDuringAnOutage() {
+    NarratedRun run(
+        linesOf(kSixPartitions + QString("advance 10s; kill broker 1; advance 20s; set topic test_repli min.insync.replicas=3; "
+                                         "advance 6s; producer set orders acks=1")));
+    for (int step = 0; step < 20; ++step) {
+      run.run({"advance 200ms"});
+      QVERIFY(run.situation().mood == explain::Mood::alarm);
+      QVERIFY2(!run.line().contains("Nothing was lost"), qPrintable(run.line()));
+    }
+  }
+
   void aLongWaitIsAnAlarm() {
     const auto mood = [](const char* script) { return NarratedRun(linesOf(kSixPartitions + QString(script))).situation().mood; };
     QVERIFY(mood("advance 10s; lag broker 2 300ms; advance 30s") == explain::Mood::notice);
