@@ -4532,6 +4532,10 @@ Type its name to continue: %1</source>
         <translation>真实客户端已连接，无法回到过去。请先断开其连接。</translation>
     </message>
     <message>
+        <source>Real clients still have connections. End the clients, and resume to close them.</source>
+        <translation>真实客户端仍有连接。请结束客户端，再继续运行以关闭连接。</translation>
+    </message>
+    <message>
         <source>Record&amp;s of one partition</source>
         <translation>一个分区的消息(&amp;S)</translation>
     </message>
@@ -7040,6 +7044,10 @@ Type its name to continue: %1</source>
         <translation>Leader 接收分区的所有写入，Follower 再向它拉取消息。</translation>
     </message>
     <message>
+        <source>The leader does not have them</source>
+        <translation>Leader 没有这些消息</translation>
+    </message>
+    <message>
         <source>The leader has these records, and this replica does not.</source>
         <translation>Leader 有这些消息，而这个副本没有。</translation>
     </message>
@@ -7062,10 +7070,6 @@ Type its name to continue: %1</source>
     <message>
         <source>The logs do not have the leader or the ISR at this time.</source>
         <translation>日志中没有此刻的 Leader 或 ISR。</translation>
-    </message>
-    <message>
-        <source>The new leader does not have them</source>
-        <translation>新 Leader 没有这些消息</translation>
     </message>
     <message>
         <source>The new leader wrote this record at an offset where the former leader had another one.</source>

@@ -4532,6 +4532,10 @@ Type its name to continue: %1</source>
         <translation>真實用戶端已連線，無法回到過去。請先中斷其連線。</translation>
     </message>
     <message>
+        <source>Real clients still have connections. End the clients, and resume to close them.</source>
+        <translation>真實用戶端仍有連線。請結束用戶端，再繼續執行以關閉連線。</translation>
+    </message>
+    <message>
         <source>Record&amp;s of one partition</source>
         <translation>一個分割區的訊息(&amp;S)</translation>
     </message>
@@ -7040,6 +7044,10 @@ Type its name to continue: %1</source>
         <translation>Leader 接收分割區的所有寫入，Follower 再向它抓取訊息。</translation>
     </message>
     <message>
+        <source>The leader does not have them</source>
+        <translation>Leader 沒有這些訊息</translation>
+    </message>
+    <message>
         <source>The leader has these records, and this replica does not.</source>
         <translation>Leader 有這些訊息，而這個副本沒有。</translation>
     </message>
@@ -7062,10 +7070,6 @@ Type its name to continue: %1</source>
     <message>
         <source>The logs do not have the leader or the ISR at this time.</source>
         <translation>日誌中沒有此刻的 Leader 或 ISR。</translation>
-    </message>
-    <message>
-        <source>The new leader does not have them</source>
-        <translation>新 Leader 沒有這些訊息</translation>
     </message>
     <message>
         <source>The new leader wrote this record at an offset where the former leader had another one.</source>

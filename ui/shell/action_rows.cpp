@@ -93,7 +93,11 @@ void Actions::addTime() {
        .does = [this] { if (followsRecord() || !parts_.demos.goBack()) parts_.time.stepBack(); },
        .help_keys = tr("Left, Page Up"), .help = tr("Step back to just before the previous notable event")});
   const auto why_not_rewind = [this] {
-    return parts_.bridge.current()->time.real_clients ? tr("Real clients are connected, and cannot go back in time. Disconnect them first.") : QString();
+    if (!parts_.bridge.current()->time.real_clients) return QString();
+    // A connection lasts until its last request has a response, which a paused broker does not send.
+    if (parts_.bridge.current()->paused)
+      return tr("Real clients still have connections. End the clients, and resume to close them.");
+    return tr("Real clients are connected, and cannot go back in time. Disconnect them first.");
   };
   add({.id = "time.undo", .menu = menu, .text = tr("&Undo"), .keys = QKeySequence::Undo,
        .does = [this] {

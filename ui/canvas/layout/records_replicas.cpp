@@ -171,7 +171,7 @@ class ReplicaRowBuilder {
           {{CanvasText::tr("Sent again to the new leader")}, FontRole::body_bold, Tone::text, from(replica_.divergent_from.v)});
     } else if (divergent > 0) {
       const QString why = note_.lost == divergent ? CanvasText::tr("Lost: the new leader does not have them")
-                                                  : CanvasText::tr("The new leader does not have them");
+                                                  : CanvasText::tr("The leader does not have them");
       labels.place({{why, CanvasText::tr("%1 divergent").arg(countText(divergent))},
                     FontRole::body_bold,
                     Tone::loss,
