@@ -44,6 +44,19 @@ TEST(Shares, TwoMembersTakeRecordsOfOnePartition) {
   EXPECT_THAT(lab.say("groups work"), ContainsRegex("work            jobs            0          [0-9]+ +0$"));
 }
 
+TEST(Shares, AFirstFetchOfSeveralPartitionsDeliversAllThatItAcquires) {
+  Lab lab(
+      "cluster brokers=1 offsets.topic.replication.factor=1 share.coordinator.state.topic.replication.factor=1 "
+      "share.coordinator.state.topic.min.isr=1");
+  for (const char* line : {"topic create jobs partitions=3 replication=1", "set group work share.auto.offset.reset=earliest",
+                           "produce jobs-0 count=5", "produce jobs-1 count=5", "produce jobs-2 count=5",
+                           "consumer start w group=work topic=jobs share=true", "advance 15s"})
+    lab.say(line);
+  EXPECT_EQ(lab.consumer("w").reading.accepted, 15);
+  lab.wait(secs(45));
+  EXPECT_EQ(lab.events(EventKind::share_delivery, "lock expired"), 0);
+}
+
 TEST(Shares, WhatASlowMemberHoldsGoesToAnother) {
   Lab lab("cluster ids=0,1,2 seed=1 group.share.min.record.lock.duration.ms=1000");
   prepare(lab);

@@ -62,6 +62,7 @@ enum class FormerRule : int {  // NOLINT(performance-enum-size): the list grows 
   untrimmed_rack,
   repacked_size,
   total_loss_delivers,
+  share_fetch_drops_records,
   count
 };
 
@@ -179,6 +180,8 @@ inline constexpr auto kFormerRules = std::to_array<FormerRuleRow>({
     {FormerRule::repacked_size, "repacked-size", "0.6"},
     // A link that loses every packet still delivers each message, after six retransmissions.
     {FormerRule::total_loss_delivers, "total-loss-delivers", "0.7"},
+    // A ShareFetch that opens several partitions acquires records that its response omits, so their locks expire.
+    {FormerRule::share_fetch_drops_records, "share-fetch-drops-records", "0.7"},
 });
 
 static_assert(

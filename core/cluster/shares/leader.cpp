@@ -125,12 +125,22 @@ std::int64_t bytes_there(World& world, Broker& broker, const std::string& group,
   return bytes;
 }
 
+/// Returns whether the request still waits. Opening a partition can serve it at once, so no record may be acquired before that.
+bool open_parts(World& world, Broker& broker, std::int64_t tag, const msg::ShareFetch& request) {
+  return all_of(request.parts, [&](const msg::ShareFetch::Part& part) {
+    if (const Replica* r = part.reads ? led(world, broker, part.tp) : nullptr) opened(world, broker, {request.group, part.tp}, *r);
+    const auto it = broker.shares.waiting.find(tag);
+    return it != broker.shares.waiting.end() && !it->second.read;
+  });
+}
+
 /// Looks for records for who waits; `last`: it waits no longer.
 void try_read(World& world, Broker& broker, std::int64_t tag, bool last) {
   auto it = broker.shares.waiting.find(tag);
   if (it == broker.shares.waiting.end() || it->second.read) return;
   const msg::ShareFetch request = it->second.request;
   if (!last && request.min_bytes > 1 && bytes_there(world, broker, request.group, request) < request.min_bytes) return;
+  if (!world.preset.has(FormerRule::share_fetch_drops_records) && !open_parts(world, broker, tag, request)) return;
   Left left{request.max_bytes, request.max_records};
   bool any = last;
   for (std::size_t i = 0; i < request.parts.size(); ++i) {
