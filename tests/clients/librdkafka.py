@@ -16,7 +16,7 @@ from serve import Serve
 
 LIMIT, AT_ONCE = 1200, 10  # most of them wait
 # As in the clusters that its authors test with.
-SETTINGS = ("num.partitions=4", "group.initial.rebalance.delay.ms=0", "offsets.topic.num.partitions=3",
+SETTINGS = ("num.partitions=4", "offsets.topic.num.partitions=3",
             "transaction.state.log.num.partitions=3", "share.coordinator.state.topic.num.partitions=3", "group.share.min.record.lock.duration.ms=1000")
 RESULTS = {"PASSED": "passed", "SKIPPED": "skipped"}  # any other: it failed, or its run ended before it did
 RIGHTS = "it needs an authorizer: fails against Apache Kafka 4.1.2 without one as well"
@@ -48,9 +48,9 @@ def run_one(program, number, folder, server):
     # The tests need the library that was built with them, not the system's older one.
     environment["LD_LIBRARY_PATH"] = os.pathsep.join(str(program.resolve().parents[1] / name) for name in ("src", "src-cpp"))
     with open(log, "w", encoding="utf-8") as out, contextlib.suppress(subprocess.TimeoutExpired):
-        # Those that need no broker (-L) test the client alone; quick mode (-Q) sends less.
-        subprocess.run([program, "-V", "4.4.0", "-L", "-Q", "-p1"], cwd=program.parent, env=environment, stdout=out, stderr=subprocess.STDOUT,
-                       stdin=subprocess.DEVNULL, timeout=LIMIT, check=False)
+        # Those that need no broker (-L) test the client alone. Quick mode (-Q) would pass many tests without running a case.
+        subprocess.run([program, "-V", "4.4.0", "-L", "-p1"], cwd=program.parent, env=environment, stdout=out,
+                       stderr=subprocess.STDOUT, stdin=subprocess.DEVNULL, timeout=LIMIT, check=False)
     text = log.read_text(encoding="utf-8", errors="replace")
     if not report.exists():
         return [((re.findall(rf"Running test ({number}\w+)", text) or [number])[-1], "failed", "no report: " + text[-500:])]
