@@ -1040,6 +1040,13 @@
             <numerusform>%n brokers down</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%n leader(s) unreachable</source>
+        <translation>
+            <numerusform>%n leader unreachable</numerusform>
+            <numerusform>%n leaders unreachable</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>hw::ui::DifferenceModel</name>

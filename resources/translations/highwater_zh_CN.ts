@@ -9293,10 +9293,6 @@ Type its name to continue: %1</source>
         <translation>%1 个副本不足</translation>
     </message>
     <message>
-        <source>%1 unreachable</source>
-        <translation>%1 个无法连接</translation>
-    </message>
-    <message>
         <source>%1 unread</source>
         <translation>未读 %1 条</translation>
     </message>
@@ -9304,6 +9300,12 @@ Type its name to continue: %1</source>
         <source>%n broker(s) down</source>
         <translation>
             <numerusform>%n 个 broker 停机</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n leader(s) unreachable</source>
+        <translation>
+            <numerusform>%n 个 Leader 无法连接</numerusform>
         </translation>
     </message>
     <message>

@@ -9293,10 +9293,6 @@ Type its name to continue: %1</source>
         <translation>%1 個副本不足</translation>
     </message>
     <message>
-        <source>%1 unreachable</source>
-        <translation>%1 個無法連線</translation>
-    </message>
-    <message>
         <source>%1 unread</source>
         <translation>未讀 %1 則</translation>
     </message>
@@ -9304,6 +9300,12 @@ Type its name to continue: %1</source>
         <source>%n broker(s) down</source>
         <translation>
             <numerusform>%n 個 broker 停擺</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n leader(s) unreachable</source>
+        <translation>
+            <numerusform>%n 個 Leader 無法連線</numerusform>
         </translation>
     </message>
     <message>

@@ -22,7 +22,7 @@ QString figureOf(const explain::Damage& damage) {
     case DamageKind::offline:
       return DamageLine::tr("%1 offline").arg(count);
     case DamageKind::unreachable:
-      return DamageLine::tr("%1 unreachable").arg(count);
+      return DamageLine::tr("%n leader(s) unreachable", nullptr, canvas::pluralOf(damage.count));
     case DamageKind::under_min_isr:
       return DamageLine::tr("%1 under min ISR").arg(count);
     case DamageKind::under_replicated:
