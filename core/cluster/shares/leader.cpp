@@ -8,6 +8,7 @@
 
 #include "core/base/iso_duration.h"
 #include "core/base/search.h"
+#include "core/cluster/settings/former_rules.h"
 #include "core/cluster/shares/parts.h"
 #include "core/cluster/world/coordinator_topics.h"
 #include "core/cluster/world/group_settings.h"
