@@ -77,6 +77,21 @@ TEST(GroupProgress, RecordsAtReusedOffsetsCanBeSkipped) {
   }
 }
 
+TEST(GroupProgress, OneTruncationCanRemoveSeveralEpochs) {
+  Lab lab("cluster brokers=3");
+  const auto play = [&lab](std::initializer_list<const char*> lines) {
+    for (const char* line : lines) lab.say(line);
+  };
+  play({"topic create t assignment=0:1 unclean.leader.election.enable=true", "consumer start a group=g topic=t", "advance 5s",
+        "produce t-0 count=3", "stop broker 1", "advance 2s", "produce t-0 count=5", "advance 6s", "consumer stop a"});
+  // The group never sees these seven records at offsets 3 to 9, because the other broker leads whenever it reads them.
+  play({"stop broker 0", "start broker 1", "advance 20s", "produce t-0 count=7", "advance 1s"});
+  play(
+      {"stop broker 1", "start broker 0", "advance 20s", "produce t-0 count=4", "consumer start b group=g topic=t", "advance 60s"});
+  play({"stop broker 0", "start broker 1", "advance 20s", "produce t-0 count=5", "advance 60s"});
+  EXPECT_THAT(lab.say("ledger g"), HasSubstr("processed once 17, processed twice 0, skipped 7"));
+}
+
 TEST(GroupProgress, AMemberThatDetectsATruncationSkipsNothing) {
   Lab lab("cluster brokers=3");
   for (const char* line : {"topic create t assignment=0:1 unclean.leader.election.enable=true", "consumer start c group=g topic=t",

@@ -47,17 +47,26 @@ std::vector<OffsetRange> OffsetRanges::holes(OffsetRange range) const {
 }
 
 Offset PartitionProgress::truncated_from(const PartitionLog* leader) const {
-  const EpochEnd shared = leader == nullptr ? EpochEnd{} : leader->end_of_epoch(newest_epoch);
-  return shared.epoch.v < 0 ? visited.end() : std::min(shared.end, visited.end());
+  Offset from = visited.end();
+  for (auto read = epochs.rbegin(); leader != nullptr && read != epochs.rend(); ++read) {
+    const EpochEnd shared = leader->end_of_epoch(read->epoch);
+    if (shared.epoch.v < 0) break;
+    from = std::min(from, shared.end);
+    if (shared.epoch == read->epoch) break;
+    // The leader has no record of this epoch, and may differ in the one before it too.
+    from = std::min(from, read->start);
+  }
+  return from;
 }
 
 void PartitionProgress::visit(const RecordRun& run, const PartitionLog* leader) {
   const OffsetRange range{run.first, run.end};
-  if (run.epoch > newest_epoch) {
+  if (run.epoch > (epochs.empty() ? kNoEpoch : epochs.back().epoch)) {
     // Epochs never fall within a log. If later offsets were read in an older epoch, the log was truncated and these records are
     // new. So are those between the truncation and this run, which the group has then skipped.
     const Offset replaced = std::min(run.first, truncated_from(leader));
-    newest_epoch = run.epoch;
+    std::erase_if(epochs, [replaced](const EpochEntry& read) { return read.start >= replaced; });
+    epochs.push_back({run.epoch, run.first});
     passed_after_truncation = {};
     if (run.first < visited.end()) frontier = run.first;
     if (replaced < visited.end()) start = std::min(start, replaced);

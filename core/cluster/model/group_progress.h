@@ -52,7 +52,8 @@ struct PartitionProgress {
   OffsetRanges visited, revisited;
   /// The records among them.
   std::int64_t processed = 0, processed_twice = 0;
-  LeaderEpoch newest_epoch{-1};
+  /// Where the visits of each leader epoch began, oldest first. One truncation can remove several epochs.
+  std::vector<EpochEntry> epochs;
   /// Visited offsets that hold other records since a truncation, and that a reset has passed. The next visit takes them out of
   /// `visited`.
   OffsetRange passed_after_truncation;
