@@ -217,7 +217,8 @@ constexpr Explanation kHeldUp{
 
 /// What a consumer does without help, unless it has been stopped. A real one may only have lost its connection.
 constexpr Advice automatic(TextId recovery) {
-  return {recovery, [](const World&, const ToldError& told) { return told.consumer->running || told.consumer->real; }};
+  return {recovery, [](const World&, const ToldError& told) { return told.consumer->running || told.consumer->real; }, "",
+          Finding::self_recovery};
 }
 constexpr Advice kFindsAgain = automatic("why.consumer.fix.rediscovers_coordinator"_msg);
 /// The error came before __consumer_offsets was created, or before the consumer could learn of that.

@@ -79,7 +79,7 @@ void explain_other_waits(const World& world, ClientIndex client, const std::vect
     if (wait.gap.partition == subject_of(steps).partition) named.push_back(wait.obstacle);
   for (const PartitionWait& wait : waits) {
     const api::Obstacle& obstacle = wait.obstacle;
-    const bool passes = obstacle.detail == api::StallReason::stale_leader || obstacle.detail == api::StallReason::rejected;
+    const bool passes = passes_by_itself(obstacle);
     const bool is_own = wait.gap.partition == subject_of(steps).partition;
     const bool is_new = !passes && none_of(named, [&](const api::Obstacle& other) { return is_alike(obstacle, other); });
     if (is_own || (is_new && lines < kOtherWaitsNamed))
@@ -336,6 +336,10 @@ void add_losses(const World& world, const Producer& producer, std::int64_t lost,
 }
 
 }  // namespace
+
+bool passes_by_itself(const api::Obstacle& obstacle) {
+  return obstacle.detail == api::StallReason::stale_leader || obstacle.detail == api::StallReason::rejected;
+}
 
 std::vector<Slot> delayed_partitions(const World& world, ClientIndex client) {
   std::vector<Slot> slots;

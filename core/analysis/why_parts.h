@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "core/analysis/why.h"
+#include "core/api/client_wait.h"
 #include "core/base/text.h"
 #include "core/base/types.h"
 #include "core/cluster/settings/rules.h"
@@ -46,6 +47,8 @@ void complete_wait(const World& world, ClientIndex client, WhySteps& steps);
 std::vector<Slot> delayed_partitions(const World& world, ClientIndex client);
 /// The mean latency of the client's latest records, or the age of the oldest one that still waits, whichever is longer.
 Duration recent_wait(const World& world, ClientIndex client);
+/// The obstacle ends with the client's next metadata or retry.
+bool passes_by_itself(const api::Obstacle& obstacle);
 /// Adds the producer's failed, duplicated and lost records, with their causes.
 void add_outcomes(const World& world, const Producer& producer, WhySteps& steps);
 

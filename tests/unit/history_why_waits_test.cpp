@@ -80,6 +80,20 @@ TEST(HistoryWhyWaits, AChangeOfAcksReordersWithoutARetry) {
   EXPECT_THAT(said, Not(HasSubstr("one that is retried")));
 }
 
+TEST(HistoryWhyWaits, AnOldErrorGivesNoAllClearDuringANewWait) {
+  Lab lab("cluster brokers=3");
+  for (const char* line : {"topic create t assignment=2:0:1,0:1:2,1:2:0,0:2:1,2:1:0,1:0:2 min.insync.replicas=2",
+                           "producer start p topic=t rate=10/s key=sequence", "consumer start c group=g1 topic=t", "advance 10s",
+                           "kill broker 1", "advance 20s"})
+    lab.say(line);
+  EXPECT_THAT(lab.say("why error c"), HasSubstr("No action needed"));
+  for (const char* line : {"set topic t min.insync.replicas=3", "advance 6s", "producer set p acks=1", "advance 600ms"})
+    lab.say(line);
+  const std::string said = lab.say("why error c");
+  EXPECT_THAT(said, HasSubstr("the high watermark does not advance"));
+  EXPECT_THAT(said, Not(HasSubstr("No action needed")));
+}
+
 TEST(HistoryWhyWaits, ForALeader) {
   Lab lab("cluster ids=0,1 seed=1");
   lab.say("topic create t assignment=1");

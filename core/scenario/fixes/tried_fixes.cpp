@@ -189,6 +189,15 @@ std::vector<api::ClientWait> waits_to_end(const World& world, ClientIndex client
   return waits;
 }
 
+/// A client recovers from its last error by itself, but without a trial nothing shows that of the obstacles that block it now.
+void drop_untried_recovery(const World& world, ClientIndex client, WhySteps& steps) {
+  const auto is_blocked = [](const client_waits::PartitionWait& wait) {
+    return wait.obstacle.blocks && !history::passes_by_itself(wait.obstacle);
+  };
+  if (any_of(client_waits::of(world, client), is_blocked))
+    std::erase_if(steps, [](const WhyStep& step) { return step.finding == Finding::self_recovery; });
+}
+
 void add_client_fixes(const Cluster& cluster, WhySteps& steps) {
   const World& world = cluster.world();
   const ClientIndex client = history::subject_of(steps).client;
@@ -220,7 +229,7 @@ void add_client_fixes(const Cluster& cluster, WhySteps& steps) {
   if (!wait || is_real ||
       (consumer != nullptr && !history::has_finding(steps, Finding::wait) &&
        !history::has_finding(steps, Finding::blocked_commits)))
-    return;
+    return drop_untried_recovery(world, client, steps);
   // An error and its fixes can concern another partition than the longest wait.
   if (subject.partition.v >= 0) wait->partition = subject;
   const std::vector<api::ClientWait> waits = waits_to_end(world, client, *wait);
