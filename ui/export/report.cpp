@@ -8,6 +8,7 @@
 #include <map>
 #include <tuple>
 
+#include "core/api/client_views.h"
 #include "core/api/experience.h"
 #include "core/api/snapshot_lookup.h"
 #include "core/base/html_writer.h"
@@ -150,14 +151,28 @@ Html Report::tiles() const {
   // Nobody knows which records a real producer has given up.
   if (records.failed > 0 || !s_->experience || !s_->experience->real_producer_seen)
     tile(tr("failed"), records.failed, Tone::trouble);
+  std::int64_t waiting = 0, at_risk = 0;
+  for (const api::ProducerView& producer : s_->producers) {
+    waiting += producer.unanswered;
+    if (producer.pending) at_risk += producer.pending->acked_at_risk;
+  }
+  const explain::DeliveryTotals totals = explain::delivery_totals_of(*s_);
+  const auto harm = [&tile](const QString& name, std::int64_t n, Tone loud) {
+    if (n > 0) tile(name, n, loud);
+  };
+  harm(tr("sent but lost"), records.unconfirmed_lost, Tone::loss);
+  harm(tr("sent but not delivered"), totals.undelivered, Tone::loss);
+  harm(tr("at risk"), at_risk, Tone::loss);
+  harm(tr("skipped"), totals.skipped, Tone::loss);
+  harm(tr("duplicated"), totals.duplicated, Tone::trouble);
+  harm(tr("reordered"), totals.reordered, Tone::trouble);
+  harm(tr("processed twice"), totals.processed_twice, Tone::trouble);
   tile(tr("acknowledged"), records.acked, Tone::text);
   tile(tr("sent"), records.sent, Tone::text);
-  std::int64_t waiting = 0;
-  for (const api::ProducerView& producer : s_->producers) waiting += producer.unanswered;
-  if (waiting > 0) tile(tr("waiting"), waiting, Tone::notice);
+  harm(tr("waiting"), waiting, Tone::notice);
   tile(tr("partitions"), all, Tone::text);
   tile(tr("offline"), offline, Tone::loss);
-  if (no_answer > 0) tile(tr("leader unreachable"), no_answer, Tone::loss);
+  harm(tr("leader unreachable"), no_answer, Tone::loss);
   tile(tr("under min ISR"), under_min, Tone::trouble);
   tile(tr("under-replicated"), under, Tone::notice);
   tile(tr("brokers not running"), down, Tone::trouble);

@@ -26,6 +26,7 @@
 #include <functional>
 #include <thread>
 
+#include "tests/lines.h"
 #include "tests/ui/window_program.h"
 #include "tests/where.h"
 #include "ui/export/export_dialog.h"
@@ -638,6 +639,18 @@ class TestExport : public QObject {
     QCOMPARE(html.count(QStringLiteral("class=\"lane shown\"")), 1);
     QCOMPARE(html.count(QStringLiteral("class=\"lane\"")), 2);  // the other branch, and where this one left it
     QVERIFY(html.contains(QStringLiteral("on branch “kill broker 1”")));
+  }
+
+  void theSummaryOfAReportNamesEveryHarm() {
+    open(tests::session(
+        {"cluster brokers=3", "topic create jobs partitions=1 replication=3 min.insync.replicas=3", "produce jobs-0 count=100",
+         "consumer start w group=g topic=jobs auto.offset.reset=earliest work.ms=200 max.poll.interval.ms=10000", "advance 60s",
+         "stop broker 1", "advance 5s", "produce jobs-0 count=7 acks=1", "advance 2s"}));
+    QVERIFY(becomes([](const Snapshot& s) { return s.now > Time{67'000'000}; }));
+    const QString html = report();
+    QVERIFY(html.contains(QStringLiteral(">100</b>processed twice</li>")));
+    QVERIFY(html.contains(QStringLiteral(">7</b>at risk</li>")));
+    QVERIFY(!html.contains(QStringLiteral("</b>skipped</li>")));
   }
 
   void aReportSpeaksTheWindowsLanguage() {
