@@ -4,6 +4,8 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <utility>
+#include <vector>
 
 #include "core/base/text.h"
 #include "core/base/types.h"
@@ -74,6 +76,8 @@ struct GroupPartitionView {
   Offset group_offset{-1}, next{-1};
   /// The stopped consumer that still owns the partition until its session ends, or -1.
   ConsumerIndex absent_owner{-1};
+  /// The offsets that simulated members have moved past without processing them, as first and end.
+  std::vector<std::pair<Offset, Offset>> skipped;
 };
 
 struct InjectionView {

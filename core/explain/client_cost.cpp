@@ -71,9 +71,10 @@ ReadProgress read_progress_of(const api::Snapshot& snapshot, const api::Consumer
   const auto lags = [&consumer](const api::GroupPartitionView& each) { return each.owner == consumer.index && each.lag > 0; };
   const bool has_lag = consumer.lag > 0 || (group != snapshot.groups.end() && any_of(group->partitions, lags));
   if (has_lag && consumer.poll_loop && consumer.poll_loop->work.us > 0) return {Kind::behind};
-  if (lost > 0) return {Kind::missed_lost, lost};
+  // The producer's card counts the lost records, but only this one can tell of the skipped ones.
   if (group != snapshot.groups.end() && group->processing && group->processing->skipped > 0)
     return {Kind::skipped, group->processing->skipped};
+  if (lost > 0) return {Kind::missed_lost, lost};
   // A wait is reported only after half a second.
   const auto holds_records_back = [&consumer](const api::ProducerView& producer) {
     return producer.pending && producer.pending->acked_uncommitted > 0 && is_among(consumer.topics, producer.topic);

@@ -19,6 +19,8 @@ struct GroupOffsets {
   Offset position{-1};
   /// The offset that the group has committed.
   Offset group_offset{-1};
+  /// See GroupPartitionView::skipped.
+  std::vector<std::pair<Offset, Offset>> skipped;
 };
 
 std::vector<GroupOffsets> group_offsets_of(const Snapshot& snapshot, TopicPartition partition);

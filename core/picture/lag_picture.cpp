@@ -280,6 +280,9 @@ void show_group_lag(const World& world, const coordinator::Group* group, const s
     row.group_offset = committed_offset(group, tp);
     if (flow.owner == nullptr && show_real_owner(real_owner, row)) flow.next = row.group_offset;
     row.next = flow.next;
+    if (progress != nullptr && progress->partitions.contains(tp))
+      for (const OffsetRange range : consumer::skipped_ranges(world, view.id, tp, progress->partitions.at(tp)))
+        row.skipped.emplace_back(range.first, range.end);
     if (flow.log == nullptr || flow.next.v < 0) continue;
     flow.next = std::max(flow.next, flow.log->start());
     row.lag = std::max<std::int64_t>(0, high_watermark(world, tp) - flow.next);

@@ -47,6 +47,13 @@ void labelReader(const CloseUp& close, const api::GroupOffsets& group, std::int6
                    Tone::text_dim,
                    scale.x(group.group_offset.v) - 8,
                    1});
+    for (const auto& [first, last] : group.skipped)
+      if (last.v > scale.landmarks.start && first.v < next)
+        below.place({{CanvasText::tr("%1 skipped").arg(countText(last - first))},
+                     FontRole::body_bold,
+                     Tone::loss,
+                     (scale.x(first.v) + scale.x(last.v)) / 2,
+                     0.5});
     if (high_watermark - next >= kNoticeableGroupLag)
       below.place({{(group.position.v >= 0 ? CanvasText::tr("%1 unread") : CanvasText::tr("Lag: %1"))
                         .arg(countText(high_watermark - next))},
@@ -67,10 +74,10 @@ void addReader(const CloseUp& close, const api::GroupOffsets& group, const QRect
   const QString name = group.group.empty() ? QString() : CanvasText::tr("Group %1").arg(QString::fromStdString(group.group));
   picture.subject = {Term::group};
   const api::ConsumerView* consumer = findConsumer(*scene.snapshot, group.consumer);
-  // A stopped member keeps its card, so that it can be started again.
+  // A stopped member keeps its card, so that it can be started again, and so does one that is rejoining.
   if (consumer == nullptr)
     consumer = first_where(scene.snapshot->consumers, [&](const api::ConsumerView& each) {
-      return !each.running && each.group == group.group && subscribes(close, each);
+      return (!each.running || each.assigned.empty()) && each.group == group.group && subscribes(close, each);
     });
   if (consumer != nullptr) {
     addConsumerCard(scene, *consumer, card);
@@ -96,6 +103,9 @@ void addReader(const CloseUp& close, const api::GroupOffsets& group, const QRect
   if (!has_countdown) picture.words({title}, {FontRole::label, FontRole::control}, Tone::text_dim, title_room, Qt::AlignRight);
   if (next > scale.landmarks.start)
     picture.pill(scale.rectOf(scale.landmarks.start, next, track).adjusted(0, 2, -10, -2), Tone::healthy_mark);
+  for (const auto& [first, end] : group.skipped)
+    if (const std::int64_t from = std::max(first.v, scale.landmarks.start), until = std::min(end.v, next); from < until)
+      picture.pill(scale.rectOf(from, until, track), Tone::lost);
   if (const std::int64_t unread = scale.landmarks.high_watermark - next; unread > 0)
     picture.pill(scale.rectOf(next, next + unread, track), Tone::waiting).subject = {Term::unread, close.partition.id, kNoBroker,
                                                                                      unread, next};
