@@ -23,7 +23,7 @@ struct PendingRecordsView {
   std::int64_t acked_uncommitted = 0;
   /// Acknowledged records that only one broker has, whether or not they are committed.
   std::int64_t acked_on_one_broker = 0;
-  /// Records that are in either of the two counts above.
+  /// Records that are in either of the two counts above, or that a power loss has erased from every eligible replica.
   std::int64_t acked_at_risk = 0;
   /// Records that a leader has appended and not acknowledged.
   std::int64_t in_log = 0;

@@ -59,6 +59,9 @@ struct CloseReplica {
   Offset only_from{-1};              // from here on no other replica has what it has; -1: others have all of it
   std::vector<RecordSum> only;       // what its producers know of these records; empty where there are too many to go through
   Time caught_up = kNever;           // when it last had all that its leader had; kNever: the leader has not seen that
+  Offset erased_from{-1};            // A power loss has erased its records from here on, and it has not started since. -1: none.
+  Offset gone_from{-1};              // No disk has those records from here on. -1: other replicas have them all.
+  std::int64_t acked_gone = 0;       // The acknowledged ones among the latter. 0 if they are too many to go through.
 };
 
 /// A record that was left out, at its place of then.

@@ -6,6 +6,7 @@
 #include "core/api/client_views.h"
 #include "core/base/search.h"
 #include "core/cluster/top/obstacles.h"
+#include "core/cluster/world/bookkeeping.h"
 
 namespace hw::api {
 namespace {
@@ -33,6 +34,20 @@ Offset replicated_until(const World& world, Slot slot, const PartitionLog& log) 
     if (until == log.end()) break;
     const Replica* other = id == newest_leader(partition) ? nullptr : hosted_replica(world, id, slot);
     if (other != nullptr) until = std::max(until, diverges_at(other->log, log));
+  }
+  return until;
+}
+
+/// A power loss has erased the leader's records from this offset on, and no replica that a clean election can choose has them.
+Offset kept_until(const World& world, Slot slot, const Replica& leader) {
+  const Partition& partition = world.meta.partition(slot);
+  Offset until = bookkeeping::end_after_power_loss(world, *world.broker(newest_leader(partition)), leader);
+  for (const BrokerId id : partition.now().replicas) {
+    if (until == leader.log.end()) break;
+    const Replica* other = hosted_replica(world, id, slot);
+    if (other == nullptr || !(contains(partition.now().isr, id) || contains(partition.now().elr, id))) continue;
+    const Offset disk_end = bookkeeping::end_after_power_loss(world, *world.broker(id), *other);
+    until = std::max(until, std::min(diverges_at(other->log, leader.log), disk_end));
   }
   return until;
 }
@@ -134,7 +149,8 @@ void PendingRecords::update(const World& world, Slot slot) {
   // A replica that does not lead may have an old high watermark, which does not tell what is committed.
   const bool leads = leader->role == Replica::Role::leader && world.broker(newest_leader(partition))->process_alive();
   const Offset committed = leads ? committed_until(world, log) : log.end();
-  if (replicated == log.end() && committed == log.end()) return void(partitions_.erase(slot));
+  const Offset kept = kept_until(world, slot, *leader);
+  if (std::min({replicated, committed, kept}) == log.end()) return void(partitions_.erase(slot));
 
   Exposed& exposed = partitions_[slot];
   if (exposed.epoch != partition.now().leader_epoch) exposed = {.epoch = partition.now().leader_epoch};
@@ -147,6 +163,7 @@ void PendingRecords::update(const World& world, Slot slot) {
   };
   begin_at(exposed.uncommitted, committed);
   begin_at(exposed.on_one_broker, replicated);
+  begin_at(exposed.erased, kept);
 }
 
 std::vector<Slot> PendingRecords::forget() {
@@ -175,10 +192,11 @@ void PendingRecords::show(const World& world, std::vector<ProducerView>& produce
     const AckedTail* on_one_broker = exposed.on_one_broker.overdue_records(world, slot);
     add(uncommitted, &PendingRecordsView::acked_uncommitted);
     add(on_one_broker, &PendingRecordsView::acked_on_one_broker);
-    // Both ranges end at the log end, so the longer one contains the other.
-    const bool first_is_longer =
-        on_one_broker == nullptr || (uncommitted != nullptr && exposed.uncommitted.from < exposed.on_one_broker.from);
-    add(first_is_longer ? uncommitted : on_one_broker, &PendingRecordsView::acked_at_risk);
+    // All ranges end at the log end, so the longest one contains the others.
+    Range* longest = std::min({&exposed.uncommitted, &exposed.on_one_broker, &exposed.erased}, [&world](Range* a, Range* b) {
+      return std::pair(world.now() < a->overdue_at, a->from) < std::pair(world.now() < b->overdue_at, b->from);
+    });
+    add(longest->overdue_records(world, slot), &PendingRecordsView::acked_at_risk);
   }
   for (ProducerView& producer : producers) {
     if (producer.draining > 0 || (producer.waits_since && world.now() - *producer.waits_since > kUsualWait))

@@ -75,6 +75,7 @@ class PendingRecords {
     LeaderEpoch epoch;
     Range uncommitted;
     Range on_one_broker;
+    Range erased;
   };
 
   std::map<Slot, Exposed> partitions_;

@@ -6,6 +6,7 @@
 #include "core/cluster/replica/idle.h"
 #include "core/cluster/shares/shares.h"
 #include "core/cluster/world/batch_bytes.h"
+#include "core/cluster/world/bookkeeping.h"
 #include "core/picture/client_picture.h"
 #include "core/picture/partition_picture.h"
 
@@ -55,6 +56,7 @@ class Picture {
     for (BrokerId id : partition_.now().replicas) {
       const Replica* replica = world.replica(id, slot);
       logs_.push_back(replica == nullptr ? nullptr : &replica->log);
+      disk_ends_.push_back(replica == nullptr ? kNoOffset : bookkeeping::end_after_power_loss(world, *world.broker(id), *replica));
     }
   }
 
@@ -221,18 +223,29 @@ class Picture {
   void add_only(const PartitionLog& log, std::size_t own, CloseReplica& r) {
     Offset shared{-1};
     for (std::size_t i = 0; i < logs_.size(); ++i)
-      if (i != own && logs_[i] != nullptr) shared = std::max(shared, diverges_at(log, *logs_[i]));
+      if (i != own && logs_[i] != nullptr) shared = std::max(shared, std::min(diverges_at(log, *logs_[i]), disk_ends_[i]));
+    if (disk_ends_[own] < log.end()) r.erased_from = disk_ends_[own];
+    if (std::max(shared, disk_ends_[own]) < log.end()) {
+      r.gone_from = std::max(shared, disk_ends_[own]);
+      for (const RecordSum& sum : sums_from(log, r.gone_from)) r.acked_gone += sum.told == Told::acked ? sum.records : 0;
+    }
     if (shared.v < 0 || std::max(shared, log.start()) >= log.end()) return;
     r.only_from = std::max(shared, log.start());
+    r.only = sums_from(log, r.only_from);
+  }
+
+  /// Empty if the batches are too many.
+  std::vector<RecordSum> sums_from(const PartitionLog& log, Offset from) const {
+    std::vector<RecordSum> sums;
     std::size_t batches = 0;
-    const bool whole = log.visit_from(r.only_from, [&](const LogEntry& entry) {
+    const bool whole = log.visit_from(from, [&](const LogEntry& entry) {
       if (++batches > kSummedMax) return false;
       const std::optional<BatchFate> fate = world_.ledger.find(entry.batch->id);
-      sum_up(r.only, {!fate ? Acks::all : acks_asked(world_, *fate), told_of(fate), fate && fate->copies > 0,
-                      entry.end() - std::max(entry.base, r.only_from)});
+      sum_up(sums, {!fate ? Acks::all : acks_asked(world_, *fate), told_of(fate), fate && fate->copies > 0,
+                    entry.end() - std::max(entry.base, from)});
       return true;
     });
-    if (!whole) r.only.clear();
+    return whole ? sums : std::vector<RecordSum>();
   }
 
   /// An act from outside ends it; what a follower cuts off after that brings it back.
@@ -297,6 +310,7 @@ class Picture {
   const std::vector<std::pair<Offset, Offset>>& ranges_;
   std::shared_ptr<RecordsView> out_;
   std::vector<const PartitionLog*> logs_;  // in the order of Replicas; null: not made yet
+  std::vector<Offset> disk_ends_;          // Where each of them ends on its disk.
   std::map<std::pair<Offset, LeaderEpoch>, std::int32_t> places_;
 };
 

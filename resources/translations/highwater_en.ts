@@ -834,6 +834,13 @@
         </translation>
     </message>
     <message numerus="yes">
+        <source>The power loss erased %n record(s)</source>
+        <translation>
+            <numerusform>The power loss erased %n record</numerusform>
+            <numerusform>The power loss erased %n records</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>Tolerates %n failure(s)</source>
         <translation>
             <numerusform>Tolerates %n failure</numerusform>

@@ -4933,6 +4933,10 @@ Type its name to continue: %1</source>
         </translation>
     </message>
     <message>
+        <source>%1 acknowledged, but on no disk</source>
+        <translation>%1 則已確認的訊息不在任何磁碟上</translation>
+    </message>
+    <message>
         <source>%1 acknowledged, but only on broker %2</source>
         <translation>%1 則已確認的訊息只存在 broker %2 上</translation>
     </message>
@@ -7110,6 +7114,12 @@ Type its name to continue: %1</source>
     <message>
         <source>The partition has no leader.</source>
         <translation>這個分割區沒有 Leader。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The power loss erased %n record(s)</source>
+        <translation>
+            <numerusform>斷電清除了 %n 則訊息</numerusform>
+        </translation>
     </message>
     <message>
         <source>The preferred leader is already the leader.</source>
@@ -11933,12 +11943,20 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         </translation>
     </message>
     <message>
+        <source>at risk</source>
+        <translation>有遺失風險</translation>
+    </message>
+    <message>
         <source>broker %1: %2</source>
         <translation>broker %1：%2</translation>
     </message>
     <message>
         <source>brokers not running</source>
         <translation>未運作的 broker</translation>
+    </message>
+    <message>
+        <source>duplicated</source>
+        <translation>重複</translation>
     </message>
     <message>
         <source>failed</source>
@@ -11963,8 +11981,28 @@ kafka-configs, kafka-metadata-quorum, rpk, server.properties, Docker Compose, St
         <translation>分割區</translation>
     </message>
     <message>
+        <source>processed twice</source>
+        <translation>重複處理</translation>
+    </message>
+    <message>
+        <source>reordered</source>
+        <translation>亂序</translation>
+    </message>
+    <message>
         <source>sent</source>
         <translation>已送出</translation>
+    </message>
+    <message>
+        <source>sent but lost</source>
+        <translation>送出後遺失</translation>
+    </message>
+    <message>
+        <source>sent but not delivered</source>
+        <translation>送出後未送達</translation>
+    </message>
+    <message>
+        <source>skipped</source>
+        <translation>已略過</translation>
     </message>
     <message>
         <source>topic %1: %2</source>

@@ -46,6 +46,27 @@ class ClientViews : public testing::Test {
   SnapshotBuilder builder_;
 };
 
+TEST_F(ClientViews, APowerLossPutsTheErasedRecordsAtRisk) {
+  play({"topic create t assignment=0:1:2 min.insync.replicas=1", "producer start p topic=t count=13 rate=1/s", "advance 7500ms",
+        "stop broker 1", "stop broker 2", "advance 10s"});
+  const std::int64_t alone = pending(0).acked_on_one_broker;
+  ASSERT_GT(alone, 0);
+  ASSERT_LT(alone, 10);
+  play({"kill broker 0 lose=10", "advance 1s"});
+  const std::int64_t at_risk = pending(0).acked_at_risk;
+  play({"start broker 0", "advance 30s"});
+  EXPECT_EQ(at_risk, 10);
+  EXPECT_EQ(snapshot()->producers.at(0).ledger.acked_then_lost, 10);
+}
+
+TEST_F(ClientViews, APowerLossRisksNothingThatTheIsrHas) {
+  play({"topic create t assignment=0:1:2", "producer start p topic=t count=13", "advance 5s", "kill broker 0 lose=10",
+        "advance 1s"});
+  EXPECT_EQ(pending(0).acked_at_risk, 0);
+  play({"kill broker 1 lose=4", "kill broker 2 lose=3", "advance 1s"});
+  EXPECT_EQ(pending(0).acked_at_risk, 3);
+}
+
 TEST_F(ClientViews, ADivergentLogSharesOnlyItsBeginning) {
   play({"topic create t assignment=0:1", "produce t-0 count=4 acks=all", "freeze replica t-0 1", "produce t-0 count=9 acks=1",
         "kill broker 0", "advance 12s", "produce t-0 count=6 acks=1", "kill broker 1", "advance 12s"});

@@ -70,6 +70,16 @@ class TestRecords : public QObject, private HandWindow {
   }
   const api::PartitionView& partition() { return *shown().topics.front()->partitions.front(); }
   QPoint at(const QString& id) { return canvas().controlRect(id).center().toPoint(); }
+  QString closeUpWords() {
+    ViewState view;
+    view.size = {1400, 700};
+    view.records = partition().id;
+    const Fonts fonts(QGuiApplication::font(), 1);
+    QString words;
+    for (const Shape& shape : makeScene(window_->bridge().current(), view, fonts).picture.shapes)
+      if (shape.kind == Shape::Kind::text) words += shape.text + QLatin1Char('\n');
+    return words;
+  }
 
  private slots:
   void cleanup() {
@@ -128,6 +138,30 @@ class TestRecords : public QObject, private HandWindow {
           }
         }
     }
+  }
+
+  void aPowerLossShowsWhatItErased() {
+    openRecords({"cluster brokers=3", "topic create t assignment=0:1:2 min.insync.replicas=1", "produce t-0 count=8",
+                 "stop broker 1", "stop broker 2", "advance 5s", "produce t-0 count=5", "kill broker 0 lose=10", "advance 15s"});
+    const QString said = closeUpWords();
+    QVERIFY2(said.contains(QStringLiteral("5 acknowledged, but on no disk")), qPrintable(said));
+    QVERIFY2(said.contains(QStringLiteral("The power loss erased 10 record")), qPrintable(said));
+    QVERIFY2(!said.contains(QStringLiteral("only on broker")), qPrintable(said));
+  }
+
+  void skippedRecordsAreNotShownAsRead() {
+    openRecords({"cluster brokers=3", "topic create t assignment=0:1:2", "consumer start a group=g topic=t", "advance 5s",
+                 "produce t-0 count=4", "advance 1s", "consumer kill a", "produce t-0 count=6",
+                 "consumer start b group=g topic=t auto.offset.reset=latest", "advance 60s"});
+    QVERIFY2(closeUpWords().count(QStringLiteral("6 skipped")) == 2, qPrintable(closeUpWords()));
+  }
+
+  void aConsumerStaysInSightWhileItRejoins() {
+    openRecords({"cluster brokers=3", "topic create t assignment=0:1:2", "produce t-0 count=100",
+                 "consumer start w group=g topic=t auto.offset.reset=earliest work.ms=200 max.poll.interval.ms=10000",
+                 "advance 60s"});
+    QVERIFY(shown().consumers.front().assigned.empty());
+    QVERIFY2(closeUpWords().contains(QStringLiteral("\nw\n")), qPrintable(closeUpWords()));
   }
 
   // However low the window is, and whatever is said of the moment: the brokers are not hidden.

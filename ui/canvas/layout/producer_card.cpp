@@ -97,9 +97,10 @@ void addCounters(Picture& picture, const std::vector<Counter>& counters, const Q
   }
 }
 
-/// Acknowledged records are on one broker only, which a wait must not hide.
+/// Acknowledged records are on one broker only, or a power loss has erased them. A wait must not hide that.
 bool hasSoleCopies(const api::ProducerView& producer) {
-  return producer.pending && producer.pending->acked_on_one_broker > 0 && producer.pending->acked_at_risk > 0;
+  const api::PendingRecordsView* pending = producer.pending.get();
+  return pending != nullptr && pending->acked_at_risk > (pending->acked_on_one_broker > 0 ? 0 : pending->acked_uncommitted);
 }
 
 /// Harm comes first, because a line that has no room is left out.

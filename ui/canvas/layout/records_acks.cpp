@@ -46,6 +46,11 @@ std::optional<Banner> lossBanner(const api::LeftOutView& left_out) {
 std::optional<Banner> riskBanner(const CloseUp& close) {
   const api::ReplicaView& replica = close.partition.replicas[close.out.scale.landmarks.reference];
   const api::CloseReplica* told = closeReplicaOf(close, replica.broker);
+  if (told != nullptr && told->acked_gone > 0)
+    return Banner{{CanvasText::tr("%1 acknowledged, but on no disk").arg(countText(told->acked_gone))},
+                  Tone::lost,
+                  told->gone_from.v,
+                  replica.leo.v};
   if (told == nullptr || !hasAlone(close.partition, replica, *told)) return std::nullopt;
   std::int64_t acked = 0;
   for (const api::RecordSum& sum : told->only) acked += sum.told == api::Told::acked ? sum.records : 0;
@@ -229,13 +234,19 @@ void addAcknowledgements(const CloseUp& close, const QRectF& room) {
   const AckLines lines(close, rest.adjusted(0, 2, 0, 0));
   lines.addTitles();
   const std::optional<api::LeftOutView>& left_out = close.records->left_out;
-  for (const RecordBox& box : close.out.row(close.partition.replicas[close.out.scale.landmarks.reference].broker)->boxes) {
+  const BrokerId reference = close.partition.replicas[close.out.scale.landmarks.reference].broker;
+  const api::CloseReplica* told = closeReplicaOf(close, reference);
+  const Offset gone_from = told != nullptr ? told->gone_from : kNoOffset;
+  for (const RecordBox& box : close.out.row(reference)->boxes) {
     if (box.index < 0 || (left_out && box.offset >= left_out->first.v && box.offset < left_out->end.v)) continue;
     const api::RecordView& record = close.records->records[static_cast<std::size_t>(box.index)];
     const bool is_safe = box.offset < close.out.scale.landmarks.high_watermark;
+    const bool is_gone = gone_from.v >= 0 && box.offset >= gone_from.v && isLostRecord(record.told, false);
     picture.subject = {Term::ack, close.partition.id, kNoBroker, 1, box.offset};
     addAckMark(picture, close.out.scale.rectOf(box.offset, box.offset + 1, lines.lineOf(record.cell.producer)), record.told,
-               is_safe ? Tone::healthy : Tone::waiting);
+               is_gone   ? Tone::lost
+               : is_safe ? Tone::healthy
+                         : Tone::waiting);
   }
   if (left_out) addLeftOutMarks(close, *left_out, lines);
   addQueue(close, rest);

@@ -175,7 +175,8 @@ class CloseUpBuilder {
     if (const std::int64_t limit = scene_.snapshot->lag_messages_max; limit >= 0 && out_.scale.landmarks.leader_end > limit)
       request.boundaries.push_back(out_.scale.landmarks.leader_end - limit);
     if (close_.records == nullptr) return;
-    for (const api::CloseReplica& replica : close_.records->replicas) request.boundaries.push_back(replica.only_from.v);
+    for (const api::CloseReplica& replica : close_.records->replicas)
+      request.boundaries.insert(request.boundaries.end(), {replica.only_from.v, replica.erased_from.v, replica.gone_from.v});
     for (const api::ShareGroupView& group : close_.records->shares) {
       request.landmarks.push_back(group.start.v);
       request.boundaries.push_back(group.next.v);

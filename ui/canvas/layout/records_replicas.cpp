@@ -80,11 +80,17 @@ class ReplicaRowBuilder {
                      QRectF(left + 8, row_.lane.bottom() + 1, width - 8, line));
   }
 
+  std::int64_t erasedRecords() const {
+    return told_ != nullptr && told_->erased_from.v >= 0 ? replica_.leo - told_->erased_from : 0;
+  }
+
   Term lookAt(std::int64_t offset) const {
     const api::LogLandmarks& marks = scale_.landmarks;
     const std::int64_t high_watermark = std::max(marks.high_watermark, replica_.hw.v);
     if (offset < (replica_.log_start.v >= 0 ? replica_.log_start.v : marks.start)) return Term::deleted;
     if (replica_.divergent_from.v >= 0 && offset >= replica_.divergent_from.v) return isLost(offset) ? Term::lost : Term::divergent;
+    if (told_ != nullptr && told_->gone_from.v >= 0 && offset >= told_->gone_from.v && offset < high_watermark) return Term::lost;
+    if (erasedRecords() > 0 && offset >= told_->erased_from.v) return Term::missing;
     if (is_alone_ && offset >= told_->only_from.v && offset >= high_watermark) return Term::alone;
     if (high_watermark < 0) return Term::unknown;
     if (offset >= high_watermark) return uncommittedTerm(close_);
@@ -123,7 +129,7 @@ class ReplicaRowBuilder {
 
       addTile(picture_, box, scale_, lines, cell != nullptr && cell->is_typed);
       if (cell != nullptr) addOddity(box, close_.records->records[static_cast<std::size_t>(box.index)]);
-      if (box.look != Term::uncommitted) scene_.terms.insert(box.look);
+      if (box.look != Term::uncommitted && box.look != Term::missing) scene_.terms.insert(box.look);
       row_.boxes.push_back(box);
     }
     // On a dead broker, missing records would look like further losses.
@@ -176,6 +182,11 @@ class ReplicaRowBuilder {
                     FontRole::body_bold,
                     Tone::loss,
                     from(replica_.divergent_from.v)});
+    } else if (const std::int64_t erased = erasedRecords(); erased > 0) {
+      labels.place({{CanvasText::tr("The power loss erased %n record(s)", nullptr, pluralOf(erased))},
+                    FontRole::body_bold,
+                    Tone::loss,
+                    from(told_->erased_from.v)});
     } else if (any_of(row_.boxes, [](const RecordBox& box) { return box.look == Term::replacement; })) {
       labels.place(
           {{CanvasText::tr("Other records now have these offsets")}, FontRole::body_bold, Tone::text, from(left_out_->first.v)});

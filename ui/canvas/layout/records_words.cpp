@@ -194,7 +194,7 @@ ReplicaWords replicaWords(const api::Snapshot& s, const api::PartitionView& p, c
 }
 
 bool hasAlone(const api::PartitionView& p, const api::ReplicaView& r, const api::CloseReplica& close) {
-  if (close.only_from.v < 0 || close.only_from >= r.leo) return false;
+  if (close.only_from.v < 0 || close.only_from >= r.leo || close.erased_from.v >= 0) return false;
   // A follower that is in sync has each record a few milliseconds later.
   return !r.online || none_of(p.replicas, [](const api::ReplicaView& other) { return other.status() == api::ReplicaStatus::in_sync; });
 }
