@@ -199,6 +199,12 @@ Offset show_owner(const Consumer* owner, GroupPartitionView& row) {
   return consumer::next_to_process(*owner, *assigned);
 }
 
+void show_skipped(const World& world, const std::string& group, const GroupProgress* progress, GroupPartitionView& row) {
+  if (progress == nullptr || !progress->partitions.contains(row.partition)) return;
+  for (const OffsetRange range : consumer::skipped_ranges(world, group, row.partition, progress->partitions.at(row.partition)))
+    row.skipped.emplace_back(range.first, range.end);
+}
+
 /// A group has no lag of 0 in a partition where it has no offset.
 void show_unknown_lag(const World& world, const std::vector<PartitionFlow>& flows, GroupView& view) {
   for (std::size_t i = 0; i < flows.size(); ++i) {
@@ -280,9 +286,7 @@ void show_group_lag(const World& world, const coordinator::Group* group, const s
     row.group_offset = committed_offset(group, tp);
     if (flow.owner == nullptr && show_real_owner(real_owner, row)) flow.next = row.group_offset;
     row.next = flow.next;
-    if (progress != nullptr && progress->partitions.contains(tp))
-      for (const OffsetRange range : consumer::skipped_ranges(world, view.id, tp, progress->partitions.at(tp)))
-        row.skipped.emplace_back(range.first, range.end);
+    show_skipped(world, view.id, progress, row);
     if (flow.log == nullptr || flow.next.v < 0) continue;
     flow.next = std::max(flow.next, flow.log->start());
     row.lag = std::max<std::int64_t>(0, high_watermark(world, tp) - flow.next);
