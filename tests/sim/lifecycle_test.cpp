@@ -329,6 +329,12 @@ void on_signal(int signal) {
   std::raise(signal);
 }
 
+TEST(Lifecycle, TheEvictionOfAMemberWithoutACardHasACause) {
+  const ChecksThrow throwing;
+  Life life(41);
+  EXPECT_NO_THROW(life.run(kEventsOfARun));
+}
+
 TEST(Lifecycle, ConnectionsMayEndAtAnyEvent) {
   const std::int64_t events = number_of("HIGHWATER_LIFECYCLE_EVENTS", tests::seeds(400000, 1000000));
   const auto first = static_cast<std::uint64_t>(number_of("HIGHWATER_LIFECYCLE_SEED", 1));

@@ -19,6 +19,15 @@ EventSeq connection(const World& world, std::int32_t id) {
   return gone == world.external.gone.end() ? EventSeq{0} : gone->second;
 }
 
+/// A real member can lack a card. Its newest connection or join then stands for it, if that event is still kept.
+EventSeq last_sign_of(const World& world, const std::string& client, EventSeq otherwise) {
+  const auto newest = std::find_if(world.events.rbegin(), world.events.rend(), [&client](const auto& event) {
+    return (event->kind == EventKind::connection || event->kind == EventKind::group_member) && event->tone < EventTone::trouble &&
+           any_of(event->args, [&client](const auto& arg) { return arg.english() == client; });
+  });
+  return newest == world.events.rend() ? otherwise : (*newest)->seq;
+}
+
 /// What has happened to the member since its last assignment, or else the last command to it.
 EventSeq reason_to_join(const World& world, const Consumer& consumer) {
   constexpr std::ptrdiff_t kEventsToSearch = 1000;
@@ -46,7 +55,7 @@ EventSeq client(const World& world, const std::string& name) {
 
 Causes silence_of_member(const World& world, const Broker& coordinator, const std::string& client) {
   const Consumer* c = consumer_named(world, client);
-  if (c == nullptr) return coordinator.state_event;
+  if (c == nullptr) return last_sign_of(world, client, coordinator.state_event);
   if (c->real || c->loop.overran) return c->event;
   const Time since = world.now() - c->settings.session_timeout;
   Causes out = c->running ? Causes() : c->event;
