@@ -99,7 +99,11 @@ QStringList CostWords::totals(const explain::DeliveryTotals& totals) {
   add(tr("%1 duplicated"), totals.duplicated);
   add(tr("%1 reordered"), totals.reordered);
   add(tr("%1 processed twice"), totals.processed_twice);
-  if (!parts.isEmpty()) return {tr("Records so far: %1.").arg(withCommas(parts))};
+  // The short form has the three worst, so that the headline keeps its room.
+  if (!parts.isEmpty()) {
+    const QString sentence = tr("Records so far: %1.");
+    return {sentence.arg(withCommas(parts)), sentence.arg(withCommas(parts.mid(0, 3)))};
+  }
   const QString none_lost = tr("Nothing was lost.");
   return {totals.is_complete ? tr("Nothing was lost or duplicated.") : none_lost, none_lost};
 }
