@@ -176,8 +176,10 @@ class Replay {
 
   /// Whether the sentence names a cause whose command has run.
   bool hasBeenDone(QString sentence) const {
-    static const std::vector<std::pair<const char*, const char*>> rows{{"(Preferred|Unclean) election requested", "elect \\1"},
-                                                                       {"Min ISR set to (\\d)", "min.insync.replicas=\\1"}};
+    static const std::vector<std::pair<const char*, const char*>> rows{
+        {"(Preferred|Unclean) election requested", "elect \\1"},
+        {"Broker (\\d)'s lag set to (\\d+) s", "lag broker \\1 \\2s"},
+        {"Min ISR set to (\\d)", "min.insync.replicas=\\1"}};
     for (const auto& [pattern, command] : rows)
       if (whole(pattern, sentence).hasMatch())
         return commands_.join('\n').contains(
