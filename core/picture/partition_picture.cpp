@@ -13,6 +13,7 @@
 #include "core/cluster/model/streams_state.h"
 #include "core/cluster/replica/replica.h"
 #include "core/cluster/world/batch_bytes.h"
+#include "core/cluster/world/bookkeeping.h"
 #include "core/cluster/world/throttles.h"
 #include "core/cluster/top/follower_conditions.h"
 
@@ -304,10 +305,14 @@ PartitionPicture picture_of(const World& world, const std::vector<Standing>& sta
     view.last_high_watermark = leader->hw_at_exit;
   }
   if (leader != nullptr) view.compacted = leader->log.compacted();
+  // Nobody can be behind on the records that a power loss has erased from the leader's disk.
+  const std::int64_t erased =
+      leader == nullptr ? 0 : leader->log.end() - bookkeeping::end_after_power_loss(world, *world.broker(last_leader), *leader);
   view.replicas.reserve(s.replicas.size());
   for (BrokerId id : s.replicas) {
     ReplicaView& r = view.replicas.emplace_back(replica_picture(world, standings, s, id, slot, lead, leader, detail, out.undecided));
-    if (leader != nullptr) r.behind_since = appended_at(leader->log, r.behind);
+    if (leader != nullptr && r.behind > erased) r.behind_since = appended_at(leader->log, r.behind);
+    r.behind = std::max<std::int64_t>(0, r.behind - erased);
     r.awaited_outside_isr = !r.in_isr && r.online && r.replication.lagging && lead != nullptr && leader != nullptr &&
                             replica::awaits_outside_isr(world, *lead, *leader, id);
   }

@@ -59,6 +59,14 @@ TEST_F(ClientViews, APowerLossPutsTheErasedRecordsAtRisk) {
   EXPECT_EQ(snapshot()->producers.at(0).ledger.acked_then_lost, 10);
 }
 
+TEST_F(ClientViews, NobodyIsBehindOnErasedRecords) {
+  play({"topic create t assignment=0:1:2 min.insync.replicas=1", "produce t-0 count=2", "stop broker 1", "advance 5s",
+        "produce t-0 count=6", "stop broker 2", "advance 5s", "produce t-0 count=5", "kill broker 0 lose=7", "advance 15s"});
+  const auto replicas = snapshot()->topics.at(0)->partitions.at(0)->replicas;
+  EXPECT_EQ(replicas.at(1).behind, 4);
+  EXPECT_EQ(replicas.at(2).behind, 0);
+}
+
 TEST_F(ClientViews, APowerLossRisksNothingThatTheIsrHas) {
   play({"topic create t assignment=0:1:2", "producer start p topic=t count=13", "advance 5s", "kill broker 0 lose=10",
         "advance 1s"});
