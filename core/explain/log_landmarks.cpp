@@ -9,13 +9,14 @@ namespace {
 
 /// The coordinator also knows the offsets of groups that have no member.
 void add_coordinators_offset(const GroupView& group, const GroupPartitionView& row, std::vector<GroupOffsets>& out) {
-  const auto known = std::find_if(out.begin(), out.end(), [&](const GroupOffsets& g) { return g.group == group.id; });
-  if (known != out.end()) known->skipped = row.skipped;
-  // A group that has read without a commit stays in sight while it rebalances.
-  if (known == out.end() && (row.group_offset.v >= 0 || row.absent_owner.v >= 0 || row.next.v >= 0))
-    out.push_back({group.id, row.owner.v >= 0 ? row.owner : row.absent_owner, kNoOffset, row.group_offset, row.skipped});
-  else if (row.group_offset.v >= 0)
-    known->group_offset = row.group_offset;
+  auto known = std::find_if(out.begin(), out.end(), [&](const GroupOffsets& g) { return g.group == group.id; });
+  if (known == out.end()) {
+    // A group that has read without a commit stays in sight while it rebalances.
+    if (row.group_offset.v < 0 && row.absent_owner.v < 0 && row.next.v < 0) return;
+    known = out.insert(out.end(), {.group = group.id, .consumer = row.owner.v >= 0 ? row.owner : row.absent_owner});
+  }
+  if (row.group_offset.v >= 0) known->group_offset = row.group_offset;
+  known->skipped = row.skipped;
 }
 
 }  // namespace

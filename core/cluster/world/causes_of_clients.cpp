@@ -22,8 +22,10 @@ EventSeq connection(const World& world, std::int32_t id) {
 /// A real member can lack a card. Its newest connection or join then stands for it, if that event is still kept.
 EventSeq last_sign_of(const World& world, const std::string& client, EventSeq otherwise) {
   const auto newest = std::find_if(world.events.rbegin(), world.events.rend(), [&client](const auto& event) {
+    // A member's event begins with its group.
+    const std::size_t name = event->kind == EventKind::group_member ? 1 : 0;
     return (event->kind == EventKind::connection || event->kind == EventKind::group_member) && event->tone < EventTone::trouble &&
-           any_of(event->args, [&client](const auto& arg) { return arg.english() == client; });
+           name < event->args.size() && event->args[name].english() == client;
   });
   return newest == world.events.rend() ? otherwise : (*newest)->seq;
 }
