@@ -92,16 +92,22 @@ void ExportedFile::add(const FilmFrame& frame, FilmScene& scene) {
 }
 
 void ExportedFile::addToGif(const QImage& image, int hundredths) {
-  if (isWhole()) encoding_ = std::async(std::launch::async, &GifWriter::add, &*gif_, image, hundredths);
+  if (!isWhole(kFramesAhead - 1)) return;
+  // The task lets go of its predecessor, or the newest one would keep every frame.
+  auto encode = [this, image, hundredths, before = encoding_.empty() ? std::shared_future<bool>() : encoding_.back()]() mutable {
+    const std::shared_future<bool> previous = std::move(before);
+    return (!previous.valid() || previous.get()) && gif_->add(image, hundredths);
+  };
+  encoding_.emplace_back(std::async(std::launch::async, std::move(encode)));
 }
 
-bool ExportedFile::isWhole() {
-  if (encoding_.valid()) is_whole_ = encoding_.get();
+bool ExportedFile::isWhole(std::size_t pending) {
+  for (; encoding_.size() > pending; encoding_.pop_front()) is_whole_ = encoding_.front().get();
   return is_whole_;
 }
 
 QString ExportedFile::write(const QString& path) {
-  if (!isWhole() || (gif_ && !gif_->finish())) return QStringLiteral("%1: the picture could not be encoded").arg(path);
+  if (!isWhole(0) || (gif_ && !gif_->finish())) return QStringLiteral("%1: the picture could not be encoded").arg(path);
   return writeOutput(path,
                      format_ == ExportFormat::html ? html::page(title_, page_.player() + appendix_).toUtf8() : buffer_.data());
 }

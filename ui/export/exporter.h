@@ -3,6 +3,7 @@
 
 #include <QBuffer>
 #include <array>
+#include <deque>
 #include <future>
 
 #include "ui/export/film_page.h"
@@ -25,9 +26,13 @@ class ExportedFile {
   QString write(const QString& path);
 
  private:
-  /// The frame is encoded on another thread, while the next one is painted.
+  /// The frame is encoded on another thread, while the next ones are painted.
   void addToGif(const QImage& image, int hundredths);
-  bool isWhole();
+  /// Waits until at most that many frames are still being encoded.
+  bool isWhole(std::size_t pending);
+
+  /// Some frames are slow to paint and others to encode, so with only one in between, each side would wait for the other.
+  static constexpr std::size_t kFramesAhead = 8;
 
   ExportOptions::Format format_;
   QSize size_;
@@ -43,12 +48,12 @@ class ExportedFile {
   /// The last frame stays this much longer if the next one has another caption.
   int hundredths_owed_ = 0;
   QImage last_image_;
-  /// They are painted in turn, because the encoder still reads the two before, and new memory is slow to fill.
-  std::array<QImage, 3> images_;
+  /// They are painted in turn, because the encoder still reads the earlier ones, and new memory is slow to fill.
+  std::array<QImage, kFramesAhead + 2> images_;
   std::size_t frames_ = 0;
   bool is_whole_ = true;
-  /// It comes last, so that its thread ends before the writer does.
-  std::future<bool> encoding_;
+  /// It comes last, so that its threads end before the writer does.
+  std::deque<std::shared_future<bool>> encoding_;
 };
 
 /// What only the window adds to an export.
