@@ -7,6 +7,7 @@ import tempfile
 import unittest
 
 from ignored_settings_test import PROGRAM, ROOT, run
+from output_test import HAS_WINDOW
 
 START = "cluster brokers=3; topic create t assignment=0:1:2 min.insync.replicas=2; consumer start c group=g topic=t; advance 5s"
 
@@ -26,6 +27,7 @@ class Grid(unittest.TestCase):
         self.assertEqual(cell["outcome"], "lost")
         self.assertIn(f"acknowledged and then lost {cell['lost']},", run("play", cell["scenario"] + "ledger").stdout)
 
+    @unittest.skipUnless(HAS_WINDOW, "`export` needs the window")
     def test_the_player_of_the_acks_demo_ends_on_the_grid(self):
         for demo, has_grid in (("acks.hw", True), ("leader-failover.hw", False)):
             with tempfile.TemporaryDirectory() as folder:
