@@ -21,9 +21,11 @@ Html playerResource(const QString& name) {
 
 }  // namespace
 
-int FilmPage::numberOf(const QString& piece) {
+int FilmPage::numberOf(const QByteArray& piece) {
   if (const auto known = piece_numbers_.constFind(piece); known != piece_numbers_.cend()) return *known;
-  pieces_.append(piece);
+  // The generator begins a group for each change of its state, whether or not it draws anything in it.
+  static const QRegularExpression empty_group(QStringLiteral("<g [^>]*>\\s*</g>\\s*"));
+  pieces_.append(finishedSvg(piece).remove(empty_group));
   return piece_numbers_[piece] = static_cast<int>(pieces_.size()) - 1;
 }
 
@@ -34,20 +36,16 @@ int FilmPage::bitmapOf(FilmScene& scene) {
   painter.end();
   if (std::exchange(bitmap_, image) == image) return bitmap_number_;
   const QString piece = QStringLiteral(R"(<image width="%1" height="%2" href="%3"/>)").arg(image.width()).arg(image.height());
-  return bitmap_number_ = numberOf(piece.arg(html::dataUrl(image)));
+  return bitmap_number_ = numberOf(piece.arg(html::dataUrl(image)).toUtf8());
 }
 
 QJsonArray FilmPage::piecesOf(FilmScene& scene) {
   if (scene.isDense()) return {bitmapOf(scene)};
-  QString svg = svgPicture(scene.size(), {}, [&](QPainter& painter) { scene.paint(painter, QRectF(QPointF(), scene.size())); });
-  svg.truncate(svg.lastIndexOf(QLatin1String("</svg>")));
-  svg.remove(0, svg.indexOf(QLatin1String("<defs")));
-  // The generator begins a group for each change of its state, whether or not it draws anything in it.
-  static const QRegularExpression empty_group(QStringLiteral("<g [^>]*>\\s*</g>\\s*"));
-  svg.remove(empty_group);
+  QByteArray svg = generatedSvg(scene.size(), [&](QPainter& painter) { scene.paint(painter, QRectF(QPointF(), scene.size())); });
+  svg.truncate(svg.lastIndexOf("</svg>"));
   QJsonArray numbers;
-  for (qsizetype begin = 0, end = 0; begin >= 0; begin = end) {
-    end = svg.indexOf(QLatin1String("<g "), begin + 1);
+  for (qsizetype begin = svg.indexOf("<defs"), end = 0; begin >= 0; begin = end) {
+    end = svg.indexOf("<g ", begin + 1);
     numbers.append(numberOf(svg.mid(begin, end < 0 ? -1 : end - begin)));
   }
   return numbers;

@@ -21,13 +21,13 @@ class FilmPage {
  private:
   QJsonArray piecesOf(FilmScene& scene);
   /// Each returns the number of a piece.
-  int numberOf(const QString& piece);
+  int numberOf(const QByteArray& piece);
   int bitmapOf(FilmScene& scene);
 
   QSize size_;
   /// Most of a picture is the same as in the frame before, so each distinct piece of SVG is stored once.
   QJsonArray pieces_;
-  QHash<QString, int> piece_numbers_;
+  QHash<QByteArray, int> piece_numbers_;
   /// The newest bitmap. Encoding one takes far longer than noticing that it has not changed.
   QImage bitmap_;
   int bitmap_number_ = -1;

@@ -144,7 +144,7 @@ class ClippingDevice : public QPaintDevice {
 
 }  // namespace
 
-QString svgPicture(QSize size, const QString& title, const std::function<void(QPainter&)>& paint) {
+QByteArray generatedSvg(QSize size, const std::function<void(QPainter&)>& paint) {
   QBuffer buffer;
   QSvgGenerator generator;
   generator.setOutputDevice(&buffer);
@@ -159,12 +159,19 @@ QString svgPicture(QSize size, const QString& title, const std::function<void(QP
     QPainter painter(&device);
     paint(painter);
   }
+  return buffer.data();
+}
+
+QString finishedSvg(const QByteArray& generated) {
   // A client's id may hold control characters, which XML forbids.
-  QString svg = Html::made(QString::fromUtf8(buffer.data())).toString();
+  QString svg = Html::made(QString::fromUtf8(generated)).toString();
   // A reader who lacks the window's font would get one with serifs.
   static const QRegularExpression family(QStringLiteral(R"re(font-family="(?!monospace)([^"]*)")re"));
-  svg.replace(family, QStringLiteral(R"(font-family="\1, sans-serif")"));
-  return svg.replace("<title>TITLE</title>", element("title", title).toString());
+  return svg.replace(family, QStringLiteral(R"(font-family="\1, sans-serif")"));
+}
+
+QString svgPicture(QSize size, const QString& title, const std::function<void(QPainter&)>& paint) {
+  return finishedSvg(generatedSvg(size, paint)).replace("<title>TITLE</title>", element("title", title).toString());
 }
 
 }  // namespace hw::ui
