@@ -168,7 +168,9 @@ class Balancer {
       if (!least || cost < *least) least = cost;
     };
     OfferIndex& index = indexes_[from][to];
-    if (!index.is_built && ++index.scans > kScansBeforeIndex && index_entries_ < kIndexEntriesMax) {
+    // Such a surplus is enough for that many moves to every broker.
+    const bool has_many_moves = replicas_[from] - replicas_[to] > kScansBeforeIndex * static_cast<int>(eligible_);
+    if (!index.is_built && (++index.scans > kScansBeforeIndex || has_many_moves) && index_entries_ < kIndexEntriesMax) {
       index.is_built = true;
       index_entries_ += hosted_[from].size();
       for (std::size_t seat = 0; seat < hosted_[from].size(); ++seat) add_to_index(index, seat, from, to);
