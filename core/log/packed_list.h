@@ -44,6 +44,14 @@ class PackedList {
     return last_up_to(wanted, in.size(), [&in](std::size_t place) { return in.key(place); });
   }
 
+  /// The number of pieces, from the first on, that are still shared with an earlier copy, and so have not changed since.
+  std::size_t pieces_shared_with(const PackedList& copy) const {
+    if (empty() || copy.empty()) return 0;
+    const auto theirs = copy.pieces_.begin() + static_cast<std::ptrdiff_t>(copy.piece_of(key(0, 0)));
+    const auto changed = std::mismatch(pieces_.begin(), pieces_.end(), theirs, copy.pieces_.end()).first;
+    return static_cast<std::size_t>(changed - pieces_.begin());
+  }
+
   /// Calls visit(item) from that place to the end of the list, until it returns false. Returns whether it reached the end.
   template <class Visit>
   bool visit_from(std::size_t piece, std::size_t place, Visit visit) const {

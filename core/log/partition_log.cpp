@@ -282,6 +282,11 @@ std::optional<LogEntry> PartitionLog::find(Offset offset) const {
   return entry;
 }
 
+Offset PartitionLog::unchanged_since(const PartitionLog& copy) const {
+  const std::size_t shared = start_ < copy.start_ ? 0 : entries_.pieces_shared_with(copy.entries_);
+  return shared == 0 ? start_ : std::max(start_, entries_.last_item(shared - 1).end());
+}
+
 std::size_t PartitionLog::entry_count() const {
   std::size_t n = 0;
   for (std::size_t piece = 0; piece < entries_.pieces(); ++piece) n += entries_.size_of(piece);

@@ -118,6 +118,8 @@ class PartitionLog {
   /// The entry that holds `offset`, if any.
   std::optional<LogEntry> find(Offset offset) const;
   std::size_t entry_count() const;
+  /// An earlier copy of this log has the same entries from start() to this offset. Later ones may be the same too. It reads none.
+  Offset unchanged_since(const PartitionLog& copy) const;
 
   /// Whether the batch may be appended, or is there already.
   SequenceCheck check(const RecordBatch& batch, const AppendRules& rules) const { return producers_.check(batch, rules); }

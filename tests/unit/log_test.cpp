@@ -67,6 +67,21 @@ TEST(PartitionLog, ACopyKeepsItsOwnTail) {
   EXPECT_EQ(log.end(), Offset{15});
 }
 
+TEST(PartitionLog, KnowsWhatIsUnchangedSinceACopy) {
+  PartitionLog log = filled(300, 1, LeaderEpoch{0});
+  const PartitionLog copy = log;
+  EXPECT_EQ(log.unchanged_since(copy), Offset{300});
+  log.append({log.end(), LeaderEpoch{1}, Time{}, batch(1)});
+  EXPECT_EQ(log.unchanged_since(copy), Offset{256});
+  log.set_start(Offset{70});
+  EXPECT_EQ(log.unchanged_since(copy), Offset{256});
+  EXPECT_EQ(copy.unchanged_since(log), Offset{0}) << "the other one lacks its first entries";
+  log.truncate_to(Offset{150});
+  while (log.end() < Offset{300}) log.append({log.end(), LeaderEpoch{0}, Time{}, batch(1)});
+  EXPECT_EQ(log.unchanged_since(copy), Offset{128});
+  EXPECT_EQ(filled(300, 1, LeaderEpoch{0}).unchanged_since(copy), Offset{0});
+}
+
 TEST(PartitionLog, EndOfEpochAnswersAsKafkasCacheDoes) {
   PartitionLog log;
   for (int i = 0; i < 3; ++i) log.append({log.end(), LeaderEpoch{0}, Time{}, batch(10)});

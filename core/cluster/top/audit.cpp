@@ -92,12 +92,16 @@ void Audit::look_at(const World& world, TopicPartition tp) {
     // What lies below its start was deleted in good order; the rest is what it says it is. What stood there is remembered, without
     // an offset: a topic that is made anew may have lost what the one before still had.
     // A batch that is read again below needs no such entry, and each election would add a copy of the whole log.
-    // The whole log is compared, because before KIP-101 two logs could differ anywhere.
-    Offset same_until = log.start();
-    auto held = book.held.begin();
+    // Before KIP-101 two logs could differ anywhere, so only what an earlier election of this broker has compared is skipped.
+    Offset from = log.start();
+    if (const auto earlier = book.compared.find(id); earlier != book.compared.end())
+      from = std::max(from, std::min(earlier->second.until, log.unchanged_since(earlier->second.log)));
+    Offset same_until = from;
+    auto held = book.held.end();
+    while (held != book.held.begin() && (held[-1].base == kNoOffset || held[-1].base >= from)) --held;
     std::vector<std::pair<Offset, std::int64_t>> again;
-    log.for_each_from(log.start(), [&](const LogEntry& e) {
-      if (e.base < log.start() || e.batch->numbers.empty()) return;
+    log.for_each_from(from, [&](const LogEntry& e) {
+      if (e.base < from || e.batch->numbers.empty()) return;
       while (held != book.held.end() && held->base < log.start()) ++held;
       const bool is_same = again.empty() && held != book.held.end() && held->base == e.base && held->id == e.batch->id &&
                            held->numbers == e.batch->numbers.size();
@@ -110,6 +114,9 @@ void Audit::look_at(const World& world, TopicPartition tp) {
     for (; held != kept; ++held)
       if (held->base >= log.start()) held->base = kNoOffset;
     book.held.erase(kept, book.held.end());
+    for (auto& [broker, compared] : book.compared) compared.until = std::min(compared.until, same_until);
+    // A log of one piece shares nothing with its copy after the next append.
+    if (book.held.size() > PackedEntries::kItems) book.compared[id] = {log, log.end()};
     book.leader = id;
     book.epoch = leader->epoch;
     book.end = same_until;

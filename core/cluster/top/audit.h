@@ -2,6 +2,7 @@
 // The ledger comes to its sums batch by batch, from what brokers and producers tell it; this counts record by record, from the logs.
 #pragma once
 
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -25,12 +26,18 @@ class Audit {
     std::int64_t id = batch->id;
     std::size_t numbers = batch->numbers.size();
   };
+  /// A broker's log when it was last elected. Below `until`, the book still agrees with it.
+  struct Compared {
+    PartitionLog log;
+    Offset until;
+  };
   struct Book {
     TopicPartition tp;        // {-1,-1}: never looked at
     BrokerId leader{-1};
     LeaderEpoch epoch{-1};
     Offset end;               // of the log, as far as it was read
     std::vector<Held> held;
+    std::map<BrokerId, Compared> compared;
   };
   void look_at(const World& world, TopicPartition tp);
   std::vector<LedgerSums> count() const;
