@@ -80,34 +80,19 @@ void ExportedFile::add(const FilmFrame& frame, FilmScene& scene) {
   // Words that were shown while the cluster moved have been read in part. A number that changes in them is no new text.
   static const QRegularExpression number(QStringLiteral("[\\d.,]+"));
   if (const QString words = QString(frame.headline + frame.explanation).remove(number); std::exchange(words_, words) != words) {
-    if (gif_ && hundredths_owed_ > 0) addToGif(last_image_, hundredths_owed_);
+    if (gif_ && hundredths_owed_ > 0) gif_->add(last_image_, hundredths_owed_);
     hundredths_shown_ = 0;
   }
   const int hundredths = hundredthsOf(frame, frame.question ? 0 : hundredths_shown_);
   hundredths_shown_ += hundredths;
   hundredths_owed_ = has_steps_ && !frame.rests ? leastHundredthsOf(frame) - hundredths_shown_ : 0;
   last_image_ = image;
-  if (gif_) return addToGif(image, hundredths);
+  if (gif_) return gif_->add(image, hundredths);
   is_whole_ = image.save(&buffer_, "PNG");
 }
 
-void ExportedFile::addToGif(const QImage& image, int hundredths) {
-  if (!isWhole(kFramesAhead - 1)) return;
-  // The task lets go of its predecessor, or the newest one would keep every frame.
-  auto encode = [this, image, hundredths, before = encoding_.empty() ? std::shared_future<bool>() : encoding_.back()]() mutable {
-    const std::shared_future<bool> previous = std::move(before);
-    return (!previous.valid() || previous.get()) && gif_->add(image, hundredths);
-  };
-  encoding_.emplace_back(std::async(std::launch::async, std::move(encode)));
-}
-
-bool ExportedFile::isWhole(std::size_t pending) {
-  for (; encoding_.size() > pending; encoding_.pop_front()) is_whole_ = encoding_.front().get();
-  return is_whole_;
-}
-
 QString ExportedFile::write(const QString& path) {
-  if (!isWhole(0) || (gif_ && !gif_->finish())) return QStringLiteral("%1: the picture could not be encoded").arg(path);
+  if (!is_whole_ || (gif_ && !gif_->finish())) return QStringLiteral("%1: the picture could not be encoded").arg(path);
   return writeOutput(path,
                      format_ == ExportFormat::html ? html::page(title_, page_.player() + appendix_).toUtf8() : buffer_.data());
 }

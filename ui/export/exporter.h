@@ -3,8 +3,6 @@
 
 #include <QBuffer>
 #include <array>
-#include <deque>
-#include <future>
 
 #include "ui/export/film_page.h"
 #include "ui/export/gif_writer.h"
@@ -26,14 +24,6 @@ class ExportedFile {
   QString write(const QString& path);
 
  private:
-  /// The frame is encoded on another thread, while the next ones are painted.
-  void addToGif(const QImage& image, int hundredths);
-  /// Waits until at most that many frames are still being encoded.
-  bool isWhole(std::size_t pending);
-
-  /// Some frames are slow to paint and others to encode, so with only one in between, each side would wait for the other.
-  static constexpr std::size_t kFramesAhead = 8;
-
   ExportOptions::Format format_;
   QSize size_;
   QString title_;
@@ -49,11 +39,9 @@ class ExportedFile {
   int hundredths_owed_ = 0;
   QImage last_image_;
   /// They are painted in turn, because the encoder still reads the earlier ones, and new memory is slow to fill.
-  std::array<QImage, kFramesAhead + 2> images_;
+  std::array<QImage, GifWriter::kFramesAhead + 2> images_;
   std::size_t frames_ = 0;
   bool is_whole_ = true;
-  /// It comes last, so that its threads end before the writer does.
-  std::deque<std::shared_future<bool>> encoding_;
 };
 
 /// What only the window adds to an export.

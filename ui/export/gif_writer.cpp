@@ -7,6 +7,7 @@
 #include <QIODevice>
 #include <algorithm>
 #include <cstring>
+#include <utility>
 #include <vector>
 
 namespace hw::ui {
@@ -17,7 +18,8 @@ constexpr int kColours = 255;  // and one that stands for "as before"
 constexpr int kByFrequency = 128;
 
 int putBytes(GifFileType* gif, const GifByteType* bytes, int count) {
-  return static_cast<int>(static_cast<QIODevice*>(gif->UserData)->write(reinterpret_cast<const char*>(bytes), count));
+  static_cast<QByteArray*>(gif->UserData)->append(reinterpret_cast<const char*>(bytes), count);
+  return count;
 }
 
 const QRgb* lineOf(const QImage& image, int y) { return reinterpret_cast<const QRgb*>(image.constScanLine(y)); }
@@ -50,8 +52,7 @@ QRect changed(const QImage& now, const QImage& before) {
   for (int y = 0; y < now.height(); ++y) {
     const QRgb *a = lineOf(now, y), *b = lineOf(before, y);
     if (std::equal(a, a + width, b)) continue;
-    const auto x = static_cast<int>(std::mismatch(a, a + width, b).first - a);
-    left = std::min(left, x);
+    left = nextChange(a, b, 0, left);
     int end = width - 1;
     while (end > right && a[end] == b[end]) --end;
     right = std::max(right, end);
@@ -100,31 +101,42 @@ QList<QRgb> paletteOf(const QImage& picture, const QImage& before) {
   return out;
 }
 
-GifWriter::GifWriter(QIODevice& out, QSize size) : out_(out), size_(size) {}
+namespace {
 
-GifWriter::~GifWriter() {
-  int ignored = 0;
-  if (gif_) EGifCloseFile(gif_, &ignored);
-}
-
-bool GifWriter::begin() {
-  int code = 0;
-  gif_ = EGifOpen(&out_, putBytes, &code);
-  if (!gif_) return false;
-  EGifSetGifVersion(gif_, true);
-  if (EGifPutScreenDesc(gif_, size_.width(), size_.height(), 8, 0, nullptr) != GIF_OK) return false;
+bool putLoop(GifFileType* gif) {
   // Netscape's extension, which every viewer knows: repeat without end.
   const unsigned char loop[3] = {1, 0, 0};
-  return EGifPutExtensionLeader(gif_, APPLICATION_EXT_FUNC_CODE) == GIF_OK && EGifPutExtensionBlock(gif_, 11, "NETSCAPE2.0") == GIF_OK &&
-         EGifPutExtensionBlock(gif_, 3, loop) == GIF_OK && EGifPutExtensionTrailer(gif_) == GIF_OK;
+  return EGifPutExtensionLeader(gif, APPLICATION_EXT_FUNC_CODE) == GIF_OK &&
+         EGifPutExtensionBlock(gif, 11, "NETSCAPE2.0") == GIF_OK && EGifPutExtensionBlock(gif, 3, loop) == GIF_OK &&
+         EGifPutExtensionTrailer(gif) == GIF_OK;
 }
 
-bool GifWriter::add(const QImage& frame, int hundredths) {
-  if (!gif_ && !begin()) return false;
-  const QImage now = frame.convertToFormat(QImage::Format_RGB32);
-  QRect where = changed(now, before_);
+/// giflib masks the pixels in place.
+bool putImage(GifFileType* gif, QImage& indexed, QPoint at, const QList<QRgb>& palette, int hundredths) {
+  GraphicsControlBlock control{};
+  control.DisposalMode = DISPOSE_DO_NOT;
+  control.DelayTime = hundredths;
+  control.TransparentColor = kColours;
+  GifByteType bytes[4];
+  const auto length = static_cast<int>(EGifGCBToExtension(&control, bytes));
+  if (EGifPutExtension(gif, GRAPHICS_EXT_FUNC_CODE, length, bytes) != GIF_OK) return false;
+  GifColorType colours[kColours + 1] = {};
+  for (int i = 0; i < palette.size(); ++i)
+    colours[i] = {static_cast<GifByteType>(qRed(palette[i])), static_cast<GifByteType>(qGreen(palette[i])),
+                  static_cast<GifByteType>(qBlue(palette[i]))};
+  ColorMapObject* map = GifMakeMapObject(kColours + 1, colours);
+  const int put = EGifPutImageDesc(gif, at.x(), at.y(), indexed.width(), indexed.height(), false, map);
+  GifFreeMapObject(map);
+  if (put != GIF_OK) return false;
+  for (int y = 0; y < indexed.height(); ++y)
+    if (EGifPutLine(gif, indexed.scanLine(y), indexed.width()) != GIF_OK) return false;
+  return true;
+}
+
+bool putChanges(GifFileType* gif, const QImage& now, const QImage& before, int hundredths) {
+  QRect where = changed(now, before);
   if (where.isEmpty()) where = QRect(0, 0, 1, 1);  // a frame is needed all the same: for its time
-  const QImage part = viewOf(now, where), old = before_.isNull() ? QImage() : viewOf(before_, where);
+  const QImage part = viewOf(now, where), old = before.isNull() ? QImage() : viewOf(before, where);
   const QList<QRgb> palette = paletteOf(part, old);
   // QImage::convertToFormat would also map the unchanged pixels, which are most of them.
   QImage indexed(part.size(), QImage::Format_Indexed8);
@@ -142,39 +154,43 @@ bool GifWriter::add(const QImage& frame, int hundredths) {
       for (const int first = x; x < width && (b == nullptr || a[x] != b[x]); ++x)
         line[x] = x > first && a[x] == a[x - 1] ? line[x - 1] : indexOf(a[x]);
   }
-  before_ = now;
-  return put(indexed, where.topLeft(), palette, hundredths);
+  return putImage(gif, indexed, where.topLeft(), palette, hundredths);
 }
 
-bool GifWriter::put(const QImage& indexed, QPoint at, const QList<QRgb>& palette, int hundredths) {
-  GraphicsControlBlock control{};
-  control.DisposalMode = DISPOSE_DO_NOT;
-  control.DelayTime = hundredths;
-  control.TransparentColor = kColours;
-  GifByteType bytes[4];
-  const auto length = static_cast<int>(EGifGCBToExtension(&control, bytes));
-  if (EGifPutExtension(gif_, GRAPHICS_EXT_FUNC_CODE, length, bytes) != GIF_OK) return false;
-  GifColorType colours[kColours + 1] = {};
-  for (int i = 0; i < palette.size(); ++i)
-    colours[i] = {static_cast<GifByteType>(qRed(palette[i])), static_cast<GifByteType>(qGreen(palette[i])), static_cast<GifByteType>(qBlue(palette[i]))};
-  ColorMapObject* map = GifMakeMapObject(kColours + 1, colours);
-  const int put = EGifPutImageDesc(gif_, at.x(), at.y(), indexed.width(), indexed.height(), false, map);
-  GifFreeMapObject(map);
-  if (put != GIF_OK) return false;
-  for (int y = 0; y < indexed.height(); ++y) {
-    // giflib masks what it is given in place.
-    std::vector<GifPixelType> line(indexed.constScanLine(y), indexed.constScanLine(y) + indexed.width());
-    if (EGifPutLine(gif_, line.data(), indexed.width()) != GIF_OK) return false;
+/// A frame's bytes depend only on its picture and the one before, so each is encoded as a file of its own, and cut out of it. The
+/// first frame keeps the file's header.
+QByteArray encodedFrame(QSize size, const QImage& now, const QImage& before, int hundredths) {
+  QByteArray bytes;
+  int code = 0;
+  GifFileType* gif = EGifOpen(&bytes, putBytes, &code);
+  if (gif == nullptr) return {};
+  EGifSetGifVersion(gif, true);
+  const bool has_header = EGifPutScreenDesc(gif, size.width(), size.height(), 8, 0, nullptr) == GIF_OK && putLoop(gif);
+  if (!before.isNull()) bytes.clear();
+  const QByteArray frame = has_header && putChanges(gif, now, before, hundredths) ? bytes : QByteArray();
+  EGifCloseFile(gif, &code);
+  return frame;
+}
+
+}  // namespace
+
+void GifWriter::add(const QImage& frame, int hundredths) {
+  writeUntil(kFramesAhead - 1);
+  const QImage now = frame.convertToFormat(QImage::Format_RGB32);
+  encoding_.push_back(std::async(std::launch::async, encodedFrame, size_, now, std::exchange(before_, now), hundredths));
+}
+
+void GifWriter::writeUntil(std::size_t pending) {
+  for (; encoding_.size() > pending; encoding_.pop_front()) {
+    const QByteArray bytes = encoding_.front().get();
+    is_whole_ = is_whole_ && !bytes.isEmpty() && out_.write(bytes) == bytes.size();
   }
-  return true;
 }
 
 bool GifWriter::finish() {
-  if (!gif_ && !begin()) return false;
-  int code = 0;
-  const bool ok = EGifCloseFile(gif_, &code) == GIF_OK;
-  gif_ = nullptr;
-  return ok;
+  constexpr char kTrailer = ';';
+  writeUntil(0);
+  return is_whole_ && !before_.isNull() && out_.putChar(kTrailer);
 }
 
 }  // namespace hw::ui

@@ -2,8 +2,9 @@
 #pragma once
 
 #include <QImage>
+#include <deque>
+#include <future>
 
-struct GifFileType;
 class QIODevice;
 
 namespace hw::ui {
@@ -15,24 +16,27 @@ QList<QRgb> paletteOf(const QImage& picture, const QImage& before);
 /// colours keeps them exactly, and a still scene costs next to nothing.
 class GifWriter {
  public:
-  /// `out` must be open and outlive the writer. The animation runs for ever.
-  GifWriter(QIODevice& out, QSize size);
-  ~GifWriter();
-  GifWriter(const GifWriter&) = delete;
-  GifWriter& operator=(const GifWriter&) = delete;
+  /// At most this many frames are encoded at a time, on other threads. The writer shares their pixels, and those of one more.
+  static constexpr std::size_t kFramesAhead = 8;
 
-  /// The delay is in hundredths of a second. False if it cannot be written, and the writer must then not be used again.
-  bool add(const QImage& frame, int hundredths);
+  /// `out` must be open and outlive the writer. The animation runs for ever.
+  GifWriter(QIODevice& out, QSize size) : out_(out), size_(size) {}
+
+  /// The delay is in hundredths of a second.
+  void add(const QImage& frame, int hundredths);
+  /// False if a part of the file could not be encoded or written.
   bool finish();
 
  private:
-  bool begin();
-  bool put(const QImage& indexed, QPoint at, const QList<QRgb>& palette, int hundredths);
+  /// Writes the oldest frames, until at most that many are still being encoded.
+  void writeUntil(std::size_t pending);
 
   QIODevice& out_;
   QSize size_;
-  GifFileType* gif_ = nullptr;
   QImage before_;
+  bool is_whole_ = true;
+  /// A result is empty if the encoding failed.
+  std::deque<std::future<QByteArray>> encoding_;
 };
 
 }  // namespace hw::ui

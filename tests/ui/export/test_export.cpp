@@ -197,7 +197,9 @@ class TestExport : public QObject {
     QFile file(path("few.gif"));
     QVERIFY(file.open(QIODevice::WriteOnly));
     GifWriter writer(file, first.size());
-    QVERIFY(writer.add(first, 10) && writer.add(second, 20) && writer.add(second, 30));
+    writer.add(first, 10);
+    writer.add(second, 20);
+    writer.add(second, 30);
     QVERIFY(writer.finish());
     file.close();
     const Film read = readFilm(file.fileName());
