@@ -7,6 +7,7 @@
 #include <QRegularExpression>
 #include <utility>
 
+#include "ui/canvas/paint/paint.h"
 #include "ui/export/html.h"
 #include "ui/export/svg_picture.h"
 #include "ui/shared/text.h"
@@ -19,6 +20,13 @@ Html playerResource(const QString& name) {
   return Html::made(file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString());
 }
 
+/// The groups inside the document's outermost one. Each states all of its attributes, so it can stand anywhere.
+QByteArray svgGroups(QSize size, const std::function<void(QPainter&)>& paint) {
+  const QByteArray svg = generatedSvg(size, paint);
+  const qsizetype begin = svg.indexOf('>', svg.indexOf("<g ")) + 1;
+  return svg.mid(begin, svg.lastIndexOf("</g>") - begin);
+}
+
 }  // namespace
 
 int FilmPage::numberOf(const QByteArray& piece) {
@@ -29,11 +37,18 @@ int FilmPage::numberOf(const QByteArray& piece) {
   return piece_numbers_[piece] = static_cast<int>(pieces_.size()) - 1;
 }
 
+int FilmPage::numberOf(const PlacedShape& placed, const canvas::Fonts& fonts) {
+  if (const auto known = shape_numbers_.constFind(placed); known != shape_numbers_.cend()) return *known;
+  const auto paint = [&](QPainter& painter) {
+    painter.setClipRect(QRect(QPoint(), placed.scene));
+    painter.setTransform(placed.transform);
+    canvas::paintShapes(painter, fonts, {placed.shape});
+  };
+  return shape_numbers_[placed] = numberOf(svgGroups(placed.scene, paint));
+}
+
 int FilmPage::bitmapOf(FilmScene& scene) {
-  QImage image(scene.size(), QImage::Format_RGB32);
-  QPainter painter(&image);
-  scene.paint(painter, image.rect());
-  painter.end();
+  const QImage& image = scene.bitmap();
   if (std::exchange(bitmap_, image) == image) return bitmap_number_;
   const QString piece = QStringLiteral(R"(<image width="%1" height="%2" href="%3"/>)").arg(image.width()).arg(image.height());
   return bitmap_number_ = numberOf(piece.arg(html::dataUrl(image)).toUtf8());
@@ -41,9 +56,20 @@ int FilmPage::bitmapOf(FilmScene& scene) {
 
 QJsonArray FilmPage::piecesOf(FilmScene& scene) {
   if (scene.isDense()) return {bitmapOf(scene)};
-  QByteArray svg = generatedSvg(scene.size(), [&](QPainter& painter) { scene.paint(painter, QRectF(QPointF(), scene.size())); });
-  svg.truncate(svg.lastIndexOf("</svg>"));
+  const QRect all(QPoint(), scene.size());
   QJsonArray numbers;
+  const auto add_shapes = [&](const canvas::Picture& picture, const QTransform& transform) {
+    const auto paint_ground = [all](QPainter& painter) { painter.fillRect(all, canvas::toneColor(Tone::canvas)); };
+    numbers.append(numberOf(svgGroups(all.size(), paint_ground)));
+    for (canvas::Shape shape : picture.shapes) {
+      // A mark that looks the same may stand for other records.
+      shape.subject = {};
+      numbers.append(numberOf({shape, picture.fonts().font(shape.font), transform, all.size()}, picture.fonts()));
+    }
+  };
+  // What widgets paint, such as the map or a scroll bar, can be recognized only by its SVG.
+  QByteArray svg = generatedSvg(all.size(), [&](QPainter& painter) { scene.paint(painter, all, add_shapes); });
+  svg.truncate(svg.lastIndexOf("</svg>"));
   for (qsizetype begin = svg.indexOf("<defs"), end = 0; begin >= 0; begin = end) {
     end = svg.indexOf("<g ", begin + 1);
     numbers.append(numberOf(svg.mid(begin, end < 0 ? -1 : end - begin)));

@@ -1,5 +1,6 @@
 #include "ui/export/film_picture.h"
 
+#include <QPaintEngine>
 #include <QPainter>
 #include <algorithm>
 
@@ -54,7 +55,10 @@ void paintFilmFrame(QPainter& painter, QSize picture, const FilmFrame& frame, Fi
             pixels);
   font.setBold(true);
   drawWhole(painter, QRectF(words.topLeft(), QSizeF(words.width() - 3 * line - pad, line)), frame.headline, font, band / 6);
-  scene.paint(painter, QRectF(QPointF(0, band), filmCanvasSize(picture)));
+  const QRect below(QPoint(0, band), filmCanvasSize(picture));
+  const bool is_pixel_for_pixel = painter.paintEngine()->type() == QPaintEngine::Raster && !painter.deviceTransform().isScaling();
+  if (is_pixel_for_pixel && scene.size() == below.size()) return painter.drawImage(below.topLeft(), scene.bitmap());
+  scene.paint(painter, below);
 }
 
 int leastHundredthsOf(const FilmFrame& frame) {

@@ -4,8 +4,10 @@
 #include <QPainter>
 #include <QPushButton>
 #include <QResizeEvent>
+#include <QScrollBar>
 #include <utility>
 
+#include "ui/canvas/paint/paint.h"
 #include "ui/export/picture_analyses.h"
 #include "ui/map/cluster_map.h"
 
@@ -104,14 +106,40 @@ void FilmScene::showMap(const std::shared_ptr<const api::Snapshot>& snapshot) {
   QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
 }
 
-void FilmScene::paint(QPainter& painter, const QRectF& target) {
-  if (!map_) return canvas_.paintScene(painter, target);
+void FilmScene::paint(QPainter& painter, const QRectF& target, const canvas::PictureTaker& taker) {
+  if (!map_) return canvas_.paintScene(painter, target, taker);
   painter.save();
   painter.setRenderHint(QPainter::SmoothPixmapTransform);
   painter.translate(target.topLeft());
   painter.scale(target.width() / map_->width(), target.height() / map_->height());
   map_->render(&painter);
   painter.restore();
+}
+
+const QImage& FilmScene::bitmap() {
+  if (bitmap_.isNull()) bitmap_ = QImage(size_, QImage::Format_RGB32);
+  QPainter painter(&bitmap_);
+  const std::vector<canvas::Shape> before = std::exchange(painted_, {});
+  paint(painter, bitmap_.rect(), [&](const canvas::Picture& picture, const QTransform& transform) {
+    std::vector<QRectF> changed = canvas::changedRects(before, picture.shapes);
+    for (QRectF& rect : changed) rect = transform.mapRect(rect);
+    if (std::exchange(painted_transform_, transform) != transform || before.empty()) changed = {bitmap_.rect()};
+    for (const QRect& rect : canvas::regionOf(changed, bitmap_.rect())) {
+      painter.save();
+      painter.resetTransform();
+      painter.setClipRect(rect);
+      painter.fillRect(rect, canvas::toneColor(Tone::canvas));
+      painter.setTransform(transform);
+      // A fill that ends at the area's edge would be antialiased there.
+      canvas::paintShapes(painter, picture.fonts(), picture.shapes, transform.inverted().mapRect(canvas::grown(rect, 1)));
+      painter.restore();
+    }
+    painted_ = picture.shapes;
+    // No picture has these shapes, so the place of a scroll bar is always repainted.
+    for (const QScrollBar* bar : canvas_.findChildren<QScrollBar*>())
+      if (!bar->isHidden()) painted_.emplace_back().rect = bar->geometry();
+  });
+  return bitmap_;
 }
 
 }  // namespace hw::ui

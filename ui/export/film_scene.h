@@ -1,9 +1,13 @@
 // The cluster as an export shows it: the matrix, one partition's records or the map, without buttons. GUI thread.
 #pragma once
 
+#include <QImage>
+#include <QTransform>
 #include <memory>
 #include <optional>
+#include <vector>
 
+#include "ui/canvas/layout/picture.h"
 #include "ui/canvas/widget/cluster_canvas.h"
 #include "ui/lessons/lesson_targets.h"
 
@@ -28,7 +32,10 @@ class FilmScene {
 
   void show(const std::shared_ptr<const api::Snapshot>& snapshot, std::shared_ptr<const explain::RecentChanges> changes,
             const ShownTargets& targets);
-  void paint(QPainter& painter, const QRectF& target);
+  /// The `taker` is that of ClusterCanvas::paintScene. The map has no picture for it.
+  void paint(QPainter& painter, const QRectF& target, const canvas::PictureTaker& taker = {});
+  /// The same as pixels. Only what has changed since the last call is painted.
+  const QImage& bitmap();
   QSize size() const { return size_; }
   bool isDense() const { return is_dense_; }
   ClusterCanvas& canvas() { return canvas_; }
@@ -57,6 +64,10 @@ class FilmScene {
   std::unique_ptr<FilmScene> phone_;
   bool is_phone_ = false;
   QStringList client_ids_;
+  QImage bitmap_;
+  /// What `bitmap_` shows, and where. There are no shapes if it must be painted whole.
+  std::vector<canvas::Shape> painted_;
+  QTransform painted_transform_;
 };
 
 }  // namespace hw::ui

@@ -3,6 +3,7 @@
 
 #include <QBrush>
 #include <QPen>
+#include <QRegion>
 #include <vector>
 
 #include "ui/canvas/layout/picture.h"
@@ -15,6 +16,8 @@ namespace hw::ui::canvas {
 /// Paints the shapes that touch `area`, or all of them if it is null.
 void paintShapes(QPainter& p, const Fonts& f, const std::vector<Shape>& shapes, const QRectF& area = {});
 inline void paintPicture(QPainter& p, const Picture& picture) { paintShapes(p, picture.fonts(), picture.shapes); }
+/// The part of `all` to repaint. Each rectangle is a pass over all shapes, so those that are near each other become one.
+QRegion regionOf(const std::vector<QRectF>& changed, const QRect& all);
 
 QColor toneColor(Tone tone);
 QColor withAlpha(QColor color, int alpha);

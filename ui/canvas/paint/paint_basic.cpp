@@ -78,6 +78,27 @@ void paintShapes(QPainter& p, const Fonts& f, const std::vector<Shape>& shapes, 
   p.restore();
 }
 
+QRegion regionOf(const std::vector<QRectF>& changed, const QRect& all) {
+  constexpr std::size_t kRectsMax = 48;
+  constexpr int kSparePixels = 3000;
+  const auto area = [](const QRect& rect) { return rect.width() * rect.height(); };
+  std::vector<QRect> merged;
+  for (const QRectF& each : changed) {
+    const QRect rect = each.toAlignedRect() & all;
+    if (rect.isEmpty()) continue;
+    const auto near = std::ranges::find_if(
+        merged, [&](const QRect& other) { return area(other | rect) <= area(other) + area(rect) + kSparePixels; });
+    if (near != merged.end())
+      *near |= rect;
+    else
+      merged.push_back(rect);
+    if (merged.size() > kRectsMax) return all;
+  }
+  QRegion region;
+  for (const QRect& rect : merged) region += rect;
+  return region;
+}
+
 QColor toneColor(Tone tone) { return Theme::instance().color(tone); }
 
 QColor withAlpha(QColor c, int alpha) {

@@ -23,28 +23,6 @@ using namespace canvas;
 
 namespace {
 
-/// Each rectangle is a pass over all shapes, so those that are near each other are painted as one.
-QRegion regionOf(const std::vector<QRectF>& changed, const QRect& all) {
-  constexpr std::size_t kRectsMax = 48;
-  constexpr int kSparePixels = 3000;
-  const auto area = [](const QRect& rect) { return rect.width() * rect.height(); };
-  std::vector<QRect> merged;
-  for (const QRectF& each : changed) {
-    const QRect rect = each.toAlignedRect() & all;
-    if (rect.isEmpty()) continue;
-    const auto near = std::ranges::find_if(
-        merged, [&](const QRect& other) { return area(other | rect) <= area(other) + area(rect) + kSparePixels; });
-    if (near != merged.end())
-      *near |= rect;
-    else
-      merged.push_back(rect);
-    if (merged.size() > kRectsMax) return all;
-  }
-  QRegion region;
-  for (const QRect& rect : merged) region += rect;
-  return region;
-}
-
 /// The place of a replica, a partition, a record, a broker or a client.
 QRectF placeOf(const Scene& scene, const Selection& thing) {
   using Kind = Selection::Kind;

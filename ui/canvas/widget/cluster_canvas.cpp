@@ -358,17 +358,20 @@ void ClusterCanvas::paintEvent(QPaintEvent* e) {
   if (e->region() == rect()) d_->wake();  // what moves did not while it was hidden
 }
 
-void ClusterCanvas::paintScene(QPainter& p, QRectF target) {
+void ClusterCanvas::paintScene(QPainter& p, QRectF target, const PictureTaker& taker) {
   d_->motion.finish();
   d_->remake();
   p.save();
   const double scale = std::min(target.width() / std::max(1, width()), target.height() / std::max(1, height()));
   p.setClipRect(target, Qt::IntersectClip);
-  p.fillRect(target, toneColor(Tone::canvas));
+  if (!taker) p.fillRect(target, toneColor(Tone::canvas));
   p.translate(target.left() + (target.width() - width() * scale) / 2, target.top() + (target.height() - height() * scale) / 2);
   p.scale(scale, scale);
   d_->compose(false);
-  paintPicture(p, d_->frame);
+  if (taker)
+    taker(d_->frame, p.transform());
+  else
+    paintPicture(p, d_->frame);
   for (MarkedScrollBar* bar : {d_->bars.rows, d_->bars.columns, d_->bars.records})
     if (!bar->isHidden()) bar->render(&p, bar->pos(), {}, QWidget::DrawChildren);
   p.restore();

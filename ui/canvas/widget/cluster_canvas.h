@@ -24,8 +24,11 @@ namespace hw::ui {
 
 struct CanvasImpl;
 namespace canvas {
+class Picture;
 struct Spotlight;
-}
+/// Gets a picture, and the transform with which it would have been painted.
+using PictureTaker = std::function<void(const Picture&, const QTransform&)>;
+}  // namespace canvas
 
 class ClusterCanvas : public QWidget {
   Q_OBJECT
@@ -95,7 +98,8 @@ class ClusterCanvas : public QWidget {
   bool reducedMotion() const;
 
   /// Paints the present view into `target`; for PNG and SVG. Works on the offscreen platform.
-  void paintScene(QPainter& painter, QRectF target);
+  /// If there is a `taker`, it gets the picture instead, and only the scroll bars are painted.
+  void paintScene(QPainter& painter, QRectF target, const canvas::PictureTaker& taker = {});
 
   /// Where a control is, in widget coordinates; empty when it is not in view. For tests and screen readers. Ids:
   /// "broker/2[/power|/kill|/lag|/pause]", "heartbeat/2", "rack/NAME[/isolate|/kill]", "rack-link/A/B", "controller/100",
