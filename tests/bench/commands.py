@@ -8,16 +8,20 @@ import argparse
 import json
 import os
 import random
+import statistics
 import subprocess
 import sys
 import tempfile
-import time
+import timeit
 from collections.abc import Callable, Iterator
+from functools import partial
 from pathlib import Path
 
 from inputs import RANDOM, backlog, describe, failures, in_a_loop, large_cluster, log, scenario, three_new_brokers, traffic
 from rows import Row, growth_rows
 from served import control_port, kafka_protocol, the_mock
+
+RUNS_OF_EACH = 5
 
 # The size at 10x, the input for a scale of 1 or 10, and the command, in which FILE is that input.
 CASES: list[tuple[str, Callable[[int], str], str]] = [
@@ -84,6 +88,15 @@ def measure(command: list[str], status: int = 0) -> tuple[float, float]:
     return usage.ru_utime + usage.ru_stime, usage.ru_maxrss / 1024
 
 
+def medians(*commands: list[str]) -> list[tuple[float, float]]:
+    """Measures the commands in turn, several times, because a shared machine changes its speed within seconds."""
+    rounds = [[measure(command) for command in commands] for _ in range(RUNS_OF_EACH)]
+    return [
+        (statistics.median(cpu for cpu, _ in runs), statistics.median(memory for _, memory in runs))
+        for runs in zip(*rounds, strict=True)
+    ]
+
+
 def write_input(file: Path, make_input: Callable[[int], str], scale: int) -> None:
     """Writes from a child process, because a command's peak memory starts at that of the process that starts it."""
     if child := os.fork():
@@ -100,31 +113,36 @@ def write_input(file: Path, make_input: Callable[[int], str], scale: int) -> Non
 
 def growth(program: str, file: Path) -> Iterator[Row]:
     for size, make_input, command in CASES:
-        results = []
+        commands = []
         for scale in (1, 10):
-            write_input(file, make_input, scale)
-            results.append(measure([program, *(str(file) if word == "FILE" else word for word in command.split())]))
-        yield from growth_rows(f"{command} ({size})", *results)
+            scaled = file.with_stem(f"input{scale}")
+            write_input(scaled, make_input, scale)
+            commands.append([program, *(str(scaled) if word == "FILE" else word for word in command.split())])
+        yield from growth_rows(f"{command} ({size})", *medians(*commands))
 
 
 def beyond_the_run(program: str, file: Path) -> Iterator[Row]:
     for name, make_input in RUNS:
-        file.write_text(make_input(1) + "kill broker 0\nadvance 3s\n", encoding="utf-8")
-        run, _ = measure([program, "play", str(file)])
-        for command, suffix in (("shot", ".png"), ("report", ".html")):
-            spent, _ = measure([program, command, str(file), "--out", str(file.with_suffix(suffix))])
+        text = make_input(1) + "kill broker 0\nadvance 3s\n"
+        file.write_text(text, encoding="utf-8")
+        with_why = file.with_stem("why")
+        with_why.write_text(text + "why error p0\n", encoding="utf-8")
+        commands = {
+            "shot": [program, "shot", str(file), "--out", str(file.with_suffix(".png"))],
+            "report": [program, "report", str(file), "--out", str(file.with_suffix(".html"))],
+            "why": [program, "play", str(with_why)],
+        }
+        (run, _), *others = medians([program, "play", str(file)], *commands.values())
+        for command, (spent, _) in zip(commands, others, strict=True):
             yield Row(f"{command} beyond the run ({name})", spent - run, 1, "s")
-        with file.open("a", encoding="utf-8") as lines:
-            lines.write("why error p0\n")
-        yield Row(f"why beyond the run ({name})", measure([program, "play", str(file)])[0] - run, 1, "s")
 
 
 def export(program: str, file: Path) -> Iterator[Row]:
     write_input(file, lambda _: failures(10), 1)
     for suffix in (".html", ".gif"):
-        start = time.monotonic()
-        measure([program, "export", str(file), "--out", str(file.with_name("film" + suffix))])
-        yield Row(f"export of five minutes with ten failures ({suffix})", time.monotonic() - start, 2, "s")
+        command = [program, "export", str(file), "--out", str(file.with_name("film" + suffix))]
+        times = timeit.repeat(partial(measure, command), number=1, repeat=RUNS_OF_EACH)
+        yield Row(f"export of five minutes with ten failures ({suffix})", statistics.median(times), 2, "s")
 
 
 def refusals(program: str, file: Path) -> Iterator[Row]:
