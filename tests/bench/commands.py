@@ -26,6 +26,8 @@ RUNS_OF_EACH = 5
 # The size at 10x, the input for a scale of 1 or 10, and the command, in which FILE is that input.
 CASES: list[tuple[str, Callable[[int], str], str]] = [
     ("1,000 brokers, 200,000 partitions", lambda n: scenario(100 * n, 20000 * n, "advance 5s"), "play FILE"),
+    ("1,000 brokers, always 20,000 partitions", lambda n: scenario(100 * n, 20000, "advance 5s"), "play FILE"),
+    ("200,000 partitions, always 1,000 brokers", lambda n: scenario(1000, 20000 * n, "advance 5s"), "play FILE"),
     ("200 brokers, 20,000 partitions, one killed", lambda n: large_cluster(20 * n, 2000 * n), "play FILE"),
     ("300 s of traffic", lambda n: traffic(30 * n), "play FILE"),
     ("20,000 records per second", lambda n: traffic(20, 2000 * n), "play FILE"),
