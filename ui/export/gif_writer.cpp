@@ -7,6 +7,7 @@
 #include <QIODevice>
 #include <algorithm>
 #include <cstring>
+#include <span>
 #include <utility>
 #include <vector>
 
@@ -24,12 +25,6 @@ int putBytes(GifFileType* gif, const GifByteType* bytes, int count) {
 
 const QRgb* lineOf(const QImage& image, int y) { return reinterpret_cast<const QRgb*>(image.constScanLine(y)); }
 
-/// It shares the image's pixels.
-QImage viewOf(const QImage& image, const QRect& part) {
-  const auto* first = reinterpret_cast<const uchar*>(lineOf(image, part.y()) + part.x());
-  return {first, part.width(), part.height(), image.bytesPerLine(), image.format()};
-}
-
 int distance(QRgb a, QRgb b) {
   const int r = qRed(a) - qRed(b), g = qGreen(a) - qGreen(b), u = qBlue(a) - qBlue(b);
   return 2 * r * r + 4 * g * g + 3 * u * u;  // an eye sees green best
@@ -44,64 +39,63 @@ int nextChange(const QRgb* now, const QRgb* before, int x, int width) {
   return x;
 }
 
-/// The smallest rectangle around all that differs; all of it where there is nothing to compare with.
-QRect changed(const QImage& now, const QImage& before) {
-  if (before.isNull()) return now.rect();
-  const int width = now.width();
-  int left = width, right = -1, top = -1, bottom = -1;
-  for (int y = 0; y < now.height(); ++y) {
-    const QRgb *a = lineOf(now, y), *b = lineOf(before, y);
-    if (std::equal(a, a + width, b)) continue;
-    left = nextChange(a, b, 0, left);
-    int end = width - 1;
-    while (end > right && a[end] == b[end]) --end;
-    right = std::max(right, end);
-    if (top < 0) top = y;
-    bottom = y;
-  }
-  return right < 0 ? QRect() : QRect(QPoint(left, top), QPoint(right, bottom));
-}
+/// Changed pixels of one colour, side by side.
+struct Stretch {
+  int x, y, length;
+  QRgb rgb;
+};
 
-}  // namespace
-
-QList<QRgb> paletteOf(const QImage& picture, const QImage& before) {
-  QHash<QRgb, int> count;
-  for (int y = 0; y < picture.height(); ++y) {
-    const QRgb *a = lineOf(picture, y), *b = before.isNull() ? nullptr : lineOf(before, y);
-    // Neighbours mostly have one colour, so they share a lookup.
-    for (int width = picture.width(), x = nextChange(a, b, 0, width); x < width; x = nextChange(a, b, x, width)) {
-      const QRgb rgb = a[x];
-      int run = 0;
-      for (; x < width && a[x] == rgb && (!b || b[x] != rgb); ++x) ++run;
-      count[rgb] += run;
+/// All pixels have changed if `before` is null.
+std::vector<Stretch> changesOf(const QImage& now, const QImage& before) {
+  std::vector<Stretch> changes;
+  for (int y = 0, width = now.width(); y < now.height(); ++y) {
+    const QRgb *a = lineOf(now, y), *b = before.isNull() ? nullptr : lineOf(before, y);
+    if (b != nullptr && std::equal(a, a + width, b)) continue;
+    for (int x = nextChange(a, b, 0, width); x < width; x = nextChange(a, b, x, width)) {
+      const int first = x;
+      while (x < width && a[x] == a[first] && (b == nullptr || b[x] != a[x])) ++x;
+      changes.push_back({first, y, x - first, a[first]});
     }
   }
-  struct Colour {
-    QRgb rgb;
-    int count, away;
-  };
-  std::vector<Colour> all;
-  for (auto it = count.cbegin(); it != count.cend(); ++it) all.push_back({it.key(), it.value(), INT_MAX});
-  // By value where the count is the same: the same picture gives the same file.
-  std::sort(all.begin(), all.end(), [](const Colour& a, const Colour& b) { return a.count != b.count ? a.count > b.count : a.rgb < b.rgb; });
-  QList<QRgb> out;
-  const auto few = std::min<std::size_t>(all.size(), all.size() <= kColours ? kColours : kByFrequency);
-  for (std::size_t i = 0; i < few; ++i) out.append(all[i].rgb);
-  if (all.size() <= kColours) return out;
-  all.erase(all.begin(), all.begin() + kByFrequency);
-  for (Colour& c : all)
-    for (const QRgb chosen : out) c.away = std::min(c.away, distance(c.rgb, chosen));
-  while (out.size() < kColours) {
-    const auto worst = std::max_element(all.begin(), all.end(), [](const Colour& a, const Colour& b) {
-      return static_cast<qint64>(a.away) * a.count < static_cast<qint64>(b.away) * b.count;
-    });
-    out.append(worst->rgb);
-    for (Colour& c : all) c.away = std::min(c.away, distance(c.rgb, out.last()));
-  }
-  return out;
+  return changes;
 }
 
-namespace {
+struct Palette {
+  QList<QRgb> colours;
+  /// For each colour of the picture, the place of the nearest one.
+  QHash<QRgb, uchar> nearest;
+};
+
+/// At most 255 colours, those that serve best: the most frequent ones, then those that others are farthest from.
+Palette paletteOf(const std::vector<Stretch>& changes) {
+  QHash<QRgb, int> count;
+  for (const Stretch& change : changes) count[change.rgb] += change.length;
+  struct Colour {
+    QRgb rgb;
+    int count;
+    int away = INT_MAX;
+    uchar nearest = 0;
+  };
+  std::vector<Colour> all;
+  for (auto it = count.cbegin(); it != count.cend(); ++it) all.push_back({it.key(), it.value()});
+  // By value where the count is the same: the same picture gives the same file.
+  std::ranges::sort(all, {}, [](const Colour& c) { return std::pair(-c.count, c.rgb); });
+  const std::size_t few = all.size() <= kColours ? all.size() : kByFrequency;
+  const std::span rare = std::span(all).subspan(few);
+  Palette palette;
+  const auto choose = [&](QRgb rgb) {
+    const auto place = static_cast<uchar>(palette.colours.size());
+    palette.colours.append(rgb);
+    palette.nearest[rgb] = place;
+    for (Colour& c : rare)
+      if (const int away = distance(c.rgb, rgb); away < c.away) c.away = away, c.nearest = place;
+  };
+  for (std::size_t i = 0; i < few; ++i) choose(all[i].rgb);
+  while (!rare.empty() && palette.colours.size() < kColours)
+    choose(std::ranges::max_element(rare, {}, [](const Colour& c) { return static_cast<qint64>(c.away) * c.count; })->rgb);
+  for (const Colour& c : rare) palette.nearest[c.rgb] = c.nearest;
+  return palette;
+}
 
 bool putLoop(GifFileType* gif) {
   // Netscape's extension, which every viewer knows: repeat without end.
@@ -134,27 +128,17 @@ bool putImage(GifFileType* gif, QImage& indexed, QPoint at, const QList<QRgb>& p
 }
 
 bool putChanges(GifFileType* gif, const QImage& now, const QImage& before, int hundredths) {
-  QRect where = changed(now, before);
+  const std::vector<Stretch> changes = changesOf(now, before);
+  QRect where;
+  for (const Stretch& change : changes) where |= QRect(change.x, change.y, change.length, 1);
   if (where.isEmpty()) where = QRect(0, 0, 1, 1);  // a frame is needed all the same: for its time
-  const QImage part = viewOf(now, where), old = before.isNull() ? QImage() : viewOf(before, where);
-  const QList<QRgb> palette = paletteOf(part, old);
+  const Palette palette = paletteOf(changes);
   // QImage::convertToFormat would also map the unchanged pixels, which are most of them.
-  QImage indexed(part.size(), QImage::Format_Indexed8);
-  QHash<QRgb, uchar> nearest;
-  const auto indexOf = [&](QRgb rgb) {
-    if (const auto known = nearest.constFind(rgb); known != nearest.cend()) return *known;
-    const auto best = std::ranges::min_element(palette, {}, [rgb](QRgb each) { return distance(rgb, each); });
-    return nearest[rgb] = static_cast<uchar>(best - palette.begin());
-  };
-  for (int y = 0, width = part.width(); y < part.height(); ++y) {
-    const QRgb *a = lineOf(part, y), *b = old.isNull() ? nullptr : lineOf(old, y);
-    uchar* line = indexed.scanLine(y);
-    std::memset(line, kColours, static_cast<std::size_t>(width));
-    for (int x = nextChange(a, b, 0, width); x < width; x = nextChange(a, b, x, width))
-      for (const int first = x; x < width && (b == nullptr || a[x] != b[x]); ++x)
-        line[x] = x > first && a[x] == a[x - 1] ? line[x - 1] : indexOf(a[x]);
-  }
-  return putImage(gif, indexed, where.topLeft(), palette, hundredths);
+  QImage indexed(where.size(), QImage::Format_Indexed8);
+  indexed.fill(kColours);
+  for (const Stretch& change : changes)
+    std::fill_n(indexed.scanLine(change.y - where.y()) + (change.x - where.x()), change.length, palette.nearest[change.rgb]);
+  return putImage(gif, indexed, where.topLeft(), palette.colours, hundredths);
 }
 
 /// A frame's bytes depend only on its picture and the one before, so each is encoded as a file of its own, and cut out of it. The

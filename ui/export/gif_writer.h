@@ -9,9 +9,6 @@ class QIODevice;
 
 namespace hw::ui {
 
-/// At most 255 colours of a picture, those that serve it best: the most frequent ones, then those that others are farthest from.
-QList<QRgb> paletteOf(const QImage& picture, const QImage& before);
-
 /// Each frame holds only the rectangle that changed, in it only the pixels that changed, and a palette of its own: a picture of flat
 /// colours keeps them exactly, and a still scene costs next to nothing.
 class GifWriter {

@@ -220,7 +220,16 @@ class TestExport : public QObject {
     for (int x = 0; x < 512; ++x)
       for (int y = 0; y < 2; ++y) picture.setPixel(x, y, qRgb(x / 2, 255 - x / 2, y * 90));
     for (int x = 0; x < 8; ++x) picture.setPixel(x * 9, 40, qRgb(255, 0, 255));
-    const auto palette = paletteOf(picture, {});
+    QFile file(path("many.gif"));
+    QVERIFY(file.open(QIODevice::WriteOnly));
+    GifWriter writer(file, picture.size());
+    writer.add(picture, 10);
+    QVERIFY(writer.finish());
+    file.close();
+    const QImage read = readFilm(file.fileName()).pictures.at(0);
+    QSet<QRgb> palette;
+    for (int y = 0; y < read.height(); ++y)
+      for (int x = 0; x < read.width(); ++x) palette << read.pixel(x, y);
     QCOMPARE(palette.size(), 255);
     QVERIFY(palette.contains(qRgb(245, 247, 250)));
     QVERIFY2(palette.contains(qRgb(255, 0, 255)), "few, but nothing is like them");
