@@ -104,5 +104,6 @@
   part('next').onclick = keys.PageDown;
   part('time').max = last;
   part('time').oninput = () => pauseAt(Number(part('time').value));
-  show(0);
+  // A report describes the end of its run, so a healthy first frame would mislead.
+  show(player.closest('main') ? last : 0);
 })();

@@ -134,6 +134,16 @@ class Browser(unittest.TestCase):
         self.act("#player-time", "click")
         self.assertNotEqual(self.text("clock"), "00:00.000")
 
+    def test_a_report_opens_on_the_moment_that_it_describes(self):
+        (self.folder / "run.hw").write_text("cluster brokers=3\ntopic create t\nadvance 1s\nkill broker 0\nadvance 2s\n")
+        report = self.folder / "report.html"
+        subprocess.run([PROGRAM, "report", self.folder / "run.hw", "--language", "en", "--out", report], check=True)
+        self.call("/url", {"url": report.as_uri()})
+        self.wait_until(lambda: self.text("clock") == "00:03.000")
+        self.assertIn("Broker 0 killed", self.text("headline"))
+        self.act("#player-play", "click")
+        self.wait_until(lambda: self.text("clock") < "00:03.000")
+
 
 if __name__ == "__main__":
     unittest.main()
