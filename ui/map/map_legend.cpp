@@ -35,10 +35,14 @@ void MapLegend::paintEvent(QPaintEvent*) {
   const double side = scaled(10), y = (height() - side) / 2.0;
   double x = 2;
   for (const auto& one : all) {
+    // An offline replica is a square, and gets a sign only if that square is too small to be seen.
+    if (one.trouble == explain::PartitionStatus::offline) {
+      canvas::drawIcon(p, canvas::Icon::warning, QRectF(x, y, side, side), one.colour);
+      x += side + scaled(3);
+    }
     const double w = side + scaled(5) + fontMetrics().horizontalAdvance(one.words);
     if (x + w > width()) return;  // the rarest stands last
-    if (one.trouble == explain::PartitionStatus::offline) canvas::drawIcon(p, canvas::Icon::warning, QRectF(x, y, side, side), one.colour);
-    else if (!one.colour.isValid()) map::paintNewLeader(p, QRectF(x - 8, y + 2, side + 3, side - 2), true);
+    if (!one.colour.isValid()) map::paintNewLeader(p, QRectF(x - 8, y + 2, side + 3, side - 2), true);
     else map::paintSquare(p, QRectF(x, y, side, side), one.trouble, one.colour, toneColor(Tone::window));
     // These two are close to the colour of the window in one of the themes.
     if (const bool is_slab = one.colour == toneColor(Tone::slab); is_slab || one.colour == toneColor(Tone::healthy_fill))
