@@ -9624,8 +9624,8 @@ Type its name to continue: %1</source>
         <translation>它是单个文件，可离线使用。</translation>
     </message>
     <message>
-        <source>It rests at each pause.</source>
-        <translation>它会在每个暂停处停留。</translation>
+        <source>It pauses for reading.</source>
+        <translation>它会暂停以便阅读。</translation>
     </message>
     <message>
         <source>Picture (PNG)</source>

@@ -9624,8 +9624,8 @@ Type its name to continue: %1</source>
         <translation>它是單一檔案，可離線使用。</translation>
     </message>
     <message>
-        <source>It rests at each pause.</source>
-        <translation>它會在每個暫停處停留。</translation>
+        <source>It pauses for reading.</source>
+        <translation>它會暫停以便閱讀。</translation>
     </message>
     <message>
         <source>Picture (PNG)</source>

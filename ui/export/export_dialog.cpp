@@ -196,7 +196,7 @@ QString ExportDialog::summary() const {
   const QString what = source_.lesson ? tr("Plays all of \"%1\" with its texts.").arg(plainWords(source_.lesson->lesson.title))
                                       : tr("Plays the run in this view, with its captions. Long waits are shortened.");
   return joinedSentences(
-      {what, (format() == DialogFormat::gif ? tr("It rests at each pause.") : tr("It is one file, and works offline."))});
+      {what, (format() == DialogFormat::gif ? tr("It pauses for reading.") : tr("It is one file, and works offline."))});
 }
 
 void ExportDialog::refresh() {
