@@ -131,7 +131,7 @@ bool putChanges(GifFileType* gif, const QImage& now, const QImage& before, int h
   const std::vector<Stretch> changes = changesOf(now, before);
   QRect where;
   for (const Stretch& change : changes) where |= QRect(change.x, change.y, change.length, 1);
-  if (where.isEmpty()) where = QRect(0, 0, 1, 1);  // a frame is needed all the same: for its time
+  if (where.isEmpty()) where = QRect(0, 0, 1, 1);  // An unchanged frame still carries its delay.
   const Palette palette = paletteOf(changes);
   // QImage::convertToFormat would also map the unchanged pixels, which are most of them.
   QImage indexed(where.size(), QImage::Format_Indexed8);
