@@ -284,7 +284,7 @@ class Hash : public ValueHash<Hash> {
   HW_FIELDS(msg::RegisterAnswer, error, epoch, metadata)
   HW_FIELDS(msg::RegisterBroker, incarnation, clean_start)
   HW_FIELDS(msg::TopicMetadata, name, error, topic, parts)
-  HW_FIELDS(msg::TopicMetadata::Part, error, leader, leader_epoch, replicas, isr)
+  HW_FIELDS(msg::TopicMetadata::Part, error, leader, leader_epoch, state)
   HW_FIELDS(msg::WireAnswer, answer)
   HW_FIELDS(msg::WireRequest, request)
   HW_FIELDS(msg::WriteMarkers, producer_id, producer_epoch, commit, coordinator_epoch, partitions)

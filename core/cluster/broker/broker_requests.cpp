@@ -27,13 +27,12 @@ msg::TopicMetadata describe(World& world, Broker& broker, const std::string& nam
   out.topic = topic->index;
   out.parts.reserve(topic->slots.size());
   for (Slot slot : topic->slots) {
-    const PartitionState* s = world.meta.state_seen(slot, broker.applied);
+    const PartitionStateRef& s = world.meta.shared_state_seen(slot, broker.applied);
     if (s == nullptr) break;
     msg::TopicMetadata::Part part;
     part.leader = s->leader;
     part.leader_epoch = s->leader_epoch;
-    part.replicas = s->replicas;
-    part.isr = s->isr;
+    part.state = s;
     if (s->leader.v < 0 || !world.meta.alive_seen(s->leader, broker.applied)) {
       part.error = ErrorCode::LEADER_NOT_AVAILABLE;
       part.leader = kNoBroker;

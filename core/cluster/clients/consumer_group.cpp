@@ -159,7 +159,7 @@ std::vector<msg::MemberAssignment> share_out(const World& world, Consumer& c, co
     for (assignor::TopicSize& topic : topics)
       for (const msg::TopicMetadata::Part& part : client::topic(c.net, topic.name)->parts) {
         std::set<std::string>& racks = topic.racks.emplace_back();
-        for (const BrokerId id : part.replicas) racks.insert(world.broker(id)->rack);
+        for (const BrokerId id : part.state->replicas) racks.insert(world.broker(id)->rack);
       }
   }
   return assignor::assign(answer.assignor, members, topics);

@@ -20,6 +20,10 @@ struct Request;
 struct Answer;
 }  // namespace hw::wire
 
+namespace hw {
+struct PartitionState;
+}
+
 namespace hw::msg {
 
 // --- fetching ---------------------------------------------------------------------------------------------------------
@@ -85,7 +89,8 @@ struct TopicMetadata {
     ErrorCode error = ErrorCode::NONE;
     BrokerId leader{-1};
     LeaderEpoch leader_epoch{-1};
-    std::vector<BrokerId> replicas, isr;
+    /// It has the replicas. A response shares it, because copying the lists of thousands of partitions is slow.
+    std::shared_ptr<const PartitionState> state;
   };
   std::vector<Part> parts;
 };

@@ -111,11 +111,12 @@ void Metadata::change_partition(Slot slot, PartitionState state, MetadataOffset 
   p.versions.erase(p.versions.begin(), p.versions.begin() + static_cast<std::ptrdiff_t>(drop));
 }
 
-const PartitionState* Metadata::state_seen(Slot slot, MetadataOffset seen) const {
+const PartitionStateRef& Metadata::shared_state_seen(Slot slot, MetadataOffset seen) const {
+  static const PartitionStateRef none;
   const Partition& p = partition(slot);
   for (auto it = p.versions.rbegin(); it != p.versions.rend(); ++it)
-    if (it->first < seen && !it->second->untold) return it->second.get();
-  return nullptr;
+    if (it->first < seen && !it->second->untold) return it->second;
+  return none;
 }
 
 BrokerRegistration* Metadata::broker(BrokerId id) {

@@ -161,7 +161,8 @@ class Metadata {
   /// Appends a PARTITION_CHANGE record. `oldest_needed`: what the slowest broker has applied; older versions are dropped.
   void change_partition(Slot slot, PartitionState state, MetadataOffset oldest_needed);
   /// The newest state at or before `seen`; null if it did not exist then.
-  const PartitionState* state_seen(Slot slot, MetadataOffset seen) const;
+  const PartitionStateRef& shared_state_seen(Slot slot, MetadataOffset seen) const;
+  const PartitionState* state_seen(Slot slot, MetadataOffset seen) const { return shared_state_seen(slot, seen).get(); }
   bool topic_seen(const Topic& topic, MetadataOffset seen) const { return topic.created < seen && topic.removed >= seen; }
 
   std::vector<BrokerRegistration> brokers;  // in the order of the cluster's broker list
