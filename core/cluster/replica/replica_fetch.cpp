@@ -253,8 +253,11 @@ void wake_readers(World& world, Broker& broker, Replica& r) {
 }  // namespace leader
 
 void on_fetch(World& world, Broker& broker, const msg::Message& m, const msg::Fetch& request) {
+  // Simultaneous fetches arrive in the order of their senders, so each usually belongs at the end and needs no search.
+  auto& waits = broker.waiting_fetches;
   // A fetch of a follower whose earlier one still waits: its connection was renewed; the old one is void.
-  if (request.replica.v >= 0) broker.waiting_fetches.erase(fetcher::wait_of(request.replica));
+  if (request.replica.v >= 0 && !waits.empty() && fetcher::wait_of(request.replica) <= waits.rbegin()->first)
+    waits.erase(fetcher::wait_of(request.replica));
   const bool many = request.replica.v < 0 && request.parts.size() > kLookedAtAsOne;
   std::vector<std::int64_t> bytes_each;
   ReadAll all = read_all(world, broker, request, true, many ? &bytes_each : nullptr);
@@ -271,7 +274,7 @@ void on_fetch(World& world, Broker& broker, const msg::Message& m, const msg::Fe
   }
   if (request.replica.v < 0)
     for (const msg::FetchPart& part : request.parts) broker.replica(world.meta.slot_of(part.tp))->readers.push_back(wait);
-  broker.waiting_fetches.emplace(wait, std::move(waiting));
+  waits.emplace_hint(waits.end(), wait, std::move(waiting));
   schedule(world, request.max_wait, timer::fetch_wait(world.place_of(broker.id), wait));
 }
 
