@@ -86,9 +86,10 @@
     ArrowLeft: () => step(-1),
     PageUp: () => step(-1),
   };
-  // In a report, the keys scroll the page unless the player has the focus.
   const player = document.getElementById('player');
-  (player.closest('main') ? player : document).addEventListener('keydown', (event) => {
+  const isInReport = player.closest('main') !== null;
+  // In a report, the keys scroll the page unless the player has the focus.
+  (isInReport ? player : document).addEventListener('keydown', (event) => {
     const isOwnKey = event.key === ' ' ? event.target.tagName === 'BUTTON' : event.target === part('time');
     if (isOwnKey || event.altKey || event.ctrlKey || event.metaKey || !keys[event.key]) return;
     event.preventDefault();
@@ -105,5 +106,5 @@
   part('time').max = last;
   part('time').oninput = () => pauseAt(Number(part('time').value));
   // A report describes the end of its run, so a healthy first frame would mislead.
-  show(player.closest('main') ? last : 0);
+  show(isInReport ? last : 0);
 })();
