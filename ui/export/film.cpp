@@ -150,8 +150,12 @@ bool FilmRecorder::takeNarrated(bool rests, std::optional<Time> next) {
   }
   const explain::RecentEvents recent = explain::recent_events_of(events_.log(), *shown);
   const CaptionText caption = narrate(*shown, recent);
-  // The core goes on while this frame is painted.
-  if (next) bridge_.host().seek(*next);
+  // The core goes on while this frame is painted. It still has the state of the run's end, and need not restore it.
+  if (next == shown->time.end) {
+    bridge_.host().go_live();
+  } else if (next) {
+    bridge_.host().seek(*next);
+  }
   return take({shown->now, caption.headline.value(0), caption.explanation.value(0), rests, std::nullopt});
 }
 
