@@ -14,7 +14,6 @@
 namespace hw::ui {
 namespace {
 
-constexpr int kSceneWidth = 1280;
 constexpr QSize kPhoneSize(480, 520);
 
 }  // namespace

@@ -14,6 +14,8 @@
 namespace hw::ui {
 
 inline constexpr int kFilmFramesPerSecond = 4;
+/// A scene is laid out at least this wide.
+inline constexpr int kSceneWidth = 1280;
 
 class ClusterMap;
 

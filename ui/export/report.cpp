@@ -370,7 +370,8 @@ QString writeReport(HostBridge& bridge, const EventModel& events, const ReportOp
     if (result && result->ok && !result->why.empty()) details.push_back({heading, result->why});
   }
   FilmPage page;
-  FilmScene scene({1240, 640}, view);
+  // At the width of its layout, the map needs no scaling, which would blur it and enlarge its bitmaps.
+  FilmScene scene({kSceneWidth, 660}, view);
   const auto add = [&](const FilmFrame& frame) { page.add(frame, scene); };
   FilmRecorder recorder(bridge, events, scene, add, progress);
   // Each frame of a dense cluster is a large bitmap, in which little changes between the key moments.
