@@ -82,7 +82,7 @@ hw_unit(ui COLD
 # The canvas has a unit of its own: it uses its namespace openly, which makes names of the other folders ambiguous.
 hw_unit(ui HOT canvas/layout canvas/paint canvas/widget)
 hw_unit(ui HOT
-  theme export/gif_writer.cpp
+  theme export/indexed_image.cpp
   map/census.cpp map/cluster_map.cpp map/link_overlay.cpp map/map_layout.cpp map/map_legend.cpp map/map_paint.cpp
   map/map_picture.cpp map/rack_title.cpp
   shared/cost_words.cpp shared/html.cpp shared/signs.cpp shared/text.cpp

@@ -9,6 +9,7 @@
 
 #include "core/base/html_writer.h"
 #include "core/base/sort.h"
+#include "ui/export/indexed_image.h"
 #include "ui/language/language.h"
 #include "ui/shared/text.h"
 
@@ -85,8 +86,11 @@ Html table(const TableModel& model, const TableOptions& options) {
   std::vector<int> rows(static_cast<std::size_t>(model.rowCount()));
   std::iota(rows.begin(), rows.end(), 0);
   if (model.rowCount() > options.most) {
-    const auto weight = [&](int row) { return model.index(row, options.first_by).data(SortRole).toLongLong(); };
-    if (options.first_by >= 0) stable_sort(rows, [&](int a, int b) { return weight(a) > weight(b); });
+    if (options.first_by >= 0) {
+      QList<qlonglong> weights;
+      for (const int row : rows) weights << model.index(row, options.first_by).data(SortRole).toLongLong();
+      stable_sort(rows, [&](int a, int b) { return weights.at(a) > weights.at(b); });
+    }
     rows.resize(static_cast<std::size_t>(options.most));
   }
   Html body;
@@ -120,7 +124,8 @@ QString dataUrl(const QImage& image) {
   // Qt derives zlib's level from the quality. The default level takes far longer, and saves little on a drawing.
   constexpr int kQuality = 70;
   QBuffer png;
-  image.save(&png, "PNG", kQuality);
+  // With a palette, there is a third of the bytes to compress, and libpng does not try its filters on each row.
+  indexedImage(image).save(&png, "PNG", kQuality);
   return QStringLiteral("data:image/png;base64,") + QString::fromLatin1(png.data().toBase64());
 }
 

@@ -18,7 +18,7 @@ QString toneClass(Tone tone);
 Html glyph(EventKind kind, EventTone tone);
 QString symbolOf(EventKind kind, EventTone tone);
 
-/// The image as a PNG within the page.
+/// The image, which is in Format_RGB32, as a PNG of at most 255 colours within the page.
 QString dataUrl(const QImage& image);
 
 struct TableOptions {
