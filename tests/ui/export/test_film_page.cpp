@@ -11,6 +11,7 @@
 #include "alike.h"
 #include "tests/ui/window_program.h"
 #include "ui/export/film_page.h"
+#include "ui/export/html.h"
 #include "ui/export/svg_picture.h"
 
 namespace test_film_page {
@@ -89,6 +90,24 @@ class TestFilmPage : public QObject {
         }
       }
     }
+  }
+
+  void aStoredBitmapKeepsItsColours() {
+    FilmScene scene(kSize, {});
+    const auto cluster = simulated::after({"cluster brokers=40", "topic create t partitions=400", "kill broker 1", "advance 1s"});
+    scene.show(cluster, std::make_shared<explain::RecentChanges>(), {});
+    const QImage painted = scene.bitmap();
+    const QImage stored = QImage::fromData(QByteArray::fromBase64(html::dataUrl(painted).section(',', 1).toLatin1()));
+    QCOMPARE(stored.size(), kSize);
+    int changed = 0;
+    for (int y = 0; y < kSize.height(); ++y) {
+      for (int x = 0; x < kSize.width(); ++x) {
+        changed += static_cast<int>(stored.pixel(x, y) != painted.pixel(x, y));
+        QVERIFY(std::abs(qGray(stored.pixel(x, y)) - qGray(painted.pixel(x, y))) <= 32);
+      }
+    }
+    // Only the antialiased edges may change.
+    QVERIFY(changed < kSize.width() * kSize.height() / 20);
   }
 };
 
