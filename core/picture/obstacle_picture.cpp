@@ -82,7 +82,9 @@ Time waits_for_record_since(const World& world, const Consumer& consumer, const 
     return world.now();
   const Replica* leader = world.replica(world.meta.partition(slot).now().leader, slot);
   const std::optional<LogEntry> next = leader == nullptr ? std::nullopt : leader->log.find(partition->position);
-  return !next ? world.now() : std::max(wait.since, next->appended);
+  if (!next) return world.now();
+  // Each read begins a new wait, but an uncommitted record has been held back since its append.
+  return partition->position >= leader->log.high_watermark() ? next->appended : std::max(wait.since, next->appended);
 }
 
 bool holds_up_commits(const ReplicaView& replica) { return !replica.leader && explain::is_awaited(replica); }
