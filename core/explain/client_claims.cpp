@@ -150,7 +150,9 @@ void add_details_of_waits(const ClaimEvidence& evidence, Claims& claims) {
         failed.clients.emplace_back(client.index);
         failed_now += wait.failed;
       }
-      if (!uses_old_leader(wait, evidence.snapshot)) continue;
+      // The claim reads as the reason for the stall, so no other obstacle may be what holds the client up.
+      const bool has_other_reason = client.wait && client.wait->obstacle.detail != StallReason::stale_leader;
+      if (has_other_reason || !uses_old_leader(wait, evidence.snapshot)) continue;
       add_wait(old_leader, wait);
       old_leader.clients.emplace_back(client.index);
       old_leader.brokers.push_back(wait.obstacle.leader);

@@ -59,7 +59,10 @@ class CauseCheck {
     const bool has_other_member = any_of(evidence_.actions(), [&named](const Event* action) {
       return action->client.consumer.v >= 0 && !is_among(named, action->seq);
     });
+    // After a repair, "Nothing was lost" alone would hide the stall, and nobody blames the repair for it.
+    const bool follows_repair = lead_.kind == ClaimKind::action && !is_any_named(is_harmful_action);
     std::erase_if(now_.line, [&](const Claim& claim) {
+      if (follows_repair && claim.kind == ClaimKind::writes_resumed) return false;
       const bool is_of_readers =
           claim.kind == ClaimKind::reads_resumed || claim.kind == ClaimKind::late_reads || claim.kind == ClaimKind::old_leader;
       return claim.kind != lead_.kind && is_among(kFragile, claim.kind) &&

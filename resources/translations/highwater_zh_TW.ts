@@ -1930,6 +1930,10 @@ It simulates Apache Kafka 4.4 (KRaft) unless you choose another preset. Apache K
         <source>%1: %2.</source>
         <translation>%1：%2。</translation>
     </message>
+    <message>
+        <source>%1: the high watermark has stopped.</source>
+        <translation>%1：高水位沒有推進。</translation>
+    </message>
     <message numerus="yes">
         <source>%n acknowledged record(s) exist on one broker only.</source>
         <translation>

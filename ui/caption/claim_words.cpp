@@ -25,9 +25,16 @@ int partitionCount(const Claim& claim) { return static_cast<int>(claim.partition
 /// These reasons lie in no partition that the canvas shows, so no headline can explain them.
 bool needsReason(const api::Obstacle& obstacle) {
   using enum api::StallReason;
-  return is_among(std::array{coordinator, offsets_topic, rebalance, no_topic, poison_record, open_transaction, high_watermark},
-                  obstacle.reason) &&
-         (obstacle.reason != high_watermark || obstacle.detail == high_watermark);
+  return is_among(std::array{coordinator, offsets_topic, rebalance, no_topic, poison_record, open_transaction}, obstacle.reason);
+}
+
+/// After min ISR is lowered, the partitions look healthy although nothing commits. The full reason is too long for a caption.
+QStringList withStoppedHighWatermark(QStringList forms, const api::Obstacle& obstacle) {
+  if (obstacle.detail != api::StallReason::high_watermark) return forms;
+  QStringList with_reason;
+  for (const QString& form : std::as_const(forms))
+    with_reason << CaptionWords::tr("%1: the high watermark has stopped.").arg(form.chopped(1));
+  return with_reason + forms;
 }
 
 QString flappingSentence(const Claim& claim) {
@@ -118,7 +125,7 @@ QStringList ClaimWords::ofClients(const Claim& claim, const Claim* before) const
   const QString name = nameOf(claim.clients.front());
   switch (claim.kind) {
     case ClaimKind::stalled:
-      return ofStall(claim);
+      return withStoppedHighWatermark(ofStall(claim), claim.as<facts::Stall>().obstacle);
     case ClaimKind::failed: {
       const auto& [records, in_run, names_acks] = claim.as<facts::Records>();
       if (in_run) return {CaptionWords::tr("%n record(s) failed (%1 in total).", nullptr, text::plural(records)).arg(*in_run)};

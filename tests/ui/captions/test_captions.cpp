@@ -242,6 +242,19 @@ class TestCaptions : public QObject, private HandWindow {
         "cluster brokers=3; topic create orders partitions=6 replication=3; producer start p topic=orders rate=20/s key=sequence; "
         "advance 15s; lag broker 2 4s; advance 12s",
         "Broker 2 lags by 4 s.", "Producer p is stalled or delayed on 4 of 6 partitions.");
+    row("reads trail by the age of the oldest uncommitted record",
+        "cluster brokers=3; topic create orders assignment=0:1:2 min.insync.replicas=2; producer start app topic=orders rate=10/s "
+        "acks=1; consumer start reader group=g topic=orders; advance 5s; lag broker 1 3s; lag broker 2 3s; advance 4s; kill broker "
+        "0; advance 15s; start broker 0; advance 5100ms",
+        "Broker 2 lags by 3 s. Commits wait on 1 partition.", "Reads trail the leader by 4 s.");
+    const QString lowered =
+        "cluster brokers=3; topic create t partitions=6 replication=3; producer start orders topic=t rate=10/s acks=all keys=60; "
+        "consumer start c1 group=g1 topic=t; advance 6s; kill broker 1; advance 6s; set topic t min.insync.replicas=3; advance 8s; "
+        "set topic t min.insync.replicas=2; ";
+    row("a stopped high watermark is not blamed on the old leader", lowered + "advance 5s",
+        "Producer orders and consumer c1 are stalled: the high watermark has stopped.", "");
+    row("a lowered min ISR does not hide the stall", lowered + "advance 20s", "Min ISR set to 2.",
+        "Writes resumed after 30.4 s. Nothing was lost or duplicated.");
     row("a consumer has stopped", six + "advance 10s; consumer stop c1; advance 30s", "Consumer c1 stopped.", "");
     row("old news expires", six + "advance 10s; kill broker 1; advance 140s", "Broker 1 killed.", "6 partitions under-replicated.");
     row("a lost quorum",

@@ -94,6 +94,7 @@ class Replay {
          R"((Producer|Consumer) .* stalled(: .*| on (?<n>\d+) of (?<t>\d+) partitions)?|(?<c>\d+) \w+s stalled)"},
         {ClaimKind::stalled, R"((?<c>\d+) clients stalled(, (none|\d+) completely| on (?<n>\d+) of (?<t>\d+) partitions))"},
         {ClaimKind::stalled, R"(\w+ stalled on (?<p>\d+) partitions?|Producer \w+ is stalled or delayed on .*)"},
+        {ClaimKind::stalled, ".* stalled.*: the high watermark has stopped"},
         {ClaimKind::flapping, "ISRs flap.*"},
         {ClaimKind::unowned, R"(No consumer is reading (?<n>\d+) of (?<t>\d+) partitions?)"},
         {ClaimKind::lost, R"((?<n>\d+) records? lost( \((?<t>\d+) in total\)| without acks=all)?)"},
