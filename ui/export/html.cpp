@@ -93,10 +93,12 @@ Html table(const TableModel& model, const TableOptions& options) {
     }
     rows.resize(static_cast<std::size_t>(options.most));
   }
+  std::vector<Column> columns = model.columns();
+  columns.resize(static_cast<std::size_t>(std::min(options.columns, model.columnCount())));
   Html body;
   for (const int row : rows) {
     Html cells;
-    for (int column = 0; column < model.columnCount(); ++column) {
+    for (int column = 0; column < std::ssize(columns); ++column) {
       const QModelIndex at = model.index(row, column);
       QStringList classes;
       if (model.columns()[static_cast<std::size_t>(column)].numeric) classes << QStringLiteral("n");
@@ -108,7 +110,7 @@ Html table(const TableModel& model, const TableOptions& options) {
     }
     body += element("tr", cells);
   }
-  return wideTable(model.columns(), body);
+  return wideTable(columns, body);
 }
 
 Html wideTable(const std::vector<Column>& columns, const Html& rows) {

@@ -3,6 +3,7 @@
 
 #include <QImage>
 #include <QString>
+#include <climits>
 #include <functional>
 
 #include "core/api/event.h"
@@ -24,6 +25,7 @@ QString dataUrl(const QImage& image);
 struct TableOptions {
   std::function<QString(int row)> link;  // the href of a row's first cell; empty: none
   int most = 600;                        // rows
+  int columns = INT_MAX;                 // the later ones are left out
   int first_by = -1;                     // where there are more: the highest of this column come first
 };
 /// A whole page. `body` stands in its body as it is.

@@ -239,9 +239,10 @@ Html Report::tables() const {
   };
   add(tr("Lost records"), lost, elections);
   add(tr("Delivery report by consumer group"), ProcessingModel());
-  add(tr("Partitions"), PartitionModel(), {.first_by = PartitionModel::state});
+  // A report has no what-if results, and their empty columns would read as "nothing would be lost".
+  add(tr("Partitions"), PartitionModel(), {.columns = PartitionModel::would_lose, .first_by = PartitionModel::state});
   addHtml(tr("Replicas"), replicas());
-  add(tr("Brokers"), BrokerModel());
+  add(tr("Brokers"), BrokerModel(), {.columns = BrokerModel::offline_if});
   add(tr("Topics"), TopicModel());
   add(tr("Consumer groups"), GroupModel());
   add(tr("Consumers"), MemberModel());

@@ -532,6 +532,15 @@ class TestExport : public QObject {
     QVERIFY(html.contains(QRegularExpression(QStringLiteral(">\\d+</b>waiting"))));
   }
 
+  void aReportOmitsTheWhatIfColumnsThatItCannotFill() {
+    open(scenario::Session::article());
+    run("advance 1s");
+    QVERIFY(becomes([this](const Snapshot& s) { return s.now >= Time{} + secs(1) && events_->rowCount() == s.events; }));
+    const QString html = report();
+    QVERIFY(html.contains(QStringLiteral(">Disk delay</th></tr>")));
+    QVERIFY(!html.contains(QStringLiteral("if killed")) && !html.contains(QStringLiteral("Would lose")));
+  }
+
   void aReportSaysThatOlderStallsAreNotListed() {
     std::vector<std::string> lines{"cluster brokers=3", "topic create t assignment=0", "producer start p topic=t rate=2/s", "advance 2s"};
     for (int stall = 0; stall < 70; ++stall)
