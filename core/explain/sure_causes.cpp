@@ -59,7 +59,7 @@ class CauseCheck {
     const bool has_other_member = any_of(evidence_.actions(), [&named](const Event* action) {
       return action->client.consumer.v >= 0 && !is_among(named, action->seq);
     });
-    // After a repair, "Nothing was lost" alone would hide the stall, and nobody blames the repair for it.
+    // After a repair, "Nothing was lost" alone would hide the stall.
     const bool follows_repair = lead_.kind == ClaimKind::action && !is_any_named(is_harmful_action);
     std::erase_if(now_.line, [&](const Claim& claim) {
       if (follows_repair && claim.kind == ClaimKind::writes_resumed) return false;
@@ -169,9 +169,11 @@ class CauseCheck {
   bool may_lack_a_setting(bool has_other_member) const {
     const Duration age = age_of(*now_.causes.back().event);
     // With a broker down, min ISR alone stalls nobody.
-    if (lead_.kind == ClaimKind::stalled && !is_any_named(is_harmful_action) && is_any_named(sets_min_isr) &&
+    const bool names_only_min_isr = !is_any_named(is_harmful_action) && is_any_named(sets_min_isr);
+    if (lead_.kind == ClaimKind::stalled && names_only_min_isr &&
         any_of(others_, [](const Event* other) { return is_outage(*other); }))
       return true;
+    if (shows(ClaimKind::writes_resumed) && names_only_min_isr && !others_.empty()) return true;
     // A failover has ended by now, so a min ISR that was lowered a moment ago may be what began the stall.
     const bool was_just_changed =
         any_of(evidence_.actions(), [this](const Event* action) { return sets_min_isr(*action) && age_of(*action) < secs(30); });

@@ -253,8 +253,8 @@ class TestCaptions : public QObject, private HandWindow {
         "set topic t min.insync.replicas=2; ";
     row("a stopped high watermark is not blamed on the old leader", lowered + "advance 5s",
         "Producer orders and consumer c1 are stalled: the high watermark has stopped.", "");
-    row("a lowered min ISR does not hide the stall", lowered + "advance 20s", "Min ISR set to 2.",
-        "Writes resumed after 30.4 s. Nothing was lost or duplicated.");
+    row("a lowered min ISR does not hide the stall", lowered + "advance 20s", "Writes resumed after 30.4 s.",
+        "Nothing was lost or duplicated.");
     row("a consumer has stopped", six + "advance 10s; consumer stop c1; advance 30s", "Consumer c1 stopped.", "");
     row("old news expires", six + "advance 10s; kill broker 1; advance 140s", "Broker 1 killed.", "6 partitions under-replicated.");
     row("a lost quorum",
