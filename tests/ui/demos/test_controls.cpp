@@ -100,7 +100,8 @@ class TestControls : public QObject, private HandWindow {
     click("topic/test_repli/min_isr/3", "1s");
     click("broker/1/kill", "12s");
     click("topic/test_repli/min_isr/2", "1s");
-    QVERIFY2(caption().contains("Producer orders and consumer c1 are stalled.") && !caption().contains("killed"),
+    QVERIFY2(caption().contains("Producer orders and consumer c1 are stalled: the high watermark has stopped.") &&
+                 !caption().contains("killed"),
              qPrintable(caption()));
     QCOMPARE(shown().producers.front().wait->obstacle.reason, api::StallReason::high_watermark);
     press(button(Button::skip));
