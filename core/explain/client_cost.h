@@ -20,6 +20,7 @@ struct DeliveryTotals {
   std::int64_t undelivered = 0;
   /// False if a real client's duplicates cannot all be recognized.
   bool is_complete = true;
+  bool operator==(const DeliveryTotals&) const = default;
 };
 DeliveryTotals delivery_totals_of(const api::Snapshot& snapshot);
 /// Includes the producers that the snapshot no longer lists.

@@ -30,6 +30,11 @@ constexpr std::array kFragile{ClaimKind::old_leader,
 bool is_outage(const Event& event) { return event.kind == EventKind::broker_state && is_harmful_action(event); }
 bool sets_min_isr(const Event& event) { return event.reason == EventReason::min_isr_changed; }
 
+bool reports_no_harm(const Claim& claim) {
+  const auto* totals = std::get_if<DeliveryTotals>(&claim.facts);
+  return totals != nullptr && *totals == DeliveryTotals{.is_complete = totals->is_complete};
+}
+
 /// Whether both cut or slow the same link in the same way.
 bool repeats(const Event& one, const Event& other) {
   const auto* first = one.knows<fact::Link>();
@@ -59,16 +64,20 @@ class CauseCheck {
     const bool has_other_member = any_of(evidence_.actions(), [&named](const Event* action) {
       return action->client.consumer.v >= 0 && !is_among(named, action->seq);
     });
-    // After a repair, "Nothing was lost" alone would hide the stall.
+    const bool had_stall = shows_past_stall();
+    // Nobody blames a repair for the stall that it ended, and a leader's crash stalls its writes whatever else has happened.
     const bool follows_repair = lead_.kind == ClaimKind::action && !is_any_named(is_harmful_action);
+    const bool keeps_stall = follows_repair || (shows(ClaimKind::new_leaders) && names_only_crashes());
     std::erase_if(now_.line, [&](const Claim& claim) {
-      if (follows_repair && claim.kind == ClaimKind::writes_resumed) return false;
+      if (keeps_stall && claim.kind == ClaimKind::writes_resumed) return false;
       const bool is_of_readers =
           claim.kind == ClaimKind::reads_resumed || claim.kind == ClaimKind::late_reads || claim.kind == ClaimKind::old_leader;
       return claim.kind != lead_.kind && is_among(kFragile, claim.kind) &&
              (!others_.empty() || (has_other_member && is_of_readers) ||
               (claim.kind == ClaimKind::sole_copies && has_other_min_isr()));
     });
+    // Without the stall, "Nothing was lost" would say that all went well.
+    if (had_stall && !shows_past_stall()) std::erase_if(now_.line, reports_no_harm);
     if (now_.causes.empty()) return;
     // Min ISR takes no partition offline, but it would read as the cause of the headline.
     const bool would_mislead =
@@ -79,6 +88,14 @@ class CauseCheck {
   }
 
  private:
+  bool shows_past_stall() const { return shows(ClaimKind::writes_resumed) || shows(ClaimKind::reads_resumed); }
+
+  bool names_only_crashes() const {
+    return all_of(now_.causes, [](const NamedCause& cause) {
+      return cause.event->reason == EventReason::killed || cause.event->reason == EventReason::power_loss;
+    });
+  }
+
   Duration age_of(const Event& event) const { return evidence_.snapshot.now - event.time; }
 
   bool has_other_min_isr() const {
@@ -239,10 +256,7 @@ class CauseCheck {
     if (is_any_named([&](const Event& named) { return continues(named, other); })) return true;
     if (lead_.kind != ClaimKind::stalled || !has_replica_at(other)) return false;
     // A crash stalls nobody once its leaders have moved.
-    const auto is_crash = [](const Event& named) {
-      return named.reason == EventReason::killed || named.reason == EventReason::power_loss;
-    };
-    if (shows(ClaimKind::new_leaders)) return all_of(now_.causes, [&](const NamedCause& cause) { return is_crash(*cause.event); });
+    if (shows(ClaimKind::new_leaders)) return names_only_crashes();
     // Whether a slow follower stalls a client depends on where the leaders are, and a cut follower soon leaves the ISR.
     return !is_any_named(is_outage) &&
            (newest.title == cmd::LagBroker::fault.set || (is_outage(other) && other.seq > newest.seq && age_of(newest) > secs(35)));

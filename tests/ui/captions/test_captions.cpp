@@ -203,7 +203,13 @@ class TestCaptions : public QObject, private HandWindow {
         "Broker 1 killed. Min ISR set to 3. Now 6 partitions under min ISR.", "Consumer c1 is stalled.");
     row("a later start is not blamed for an earlier kill",
         QString(kThreePartitions) + "stop broker 2; advance 14s; kill broker 0; advance 1s; start broker 2; advance 21s",
-        "Broker 0 killed. 2 new leaders.", "Nothing was lost or duplicated.", "Preferred election in 261 s");
+        "Broker 0 killed. 2 new leaders.", "Writes resumed after 8.5 s. Nothing was lost or duplicated.",
+        "Preferred election in 261 s");
+    row("a stall of unsure cause is not replaced by good news",
+        "cluster brokers=3; topic create t partitions=6 replication=3; producer start orders topic=t rate=10/s acks=all keys=60; "
+        "consumer start c1 group=g1 topic=t; advance 6s; kill broker 1; advance 15s; start broker 1; advance 20s; pause broker 0; "
+        "advance 45s",
+        "Broker 0 paused. 3 new leaders.", "", "Preferred election in 214 s");
     row("causes that do not fit are all left out", kFrozenFollowers, "5 records lost.", "The lost writes did not use acks=all.");
     row("a truncation is a headline", QString(kFrozenFollowers) + "; start broker 0; advance 10s", "Broker 0 truncated 5 records.",
         "Records so far: 5 lost.", "Preferred election in 274 s");
