@@ -7396,6 +7396,14 @@ Type its name to continue: %1</source>
         <translation>已追上，但丢失 %1 条</translation>
     </message>
     <message>
+        <source>High watermark stopped</source>
+        <translation>高水位没有推进</translation>
+    </message>
+    <message>
+        <source>HW stopped</source>
+        <translation>高水位停滞</translation>
+    </message>
+    <message>
         <source>Uses the old leader</source>
         <translation>仍使用旧 Leader</translation>
     </message>

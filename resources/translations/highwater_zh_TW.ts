@@ -7396,6 +7396,14 @@ Type its name to continue: %1</source>
         <translation>已追上，但遺失 %1 則</translation>
     </message>
     <message>
+        <source>High watermark stopped</source>
+        <translation>高水位沒有推進</translation>
+    </message>
+    <message>
+        <source>HW stopped</source>
+        <translation>高水位停滯</translation>
+    </message>
+    <message>
         <source>Uses the old leader</source>
         <translation>仍使用舊 Leader</translation>
     </message>

@@ -267,6 +267,17 @@ class TestMotion : public QObject, private HandWindow {
     QCOMPARE(listed(film.faults()), "");
   }
 
+  void aGateNamesAHighWatermarkThatStoppedUnderTheFormerMinIsr() {
+    Film film(cluster("all"));
+    for (const char* line :
+         {"kill broker 1", "advance 6s", "set topic t min.insync.replicas=3", "advance 8s", "set topic t min.insync.replicas=2"})
+      tests::run(film.session, line);
+    film.frame(5000);
+    QStringList reasons;
+    for (int partition = 0; partition < 6; ++partition) reasons << film.reason(partition);
+    QVERIFY2(reasons.contains("High watermark stopped") && !reasons.contains("Waiting"), qPrintable(reasons.join('|')));
+  }
+
   void aPathLeadsToTheOldLeaderUntilTheProducerLearnsOfTheElection() {
     Film film(cluster("all"));
     film.frame();

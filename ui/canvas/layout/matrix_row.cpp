@@ -268,6 +268,8 @@ QStringList gateTexts(const api::Snapshot& snapshot, const api::PartitionView& p
     case StallReason::follower:
       return {CanvasText::tr("acks=all waits for %1").arg(brokers), CanvasText::tr("Waits for %1").arg(brokers),
               CanvasText::tr("Waiting")};
+    case StallReason::high_watermark:
+      return {CanvasText::tr("High watermark stopped"), CanvasText::tr("HW stopped"), CanvasText::tr("Waiting")};
     case StallReason::min_isr:
       if (!partition.under_min_isr || !partition.isr_known) break;
       return {CanvasText::tr("ISR has %1, needs %2").arg(partition.isr.size()).arg(explain::min_isr_in_force(snapshot, partition)),
