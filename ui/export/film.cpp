@@ -70,6 +70,9 @@ std::vector<std::pair<Time, bool>> momentsOf(const explain::EventLog& log, const
                                    ? 1
                                    : static_cast<std::int64_t>(std::max<std::size_t>(1, most_frames / stops.size()));
   std::vector<std::pair<Time, bool>> moments;
+  // The state just before the first stop shows what that stop changes, and the next snapshot can share most of it.
+  if (const auto first = stops.upper_bound(from); kind == FilmRecorder::Frames::key_moments && first != stops.end())
+    from = std::max(from, first->first - millis(100));
   if (from < last.now) moments.emplace_back(from, false);
   for (const auto& [to, rests] : stops) {
     if (to > last.now || (to <= from && to != last.now)) continue;

@@ -58,16 +58,25 @@ class TestShots : public QObject {
     return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
   }
 
+  static QJsonArray playerFrames(const QByteArray& page) {
+    const qsizetype begin = page.indexOf('>', page.indexOf("id=\"player-film\"")) + 1;
+    const QByteArray data = QByteArray::fromBase64(page.mid(begin, page.indexOf('<', begin) - begin));
+    return QJsonDocument::fromJson(qUncompress(QByteArray(4, '\1') + data))["frames"].toArray();
+  }
+
   void write(const QString& name, const QByteArray& bytes) const {
     QFile file(dir_.filePath(name));
     QVERIFY(file.open(QIODevice::WriteOnly) && file.write(bytes) == bytes.size());
   }
 
-  /// QProcess starts a program in a way that the thread sanitizer cannot follow.
   int shot(const QString& arguments, const char* command = "shot") const {
-    const QString line =
-        QStringLiteral("cd '%1' && \"$HIGHWATER_PROGRAM\" %2 --language en --size 1280x720 %3 > /dev/null 2> errors");
-    const int status = std::system(line.arg(dir_.path(), command, arguments).toLocal8Bit().constData());
+    return run(QStringLiteral("%1 --size 1280x720 %2").arg(command, arguments));
+  }
+
+  /// QProcess starts a program in a way that the thread sanitizer cannot follow.
+  int run(const QString& arguments) const {
+    const QString line = QStringLiteral("cd '%1' && \"$HIGHWATER_PROGRAM\" %2 --language en > /dev/null 2> errors");
+    const int status = std::system(line.arg(dir_.path(), arguments).toLocal8Bit().constData());
     return WIFEXITED(status) ? WEXITSTATUS(status) : -1;
   }
 
@@ -129,12 +138,19 @@ class TestShots : public QObject {
     const QByteArray page = contents("l.html");
     // The letters alone can occur in the Base64 data.
     QVERIFY(page.size() < 1'000'000 && !page.contains("http:") && !page.contains("https:"));
-    const qsizetype begin = page.indexOf('>', page.indexOf("id=\"player-film\"")) + 1;
-    const QByteArray data = QByteArray::fromBase64(page.mid(begin, page.indexOf('<', begin) - begin));
-    const QJsonArray frames = QJsonDocument::fromJson(qUncompress(QByteArray(4, '\1') + data))["frames"].toArray();
+    const QJsonArray frames = playerFrames(page);
     QCOMPARE(frames.last()["headline"].toString(), "Takeaway");
     QVERIFY(std::ranges::any_of(frames,
                                 [](const QJsonValue& frame) { return frame["rests"].toBool() && frame["question"].isObject(); }));
+  }
+
+  void theReportOfADenseClusterPlaysFromJustBeforeItsFirstFault() {
+    write("dense.hw", "cluster brokers=20\ntopic create t partitions=800 replication=3\nadvance 5s\nkill broker 1\nadvance 1s\n");
+    QCOMPARE(run("report dense.hw --out dense.html"), 0);
+    const QJsonArray frames = playerFrames(contents("dense.html"));
+    QCOMPARE(frames.first()["clock"].toString(), "00:04.900");
+    QCOMPARE(frames.first()["headline"].toString(), "All replicas are in sync.");
+    QVERIFY(frames.last()["headline"].toString().startsWith("Broker 1 killed."));
   }
 
   void aFailedExportLeavesNoFile() {
