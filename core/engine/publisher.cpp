@@ -23,6 +23,8 @@ Publisher::Publisher(Mailbox& mailbox, const Aside& aside, const Guide& guide, s
 void Publisher::begin(const Travel& travel) {
   builder_ = std::make_unique<api::SnapshotBuilder>();
   view_ = travel.view_number();
+  live_course_.reset();
+  live_builder_.reset();
   next_event_ = travel.has_cluster() ? travel.shown().world().first_event : 1;
   mailbox_.forget_events();
   marks_.clear();
@@ -76,13 +78,25 @@ void Publisher::collect_events(const World& live) {
 /// Another state than that of the last picture says nothing about it.
 void Publisher::look_at(const Travel& travel) {
   if (std::exchange(view_, travel.view_number()) == travel.view_number()) return;
-  builder_->forget();
+  if (live_course_ != travel.course_number()) {
+    live_course_.reset();
+    live_builder_.reset();
+    builder_->forget();
+  } else if (!travel.in_past()) {
+    if (live_builder_) builder_->exchange(*std::exchange(live_builder_, std::nullopt));
+  } else if (live_builder_) {
+    builder_->forget();
+  } else {
+    live_builder_ = builder_->exchange({});
+  }
   dirty_ = true;
 }
 
 void Publisher::return_from(std::uint64_t view, const Travel& travel) {
   if (view_ != view) return;
   view_ = travel.view_number();
+  live_course_.reset();
+  live_builder_.reset();
   builder_->return_to(travel.shown().world());
   dirty_ = true;
 }
@@ -113,6 +127,7 @@ void Publisher::publish(Travel& travel, const Pace& pace, Clock::time_point now)
     return mailbox_.publish(std::move(empty));
   }
   told.what_if = deaths_ = aside_.deaths();
+  if (!travel.in_past()) live_course_ = travel.course_number();
   std::shared_ptr<api::Snapshot> snapshot = builder_->build(travel.shown().world(), detail_, told);
   snapshot->time = time_view(travel);
   snapshot->time.experience = travel.in_past() ? std::make_shared<const api::Experience>(client_experience::of(travel.live().world())) : snapshot->experience;

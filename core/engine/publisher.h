@@ -60,6 +60,9 @@ class Publisher {
   std::chrono::milliseconds frame_;
   std::unique_ptr<api::SnapshotBuilder> builder_ = std::make_unique<api::SnapshotBuilder>();
   std::uint64_t view_ = 0;                 // of the last picture
+  /// The course of the last picture of the live cluster, and while the past is shown, its builder. A return needs no full rebuild.
+  std::optional<std::uint64_t> live_course_;
+  std::optional<api::SnapshotBuilder> live_builder_;
   std::int64_t acts_ = 0;                  // The user's actions up to it.
   api::Detail detail_;
   std::vector<api::ListenerView> listeners_;

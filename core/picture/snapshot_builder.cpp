@@ -383,12 +383,13 @@ std::size_t SnapshotBuilder::first_new_arrival(const World& world) {
   return i;
 }
 
-void SnapshotBuilder::forget() {
-  SnapshotBuilder fresh;
-  fresh.number_ = number_;
-  fresh.version_ = version_;
-  *this = std::move(fresh);
+SnapshotBuilder SnapshotBuilder::exchange(SnapshotBuilder other) {
+  other.number_ = number_;
+  other.version_ = version_;
+  return std::exchange(*this, std::move(other));
 }
+
+void SnapshotBuilder::forget() { exchange({}); }
 
 void SnapshotBuilder::return_to(const World& earlier) {
   const history::Place place = history::place_of(earlier);

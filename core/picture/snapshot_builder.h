@@ -43,6 +43,8 @@ class SnapshotBuilder {
   /// The next picture is of another state (another moment, another branch): everything is looked at anew. Numbers and versions
   /// go on rising.
   void forget();
+  /// As forget(), but it goes on with what `other` has seen of its world. It returns what this one has seen.
+  SnapshotBuilder exchange(SnapshotBuilder other);
   /// As forget(), for an earlier state of the same course of events. It keeps the partitions that have not changed since then.
   void return_to(const World& earlier);
 

@@ -122,6 +122,48 @@ TEST(EngineParts, OnlyAnActionIsShownBeforeTheNextFrame) {
   EXPECT_EQ(p.mailbox.latest(&poke)->brokers[1]->state, api::BrokerState::killed);
 }
 
+std::shared_ptr<const api::Snapshot> published(Parts& p) {
+  p.publisher.publish(p.travel, p.pace, p.now);
+  bool poke = false;
+  return p.mailbox.latest(&poke);
+}
+
+std::shared_ptr<const api::Snapshot> published_at(Parts& p, Time moment) {
+  p.travel.seek(moment);
+  p.travel.arrive();
+  return published(p);
+}
+
+TEST(EngineParts, AReturnFromThePastRebuildsOnlyWhatChangedMeanwhile) {
+  Parts p;
+  ASSERT_TRUE(p.act("produce t partition=0 count=3").ok);
+  const auto live = published(p);
+  EXPECT_EQ(published_at(p, Time{500000})->topics[0]->partitions[0]->replicas[0].leo, Offset{0});
+  const auto past = published_at(p, Time{200000});
+  // Real clients change the live cluster while the past is shown.
+  ASSERT_TRUE(p.session.execute(scenario::parse_line("produce t partition=1 count=2").value()).ok);
+  p.travel.record_new();
+  p.travel.go_live();
+  const auto again = published(p);
+  EXPECT_GT(again->number, past->number);
+  EXPECT_EQ(again->topics[0]->partitions[0], live->topics[0]->partitions[0]);
+  EXPECT_EQ(again->topics[0]->partitions[1]->replicas[0].leo, Offset{2});
+}
+
+TEST(EngineParts, ANewBranchShowsNothingOfTheFormerLiveCluster) {
+  Parts p;
+  ASSERT_TRUE(p.act("produce t partition=0 count=3").ok);
+  EXPECT_EQ(published(p)->topics[0]->partitions[0]->replicas[0].leo, Offset{3});
+  published_at(p, Time{500000});
+  ASSERT_TRUE(p.act("produce t partition=1 count=2").ok);
+  EXPECT_EQ(published(p)->topics[0]->partitions[0]->replicas[0].leo, Offset{0});
+  published_at(p, Time{200000});
+  p.travel.go_live();
+  const auto again = published(p);
+  EXPECT_EQ(again->topics[0]->partitions[0]->replicas[0].leo, Offset{0});
+  EXPECT_EQ(again->topics[0]->partitions[1]->replicas[0].leo, Offset{2});
+}
+
 TEST(EngineParts, JobsAnswerInTheirOrder) {
   Parts p;
   p.jobs.add(1, "advance 2s", cmd::Advance{secs(2)});
