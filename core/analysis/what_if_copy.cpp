@@ -20,7 +20,7 @@ class Aside {
   struct OfBroker {
     std::vector<Replica> replicas;
     SlotMap replica_of_slot;
-    std::vector<Fetcher> fetchers;
+    Fetchers fetchers;
     std::map<std::int64_t, WaitingFetch> waiting_fetches;
     FetchSessions sessions;
   };
@@ -35,7 +35,7 @@ class Aside {
       OfBroker& mine = brokers_[i];
       b.replicas.swap(mine.replicas);
       std::swap(b.replica_of_slot, mine.replica_of_slot);
-      b.fetchers.swap(mine.fetchers);
+      std::swap(b.fetchers, mine.fetchers);
       b.waiting_fetches.swap(mine.waiting_fetches);
       std::swap(b.sessions, mine.sessions);
     }
@@ -43,7 +43,7 @@ class Aside {
     std::swap(world_.ledger, ledger_);
     world_.events.swap(events_);
     world_.trace.swap(trace_);
-    world_.touched.swap(touched_);
+    std::swap(world_.touched, touched_);
     world_.external.outbox.swap(outbox_);
   }
   World& world_;
@@ -52,7 +52,7 @@ class Aside {
   Ledger ledger_;
   std::vector<std::shared_ptr<const Event>> events_;
   std::vector<PacketTrace> trace_;
-  std::set<TopicPartition> touched_;
+  SlotSet touched_;
   std::vector<wire::Answer> outbox_;
 };
 
@@ -112,19 +112,18 @@ class Filler {
   }
 
   void fill_fetchers(Broker& b, const Aside::OfBroker& from) {
-    for (const Fetcher& f : from.fetchers) {
-      Fetcher own = f;
+    from.fetchers.for_each([&](Fetcher own) {
       std::erase_if(own.slots, [this](Slot s) { return !keeps(s); });
-      if (!own.slots.empty()) b.fetchers.push_back(std::move(own));
-    }
+      if (!own.slots.empty()) b.fetchers.add(std::move(own));
+    });
   }
 
   /// Whether a follower that is kept waits for the answer to that fetch.
   bool awaited(NodeId follower, NodeId leader, std::int64_t corr) const {
     if (follower.kind != NodeKind::broker || leader.kind != NodeKind::broker) return false;
     const Broker* b = to_.broker(BrokerId{follower.id});
-    return b != nullptr && any_of(b->fetchers,
-                                       [&](const Fetcher& f) { return f.leader.v == leader.id && f.corr == corr; });
+    const Fetcher* f = b == nullptr ? nullptr : b->fetchers.find(BrokerId{leader.id});
+    return f != nullptr && f->corr == corr;
   }
 
   template <class Parts>

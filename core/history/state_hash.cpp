@@ -44,6 +44,10 @@ class Hash : public ValueHash<Hash> {
     for (const MessagePlace place : zookeeper.inbox) add_message(place);
   }
   void struct_(const Timer& t) { number(t.order()), number(t.then()); }
+  void struct_(const Fetchers& fetchers) {
+    number(fetchers.size());
+    fetchers.for_each([this](const Fetcher& f) { add(f); });
+  }
   void struct_(const SlotMap&) {}  // the replicas say it themselves
   void struct_(const msg::Message& m) {
     const auto& [id, from, to, sent, arrives, corr, is_answer, held, disk_waited, body] = m;

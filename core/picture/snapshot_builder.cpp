@@ -411,7 +411,7 @@ std::shared_ptr<Snapshot> SnapshotBuilder::build(World& world, const Detail& det
   read_standings(world);
   read_links(world);
   read_metadata_log(world);
-  for (TopicPartition tp : world.touched) mark(world.meta.slot_of(tp));
+  for (const Slot slot : world.touched.slots()) mark(slot);
   world.touched.clear();
   read_detail(world, detail);
   refresh_partitions(world);

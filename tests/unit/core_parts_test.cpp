@@ -7,8 +7,10 @@
 #include <set>
 
 #include "core/base/overloaded.h"
+#include "core/cluster/model/fetchers.h"
 #include "core/cluster/model/ledger.h"
 #include "core/cluster/model/placement.h"
+#include "core/cluster/model/slot_set.h"
 #include "core/cluster/model/timer.h"
 #include "core/cluster/settings/config.h"
 #include "core/sim/links.h"
@@ -400,6 +402,26 @@ TEST(Ledger, AcksZeroIsLostOnlyWhenNothingIsOnItsWay) {
   EXPECT_EQ(ledger.sums(ProducerIndex{0}).unconfirmed_lost, 0);
   ledger.at_large(1, false);
   EXPECT_EQ(ledger.sums(ProducerIndex{0}).unconfirmed_lost, 2);
+}
+
+TEST(SlotSet, HoldsEachSlotOnceUntilItIsCleared) {
+  SlotSet set;
+  for (const int slot : {700, 0, -1, 700, 3, 0}) set.insert(Slot{slot});
+  EXPECT_EQ(set.slots(), (std::vector{Slot{700}, Slot{0}, Slot{3}}));
+  set.clear();
+  set.insert(Slot{700});
+  EXPECT_EQ(set.slots(), std::vector{Slot{700}});
+}
+
+TEST(Fetchers, GoByLeaderIdInWhateverOrderTheyStarted) {
+  Fetchers fetchers;
+  for (const int leader : {7, 2, 9, 4}) fetchers.add({.leader = BrokerId{leader}, .asked = leader * 10});
+  std::vector<int> leaders;
+  fetchers.for_each([&leaders](const Fetcher& f) { leaders.push_back(f.leader.v); });
+  EXPECT_EQ(leaders, (std::vector{2, 4, 7, 9}));
+  EXPECT_EQ(fetchers.find(BrokerId{7})->asked, 70);
+  EXPECT_EQ(fetchers.find(BrokerId{3}), nullptr);
+  EXPECT_EQ(fetchers.find(BrokerId{10}), nullptr);
 }
 
 }  // namespace core_parts_test

@@ -11,6 +11,7 @@
 #include "core/cluster/model/disk_state.h"
 #include "core/cluster/model/fault_periods.h"
 #include "core/cluster/model/fetch_session.h"
+#include "core/cluster/model/fetchers.h"
 #include "core/cluster/model/group_state.h"
 #include "core/cluster/model/messages.h"
 #include "core/cluster/model/metadata.h"
@@ -85,19 +86,6 @@ struct Replica {
   EventSeq cut_event{0};    // newest event that its log was cut by, since it led last
 
   void append(const LogEntry& entry, const LogConfig& config);
-};
-
-/// Fetches from one leader, for all partitions that broker leads (kafka.server.ReplicaFetcherThread, one a leader).
-struct Fetcher {
-  BrokerId leader;
-  std::vector<Slot> slots;     // rising
-  std::int64_t asked = 0;      // requests so far
-  std::int64_t corr = 0;       // of the request on its way; 0: none
-  Time sent;
-  Time news{INT64_MIN / 2};    // when an answer came that had something to tell
-  Time resting_since = kNever; // when a request came to its leader after which nothing happens: the rest is known (core/cluster/replica/idle.h)
-  Time wake = kNever;          // a wake-up is scheduled for then; kNever: none
-  bool watched = false;        // a timeout check is scheduled
 };
 
 /// A long poll.
@@ -198,7 +186,7 @@ struct Broker {
   // disk and work
   std::vector<Replica> replicas;
   SlotMap replica_of_slot;                    // where it stands in `replicas`
-  std::vector<Fetcher> fetchers;              // by leader id
+  Fetchers fetchers;
   std::map<std::int64_t, WaitingFetch> waiting_fetches;  // those of followers have numbers of their own, below 0
   std::map<std::int64_t, PendingProduce> purgatory;
   bool purgatory_watched = false;             // a timeout check is scheduled

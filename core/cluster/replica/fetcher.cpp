@@ -95,10 +95,6 @@ void take(World& world, Broker& broker, Replica& r, const msg::FetchedPart& part
   if (r.slow.us > 0) r.not_before = world.now() + r.slow;
 }
 
-auto place_of(std::vector<Fetcher>& fetchers, BrokerId leader) {
-  return std::lower_bound(fetchers.begin(), fetchers.end(), leader, [](const Fetcher& x, BrokerId id) { return x.leader < id; });
-}
-
 msg::FetchPart part_of(const Replica& r) {
   msg::FetchPart part;
   part.tp = r.tp;
@@ -130,12 +126,6 @@ void back_off(const World& world, Broker& broker, const Fetcher& f) {
 
 }  // namespace
 
-Fetcher* find(Broker& broker, BrokerId leader) {
-  const auto at = place_of(broker.fetchers, leader);
-  return at != broker.fetchers.end() && at->leader == leader ? &*at : nullptr;
-}
-const Fetcher* find(const Broker& broker, BrokerId leader) { return find(const_cast<Broker&>(broker), leader); }
-
 msg::Fetch request_of(const Broker& broker, const Fetcher& f) {
   msg::Fetch request = empty_request(broker, f);
   for (const Slot slot : f.slots) request.parts.push_back(part_of(*broker.replica(slot)));
@@ -145,17 +135,17 @@ msg::Fetch request_of(const Broker& broker, const Fetcher& f) {
 void follow(World& world, Broker& broker, Slot slot, BrokerId from, BrokerId leader) {
   const auto& meta = world.meta;
   auto before = [&meta](Slot a, Slot b) { return meta.partition(a).tp < meta.partition(b).tp; };
-  if (Fetcher* old = from == leader ? nullptr : find(broker, from)) {
+  if (Fetcher* old = from == leader ? nullptr : broker.fetchers.find(from)) {
     idle::wake(world, broker, from);
     auto at = std::lower_bound(old->slots.begin(), old->slots.end(), slot, before);
     if (at != old->slots.end() && *at == slot) old->slots.erase(at);
   }
   if (leader.v < 0 || leader == broker.id) return;
-  Fetcher* f = find(broker, leader);
+  Fetcher* f = broker.fetchers.find(leader);
   if (f == nullptr) {
     Fetcher fresh;
     fresh.leader = leader;
-    f = &*broker.fetchers.insert(place_of(broker.fetchers, leader), fresh);
+    f = &broker.fetchers.add(std::move(fresh));
   }
   idle::wake(world, broker, leader);
   auto at = std::lower_bound(f->slots.begin(), f->slots.end(), slot, before);
@@ -164,11 +154,11 @@ void follow(World& world, Broker& broker, Slot slot, BrokerId from, BrokerId lea
 }
 
 void kick_all(World& world, Broker& broker) {
-  for (std::size_t i = 0; i < broker.fetchers.size(); ++i) kick(world, broker, broker.fetchers[i].leader);
+  broker.fetchers.for_each([&](const Fetcher& f) { kick(world, broker, f.leader); });
 }
 
 void kick(World& world, Broker& broker, BrokerId leader) {
-  Fetcher* f = find(broker, leader);
+  Fetcher* f = broker.fetchers.find(leader);
   if (f == nullptr || f->corr != 0 || f->slots.empty() || !broker.process_alive() || broker.state == ProcessState::paused) return;
   msg::Fetch request = empty_request(broker, *f);
   Time soonest = kNever;
@@ -204,7 +194,7 @@ void kick(World& world, Broker& broker, BrokerId leader) {
 }
 
 void on_answer(World& world, Broker& broker, const msg::Message& m, const msg::FetchAnswer& answer) {
-  Fetcher* f = find(broker, BrokerId{m.from.id});
+  Fetcher* f = broker.fetchers.find(BrokerId{m.from.id});
   if (f == nullptr || f->corr != m.corr) return;
   f->corr = 0;
   if (!answer.parts.empty()) f->news = world.now();
@@ -234,7 +224,7 @@ void on_epoch_answer(World& world, Broker& broker, const msg::Message& m, const 
 }
 
 void on_disconnected(World& world, Broker& broker, const msg::Message& m) {
-  Fetcher* f = find(broker, BrokerId{m.from.id});
+  Fetcher* f = broker.fetchers.find(BrokerId{m.from.id});
   if (f == nullptr || f->corr != m.corr) return;
   f->corr = 0;
   back_off(world, broker, *f);
@@ -256,14 +246,14 @@ void on_lag_lowered(World& world, const Broker& broker, Duration by) {
 }
 
 void on_wake(World& world, Broker& broker, BrokerId leader) {
-  Fetcher* f = find(broker, leader);
+  Fetcher* f = broker.fetchers.find(leader);
   if (f == nullptr) return;
   if (f->wake <= world.now()) f->wake = kNever;
   kick(world, broker, leader);
 }
 
 void on_timeout(World& world, Broker& broker, BrokerId leader) {
-  Fetcher* f = find(broker, leader);
+  Fetcher* f = broker.fetchers.find(leader);
   if (f == nullptr) return;
   f->watched = false;
   if (f->corr == 0) return;

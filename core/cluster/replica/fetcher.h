@@ -8,9 +8,6 @@
 namespace hw::fetcher {
 /// The replica follows `to` now, and `from` no more; kNoBroker: nobody.
 void follow(World& world, Broker& broker, Slot slot, BrokerId from, BrokerId to);
-/// Null: it never followed that leader since it started.
-Fetcher* find(Broker& broker, BrokerId leader);
-const Fetcher* find(const Broker& broker, BrokerId leader);
 /// What it asks for next, if nothing keeps one of its replicas from it.
 msg::Fetch request_of(const Broker& broker, const Fetcher& f);
 /// A fetcher's requests are a connection of their own and count by themselves, below 0, and anew with each process.

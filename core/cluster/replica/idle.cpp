@@ -104,7 +104,7 @@ bool is_allowed(const World& world) { return !world.trace_packets || world.broke
 bool rest(World& world, const Broker& leader, const msg::Fetch& request, std::int64_t corr) {
   if (!is_allowed(world)) return false;
   Broker& follower = *world.broker(request.replica);
-  Fetcher* f = fetcher::find(follower, leader.id);
+  Fetcher* f = follower.fetchers.find(leader.id);
   const Duration way = world.links.base();
   const NodeId asks = node(follower.id), answers = node(leader.id);
   const bool regular = f != nullptr && f->corr == corr && f->slots.size() == request.parts.size() && way.us > 0 && f->sent + way == world.now() &&
@@ -120,7 +120,7 @@ bool rest(World& world, const Broker& leader, const msg::Fetch& request, std::in
 }
 
 void wake(World& world, Broker& follower, BrokerId leader) {
-  if (Fetcher* f = fetcher::find(follower, leader)) wake(world, follower, *f);
+  if (Fetcher* f = follower.fetchers.find(leader)) wake(world, follower, *f);
 }
 
 void wake_for(World& world, Broker& broker, const Replica& r) {
@@ -130,13 +130,12 @@ void wake_for(World& world, Broker& broker, const Replica& r) {
 }
 
 void wake_all(World& world, Broker& broker) {
-  for (Fetcher& f : broker.fetchers) wake(world, broker, f);
+  broker.fetchers.for_each([&](Fetcher& f) { wake(world, broker, f); });
   for (Broker& other : world.brokers) wake(world, other, broker.id);
 }
 
 void wake_all(World& world) {
-  for (Broker& b : world.brokers)
-    for (Fetcher& f : b.fetchers) wake(world, b, f);
+  for (Broker& b : world.brokers) b.fetchers.for_each([&](Fetcher& f) { wake(world, b, f); });
 }
 
 void wake_sender(World& world, MessageId id) {
@@ -145,7 +144,9 @@ void wake_sender(World& world, MessageId id) {
 
 bool any_rests(const World& world) {
   return any_of(world.brokers, [](const Broker& b) {
-    return any_of(b.fetchers, [](const Fetcher& f) { return f.resting_since != kNever; });
+    bool rests = false;
+    b.fetchers.for_each([&rests](const Fetcher& f) { rests = rests || f.resting_since != kNever; });
+    return rests;
   });
 }
 
@@ -156,7 +157,7 @@ Time last_sent(const World& world, const Broker& follower, const Fetcher& f) {
 }
 
 Time last_heard(const World& world, const Broker& follower, BrokerId leader) {
-  const Fetcher* f = fetcher::find(follower, leader);
+  const Fetcher* f = follower.fetchers.find(leader);
   if (f == nullptr || f->resting_since == kNever) return kNever;
   const Pair pair{world, follower, *f};
   return pair.now().heard;

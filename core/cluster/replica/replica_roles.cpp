@@ -188,7 +188,7 @@ void process_ended(World& world, Broker& broker, bool clean) {
   broker.compaction = kNever;
   broker.quotas.leader.samples.clear();
   broker.quotas.follower.samples.clear();
-  broker.fetchers.clear();
+  broker.fetchers = {};
   broker.waiting_fetches.clear();
   broker.purgatory.clear();
   broker.topics_asked.clear();

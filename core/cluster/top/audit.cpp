@@ -66,16 +66,14 @@ void Audit::look(World& world) {
     told_.insert(told_.end(), world.told.begin(), world.told.end());
     world.told.clear();
   }
-  for (TopicPartition tp : world.touched) look_at(world, tp);
+  for (const Slot slot : world.touched.slots()) look_at(world, slot);
 }
 
-void Audit::look_at(const World& world, TopicPartition tp) {
-  const Slot slot = world.meta.slot_of(tp);
-  if (slot.v < 0) return;
+void Audit::look_at(const World& world, Slot slot) {
   const auto place = static_cast<std::size_t>(slot.v);
   if (books_.size() <= place) books_.resize(place + 1);
   Book& book = books_[place];
-  book.tp = tp;
+  book.tp = world.meta.partition(slot).tp;
   const Replica* leader = nullptr;
   BrokerId id;
   for_each_possible_leader(world.meta.partition(slot), book.leader, [&](BrokerId candidate) {

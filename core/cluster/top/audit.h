@@ -39,7 +39,7 @@ class Audit {
     std::vector<Held> held;
     std::map<BrokerId, Compared> compared;
   };
-  void look_at(const World& world, TopicPartition tp);
+  void look_at(const World& world, Slot slot);
   std::vector<LedgerSums> count() const;
 
   std::vector<Book> books_;   // by slot

@@ -323,8 +323,9 @@ void Cluster::check_touched(bool after_fetch) {
   if (audit_) audit_->look(world_);
   std::optional<std::string> bad_news = invariants::check_causes(world_, memory_);
   if (!bad_news && !after_fetch) bad_news = invariants::check_quorum(world_, memory_);
-  for (TopicPartition tp : world_.touched) {
+  for (const Slot slot : world_.touched.slots()) {
     if (bad_news) break;
+    const TopicPartition tp = world_.meta.partition(slot).tp;
     bad_news = invariants::check_partition(world_, tp, memory_);
     if (!bad_news) bad_news = invariants::check_shares(world_, tp, memory_);
   }

@@ -109,10 +109,10 @@ std::optional<std::string> check_partition(const World& world, TopicPartition tp
     if (r == nullptr || r->role != Replica::Role::leader) continue;
     if (std::ssize(memory.partitions) <= slot.v) memory.partitions.resize(world.meta.partitions().size());
     Memory::Partition& m = memory.partitions[static_cast<std::size_t>(slot.v)];
-    auto [known, fresh] = m.leaders.try_emplace(r->epoch, id);
-    if (known->second != id)
-      return violated(world, tp, fmt::format("brokers {} and {} both lead epoch {}", known->second.v, id.v, r->epoch.v));
-    if (r->epoch == m.epoch && id == m.leader && r->log.high_watermark() < m.high_watermark)
+    const bool is_known = r->epoch == m.epoch && id == m.leader;
+    if (const BrokerId first = is_known ? id : m.leaders.try_emplace(r->epoch, id).first->second; first != id)
+      return violated(world, tp, fmt::format("brokers {} and {} both lead epoch {}", first.v, id.v, r->epoch.v));
+    if (is_known && r->log.high_watermark() < m.high_watermark)
       return violated(world, tp, fmt::format("the high watermark fell from {} to {} within epoch {}", m.high_watermark.v,
                                              r->log.high_watermark().v, r->epoch.v));
     if (preset_keeps_logs_alike(world))

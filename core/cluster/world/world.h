@@ -25,6 +25,7 @@
 #include "core/cluster/model/operation_state.h"
 #include "core/cluster/model/producer_state.h"
 #include "core/cluster/model/quorum_state.h"
+#include "core/cluster/model/slot_set.h"
 #include "core/cluster/model/timer.h"
 #include "core/cluster/model/transcript.h"
 #include "core/cluster/model/zookeeper_state.h"
@@ -123,7 +124,7 @@ struct Observers {
   std::int64_t next_message = 1;  // numbers for people, all odd: even ones are of followers' fetches
   std::map<BrokerId, std::int64_t> failed_produce;  // writes that a broker's log did not take, as BrokerTopicMetrics counts them
   // for those who look now and then
-  std::set<TopicPartition> touched;  // partitions changed since somebody last looked
+  SlotSet touched;  // partitions changed since somebody last looked
   bool keep_told = false;
   std::vector<Told> told;
   bool trace_packets = false;
@@ -192,7 +193,7 @@ void schedule_at(World& world, Time when, Timer timer);
 /// Adds a line to the event log. `cause` 0 takes world.cause.
 EventSeq report(World& world, Event event);
 /// Marks a partition as changed.
-inline void touch(World& world, TopicPartition tp) { world.touched.insert(tp); }
+inline void touch(World& world, TopicPartition tp) { world.touched.insert(world.meta.slot_of(tp)); }
 
 /// "1,2,3"
 std::string join(const std::vector<BrokerId>& ids);
