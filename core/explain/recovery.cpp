@@ -68,6 +68,13 @@ FailureRank rank_of(const api::IfDiedNow& outcome) {
           outcome.partitions_offline, outcome.partitions_under_min_isr};
 }
 
+bool is_outdated(const api::IfDiedRow& row, const api::Snapshot& snapshot) {
+  const auto branch = std::ranges::find(snapshot.time.branches, snapshot.time.branch, &api::BranchView::id);
+  if (branch == snapshot.time.branches.end() || !branch->marks) return false;
+  const auto next = std::ranges::upper_bound(*branch->marks, row.as_of, {}, &api::Mark::at);
+  return next != branch->marks->end() && next->at <= snapshot.now;
+}
+
 BrokerId worst_broker_to_lose(const api::Snapshot& snapshot) {
   const api::BrokerView* worst = nullptr;
   for (const auto& broker : snapshot.brokers) {

@@ -27,6 +27,9 @@ std::vector<Recovery> recoveries_of(const api::Snapshot& snapshot, bool internal
 /// Orders the outcomes of failures: records first, then the cluster's own services, then partitions. It is all zeros for no harm.
 using FailureRank = std::tuple<std::int64_t, int, std::int32_t, std::int32_t>;
 FailureRank rank_of(const api::IfDiedNow& outcome);
+/// Whether the row's copy is older than the newest action or notable event. The rows of a large cluster take seconds to renew.
+/// Such a row may still warn, but it is no evidence that a failure is harmless.
+bool is_outdated(const api::IfDiedRow& row, const api::Snapshot& snapshot);
 /// The running broker whose failure has the highest rank, or kNoBroker if none runs.
 BrokerId worst_broker_to_lose(const api::Snapshot& snapshot);
 

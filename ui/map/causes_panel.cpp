@@ -141,14 +141,14 @@ bool CausesPanel::fillNext(Card& c, const api::Snapshot& s) {
   int waiting = 0;
   for (const api::IfDiedRow& row : s.what_if->rows) {
     if (!row.alive) continue;
-    if (!row.known) {
-      ++waiting;
-      continue;
-    }
+    const bool is_due = !row.known || explain::is_outdated(row, s);
+    waiting += is_due;
+    if (!row.known || (is_due && explain::rank_of(row.as_set) == explain::FailureRank{})) continue;
     const api::IfDiedRow*& worst = row.broker.v >= 0 ? broker : rack;
     if (!worst || explain::rank_of(worst->as_set) < explain::rank_of(row.as_set)) worst = &row;
   }
-  if (!broker) return false;
+  if (!broker && none_of(s.what_if->rows, [](const api::IfDiedRow& row) { return row.known && row.alive && row.broker.v >= 0; }))
+    return false;
   const auto cost = [](const api::IfDiedRow& r) {
     QStringList out;
     if (r.as_set.partitions_offline > 0) out << tr("%n more partition(s) offline", nullptr, r.as_set.partitions_offline);
@@ -158,13 +158,14 @@ bool CausesPanel::fillNext(Card& c, const api::Snapshot& s) {
     out += otherFailures(r.as_set);
     return out.isEmpty() ? tr("no more partitions offline or under min ISR") : out.join(QStringLiteral(", "));
   };
-  QStringList words{tr("If broker %1 fails: %2.").arg(broker->broker.v).arg(cost(*broker))};
+  QStringList words;
+  if (broker) words << tr("If broker %1 fails: %2.").arg(broker->broker.v).arg(cost(*broker));
   if (waiting == 0 && explain::rank_of(broker->as_set) == explain::FailureRank{}) words = QStringList{tr("No single broker takes more partitions offline or under min ISR.")};
   if (rack) words << tr("If rack %1 fails: %2.").arg(text::qs(rack->rack), cost(*rack));
   if (waiting > 0) words << tr("%n failure(s) not simulated yet.", nullptr, waiting);
   c.title->setText(tr("Worst next failure"));
   c.words->setText(joinedSentences(words));
-  c.first = Selection::ofBroker(broker->broker);
+  c.first = broker ? Selection::ofBroker(broker->broker) : Selection{};
   c.does.clear();
   c.act->hide();
   return true;

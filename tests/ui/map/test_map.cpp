@@ -2,6 +2,7 @@
 #include "core/explain/recovery.h"
 #include "tests/ui/hand_window.h"
 
+#include <QLabel>
 #include <QPushButton>
 #include <QStackedWidget>
 
@@ -95,6 +96,24 @@ class TestMap : public QObject, private HandWindow {
     for (const auto* button : window_->map().findChildren<QPushButton*>())
       if (button->isVisible()) counts << button->text();
     QVERIFY2(counts.contains("1 offline, 2 unreachable"), qPrintable(counts.join('|')));
+  }
+
+  void aResultFromBeforeAFaultDoesNotReassure() {
+    api::Snapshot s = *after({"cluster brokers=4", "topic create t partitions=4 replication=3"},
+                             {"advance 8s", "kill broker 3", "advance 1s"});
+    const auto words = [&s](Time as_of, int offline) {
+      api::WhatIfTable table;
+      for (const int id : {0, 1, 2}) table.rows.push_back({.broker = BrokerId{id}, .known = true, .as_of = as_of});
+      table.rows[1].as_set.partitions_offline = offline;
+      s.what_if = std::make_shared<const api::WhatIfTable>(table);
+      CausesPanel panel;
+      panel.apply(s);
+      // This suite loads no translation, which has the plural forms.
+      return panel.findChildren<QLabel*>().last()->text().replace("(s)", "s");
+    };
+    QCOMPARE(words(Time{} + secs(9), 0), "No single broker takes more partitions offline or under min ISR.");
+    QCOMPARE(words(Time{} + secs(7), 0), "3 failures not simulated yet.");
+    QCOMPARE(words(Time{} + secs(7), 2), "If broker 1 fails: 2 more partitions offline. 3 failures not simulated yet.");
   }
 
   void racksAreDealtInTurn() {
