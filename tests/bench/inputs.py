@@ -57,8 +57,9 @@ def backlog(seconds: int) -> str:
 
 
 def large_cluster(brokers: int, partitions: int) -> str:
+    """Broker 0 keeps running, because the benchmark kills it afterwards."""
     producer = "producer start p0 topic=t rate=100/s key=sequence"
-    return scenario(brokers, partitions, producer, "advance 1s", f"kill broker {RANDOM.randrange(brokers)}", "advance 15s")
+    return scenario(brokers, partitions, producer, "advance 1s", f"kill broker {RANDOM.randrange(1, brokers)}", "advance 15s")
 
 
 def in_a_loop(count: int, line: str) -> str:
