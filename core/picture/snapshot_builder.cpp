@@ -151,10 +151,7 @@ bool is_faulty(const ReplicaView& r) { return r.frozen || r.slow.us > 0; }
 void SnapshotBuilder::mark(Slot slot) {
   if (slot.v < 0) return;
   if (at(slot) >= partitions_.size()) partitions_.resize(at(slot) + 1);
-  Kept& kept = partitions_[at(slot)];
-  if (kept.dirty) return;
-  kept.dirty = true;
-  dirty_.push_back(slot);
+  dirty_.insert(slot);
 }
 
 void SnapshotBuilder::mark_topic(TopicIndex topic) {
@@ -259,7 +256,6 @@ void SnapshotBuilder::count(const World& world, const Kept& kept, std::int32_t s
 void SnapshotBuilder::refresh_partition(const World& world, Slot slot) {
   const Partition& p = world.meta.partition(slot);
   Kept& kept = partitions_[at(slot)];
-  kept.dirty = false;
   kept.refreshed_at = built_at_;
   pending_.update(world, slot);
   if (p.deleted) {
@@ -283,7 +279,8 @@ void SnapshotBuilder::refresh_partition(const World& world, Slot slot) {
 
 void SnapshotBuilder::refresh_partitions(const World& world) {
   for (Slot slot : std::exchange(undecided_, {})) mark(slot);
-  std::vector<Slot> work = std::exchange(dirty_, {});
+  std::vector<Slot> work = dirty_.slots();
+  dirty_.clear();
   std::sort(work.begin(), work.end());
   for (Slot slot : work) refresh_partition(world, slot);
   const bool small = replicas_ <= kAllDetailReplicas;
@@ -292,7 +289,8 @@ void SnapshotBuilder::refresh_partitions(const World& world) {
   all_detail_ = small;
   for (std::size_t i = 0; i < partitions_.size(); ++i)
     if (partitions_[i].view != nullptr && partitions_[i].detail != small) mark(Slot{static_cast<std::int32_t>(i)});
-  for (Slot slot : std::exchange(dirty_, {})) refresh_partition(world, slot);
+  for (Slot slot : dirty_.slots()) refresh_partition(world, slot);
+  dirty_.clear();
 }
 
 void SnapshotBuilder::refresh_topics(const World& world) {

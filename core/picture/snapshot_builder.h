@@ -8,6 +8,7 @@
 
 #include "core/api/records.h"
 #include "core/api/snapshot.h"
+#include "core/cluster/model/slot_set.h"
 #include "core/cluster/world/world.h"
 #include "core/history/timeline.h"
 #include "core/picture/partition_picture.h"
@@ -51,7 +52,7 @@ class SnapshotBuilder {
  private:
   struct Kept {
     std::shared_ptr<const PartitionView> view;
-    bool detail = false, internal = false, dirty = false;
+    bool detail = false, internal = false;
     unsigned troubles = 0;  // troubles_of() its view
     history::Place refreshed_at;
   };
@@ -81,7 +82,7 @@ class SnapshotBuilder {
   std::vector<Standing> standings_;
   std::vector<LinkView> links_;
   std::vector<Kept> partitions_;       // by slot
-  std::vector<Slot> dirty_;
+  SlotSet dirty_;
   std::vector<Slot> undecided_;        // to be looked at again
   std::vector<Counts> counts_;         // by the broker's place
   std::int64_t replicas_ = 0;          // of all partitions
