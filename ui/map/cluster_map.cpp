@@ -9,7 +9,9 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/api/snapshot_lookup.h"
 #include "core/api/source.h"
+#include "core/base/search.h"
 #include "ui/canvas/paint/icons.h"
 #include "ui/canvas/paint/paint.h"
 #include "ui/language/language.h"
@@ -243,6 +245,11 @@ void ClusterMap::showCounts(const map::Census& c) {
   const bool none_offline = out == 0 && c.of(explain::PartitionStatus::unknown) == 0;
   partitions_->setText(none_offline ? tr("Partitions: none offline") : tr("Partitions:"));
   partitions_->setVisible(none_offline || std::any_of(counts_.begin(), counts_.begin() + killed, [](const QPushButton* b) { return !b->isHidden(); }));
+  // A follower that lags inside the ISR has no count, but it holds up commits.
+  if (!any && snapshot_)
+    api::for_each_user_partition(*snapshot_, [&any](const api::TopicView&, const api::PartitionView& p) {
+      any = any || any_of(p.replicas, explain::is_awaited);
+    });
   well_->setVisible(!any && c.of(explain::PartitionStatus::unknown) == 0);
   arrangeCounts();
 }

@@ -69,6 +69,17 @@ class TestMap : public QObject, private HandWindow {
              qPrintable(texts.join('|')));
   }
 
+  void aClusterWithALaggingFollowerIsNotCalledHealthy() {
+    const auto is_called_healthy = [this](const std::vector<std::string>& fault) {
+      after({"cluster brokers=2", "topic create t assignment=0:1", "producer start p topic=t rate=20/s", "advance 2s"}, fault);
+      window_->views().choose(Views::View::map);
+      return std::ranges::any_of(window_->map().findChildren<QLabel*>(),
+                                 [](const QLabel* label) { return label->text() == "Healthy" && !label->isHidden(); });
+    };
+    QVERIFY(is_called_healthy({"advance 4s"}));
+    QVERIFY(!is_called_healthy({"lag broker 1 5s", "advance 4s"}));
+  }
+
   void everyTileWithAnOfflinePartitionHasItsSign() {
     const auto s = after({"cluster brokers=100", "topic create t partitions=10000 replication=3"},
                          {"advance 1s", "kill broker 0"});
