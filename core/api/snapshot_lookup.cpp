@@ -43,6 +43,10 @@ const ConsumerView* consumer_in(const Snapshot& snapshot, ConsumerIndex index) {
   return first_where(snapshot.consumers, [index](const ConsumerView& consumer) { return consumer.index == index; });
 }
 
+const BranchView* branch_in(const TimeView& time, BranchId id) {
+  return first_where(time.branches, [id](const BranchView& branch) { return branch.id == id; });
+}
+
 const history::Heir* heir_in(const WhatIfTable* what_if, const PartitionView& partition) {
   if (what_if == nullptr || partition.leader == kNoBroker) return nullptr;
   const IfDiedRow* row = first_where(what_if->rows, [&](const IfDiedRow& each) { return each.broker == partition.leader; });

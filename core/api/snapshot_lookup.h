@@ -16,6 +16,7 @@ const PartitionView* partition_named(const Snapshot& snapshot, std::string_view 
 const ReplicaView* replica_in(const PartitionView& partition, BrokerId id);
 const ProducerView* producer_in(const Snapshot& snapshot, ProducerIndex index);
 const ConsumerView* consumer_in(const Snapshot& snapshot, ConsumerIndex index);
+const BranchView* branch_in(const TimeView& time, BranchId id);
 /// Who would lead if the partition's leader died now. The table, which may be null, has none for an internal topic, before the
 /// leader's row is known, or if that row is about an earlier leader epoch.
 const history::Heir* heir_in(const WhatIfTable* what_if, const PartitionView& partition);

@@ -2,7 +2,6 @@
 
 #include <QCoreApplication>
 
-#include "core/base/search.h"
 #include "ui/language/core_text.h"
 #include "ui/shared/text.h"
 
@@ -20,10 +19,6 @@ Duration timeStep(double us_per_unit, double apart) {
   for (const std::int64_t us : kSteps)
     if (static_cast<double>(us) >= us_per_unit * apart) return Duration{us};
   return secs(3600);
-}
-
-const api::BranchView* findBranch(const api::TimeView& time, BranchId id) {
-  return first_where(time.branches, [id](const api::BranchView& b) { return b.id == id; });
 }
 
 QString branchName(const api::BranchView& b) {

@@ -6,7 +6,7 @@
 #include <functional>
 #include <vector>
 
-#include "core/api/snapshot.h"
+#include "core/api/snapshot_lookup.h"
 #include "ui/theme/theme.h"
 
 namespace hw::ui {
@@ -17,8 +17,6 @@ QColor toned(Tone tone, double alpha = 1);
 /// A round step so that labels are at least `apart` units from each other.
 Duration timeStep(double us_per_unit, double apart);
 
-/// Returns null if there is no such branch.
-const api::BranchView* findBranch(const api::TimeView& time, BranchId id);
 /// As a person named it, else its first command, else "first".
 QString branchName(const api::BranchView& branch);
 

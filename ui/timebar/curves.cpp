@@ -46,7 +46,7 @@ std::vector<api::Sample> samplesOf(const api::TimeView& time) {
   BranchId id = time.branch;
   Time until{INT64_MAX};
   for (std::size_t guard = 0; guard <= time.branches.size(); ++guard) {
-    const api::BranchView* branch = findBranch(time, id);
+    const api::BranchView* branch = api::branch_in(time, id);
     if (branch == nullptr) break;
     std::vector<api::Sample> own;
     if (branch->metrics) std::copy_if(branch->metrics->begin(), branch->metrics->end(), std::back_inserter(own), [until](const api::Sample& s) { return s.at <= until; });

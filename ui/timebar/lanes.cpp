@@ -18,7 +18,7 @@ void Lanes::apply(const api::TimeView& time) {
   pin(time.branch);
   pin(time.beside);
   // The nearest ancestors first: of a very long line the oldest ones scroll, too.
-  for (const auto* b = findBranch(time, time.branch); b != nullptr; b = findBranch(time, b->parent)) pin(b->id);
+  for (const auto* b = api::branch_in(time, time.branch); b != nullptr; b = api::branch_in(time, b->parent)) pin(b->id);
   room_ = std::min(static_cast<int>(scrolling_.size()), std::max(kUsual - pinned, kScrolling));
   first_ = std::clamp(first_, 0, hidden());
   arrange();

@@ -136,7 +136,7 @@ void SideBySide::pick(int row) {
 }
 
 QString SideBySide::nameOf(const api::Snapshot& s, BranchId id) const {
-  const api::BranchView* branch = findBranch(s.time, id);
+  const api::BranchView* branch = api::branch_in(s.time, id);
   return branch ? branchName(*branch) : QString();
 }
 

@@ -195,7 +195,7 @@ QMenu* TimeBar::makeBranchMenu(BranchId id) {
   auto* menu = new QMenu(this);
   menu->setToolTipsVisible(true);
   const api::TimeView& time = snapshot_->time;
-  const api::BranchView* branch = findBranch(time, id);
+  const api::BranchView* branch = api::branch_in(time, id);
   const bool has_children = std::ranges::count(time.branches, id, &api::BranchView::parent) > 0;
   if (branch == nullptr) return menu;
   const auto add = [&](const QString& words, auto fn, const QString& whyNot = {}) {
@@ -222,7 +222,7 @@ QMenu* TimeBar::makeBranchMenu(BranchId id) {
 }
 
 void TimeBar::renameBranch(BranchId id) {
-  const api::BranchView* branch = findBranch(snapshot_->time, id);
+  const api::BranchView* branch = api::branch_in(snapshot_->time, id);
   auto* dialog = new QInputDialog(this);
   dialog->setAttribute(Qt::WA_DeleteOnClose);
   dialog->setWindowTitle(tr("Branch name"));

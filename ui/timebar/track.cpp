@@ -68,7 +68,7 @@ void TimeTrack::apply(const std::shared_ptr<const api::Snapshot>& snapshot) {
   const BranchId shown = time().branch;
   snapshot_ = snapshot;
   if (other) follows_ = true;
-  if (other || time().branch != shown || findBranch(time(), key_lane_) == nullptr) key_lane_ = time().branch;
+  if (other || time().branch != shown || api::branch_in(time(), key_lane_) == nullptr) key_lane_ = time().branch;
   const std::size_t lanes = lanes_.shown().size();
   lanes_.apply(time());
   if (lanes_.shown().size() != lanes) updateGeometry();
@@ -78,7 +78,7 @@ void TimeTrack::apply(const std::shared_ptr<const api::Snapshot>& snapshot) {
 
 void TimeTrack::describe() {
   QString words = time().live ? tr("Live, at %1").arg(text::clock(now())) : tr("History, at %1").arg(text::clock(now()));
-  const api::BranchView* b = time().branches.size() > 1 ? findBranch(time(), key_lane_) : nullptr;
+  const api::BranchView* b = time().branches.size() > 1 ? api::branch_in(time(), key_lane_) : nullptr;
   if (b != nullptr) words += QStringLiteral(". ") + tr("Lane: %1").arg(branchName(*b));
   words += QStringLiteral(". ") + StoryText::description(picture_.rows(), now());
   if (words != accessibleDescription()) setAccessibleDescription(words);
@@ -185,7 +185,7 @@ void TimeTrack::mousePressEvent(QMouseEvent* event) {
     return emit seekRequested(marker->notes.front()->at);
   }
   const BranchId lane = laneAt(event->position().y());
-  if (lane != time().branch && findBranch(time(), lane) != nullptr) {
+  if (lane != time().branch && api::branch_in(time(), lane) != nullptr) {
     emit branchRequested(lane, timeAt(event->position().x()));
     return;
   }
@@ -250,7 +250,7 @@ void TimeTrack::keyPressEvent(QKeyEvent* event) {
     case Qt::Key_Down: return moveLane(1);
     case Qt::Key_Return:
     case Qt::Key_Enter:
-      if (key_lane_ != time().branch && findBranch(time(), key_lane_) != nullptr) emit branchRequested(key_lane_, now());
+      if (key_lane_ != time().branch && api::branch_in(time(), key_lane_) != nullptr) emit branchRequested(key_lane_, now());
       return;
     case Qt::Key_Plus:
     case Qt::Key_Equal: return zoomIn();
@@ -271,7 +271,7 @@ QString TimeTrack::tipAt(QPointF at) const {
   const Time when = timeAt(at.x());
   if (row != nullptr && when <= std::max(time().end, picture_.rows().forecastUntil()))
     if (QString tip = StoryText::rowTip(picture_.rows(), *row, when, time().end); !tip.isEmpty()) return tip;
-  const api::BranchView* b = findBranch(time(), laneAt(at.y()));
+  const api::BranchView* b = api::branch_in(time(), laneAt(at.y()));
   if (b == nullptr || b->id == time().branch || !b->marks) return text::clock(timeAt(at.x()));
   const api::Mark* best = nullptr;
   for (const api::Mark& m : *b->marks)
