@@ -170,6 +170,7 @@ bool WhatIf::begin(Cluster& base) {
 
 void WhatIf::complete_row(std::size_t row, const World& base) {
   found_.known = true;
+  found_.inputs = base.inputs;
   rows_[row] = found_;
   found_at_[row] = place_of(base);
   run_.reset();

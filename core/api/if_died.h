@@ -79,6 +79,7 @@ struct IfDiedRow {
   bool alive = true;     // false: no process of it runs, so nothing more would happen
   bool known = false;    // false: not found out yet
   Time as_of;            // the moment the copy was made of
+  std::int64_t inputs = 0;  // The inputs that the copy had taken, which tell the moments of one instant apart.
   Time until;            // `as_set` compares the cluster at this moment, with and without the failure.
   IfDied as_set;         // unclean.leader.election.enable as the topics have it
   IfDied clean, unclean; // off, on for all topics

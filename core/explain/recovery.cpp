@@ -69,9 +69,11 @@ FailureRank rank_of(const api::IfDiedNow& outcome) {
 }
 
 bool is_outdated(const api::IfDiedRow& row, const api::Snapshot& snapshot) {
-  const auto branch = std::ranges::find(snapshot.time.branches, snapshot.time.branch, &api::BranchView::id);
-  if (branch == snapshot.time.branches.end() || !branch->marks) return false;
-  const auto next = std::ranges::upper_bound(*branch->marks, row.as_of, {}, &api::Mark::at);
+  const api::BranchView* branch = api::branch_in(snapshot.time, snapshot.time.branch);
+  if (branch == nullptr || !branch->marks) return false;
+  // An action in a paused cluster has the time of the copy that was made before it.
+  const Time first_unseen = row.inputs < snapshot.time.moment.inputs ? row.as_of : row.as_of + Duration{1};
+  const auto next = std::ranges::lower_bound(*branch->marks, first_unseen, {}, &api::Mark::at);
   return next != branch->marks->end() && next->at <= snapshot.now;
 }
 

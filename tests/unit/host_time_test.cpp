@@ -8,6 +8,7 @@
 #include <thread>
 
 #include "core/api/snapshot_lookup.h"
+#include "core/explain/recovery.h"
 #include "core/server/core_thread.h"
 #include "core_by_hand.h"
 #include "tests/scripts.h"
@@ -97,6 +98,24 @@ TEST(HostTime, AnyMomentIsShownAgainAndLiveReturns) {
   desk.core().go_live();
   const auto live = desk.until([](const api::Snapshot& s) { return s.time.live; });
   EXPECT_EQ(text_of(*live), text_of(*end));
+}
+
+TEST(HostTime, AFaultInAPausedClusterOutdatesTheWhatIfRows) {
+  const auto is_renewed = [](const api::Snapshot& s) {
+    const auto is_current = [&s](const api::IfDiedRow& row) { return row.known && !explain::is_outdated(row, s); };
+    return s.what_if && !s.what_if->rows.empty() && std::ranges::all_of(s.what_if->rows, is_current);
+  };
+  LiveDesk desk;
+  desk.run("topic create pair assignment=0:1");
+  desk.run("advance 2s");
+  const auto before =
+      desk.until([&](const api::Snapshot& s) { return is_renewed(s) && s.what_if->rows[0].as_of == Time{} + secs(2); });
+  EXPECT_EQ(before->what_if->rows[0].as_set.partitions_offline, 0);
+  desk.run("kill broker 1");
+  const auto after = desk.until([&](const api::Snapshot& s) { return s.time.acts > before->time.acts && is_renewed(s); });
+  EXPECT_EQ(after->now, before->now);
+  EXPECT_EQ(after->what_if->rows[0].as_set.partitions_offline, 1);
+  EXPECT_TRUE(explain::is_outdated(before->what_if->rows[0], *after));
 }
 
 // Beside the core thread, on copies that it does not have to make.
