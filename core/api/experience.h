@@ -31,6 +31,8 @@ struct StallPeriod {
   /// The clients that stalled, and those that were at work. While a period continues, only what is still stalled counts.
   int stalled_clients = 0;
   int active_clients = 0;
+  /// While a period continues, the partitions that stalled in it and have resumed.
+  int resumed_partitions = 0;
   std::vector<EventSeq> causes;
 };
 

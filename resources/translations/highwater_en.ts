@@ -48,6 +48,13 @@
 <context>
     <name>CostWords</name>
     <message numerus="yes">
+        <source>%1 (%n more partition(s) resumed)</source>
+        <translation>
+            <numerusform>%1 (%n more partition resumed)</numerusform>
+            <numerusform>%1 (%n more partitions resumed)</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>%1 duplicate(s)</source>
         <translation>
             <numerusform>%1 duplicate</numerusform>

@@ -750,6 +750,12 @@
 </context>
 <context>
     <name>CostWords</name>
+    <message numerus="yes">
+        <source>%1 (%n more partition(s) resumed)</source>
+        <translation>
+            <numerusform>%1（另有 %n 个分区已恢复）</numerusform>
+        </translation>
+    </message>
     <message>
         <source>%1 acked but lost</source>
         <translation>确认后丢失 %1 条</translation>

@@ -750,6 +750,12 @@
 </context>
 <context>
     <name>CostWords</name>
+    <message numerus="yes">
+        <source>%1 (%n more partition(s) resumed)</source>
+        <translation>
+            <numerusform>%1（另有 %n 個分割區已恢復）</numerusform>
+        </translation>
+    </message>
     <message>
         <source>%1 acked but lost</source>
         <translation>確認後遺失 %1 則</translation>

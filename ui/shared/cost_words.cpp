@@ -84,7 +84,9 @@ QStringList CostWords::stallLabels(const api::StallPeriod& stall) {
   QString label = (stall.client.consumer.v >= 0 ? tr("Consumers stalled for %1") : tr("Stopped for %1")).arg(time);
   if (extent.share) label = tr("%1 stalled for up to %2").arg(share(*extent.share), time);
   if (!explain::has_known_extent(stall)) label = tr("A stall of %1").arg(time);
-  return {tr("%1: %2").arg(label, reasons(stall)), label, length};
+  QString whole = tr("%1: %2").arg(label, reasons(stall));
+  if (stall.resumed_partitions > 0) whole = tr("%1 (%n more partition(s) resumed)", nullptr, stall.resumed_partitions).arg(whole);
+  return {whole, label, length};
 }
 
 QStringList CostWords::totals(const explain::DeliveryTotals& totals) {

@@ -143,8 +143,7 @@ void add_stalls(const Records& records, Time now, api::RecordFlow& flow) {
   }
 }
 
-/// The partitions on which the client stalled in the period, or on which it still is if the period continues. An invalid one stands
-/// for the client as a whole.
+/// The partitions on which the client stalled in the period. An invalid one stands for the client as a whole.
 std::set<TopicPartition> stalled_partitions_of(const ClientRecord& record, api::StallPeriod& period) {
   std::set<TopicPartition> partitions;
   for (auto stall = std::ranges::lower_bound(record.stalls, period.start, {}, &ClientStall::end);
@@ -154,23 +153,26 @@ std::set<TopicPartition> stalled_partitions_of(const ClientRecord& record, api::
     for (const api::Obstacle& reason : stall->reasons)
       period.causes.insert(period.causes.end(), reason.causes.begin(), reason.causes.end());
   }
-  if (!period.continues) return partitions;
-  partitions.clear();
-  for (const auto& [key, gap] : record.gaps)
-    if (gap.is_stall()) partitions.insert(gap.partition);
   return partitions;
 }
 
 /// Counts the partitions and clients of a period, and collects its causes.
 void add_shares(const World& world, const Records& records, api::StallPeriod& period) {
-  std::set<TopicPartition> partitions;
+  std::set<TopicPartition> partitions, earlier;
   for (const auto& [client, record] : records) {
     std::set<TopicPartition> own = stalled_partitions_of(*record, period);
+    if (period.continues) {
+      earlier.merge(std::exchange(own, {}));
+      for (const auto& [key, gap] : record->gaps)
+        if (gap.is_stall()) own.insert(gap.partition);
+    }
     period.stalled_clients += own.empty() ? 0 : 1;
     period.active_clients += !own.empty() || was_active(*record, period) ? 1 : 0;
     partitions.merge(own);
   }
-  if (any_of(partitions, [](TopicPartition id) { return id.topic.v < 0 || id.partition.v < 0; })) return;
+  const auto is_whole_client = [](TopicPartition id) { return id.topic.v < 0 || id.partition.v < 0; };
+  if (any_of(partitions, is_whole_client)) return;
+  for (const TopicPartition id : earlier) period.resumed_partitions += !is_whole_client(id) && !partitions.contains(id) ? 1 : 0;
   period.stalled_partitions = static_cast<int>(partitions.size());
   std::set<TopicIndex> topics;
   for (const TopicPartition id : partitions)

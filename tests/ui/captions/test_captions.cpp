@@ -511,6 +511,16 @@ class TestCaptions : public QObject, private HandWindow {
              "1 of 2 consumers stalled for up to 24 s so far");
   }
 
+  void aContinuingStallCountsThePartitionsThatResumed() {
+    NarratedRun run(
+        linesOf("cluster brokers=4; topic create t assignment=1:0,1:0,1:3,2:0; producer start app topic=t rate=40/s "
+                "acks=1 keys=50; advance 10s; kill broker 3; kill broker 1; advance 5s"));
+    const auto label = [&run] { return CostWords::stallLabels(run.now()->experience->writes.stalls.back()).front(); };
+    QVERIFY2(label().startsWith("3 of 4 partitions") && !label().contains("resumed"), qPrintable(label()));
+    run.run({"advance 15s"});
+    QVERIFY2(label().startsWith("1 of 4 partitions") && label().endsWith("(2 more partitions resumed)"), qPrintable(label()));
+  }
+
   void aSlowProducerKeepsItsNameAfterAStalledOne() {
     const NarratedRun run(linesOf(QString(kOnePartition) + "advance 1s"));
     const explain::Claim stalled{.kind = explain::ClaimKind::stalled, .clients = {run.now()->producers.at(0).index}};
