@@ -99,7 +99,6 @@ void WhatIf::make_rows(const World& world) {
     if (brokers >= 2) rows_.push_back({.rack = rack});
   }
   members_ = member_count(world);
-  found_at_.assign(rows_.size(), Place{});
 }
 
 bool WhatIf::up_to_date(const Cluster& base) const {
@@ -110,7 +109,7 @@ bool WhatIf::up_to_date(const Cluster& base) const {
 }
 
 bool WhatIf::is_current(std::size_t row, const Cluster& base) const {
-  return rows_[row].known && found_at_[row] == place_of(base.world());
+  return rows_[row].known && rows_[row].as_of == base.now() && rows_[row].inputs == base.world().inputs;
 }
 
 bool WhatIf::work(Cluster& base, std::int64_t events) {
@@ -172,7 +171,6 @@ void WhatIf::complete_row(std::size_t row, const World& base) {
   found_.known = true;
   found_.inputs = base.inputs;
   rows_[row] = found_;
-  found_at_[row] = place_of(base);
   run_.reset();
   table_ = std::make_shared<const WhatIfTable>(WhatIfTable{rows_});
 }

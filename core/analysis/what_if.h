@@ -60,7 +60,6 @@ class WhatIf {
 
   std::vector<IfDiedRow> rows_;
   std::int64_t members_ = 0;      // brokers that rows_ were made for
-  std::vector<Place> found_at_;   // of rows_: where the base stood
   std::size_t next_ = 0;
   BrokerId first_broker_{-1};
   std::string first_rack_;
