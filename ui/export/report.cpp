@@ -121,8 +121,8 @@ Html Report::head() const {
   Html out = element("h1", title());
   QString branch;
   if (s_->time.branches.size() > 1)
-    for (const auto& b : s_->time.branches)
-      if (b.id == s_->time.branch) branch = qs(!b.name.empty() ? b.name : b.first_command);
+    if (const api::BranchView* b = api::branch_in(s_->time, s_->time.branch))
+      branch = qs(!b->name.empty() ? b->name : b->first_command);
   const QString moment = text::clock(s_->now);
   out += paragraph(branch.isEmpty() ? tr("The tables and the diagram show the state at virtual time %1.").arg(moment)
                                     : tr("The tables and the diagram show the state at virtual time %1 on branch “%2”.").arg(moment, branch),
